@@ -73,6 +73,7 @@ final class Connections {
   void accept(ProcessQueue taker, ReplyTo connection, @Nullable Bill bill) {
     Bill open = Objects.requireNonNull(bill, "a request always has a bill");
     open.taker = taker;
+    taker.hasAccepted = true;
     open.connection = connection;
     ProcessQueue top = taker.top();
     if (top.owed == null) {
@@ -149,7 +150,7 @@ final class Connections {
   List<ReplyTo> abandonChild(ProcessQueue child, Consumer<Bill> lost) {
     List<ReplyTo> abandoned = new ArrayList<>();
     Map<ReplyTo, Bill> open = child.top().owed;
-    if (open != null) {
+    if (open != null && child.hasAccepted) {
       open.forEach(
           (connection, bill) -> {
             if (bill.taker == child) {

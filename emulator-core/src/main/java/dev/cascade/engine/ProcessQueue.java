@@ -91,6 +91,9 @@ final class ProcessQueue
   /** Requests of this process that have no outcome yet. */
   int openRequests;
 
+  /** Whether this actor has ever accepted a connection; if not, its end need not search any. */
+  boolean hasAccepted;
+
   @SuppressWarnings("unchecked") // the spec and the messages of one process have one type
   ProcessQueue(
       Shard shard,
