@@ -1,5 +1,6 @@
 package dev.cascade.models.broker;
 
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -74,9 +75,11 @@ final class PartitionLog {
   PartitionLog append(long now, int records) {
     long newEnd = end + records;
     long[] room = newEnd - start > appended.length ? roomFor(newEnd - start) : appended;
-    for (long offset = Math.max(end, newEnd - room.length); offset < newEnd; offset++) {
-      room[(int) (offset % room.length)] = now;
-    }
+    int written = Math.min(records, room.length);
+    int from = (int) ((newEnd - written) % room.length);
+    int beforeWrap = Math.min(written, room.length - from);
+    Arrays.fill(room, from, from + beforeWrap, now);
+    Arrays.fill(room, 0, written - beforeWrap, now);
     long first = Math.max(start, newEnd - room.length);
     return new PartitionLog(retention, room, first, newEnd).retain(now);
   }
@@ -119,10 +122,8 @@ final class PartitionLog {
 
   /** Without what is too old or too much. */
   PartitionLog retain(long now) {
-    long first = start;
-    while (first < end
-        && ((end - first) * retention.recordBytes() > retention.bytes()
-            || now - at(first) > retention.nanos())) {
+    long first = Math.max(start, end - retention.bytes() / retention.recordBytes());
+    while (first < end && now - at(first) > retention.nanos()) {
       first++;
     }
     return first == start ? this : new PartitionLog(retention, appended, first, end);
