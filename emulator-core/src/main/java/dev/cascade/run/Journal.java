@@ -4,15 +4,24 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /** What happened, in the order in which it became known. */
 final class Journal {
-  /** Events that are kept: as many as anybody reads; further ones are counted alone. */
+  /** Events that are kept whatever their names; after them, only rare ones are. */
   static final int EVENTS_MAX = 50_000;
+
+  /**
+   * Further events that are kept of each name, so that a flood of one does not hide the others.
+   * Together they are at most {@link #EVENTS_MAX} again.
+   */
+  static final int FURTHER_BY_NAME = 2_000;
 
   private final List<JournalEntry> entries = new ArrayList<>();
   private final RunListener listener;
-  private long events;
+  private final Map<String, Long> further = new TreeMap<>(); // by name
+  private long kept;
+  private long leftOut;
 
   Journal(RunListener listener) {
     this.listener = listener;
@@ -29,14 +38,20 @@ final class Journal {
 
   /** Notes an event of a process. */
   void event(long timeNanos, String name, String process, Map<String, String> fields) {
-    events++;
-    if (events > EVENTS_MAX) {
+    if (!hasRoomFor(name)) {
+      leftOut++;
       return;
     }
+    kept++;
     Map<String, String> map = new LinkedHashMap<>();
     map.put("process", process);
     map.putAll(fields);
     add(new JournalEntry(timeNanos, JournalEntry.Kind.EVENT, name, map));
+  }
+
+  private boolean hasRoomFor(String name) {
+    return kept < EVENTS_MAX
+        || (kept < 2 * EVENTS_MAX && further.merge(name, 1L, Long::sum) <= FURTHER_BY_NAME);
   }
 
   private void add(JournalEntry entry) {
@@ -46,8 +61,8 @@ final class Journal {
 
   /** Notes the end, and how many events were not kept if there were too many. */
   void end(long timeNanos, Ending how, Verdict verdict) {
-    if (events > EVENTS_MAX) {
-      String left = Long.toString(events - EVENTS_MAX);
+    if (leftOut > 0) {
+      String left = Long.toString(leftOut);
       note(
           timeNanos,
           JournalEntry.Kind.END,

@@ -10,16 +10,18 @@ class JournalTest {
   @ParameterizedTest
   @CsvSource(
       nullValues = "-",
-      value = {"50000, -", "50001, 1", "50007, 7"})
-  void theEndTellsHowManyEventsWereNotKept(int events, String leftOut) {
+      value = {"52000, -", "52001, 1", "52007, 7"})
+  void aFloodOfOneEventIsCountedAndHidesNoOther(int events, String leftOut) {
     Journal journal = new Journal(RunListener.NONE);
     for (int i = 0; i < events; i++) {
       journal.event(i, "pod-ready", "a-1/kubelet", new TreeMap<>());
     }
 
+    journal.event(events, "vault-sealed", "b-1/vault", new TreeMap<>());
     journal.end(events, Ending.COMPLETED, Verdict.PASS);
 
-    assertThat(journal.entries()).hasSize(50_001);
-    assertThat(journal.entries().get(50_000).fields().get("eventsLeftOut")).isEqualTo(leftOut);
+    assertThat(journal.entries()).hasSize(52_002);
+    assertThat(journal.entries().get(52_000).name()).isEqualTo("vault-sealed");
+    assertThat(journal.entries().get(52_001).fields().get("eventsLeftOut")).isEqualTo(leftOut);
   }
 }
