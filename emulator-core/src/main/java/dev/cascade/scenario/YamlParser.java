@@ -156,6 +156,7 @@ final class YamlParser {
 
   private Mapping mapping(MappingNode node, Location location) {
     Map<String, Mapping.Entry> entries = new LinkedHashMap<>();
+    List<Tree> merged = new ArrayList<>();
     for (NodeTuple tuple : node.getValue()) {
       Location keyLocation = location(tuple.getKeyNode());
       if (!(tuple.getKeyNode() instanceof ScalarNode key)) {
@@ -164,6 +165,10 @@ final class YamlParser {
       }
       Tree value = convert(tuple.getValueNode());
       if (!checkKey(key, keyLocation)) {
+        continue;
+      }
+      if (isPlain(key) && key.getValue().equals("<<")) {
+        merged.addAll(value instanceof Sequence several ? several.items() : List.of(value));
         continue;
       }
       Mapping.Entry before = entries.get(key.getValue());
@@ -179,7 +184,20 @@ final class YamlParser {
       }
       entries.put(key.getValue(), new Mapping.Entry(keyLocation, value));
     }
+    merged.forEach(other -> merge(other, entries));
     return new Mapping(location, entries);
+  }
+
+  /** YAML's merge key: adds the keys of another mapping that are not there yet. */
+  private void merge(Tree other, Map<String, Mapping.Entry> entries) {
+    if (other instanceof Mapping mapping) {
+      mapping.entries().forEach(entries::putIfAbsent);
+    } else if (!(other instanceof Scalar scalar && scalar.isBroken())) {
+      problems.error(
+          other.location(),
+          "A merge key (<<) takes a mapping, not %s. Maybe <<: *name, after &name on a mapping?"
+              .formatted(other.kind()));
+    }
   }
 
   private boolean checkKey(ScalarNode key, Location location) {
@@ -196,12 +214,7 @@ final class YamlParser {
               + " another name?");
       return false;
     }
-    if (text.equals("<<")) {
-      problems.error(
-          location,
-          "Merge keys (<<) are not supported. Maybe use a configuration entry and $(name)?");
-      return false;
-    }
+
     if (NULLS.contains(text)) {
       problems.error(location, "A key is missing before the colon.");
       return false;

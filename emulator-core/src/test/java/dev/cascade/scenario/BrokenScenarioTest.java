@@ -226,8 +226,8 @@ class BrokenScenarioTest {
             "13:7: The key (on) is a truth value to many YAML readers. Maybe quote it, or choose another name?"),
         Row.of(
             "replicas: 1",
-            "<<: {replicas: 1}",
-            "13:7: Merge keys (<<) are not supported. Maybe use a configuration entry and $(name)?"),
+            "<<: 1",
+            "13:11: A merge key (<<) takes a mapping, not a number. Maybe <<: *name, after &name on a mapping?"),
         Row.of(
             "queue: {capacity: 200}",
             "queue: {? [a] : 1, capacity: 200}",
