@@ -187,7 +187,10 @@ final class Method {
     String entry = configure.entry().name();
     List<String> chosen =
         targets.all(configure.target(), step).stream().map(HostInfo::name).toList();
-    boolean all = configure.target().meansAll() && configure.target().zones().isEmpty();
+    boolean all =
+        entry.equals(configure.target().name())
+            && configure.target().meansAll()
+            && configure.target().zones().isEmpty();
     if (all || !chosen.isEmpty()) { // to none would mean to all
       engine.release(entry, all ? List.of() : chosen, step);
     }

@@ -94,11 +94,12 @@ final class MethodReader {
 
   private Optional<Deed> configure(Mapping item, Forms.Configure form) {
     String name = String.valueOf(form.target().name());
-    if (topology.modelOfPlace(name).isEmpty()) {
+    Optional<String> owner = topology.entryOfPlace(name);
+    if (owner.isEmpty()) {
       return unknown(item, MethodStep.Configure.ACTION, name);
     }
     return topology
-        .configured(name, form.set(), item.valueLocation("target"))
+        .configured(owner.get(), form.set(), item.valueLocation("target"))
         .map(entry -> new MethodStep.Configure(form.target(), entry));
   }
 

@@ -63,14 +63,15 @@ final class TopologyReader {
 
   /** The model of an entry, also of one that could not be read, by its name or that of a host. */
   Optional<Model<?>> modelOfPlace(String place) {
-    Model<?> found = null;
-    for (Map.Entry<String, Model<?>> entry : models.entrySet()) {
-      // In order, so that of two names that fit a host's beginning the longer one is found.
-      if (TopologyEntry.owns(entry.getKey(), place)) {
-        found = entry.getValue();
-      }
-    }
-    return Optional.ofNullable(found);
+    return entryOfPlace(place).map(models::get);
+  }
+
+  /** The entry that a name means: itself, or that of a host. */
+  Optional<String> entryOfPlace(String place) {
+    // In order, so that of two names that fit a host's beginning the longer one is found.
+    return models.keySet().stream()
+        .filter(entry -> TopologyEntry.owns(entry, place))
+        .reduce((shorter, longer) -> longer);
   }
 
   /**
@@ -82,11 +83,7 @@ final class TopologyReader {
    */
   Optional<TopologyEntry<?>> configured(String name, Map<String, Tree> settings, Location at) {
     Mapping changed = spec.only(name);
-    if (changed.entries().isEmpty()) {
-      spec.problems()
-          .error(at, "The target (%s) is a host; configure needs its entry.".formatted(name));
-      return Optional.empty();
-    }
+
     for (Map.Entry<String, Tree> setting : settings.entrySet()) {
       String place =
           changed.get(Section.LOAD.key) == null

@@ -46,6 +46,17 @@ class ConfigureScenarioTest {
   }
 
   @Test
+  void aHostThatIsNamedHasItAloneEvenWhenOthersRestart() {
+    RunResult result =
+        Stage.method(
+            "name: canary, at: 10s, action: configure, target: a-1, set: {peers: a}",
+            "name: reboot, at: 20s, action: restart, target: a");
+
+    assertThat(Stage.pings(result, 30, "a-1", "b.*")).isZero();
+    assertThat(Stage.pings(result, 30, "a-2", "b.*")).isPositive();
+  }
+
+  @Test
   void theHistoryIsTheSameOnSeveralShardsAndFromTheFileThatIsKept() {
     Scenario scenario = Stage.file("method: [{" + CHANGE + "}]").scenario();
     Scenario kept =
@@ -72,7 +83,7 @@ class ConfigureScenarioTest {
             List.of("target: b, set: {piers: b}", "The key (piers) is unknown."),
             List.of("target: b, set: {peers: c}", "The name (c) is no entry of the topology."),
             List.of("target: c, set: {peers: b}", "(c) is no entry of the topology"),
-            List.of("target: a-1, set: {peers: b}", "The target (a-1) is a host;"),
+            List.of("target: a-9, set: {peers: b}", "(a-9)"),
             List.of("target: b/main, set: {peers: b}", "The target must be an entry"))) {
       String step = "method: [{name: x, at: 1s, action: configure, %s}]".formatted(each.get(0));
       assertThatThrownBy(() -> Stage.file(step))
