@@ -28,6 +28,9 @@ import picocli.CommandLine.Parameters;
     mixinStandardHelpOptions = true,
     sortOptions = false)
 final class WhyCommand implements Callable<Integer> {
+  /** A longer chain is preceded by a summary. */
+  private static final int STEPS_AT_A_GLANCE = 10;
+
   private static final int DROPS_SHOWN = 6;
   private static final int EVENTS_SHOWN = 8;
 
@@ -111,6 +114,14 @@ final class WhyCommand implements Callable<Integer> {
                 .formatted(
                     WhyWords.time(deed.at()), deed.name(), deed.what(), WhyWords.relation(deed)),
             8);
+      }
+      out.add("");
+    }
+    if (why.steps().size() > STEPS_AT_A_GLANCE && why.path().size() > 2) {
+      out.add(
+          "  " + paint.bold("IN SHORT") + "  " + paint.dim("(one path through the steps below)"));
+      for (int number : why.path()) {
+        wrap(out, "    → " + WhyWords.of(why.steps().get(number - 1).kind()), 8);
       }
       out.add("");
     }

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param perSecondAfter how often since
  * @param deeds what the method did until then, in order
  * @param steps the chain, from its triggers and beginnings to the changes
+ * @param path numbers of the steps on one path from a trigger to the changes; may be empty
  * @param events state changes since the first deed, by name
  * @param drops what fell since
  * @param inHandBefore requests that processes had before the first deed, by place
@@ -40,6 +41,7 @@ public record Why(
     double perSecondAfter,
     List<Deed> deeds,
     List<WhyChain.Step> steps,
+    List<Integer> path,
     Map<String, Long> events,
     Map<MessageCounts.Drop, Long> drops,
     Map<String, Long> inHandBefore,

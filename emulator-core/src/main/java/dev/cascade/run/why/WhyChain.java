@@ -126,6 +126,7 @@ public final class WhyChain {
   private final BitSet way = new BitSet();
   private final Set<Integer> toldIn = new TreeSet<>();
   private final List<Step> steps = new ArrayList<>();
+  private final List<Integer> path = new ArrayList<>();
 
   /**
    * Goes back from some turns.
@@ -148,6 +149,11 @@ public final class WhyChain {
 
   List<Step> steps() {
     return List.copyOf(steps);
+  }
+
+  /** The steps of one path from a target of the method to the violation; empty if there is none. */
+  List<Integer> path() {
+    return List.copyOf(path);
   }
 
   // ---- going back
@@ -427,6 +433,7 @@ public final class WhyChain {
     beginnings.forEach(kind -> place(kind, wanted, seen, all));
     wanted.forEach(kind -> place(kind, wanted, seen, all)); // what only a ring leads to
     Collections.reverse(all);
+    needed.forEach(kind -> path.add(1 + all.indexOf(kind)));
     for (Kind kind : all) {
       steps.add(step(all, kind, tallies.getOrDefault(kind, new Tally())));
     }

@@ -35,6 +35,7 @@ public final class WhyJson {
     }
     ArrayNode steps = json.putArray("steps");
     why.steps().forEach(step -> steps.add(step(step)));
+    put(json.putArray("path"), why.path());
     ObjectNode way = json.putObject("onTheWay");
     put(way.putObject("inHandBefore"), why.inHandBefore());
     put(way.putObject("inHand"), why.inHand());

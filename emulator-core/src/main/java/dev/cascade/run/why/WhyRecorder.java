@@ -123,6 +123,7 @@ final class WhyRecorder implements WatchedMetrics.Listener {
         rate(changes.counts().getOrDefault(seed, 0) - countBefore, untilNanos - began),
         triggers.deeds(),
         triggers.steps(),
+        triggers.path(),
         events(journal, began),
         drops(causes, hasTrigger ? before.dropped() : Map.of()),
         before.inHand(),

@@ -17,6 +17,7 @@ import java.util.List;
 final class WhyTriggers {
   private final List<Step> steps = new ArrayList<>();
   private final List<Deed> deeds = new ArrayList<>();
+  private final List<Integer> path;
 
   WhyTriggers(List<JournalEntry> done, WhyChain chain) {
     List<Deed> all = done.stream().map(entry -> deed(entry, chain)).toList();
@@ -36,6 +37,12 @@ final class WhyTriggers {
               later(deed.strikes(), before),
               later(deed.touches(), before)));
     }
+    path = new ArrayList<>(later(chain.path(), before));
+    deeds.stream()
+        .filter(
+            deed -> deed.number() > 0 && !path.isEmpty() && deed.strikes().contains(path.get(0)))
+        .findFirst()
+        .ifPresent(deed -> path.add(0, deed.number()));
     for (Step step : chain.steps()) {
       int number = step.number() + before;
       List<Integer> byState = new ArrayList<>();
@@ -66,6 +73,10 @@ final class WhyTriggers {
 
   List<Step> steps() {
     return List.copyOf(steps);
+  }
+
+  List<Integer> path() {
+    return List.copyOf(path);
   }
 
   List<Deed> deeds() {
