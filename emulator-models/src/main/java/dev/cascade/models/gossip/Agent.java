@@ -397,6 +397,11 @@ final class Agent implements Memberlist.Port {
   }
 
   @Override
+  public void resurrected() {
+    meter.resurrected();
+  }
+
+  @Override
   public void refuted() {
     meter.refuted();
   }

@@ -39,14 +39,21 @@ final class Exchanges extends AbstractBehavior<WireMessage> {
   @Override
   public Receive<WireMessage> createReceive() {
     return newReceiveBuilder()
+        .onMessage(Agent.Exchange.class, asked -> work(0, ownEntries(), Long.MAX_VALUE, asked))
         .onMessage(
-            Agent.Exchange.class,
-            asked -> work(agent.memberlist.view().size(), Long.MAX_VALUE, asked))
-        .onMessage(
-            Exchanged.class, exchanged -> work(entries(exchanged), Long.MAX_VALUE, exchanged))
+            Exchanged.class, exchanged -> work(entries(exchanged), 0, Long.MAX_VALUE, exchanged))
         .onMessage(Wire.Push.class, this::onPush)
         .onMessage(TableThread.Done.class, this::onDone)
         .build();
+  }
+
+  /**
+   * Members that writing the own table takes time for. Serf adds a status for each failed member,
+   * long after memberlist has forgotten it (LocalState, delegate.go, June 2018).
+   */
+  private int ownEntries() {
+    View view = agent.memberlist.view();
+    return agent.config.intents() ? Math.max(view.size(), view.known()) : view.size();
   }
 
   /** Members in the table that an answer brings. */
@@ -73,13 +80,13 @@ final class Exchanges extends AbstractBehavior<WireMessage> {
       env.refuse(push, "too many exchanges");
     } else {
       long untilNanos = agent.nowNanos() + agent.config.protocol().streamTimeoutNanos();
-      work(push.table().members().size() + agent.memberlist.view().size(), untilNanos, push);
+      work(push.table().members().size(), ownEntries(), untilNanos, push);
     }
     return this;
   }
 
-  /** Has a thread work on so many members, and handles the message then. */
-  private Behavior<WireMessage> work(int entries, long untilNanos, WireMessage message) {
+  /** Has a thread read and write these numbers of members, and then handles the message. */
+  private Behavior<WireMessage> work(int read, int written, long untilNanos, WireMessage message) {
     ActorRef<TableThread.Work> thread = idle.poll();
     if (thread == null) {
       thread =
@@ -87,13 +94,17 @@ final class Exchanges extends AbstractBehavior<WireMessage> {
               "table-" + ++threads,
               TableThread.spec(agent.config.timeSlice(), getContext().getSelf()));
     }
-    long nanos = entries * agent.config.entryCpu().toNanos();
-    thread.tell(new TableThread.Work(nanos, untilNanos, message));
+    long entryNanos = agent.config.entryCpu().toNanos();
+    thread.tell(
+        new TableThread.Work(
+            (read + written) * entryNanos, written * entryNanos, untilNanos, message));
+    agent.meter.exchanging(threads - idle.size());
     return this;
   }
 
   private Behavior<WireMessage> onDone(TableThread.Done done) {
     idle.push(done.thread());
+    agent.meter.exchanging(threads - idle.size());
     if (done.message() instanceof Agent.Exchange asked) {
       push(asked);
     } else if (done.message() instanceof Exchanged exchanged) {

@@ -50,6 +50,9 @@ public record GossipConfig(
             "Interval between two exchanges of whole member tables; 0s disables them. The default"
                 + " is the preset's, 30s with lan.")
         @Nullable Duration pushPullInterval,
+    @JsonPropertyDescription(
+            "Timeout of an exchange of member tables. The default is the preset's, 10s with lan.")
+        @Nullable Duration tcpTimeout,
     @JsonProperty(defaultValue = "true")
         @JsonPropertyDescription(
             "Forgets dead members after a full round of probes, as memberlist does. With false, old"
@@ -210,6 +213,7 @@ public record GossipConfig(
     requirePositive("probeInterval", probeInterval);
     requirePositive("probeTimeout", probeTimeout);
     requirePositive("gossipInterval", gossipInterval);
+    requirePositive("tcpTimeout", tcpTimeout);
     preset.requireOrder(probeInterval, probeTimeout);
     requireAtLeast(0, "indirectChecks", indirectChecks, 3);
     requireAtLeast(1, "suspicionMult", suspicionMult, 4);

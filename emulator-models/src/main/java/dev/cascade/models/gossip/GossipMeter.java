@@ -10,7 +10,6 @@ import dev.cascade.node.Metrics;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 
 /** Metrics and events of one agent. */
@@ -19,6 +18,14 @@ final class GossipMeter {
       List.of(
           MetricInfo.gauge(
               "gossip_members", "Live members in an agent's view, itself included.", "entry"),
+          MetricInfo.gauge(
+              "gossip_members_known",
+              "Live and failed members in an agent's view, as consul members lists them.",
+              "entry"),
+          MetricInfo.gauge(
+              "gossip_exchanges_open",
+              "Exchanges of member tables that an agent is reading or writing.",
+              "entry"),
           MetricInfo.gauge(
               "gossip_queue", "Members about whom an agent has news to spread.", "entry"),
           MetricInfo.gauge(
@@ -64,6 +71,10 @@ final class GossipMeter {
               "entry",
               "about"),
           MetricInfo.counter(
+              "gossip_resurrections_total",
+              "Failed members that an agent had dropped from its table and then accepted as alive again.",
+              "entry"),
+          MetricInfo.counter(
               "gossip_refutations_total",
               "Refutations by agents that heard that they are suspected or dead.",
               "entry"),
@@ -87,18 +98,23 @@ final class GossipMeter {
   private final Env<?> env;
   private final String entry;
   private final Metrics.Gauge members;
+  private final Metrics.Gauge known;
+  private final Metrics.Gauge exchanges;
   private final Metrics.Gauge queue;
   private final Metrics.Gauge health;
   private final Metrics.Counter bytes;
   private final Metrics.Counter unreadable;
   private final Metrics.Counter refutations;
+  private final Metrics.Counter resurrections;
   private final Map<Packet.Kind, Metrics.Counter> packets = new EnumMap<>(Packet.Kind.class);
   private final Map<State, ByState> byState = new EnumMap<>(State.class);
 
   private final Map<String, Metrics.Counter> suspicions = new LinkedHashMap<>(); // by entry
   private final Map<String, Metrics.Counter> failures = new LinkedHashMap<>();
 
+  private final Map<String, Metrics.Counter> drops = new LinkedHashMap<>(); // by state
   private int membersShown = -1;
+  private int knownShown = -1;
   private int queueShown = -1;
   private int healthShown = -1;
 
@@ -107,10 +123,13 @@ final class GossipMeter {
     this.entry = env.host().entry();
     Metrics metrics = env.metrics();
     this.members = metrics.gauge("gossip_members", "entry", entry);
+    this.known = metrics.gauge("gossip_members_known", "entry", entry);
+    this.exchanges = metrics.gauge("gossip_exchanges_open", "entry", entry);
     this.queue = metrics.gauge("gossip_queue", "entry", entry);
     this.health = metrics.gauge("gossip_health", "entry", entry);
     this.bytes = metrics.counter("gossip_bytes_sent_total", "entry", entry);
     this.unreadable = metrics.counter("gossip_packets_unreadable_total", "entry", entry);
+    this.resurrections = metrics.counter("gossip_resurrections_total", "entry", entry);
     this.refutations = metrics.counter("gossip_refutations_total", "entry", entry);
     for (Packet.Kind kind : Packet.Kind.values()) {
       packets.put(
@@ -124,7 +143,7 @@ final class GossipMeter {
   /** Metrics of news by the state that they report. */
   private record ByState(Metrics.Counter news, Metrics.Histogram ages) {
     static ByState of(Metrics metrics, String entry, State state) {
-      String word = state.name().toLowerCase(Locale.ROOT);
+      String word = state.word;
       return new ByState(
           metrics.counter("gossip_news_total", "entry", entry, "state", word),
           metrics.histogram("gossip_news_age_seconds", "entry", entry, "state", word));
@@ -136,6 +155,11 @@ final class GossipMeter {
     if (alive != membersShown) {
       membersShown = alive;
       members.set(alive);
+    }
+    int listed = memberlist.view().known();
+    if (listed != knownShown) {
+      knownShown = listed;
+      known.set(listed);
     }
     int queued = memberlist.queued();
     if (queued != queueShown) {
@@ -175,7 +199,12 @@ final class GossipMeter {
   }
 
   private void dropped(String state, int count) {
-    env.metrics().counter("gossip_news_dropped_total", "entry", entry, "state", state).add(count);
+    drops
+        .computeIfAbsent(
+            state,
+            word ->
+                env.metrics().counter("gossip_news_dropped_total", "entry", entry, "state", word))
+        .add(count);
   }
 
   void unreadable() {
@@ -184,6 +213,14 @@ final class GossipMeter {
 
   void refuted() {
     refutations.increment();
+  }
+
+  void resurrected() {
+    resurrections.increment();
+  }
+
+  void exchanging(int open) {
+    exchanges.set(open);
   }
 
   void exchanged(boolean isDone) {

@@ -14,6 +14,9 @@ final class Members {
     /** A member joined, failed, left or has new metadata. */
     default void changed(MemberEvent event) {}
 
+    /** A member that had failed and was forgotten counts as alive again. */
+    default void resurrected() {}
+
     /** A member did not answer this agent's probe. */
     void suspected(Address member);
 
@@ -190,6 +193,9 @@ final class Members {
     if (kind == MemberEvent.Kind.FAILED) {
       view.failed().add(row);
     } else if (news.state() == State.ALIVE) {
+      if (before == null && view.failed().contains(row)) {
+        listener.resurrected();
+      }
       view.failed().remove(row);
     }
     if (kind != null) {

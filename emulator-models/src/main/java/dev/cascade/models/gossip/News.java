@@ -2,7 +2,6 @@ package dev.cascade.models.gossip;
 
 import dev.cascade.node.Address;
 import io.soabase.recordbuilder.core.RecordBuilder;
-import java.util.Locale;
 
 /**
  * A message about a member that spreads by gossip: memberlist's alive, suspect or dead.
@@ -37,7 +36,7 @@ record News(Belief about, Address from, long bornNanos) implements Rumor {
 
   @Override
   public String word() {
-    return about.state().name().toLowerCase(Locale.ROOT);
+    return about.state().word;
   }
 
   /** Whether a member announces that it leaves. */

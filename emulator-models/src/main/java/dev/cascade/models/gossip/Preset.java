@@ -82,7 +82,7 @@ public enum Preset {
         given.forgetsDead(),
         or(given.pushPullInterval(), pushPullInterval).toNanos(),
         given.reconnectInterval().toNanos(),
-        streamTimeout.toNanos(),
+        or(given.tcpTimeout(), streamTimeout).toNanos(),
         given.detector(),
         given.metadataBytes(),
         given.intents());

@@ -1,5 +1,7 @@
 package dev.cascade.models.gossip;
 
+import java.util.Locale;
+
 /** State of a member, as another one sees it. */
 enum State {
   /** It answers, or somebody says that it does. */
@@ -7,5 +9,8 @@ enum State {
   /** It did not answer a probe; it is declared dead unless it refutes that in time. */
   SUSPECT,
   /** It was declared dead, or has left. */
-  DEAD
+  DEAD;
+
+  /** Its name in metrics. */
+  final String word = name().toLowerCase(Locale.ROOT);
 }

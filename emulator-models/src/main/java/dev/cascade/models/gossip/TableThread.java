@@ -30,10 +30,12 @@ final class TableThread extends AbstractBehavior<TableThread.Work> {
    * Work for an exchange.
    *
    * @param nanos CPU time that it takes
-   * @param untilNanos when the thread gives up, by the host's monotonic clock
+   * @param writeNanos the last part of that time, which no time-out shortens: memberlist encodes
+   *     its whole table before it touches the connection again (sendLocalState, net.go, June 2018)
+   * @param untilNanos when the connection ends, by the host's monotonic clock
    * @param message that it is for
    */
-  record Work(long nanos, long untilNanos, WireMessage message) {}
+  record Work(long nanos, long writeNanos, long untilNanos, WireMessage message) {}
 
   /** The thread is free again, and the message can be handled unless it took too long. */
   record Done(ActorRef<Work> thread, WireMessage message, boolean isInTime)
@@ -54,8 +56,8 @@ final class TableThread extends AbstractBehavior<TableThread.Work> {
     ActorRef<Work> self = getContext().getSelf();
     long left = work.nanos() - sliceNanos;
     boolean isInTime = env.monotonicNanos() <= work.untilNanos();
-    if (left > 0 && isInTime) {
-      self.tell(new Work(left, work.untilNanos(), work.message()));
+    if (left > 0 && (isInTime || left <= work.writeNanos())) {
+      self.tell(new Work(left, work.writeNanos(), work.untilNanos(), work.message()));
     } else {
       exchanges.tell(new Done(self, work.message(), isInTime));
     }

@@ -89,6 +89,11 @@ final class View {
     return size - dead;
   }
 
+  /** Live and failed members, as Serf lists them. */
+  int known() {
+    return alive() + failed.size();
+  }
+
   /** Those who died without a leave and have not returned. */
   Failed failed() {
     return failed;
