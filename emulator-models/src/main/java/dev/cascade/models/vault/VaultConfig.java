@@ -29,9 +29,13 @@ public record VaultConfig(
         boolean sealed,
     @JsonProperty(defaultValue = "seal")
         @JsonPropertyDescription(
-            "Reaction of a server that has acquired the lock but cannot read its keys: seal itself,"
-                + " or retry. The default is Vault's (vault/core.go, later vault/ha.go).")
+            "Reaction of a server that has acquired the lock but cannot read its keys or leases:"
+                + " seal itself, or retry. The default is Vault's (vault/core.go, later vault/ha.go).")
         OnReloadError onReloadError,
+    @JsonProperty(defaultValue = "0")
+        @JsonPropertyDescription(
+            "Number of leases in storage, which a server reads when it has become active. Tokens created during the run do not add to it.")
+        int leases,
     @JsonProperty(defaultValue = "{}")
         @JsonPropertyDescription("Lock that makes one of the servers active.")
         LockConfig lock,
@@ -70,6 +74,10 @@ public record VaultConfig(
               + ") must be 1 to the keyShares ("
               + keyShares
               + "). Maybe 3 of 5?");
+    }
+    if (leases < 0) {
+      throw new IllegalArgumentException(
+          "The leases (" + leases + ") cannot be negative. Maybe 2000?");
     }
     if (openRequests < 1) {
       throw new IllegalArgumentException(

@@ -46,7 +46,7 @@ final class VaultMeter {
           new EventInfo(
               "vault-sealed",
               List.of("entry"),
-              "A server could not read its keys and sealed itself."),
+              "A server could not read its keys or leases and sealed itself."),
           new EventInfo("vault-unsealed", List.of("entry"), "Operators unsealed a server."),
           new EventInfo(
               "vault-unseal-failed",

@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  *          it has the lock, and a read of its keys failed sealed, or standby without the lock
  *          it has the lock, and another step failed       standby without the lock
  * active   the lock is lost                               standby
+ *          a read of its leases failed                    sealed, or standby without the lock
  * any      the process starts again                       sealed
  * </pre>
  */
@@ -93,6 +94,7 @@ final class VaultServer extends AbstractBehavior<WireMessage> {
   private final KeyShares shares;
   private State state = State.SEALED;
   private @Nullable Address active;
+  private @Nullable LeaseRestore restore;
   private boolean isActivating;
   private boolean isLockLost;
   private int open;
@@ -319,6 +321,9 @@ final class VaultServer extends AbstractBehavior<WireMessage> {
       meter.activated();
       if (isLockLost) {
         stepDown();
+      } else {
+        restore = new LeaseRestore(storage, config.leases(), this::onRestoreFailed);
+        restore.start();
       }
       return;
     }
@@ -346,6 +351,17 @@ final class VaultServer extends AbstractBehavior<WireMessage> {
     }
   }
 
+  private void onRestoreFailed() {
+    if (config.onReloadError() == VaultConfig.OnReloadError.SEAL) {
+      lock.unlock();
+      meter.deposed();
+      become(State.SEALED);
+      meter.sealed();
+    } else {
+      stepDown();
+    }
+  }
+
   /** It keeps its keys in memory, removes its address, and queues for the lock again. */
   private void stepDown() {
     become(State.STANDBY);
@@ -360,6 +376,10 @@ final class VaultServer extends AbstractBehavior<WireMessage> {
   }
 
   private void become(State next) {
+    if (restore != null) {
+      restore.stop();
+      restore = null;
+    }
     state = next;
     meter.show(state == State.SEALED, state == State.ACTIVE);
   }
