@@ -250,7 +250,7 @@ final class ApiServer extends AbstractBehavior<ApiServer.Command> {
     ClusterView view = state.view();
     env.disk(Disk.Lifetime.MACHINE).write(ETCD, view);
     env.metrics().gauge("kubernetes_nodes_ready").set(view.readyNodes());
-    env.metrics().gauge("kubernetes_pods_pending").set(view.pending().size());
+    env.metrics().gauge("kubernetes_pods_pending").set(state.pendingPods());
     List<KubeProxy.Service> changed = new ArrayList<>();
     for (KubeProxy.Service service : allServices()) {
       if (!service.endpoints().equals(told.put(service.name(), service.endpoints()))) {

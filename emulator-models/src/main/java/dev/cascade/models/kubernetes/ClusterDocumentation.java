@@ -46,6 +46,11 @@ final class ClusterDocumentation {
             "Machines that the cluster autoscaler gave back.",
             "group"),
         MetricInfo.counter(
+            "kubelet_pods_ended_total",
+            "Deleted pods that ended, by what had started: nothing, sidecars alone, or the program.",
+            "service",
+            "started"),
+        MetricInfo.counter(
             "kubelet_probes_total", "Probes that ended: successful or failed.", "probe", "result"),
         MetricInfo.counter(
             "kubelet_container_restarts_total",

@@ -8,7 +8,6 @@ import dev.cascade.models.kubernetes.ClusterView.Taint;
 import dev.cascade.node.Address;
 import java.util.ArrayList;
 import java.util.EnumSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,7 +21,7 @@ final class ClusterState {
   private final Map<String, Integer> created = new TreeMap<>();
   private final Map<String, Integer> rollouts = new TreeMap<>();
   private final Map<String, Node> nodes = new TreeMap<>();
-  private final Map<String, Pod> pods = new LinkedHashMap<>();
+  private final PodTable pods = new PodTable();
   private long revision;
 
   ClusterState(List<DeploymentConfig> deployments) {
@@ -41,7 +40,7 @@ final class ClusterState {
     created.putAll(kept.created());
     rollouts.putAll(kept.rollouts());
     kept.nodes().forEach(node -> nodes.put(node.name(), node));
-    kept.pods().forEach(pod -> pods.put(pod.name(), pod));
+    kept.pods().forEach(pods::put);
   }
 
   ClusterView view() {
@@ -51,7 +50,7 @@ final class ClusterState {
         new TreeMap<>(created),
         new TreeMap<>(rollouts),
         List.copyOf(nodes.values()),
-        List.copyOf(pods.values()));
+        pods.all());
   }
 
   long revision() {
@@ -92,7 +91,6 @@ final class ClusterState {
       int number = created.merge(deployment, 1, Integer::sum);
       String name = deployment + "-" + number;
       pods.put(
-          name,
           new Pod(
               name,
               deployment,
@@ -109,17 +107,17 @@ final class ClusterState {
   void deletePod(String pod) {
     Pod known = pods.get(pod);
     if (known != null && known.isPending()) {
-      pods.remove(pod);
+      pods.remove(known);
       revision++;
-    } else {
-      updatePods(one -> one.name().equals(pod) ? terminating(one) : one);
+    } else if (known != null) {
+      update(known, ClusterState::terminating);
     }
   }
 
   /** Deletes all pods of a node; false if none was left to delete. */
   boolean evictPods(String node) {
     long before = revision;
-    updatePods(pod -> node.equals(pod.node()) ? terminating(pod) : pod);
+    updatePods(node, ClusterState::terminating);
     return revision != before;
   }
 
@@ -130,8 +128,7 @@ final class ClusterState {
     if (known == null || !known.isPending() || target == null || !target.isSchedulable()) {
       return false;
     }
-    pods.put(
-        pod, new Pod(pod, known.deployment(), known.cores(), node, false, false, known.rollout()));
+    pods.put(new Pod(pod, known.deployment(), known.cores(), node, false, false, known.rollout()));
     revision++;
     return true;
   }
@@ -163,19 +160,16 @@ final class ClusterState {
     }
     Condition condition = status.problem() == null ? Condition.READY : Condition.NOT_READY;
     nodes.put(name, new Node(before.machine(), status.number(), condition, before.taints()));
-    boolean anyGone =
-        pods.values()
-            .removeIf(
-                pod ->
-                    name.equals(pod.node())
-                        && pod.terminating()
-                        && !status.pods().contains(pod.name()));
-    updatePods(
-        pod ->
-            name.equals(pod.node()) && !pod.terminating()
-                ? withReady(
-                    pod, condition == Condition.READY && status.readyPods().contains(pod.name()))
-                : pod);
+    boolean anyGone = false;
+    for (Pod pod : pods.on(name)) {
+      if (!pod.terminating()) {
+        boolean isReady = condition == Condition.READY && status.readyPods().contains(pod.name());
+        update(pod, known -> withReady(known, isReady));
+      } else if (!status.pods().contains(pod.name())) {
+        pods.remove(pod);
+        anyGone = true;
+      }
+    }
     boolean isOther = before.condition() != condition;
     if (anyGone || isOther) {
       revision++;
@@ -196,7 +190,7 @@ final class ClusterState {
       return false;
     }
     update(new Node(known.machine(), lastReport, Condition.UNKNOWN, known.taints()));
-    updatePods(pod -> node.equals(pod.node()) ? withReady(pod, false) : pod);
+    updatePods(node, pod -> withReady(pod, false));
     return true;
   }
 
@@ -228,7 +222,7 @@ final class ClusterState {
     if (nodes.remove(node) == null) {
       return false;
     }
-    pods.values().removeIf(pod -> node.equals(pod.node()));
+    pods.on(node).forEach(pods::remove);
     revision++;
     return true;
   }
@@ -241,23 +235,25 @@ final class ClusterState {
 
   /** Where a service's requests may go. */
   List<Address> endpoints(String service) {
-    return pods.values().stream()
-        .filter(pod -> pod.deployment().equals(service) && pod.ready())
-        .flatMap(pod -> pod.address().stream())
-        .toList();
+    return pods.endpoints(service);
+  }
+
+  /** Number of pods that wait for a node. */
+  int pendingPods() {
+    return pods.pending();
   }
 
   /** What a node should run. */
   List<PodSpec> podsOn(String node) {
     List<PodSpec> specs = new ArrayList<>();
-    for (Pod pod : pods.values()) {
+    for (Pod pod : pods.on(node)) {
       DeploymentConfig deployment = deployments.get(pod.deployment());
-      if (node.equals(pod.node()) && !pod.terminating() && deployment != null) {
-        int number = Integer.parseInt(pod.name().substring(deployment.name().length() + 1));
+      if (!pod.terminating() && deployment != null) {
+
         specs.add(
             new PodSpec(
                 pod.name(),
-                number <= deployment.replicas(),
+                PodSpec.number(pod.name()) <= deployment.replicas(),
                 deployment,
                 deployment.calledOf(deployments.keySet())));
       }
@@ -265,15 +261,16 @@ final class ClusterState {
     return specs;
   }
 
-  private void updatePods(UnaryOperator<Pod> update) {
-    pods.replaceAll(
-        (name, pod) -> {
-          Pod after = update.apply(pod);
-          if (!after.equals(pod)) {
-            revision++;
-          }
-          return after;
-        });
+  private void updatePods(String node, UnaryOperator<Pod> change) {
+    pods.on(node).forEach(pod -> update(pod, change));
+  }
+
+  private void update(Pod pod, UnaryOperator<Pod> change) {
+    Pod after = change.apply(pod);
+    if (!after.equals(pod)) {
+      pods.put(after);
+      revision++;
+    }
   }
 
   private void update(Node node) {

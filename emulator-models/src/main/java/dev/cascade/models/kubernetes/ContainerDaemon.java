@@ -155,7 +155,9 @@ final class ContainerDaemon extends AbstractBehavior<WireMessage> {
     if (call instanceof ReadLines read) {
       return config.readLine().multipliedBy(read.lines());
     } else if (call instanceof RuntimeCall.Start start) {
-      return start.pulls() ? config.start().plus(config.pull()) : config.start();
+      // An image stays, even if the kubelet had given up the call that fetched it.
+      boolean pulls = start.hasOwnImage() && !containers.contains(start.container());
+      return pulls ? config.start().plus(config.pull()) : config.start();
     } else if (call instanceof RuntimeCall.Stop stop) {
       return config.stop().multipliedBy(stop.containers().size());
     } else if (call instanceof RuntimeCall.Inspect pod) {

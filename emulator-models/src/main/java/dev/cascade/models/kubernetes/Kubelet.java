@@ -359,7 +359,7 @@ final class Kubelet extends AbstractBehavior<Kubelet.Command> {
     if (logs != null && !env.control().isRunning(LogAgent.PROCESS)) {
       env.control().start(LogAgent.PROCESS, programs.logAgent(logs));
     }
-    env.control().start(process(pod.spec.name()), programs.program(pod.spec));
+    env.control().start(pod.process, programs.program(pod.spec));
     began(pod);
     keep();
   }
@@ -367,6 +367,7 @@ final class Kubelet extends AbstractBehavior<Kubelet.Command> {
   /** The program listens. */
   private void began(LocalPod pod) {
     pod.running = true;
+    pod.hasListened = true;
     for (SidecarConfig sidecar : pod.spec.sidecars()) {
       String process = sidecar.process(pod.spec.name());
       if (sidecar.waits() && !env.control().isRunning(process)) {
@@ -455,6 +456,10 @@ final class Kubelet extends AbstractBehavior<Kubelet.Command> {
     if (pod != null) {
       kill(pod.spec);
       keep();
+      env.metrics()
+          .counter(
+              "kubelet_pods_ended_total", "service", pod.spec.service(), "started", pod.progress())
+          .increment();
       if (pod.running) {
         env.event("pod-stopped", "pod", name);
       }
@@ -532,7 +537,7 @@ final class Kubelet extends AbstractBehavior<Kubelet.Command> {
 
   /** The process that a pod's container is now. */
   private static String runs(LocalPod pod) {
-    return pod.startingUp ? pod.spec.startupProcess() : process(pod.spec.name());
+    return pod.startingUp ? pod.spec.startupProcess() : pod.process;
   }
 
   private Behavior<Command> onStatusDue(StatusDue due) {

@@ -7,6 +7,10 @@ import org.apache.pekko.actor.typed.ActorRef;
 /** A pod as its kubelet knows it. */
 final class LocalPod {
   final PodSpec spec;
+
+  /** The process of its program. */
+  final String process;
+
   final RestartBackoff backoff;
   final List<ActorRef<Prober.Command>> probers = new ArrayList<>();
 
@@ -25,14 +29,14 @@ final class LocalPod {
   /** Whether the node's daemon is starting one; its end waits for that. */
   boolean starting;
 
-  /** Whether the node has the image of its program. */
-  boolean hasImage;
-
   /** Whether its program works before it listens. */
   boolean startingUp;
 
   /** Whether its startup probe has succeeded. */
   boolean isPastStartupProbe;
+
+  /** Whether its program has ever listened. */
+  boolean hasListened;
 
   boolean running;
   boolean ready;
@@ -48,8 +52,17 @@ final class LocalPod {
 
   LocalPod(PodSpec spec, NodeConfig config, long nowNanos) {
     this.spec = spec;
+    this.process = Kubelet.process(spec.name());
     this.arrivedNanos = nowNanos;
     this.backoff = new RestartBackoff(config.restartBackoff(), config.restartBackoffMax());
+  }
+
+  /** How far its start has come, as metrics call it. */
+  String progress() {
+    if (hasListened) {
+      return "program";
+    }
+    return started > 0 ? "sidecars" : "nothing";
   }
 
   /** Whether nothing is left to start. */

@@ -66,19 +66,12 @@ final class PodRuntime {
   void startNext(LocalPod pod, Function<Boolean, Kubelet.Command> whenDone) {
     String container = pod.spec.processes().get(pod.started);
     boolean isProgram = pod.started == pod.spec.sidecars().size();
-    boolean pulls = isProgram && !pod.hasImage;
-    ask(
-        pod,
-        to -> new RuntimeCall.Start(container, pulls, to),
-        isDone -> {
-          pod.hasImage |= isProgram && isDone;
-          return whenDone.apply(isDone);
-        });
+    ask(pod, to -> new RuntimeCall.Start(container, isProgram, to), whenDone);
   }
 
   /** Tells the daemon of a pod that has been running all along. */
   void adopt(LocalPod pod) {
-    pod.hasImage = true;
+
     env.send(daemon, new ContainerDaemon.Running(pod.spec.processes()));
   }
 

@@ -21,8 +21,13 @@ record PodSpec(String name, boolean isOld, DeploymentConfig template, List<Strin
     return template.name();
   }
 
+  /** The number at the end of a pod's name: a deployment counts its pods from 1. */
+  static int number(String pod) {
+    return Integer.parseInt(pod, pod.lastIndexOf('-') + 1, pod.length(), 10);
+  }
+
   List<SidecarConfig> sidecars() {
-    return template.sidecars();
+    return template.sidecars().stream().filter(sidecar -> sidecar.isIn(number(name))).toList();
   }
 
   /** The process that does the program's work before it listens. */

@@ -19,9 +19,9 @@ sealed interface RuntimeCall extends WireRequest {
   /**
    * Create and start a container.
    *
-   * @param pulls whether its image has to be fetched
+   * @param hasOwnImage whether its first start has to fetch an image
    */
-  record Start(String container, boolean pulls, ReplyTo replyTo) implements RuntimeCall {}
+  record Start(String container, boolean hasOwnImage, ReplyTo replyTo) implements RuntimeCall {}
 
   /** Stop and remove the containers of a pod. */
   record Stop(String pod, List<String> containers, ReplyTo replyTo) implements RuntimeCall {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.models.gossip.GossipConfig;
 import dev.cascade.models.shipper.ShipperConfig;
+import dev.cascade.node.Ratio;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +30,15 @@ public record SidecarConfig(
         @JsonPropertyDescription(
             "Whether the agent leaves its pool when its pod ends, instead of falling silent. The pod"
                 + " ends 10 s later for it.")
-        boolean leaves) {
+        boolean leaves,
+    @JsonProperty(defaultValue = "100%")
+        @JsonPropertyDescription(
+            "Share of the deployment's pods that have this sidecar: with 10%, every tenth one created.")
+        Ratio share) {
+
+  /** Keeps a product that should be whole, such as 100 * 0.29, from being rounded down. */
+  private static final double ROUNDING = 1e-9;
+
   public SidecarConfig {
     services = List.copyOf(services);
     if ((consul == null) == (shipper == null)) {
@@ -40,6 +49,11 @@ public record SidecarConfig(
       throw new IllegalArgumentException(
           "A shipper is in no pool that it could leave. Maybe leave out leaves: true?");
     }
+  }
+
+  /** Whether the pod with this number, counted from 1, has the sidecar. */
+  boolean isIn(int pod) {
+    return (long) (pod * share.value() + ROUNDING) > (long) ((pod - 1) * share.value() + ROUNDING);
   }
 
   /** Its name in its pod. */

@@ -75,6 +75,39 @@ class SidecarScenarioTest {
     }
   }
 
+  @Test
+  void aSidecarWithAShareRunsInThatShareOfThePods() {
+    String quarter = SCENARIO.formatted("{}").replace("[shop/web]", "[shop/web], share: 25%");
+    try (Emulation run = start(quarter, 1)) {
+      run.advanceTo(Duration.ofSeconds(110));
+
+      assertThat(value(run, "max(gauge('gossip_members{entry=\"consul\"}'))")).isEqualTo(3 + 8 / 4);
+      assertThat(value(run, "gauge('kubernetes_service_endpoints')")).isEqualTo(8);
+    }
+  }
+
+  /** The two new pods are deleted a minute later, with four of the old ones. */
+  @Test
+  void podsThatEndAreCountedByWhatHadStarted() {
+    try (Emulation run = start("{pull: 90s}")) {
+      run.runToEnd();
+
+      assertThat(value(run, "total('kubelet_pods_ended_total{started=\"sidecars\"}')"))
+          .isEqualTo(2);
+      assertThat(value(run, "total('kubelet_pods_ended_total{started=\"program\"}')")).isEqualTo(4);
+    }
+  }
+
+  /** The first call gives up after 20 s; the image is there at 25 s, before the back-off ends. */
+  @Test
+  void anImageIsFetchedOnceEvenIfTheKubeletGaveUpItsCall() {
+    try (Emulation run = start("{pull: 25s, callTimeout: 20s}")) {
+      run.advanceTo(Duration.ofSeconds(110));
+
+      assertThat(value(run, "gauge('kubernetes_service_endpoints')")).isEqualTo(8);
+    }
+  }
+
   /** An agent runs and joins while the daemon has no time yet to start the program. */
   @Test
   void anAgentJoinsBeforeItsProgramStarts() {
