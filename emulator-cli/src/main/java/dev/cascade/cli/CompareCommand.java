@@ -37,6 +37,6 @@ final class CompareCommand implements Callable<Integer> {
             ? file.mitigations().stream().map(Mitigation::name).toList()
             : how.mitigations();
     names.forEach(name -> choices.add(List.of(name)));
-    return Variants.of(file, choices, how.seedsOf(base)).run(which, how, output).code;
+    return VariantRuns.of(file, choices, how.seedsOf(base)).run(which, how, output).code;
   }
 }

@@ -20,7 +20,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Very many runs at once, here and in other JVMs. Unlike {@link Batch} it sets each up when its
+ * Very many runs at once, here and in other JVMs. Unlike {@link RunBatch} it sets each up when its
  * turn comes and forgets it once it was looked at, so that only those under way take memory. The
  * first Ctrl-C ends those, and lets no other begin.
  */

@@ -72,7 +72,7 @@ final class ExperimentRuns {
     SavedRun.Page page = how.page();
     Telling telling = new Telling(emulations.size());
     List<Done> answers =
-        new Batch(emulations, how.pool(output))
+        new RunBatch(emulations, how.pool(output))
             .run(
                 (emulation, turn) -> {
                   Scenario scenario = emulation.scenario();

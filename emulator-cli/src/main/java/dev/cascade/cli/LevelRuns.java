@@ -1,9 +1,9 @@
 package dev.cascade.cli;
 
-import dev.cascade.cli.sweep.Level;
 import dev.cascade.cli.sweep.Levels;
-import dev.cascade.cli.sweep.Outcome;
 import dev.cascade.cli.sweep.Point;
+import dev.cascade.cli.sweep.RunOutcome;
+import dev.cascade.cli.sweep.SweptValue;
 import dev.cascade.engine.RunFailure;
 import dev.cascade.property.Result;
 import dev.cascade.run.Emulation;
@@ -69,8 +69,8 @@ final class LevelRuns {
   }
 
   /** All levels over all seeds; those that no run was made of are left out. */
-  List<Point> points(List<Levels> varied, List<List<Level>> combinations) {
-    List<List<Outcome>> found =
+  List<Point> points(List<Levels> varied, List<List<SweptValue>> combinations) {
+    List<List<RunOutcome>> found =
         outcomes(
             combinations.stream().map(levels -> settings(which, varied, levels)).toList(),
             LevelRuns::outcome);
@@ -84,7 +84,8 @@ final class LevelRuns {
   }
 
   /** What was typed, each range replaced by one of its values. */
-  static List<String> settings(ScenarioOptions which, List<Levels> varied, List<Level> levels) {
+  static List<String> settings(
+      ScenarioOptions which, List<Levels> varied, List<SweptValue> levels) {
     List<String> settings = new ArrayList<>();
     int next = 0;
     for (String setting : which.settings) {
@@ -199,7 +200,7 @@ final class LevelRuns {
   }
 
   /** What a run showed in short. */
-  static Outcome outcome(RunResult result) {
+  static RunOutcome outcome(RunResult result) {
     Map<String, Result> properties =
         result.findings().properties().stream()
             .collect(
@@ -208,7 +209,7 @@ final class LevelRuns {
                     verdict -> verdict.result().result(),
                     (one, other) -> one,
                     LinkedHashMap::new));
-    return new Outcome(
+    return new RunOutcome(
         result.scenario().timing().seed(),
         result.end().ending().word(),
         result.end().ending().isWhole(),

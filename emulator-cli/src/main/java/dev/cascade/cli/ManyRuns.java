@@ -16,7 +16,7 @@ final class ManyRuns {
       paramLabel = "SEEDS",
       converter = Counted.class,
       description = "How many runs of each kind: 10 is 1..10; also 3..8 or 3,5,8. Default: 5.")
-  Seeds seeds = Counted.upTo(5);
+  SeedList seeds = Counted.upTo(5);
 
   @Mixin private MitigationsOption mitigations = new MitigationsOption();
 
@@ -53,17 +53,17 @@ final class ManyRuns {
   }
 
   /** Here a number alone is how many seeds, not which. */
-  static final class Counted implements ITypeConverter<Seeds> {
+  static final class Counted implements ITypeConverter<SeedList> {
     @Override
-    public Seeds convert(String text) {
+    public SeedList convert(String text) {
       if (!text.matches("[0-9]{1,18}")) {
-        return new Seeds.Converter().convert(text.replaceFirst(",$", ""));
+        return new SeedList.Converter().convert(text.replaceFirst(",$", ""));
       }
-      return new Seeds.Converter().convert("1.." + (text.matches("0+") ? "0" : text));
+      return new SeedList.Converter().convert("1.." + (text.matches("0+") ? "0" : text));
     }
 
-    static Seeds upTo(int count) {
-      return new Seeds(LongStream.rangeClosed(1, count).boxed().toList());
+    static SeedList upTo(int count) {
+      return new SeedList(LongStream.rangeClosed(1, count).boxed().toList());
     }
   }
 }

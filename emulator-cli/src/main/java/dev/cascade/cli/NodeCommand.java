@@ -2,8 +2,8 @@ package dev.cascade.cli;
 
 import dev.cascade.cluster.Cluster;
 import dev.cascade.cluster.ClusterException;
+import dev.cascade.cluster.ClusterKey;
 import dev.cascade.cluster.ClusterSettings;
-import dev.cascade.cluster.Keys;
 import dev.cascade.run.EmulationWorker;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -77,7 +77,7 @@ final class NodeCommand implements Callable<Integer> {
   }
 
   private void makeKeys(Path folder) {
-    Keys.make(folder);
+    ClusterKey.make(folder);
     PrintWriter out = spec.commandLine().getOut();
     out.println("Keys are in " + folder + ". Copy this folder to each machine of the cluster:");
     out.println("  scp -rp " + folder + " MACHINE:");

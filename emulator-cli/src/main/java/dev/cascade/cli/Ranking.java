@@ -57,11 +57,12 @@ final class Ranking {
   /** Ranks variants by their runs, of one or more seeds. */
   Ranking(Map<String, List<Answer.Remedy>> variants) {
     this.ofUsers =
-        variants.getOrDefault(Variants.BASE, all(variants)).stream().anyMatch(Ranking::hurtsUsers);
+        variants.getOrDefault(VariantRuns.BASE, all(variants)).stream()
+            .anyMatch(Ranking::hurtsUsers);
     List<Row> all = new ArrayList<>();
     variants.forEach((name, runs) -> all.add(row(name, runs)));
     this.base =
-        all.stream().filter(row -> row.variant().equals(Variants.BASE)).findFirst().orElse(null);
+        all.stream().filter(row -> row.variant().equals(VariantRuns.BASE)).findFirst().orElse(null);
     all.sort(
         Comparator.comparingLong((Row row) -> Math.round(row.felt().mean() / STEP))
             .thenComparing(Row::lasted, Comparator.nullsLast(Comparator.naturalOrder())));

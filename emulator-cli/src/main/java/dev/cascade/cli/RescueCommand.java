@@ -56,7 +56,7 @@ final class RescueCommand implements Callable<Integer> {
       paramLabel = "SEEDS",
       converter = ManyRuns.Counted.class,
       description = "How many runs of each moment: 10 is 1..10; also 3..8 or 3,5,8. Default: 3.")
-  Seeds seeds = ManyRuns.Counted.upTo(3);
+  SeedList seeds = ManyRuns.Counted.upTo(3);
 
   @Option(
       names = "--from",
@@ -83,7 +83,7 @@ final class RescueCommand implements Callable<Integer> {
 
   /** The question: which futures are run, and when one counts as recovered. */
   private record Question(
-      ScenarioFile file, Duration from, Duration until, Duration within, Recovery recovery) {
+      ScenarioFile file, Duration from, Duration until, Duration within, RecoveryCheck recovery) {
     Scenario future(Remedy remedy, Duration at) {
       return file.applied(remedy, at, at.plus(within));
     }
@@ -138,14 +138,15 @@ final class RescueCommand implements Callable<Integer> {
               .formatted(TypedTime.words(last), TypedTime.words(first)));
     }
     Duration patience = within == null ? end.dividedBy(4) : TypedTime.of(within);
-    var violated = Recovery.violated(scenario, results);
+    var violated = RecoveryCheck.violated(scenario, results);
     if (violated.isEmpty() && !isHurt(run, scenario)) {
       throw new UsageException(
           ("There is nothing to rescue in %s: no property was violated that could be true again,"
                   + " and no more than 1 %% of the users' requests failed. Maybe another run?")
               .formatted(run.path()));
     }
-    return new Question(file, first, last, patience, new Recovery(violated, patience.dividedBy(4)));
+    return new Question(
+        file, first, last, patience, new RecoveryCheck(violated, patience.dividedBy(4)));
   }
 
   private static boolean isHurt(RunFolder run, Scenario scenario) {

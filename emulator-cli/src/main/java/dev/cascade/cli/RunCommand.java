@@ -59,7 +59,7 @@ final class RunCommand implements Callable<Integer> {
             "--what-helps is about one run. Maybe compare over all seeds: ./cascade compare %s --seeds %d..%d"
                 .formatted(which.typed(), seeds.get(0), seeds.get(seeds.size() - 1)));
       }
-      return Variants.of(file, List.of(how.mitigations()), seeds).run(which, how, output).code;
+      return VariantRuns.of(file, List.of(how.mitigations()), seeds).run(which, how, output).code;
     }
     return one(file, Emulation.of(file, how.mitigations(), seeds.get(0), how.schedule)).code;
   }
@@ -77,7 +77,7 @@ final class RunCommand implements Callable<Integer> {
     try (Jvms jvms = how.jvms(output)) {
       emulation.jvms(jvms);
       kept =
-          new Batch(List.of(emulation), RunPool.here(1))
+          new RunBatch(List.of(emulation), RunPool.here(1))
               .run(
                   (one, turn) -> {
                     RunFolder.Begun begun = how.begin(scenario);

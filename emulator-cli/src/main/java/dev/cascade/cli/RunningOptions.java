@@ -23,9 +23,9 @@ final class RunningOptions {
   @Option(
       names = "--seeds",
       paramLabel = "SEEDS",
-      converter = Seeds.Converter.class,
+      converter = SeedList.Converter.class,
       description = "Several runs: 1..20 or 3,5,8.")
-  @Nullable Seeds seeds;
+  @Nullable SeedList seeds;
 
   @Option(
       names = "--schedule",

@@ -3,8 +3,8 @@ package dev.cascade.cli;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.cascade.cli.sweep.Effect;
-import dev.cascade.cli.sweep.Outcome;
 import dev.cascade.cli.sweep.Point;
+import dev.cascade.cli.sweep.RunOutcome;
 import dev.cascade.run.RunJson;
 import dev.cascade.run.folder.RunFolder;
 import dev.cascade.scenario.GuessedValue;
@@ -142,7 +142,7 @@ final class SensitivityCommand implements Callable<Integer> {
     if (possible.isEmpty()) {
       return effects; // there is nothing to set the base against
     }
-    List<List<Outcome>> outcomes = runs.outcomes(settings, LevelRuns::outcome);
+    List<List<RunOutcome>> outcomes = runs.outcomes(settings, LevelRuns::outcome);
     Point base = new Point(List.of(), outcomes.get(0));
     for (int i = 0; i < possible.size(); i++) {
       Change change = possible.get(i);

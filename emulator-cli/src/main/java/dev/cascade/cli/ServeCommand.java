@@ -91,13 +91,13 @@ final class ServeCommand implements Callable<Integer> {
     Map<String, List<Answer.Remedy>> variants = new LinkedHashMap<>(runs);
     List<Answer.Remedy> base = variants.remove(Drill.NOBODY);
     if (base != null) {
-      variants.put(Variants.BASE, base);
+      variants.put(VariantRuns.BASE, base);
     }
     Ranking ranking = new Ranking(variants);
     List<List<String>> table = new ArrayList<>();
     table.add(List.of("run", ranking.heading(), "lasted"));
     for (Ranking.Row row : ranking.rows()) {
-      String name = row.variant().equals(Variants.BASE) ? Drill.NOBODY : row.variant();
+      String name = row.variant().equals(VariantRuns.BASE) ? Drill.NOBODY : row.variant();
       table.add(List.of(name, Ranking.felt(row), Ranking.lasted(row)));
     }
     return table;

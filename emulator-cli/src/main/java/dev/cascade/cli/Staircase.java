@@ -1,9 +1,9 @@
 package dev.cascade.cli;
 
-import dev.cascade.cli.sweep.Level;
 import dev.cascade.cli.sweep.Levels;
-import dev.cascade.cli.sweep.Outcome;
 import dev.cascade.cli.sweep.Point;
+import dev.cascade.cli.sweep.RunOutcome;
+import dev.cascade.cli.sweep.SweptValue;
 import dev.cascade.metrics.Readings;
 import dev.cascade.metrics.SeriesStore;
 import dev.cascade.models.load.LoadConfig;
@@ -35,12 +35,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class Staircase {
   private final Scenario base;
-  private final List<Level> levels;
+  private final List<SweptValue> levels;
   private final Duration hold;
   private final Map<String, List<Rate>> rates;
 
   private Staircase(
-      Scenario base, List<Level> levels, Duration hold, Map<String, List<Rate>> rates) {
+      Scenario base, List<SweptValue> levels, Duration hold, Map<String, List<Rate>> rates) {
     this.base = base;
     this.levels = levels;
     this.hold = hold;
@@ -154,21 +154,21 @@ final class Staircase {
   }
 
   /** A run's steps, up and down; the highest is in both. */
-  record Ways(List<Outcome> up, List<Outcome> down) {}
+  record Ways(List<RunOutcome> up, List<RunOutcome> down) {}
 
   /** What a run showed at the end of each level. */
   Ways look(RunResult result) {
     Vocabulary words = MetricVocabulary.vocabulary(result.scenario());
-    List<Outcome> all = new ArrayList<>();
+    List<RunOutcome> all = new ArrayList<>();
     for (int step = 0; step < 2 * levels.size() - 1; step++) {
       all.add(outcome(result, words, step));
     }
-    List<Outcome> down = new ArrayList<>(all.subList(levels.size() - 1, all.size()));
+    List<RunOutcome> down = new ArrayList<>(all.subList(levels.size() - 1, all.size()));
     Collections.reverse(down);
     return new Ways(all.subList(0, levels.size()), down);
   }
 
-  private Outcome outcome(RunResult result, Vocabulary words, int step) {
+  private RunOutcome outcome(RunResult result, Vocabulary words, int step) {
     SeriesStore store = result.recording().series();
     long end = hold.toNanos() * (step + 1);
     boolean reached = result.end().virtualTime().toNanos() >= end;
@@ -187,7 +187,7 @@ final class Staircase {
             (name, text) ->
                 measurements.put(
                     name, Expression.number(text, words).measureOrNull(readings, tick)));
-    return new Outcome(
+    return new RunOutcome(
         result.scenario().timing().seed(),
         result.end().ending().word(),
         reached,

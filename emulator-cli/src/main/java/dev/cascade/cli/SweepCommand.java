@@ -3,10 +3,10 @@ package dev.cascade.cli;
 import dev.cascade.cli.report.SweepPage;
 import dev.cascade.cli.sweep.Edge;
 import dev.cascade.cli.sweep.EdgeSearch;
-import dev.cascade.cli.sweep.Level;
 import dev.cascade.cli.sweep.Levels;
 import dev.cascade.cli.sweep.Point;
 import dev.cascade.cli.sweep.Sweep;
+import dev.cascade.cli.sweep.SweptValue;
 import dev.cascade.node.Suggestion;
 import dev.cascade.property.PropertySpec;
 import dev.cascade.property.Result;
@@ -91,7 +91,7 @@ final class SweepCommand implements Callable<Integer> {
   public Integer call() {
     List<Levels> varied = varied();
     // At its first value each scenario says what measurements and properties there are.
-    List<Level> first = varied.stream().map(levels -> start(levels)).toList();
+    List<SweptValue> first = varied.stream().map(levels -> start(levels)).toList();
     Scenario scenario = scenario(varied, first);
     requireKnown("measurement", measures, scenario.measurements().keySet());
     List<String> properties = properties(scenario);
@@ -106,12 +106,12 @@ final class SweepCommand implements Callable<Integer> {
     }
   }
 
-  private Scenario scenario(List<Levels> varied, List<Level> levels) {
+  private Scenario scenario(List<Levels> varied, List<SweptValue> levels) {
     ScenarioFile file = which.with(LevelRuns.settings(which, varied, levels)).read(output);
     return file.scenario(how.mitigations());
   }
 
-  private static Level start(Levels levels) {
+  private static SweptValue start(Levels levels) {
     return levels.hasStep() ? levels.all().get(0) : levels.coarse().get(0);
   }
 
@@ -232,7 +232,7 @@ final class SweepCommand implements Callable<Integer> {
       gridRuns = levels.gridOf(finest(points, properties, levels)) * seeds;
       planned = runs.done();
     } else {
-      List<List<Level>> combinations = combinations(varied);
+      List<List<SweptValue>> combinations = combinations(varied);
       points = runs.points(varied, combinations);
       planned = (long) combinations.size() * seeds;
     }
@@ -252,15 +252,15 @@ final class SweepCommand implements Callable<Integer> {
         finest = Math.min(finest, edge.width());
       }
     }
-    List<Level> coarse = levels.coarse();
+    List<SweptValue> coarse = levels.coarse();
     return Double.isInfinite(finest)
         ? levels.tolerance(String.valueOf(until), coarse.get(coarse.size() - 1))
         : finest;
   }
 
-  private static List<List<Level>> combinations(List<Levels> varied) {
-    List<List<Level>> combinations = new ArrayList<>();
-    for (Level level : varied.get(0).all()) {
+  private static List<List<SweptValue>> combinations(List<Levels> varied) {
+    List<List<SweptValue>> combinations = new ArrayList<>();
+    for (SweptValue level : varied.get(0).all()) {
       if (varied.size() == 1) {
         combinations.add(List.of(level));
       } else {

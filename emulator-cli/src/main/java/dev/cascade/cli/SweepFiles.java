@@ -6,8 +6,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.cascade.cli.sweep.Band;
 import dev.cascade.cli.sweep.Edge;
 import dev.cascade.cli.sweep.Knee;
-import dev.cascade.cli.sweep.Outcome;
 import dev.cascade.cli.sweep.Point;
+import dev.cascade.cli.sweep.RunOutcome;
 import dev.cascade.cli.sweep.Sweep;
 import dev.cascade.cli.sweep.Votes;
 import dev.cascade.property.Result;
@@ -137,7 +137,7 @@ final class SweepFiles {
 
   private static void lines(StringBuilder text, Sweep sweep, List<Point> points, String way) {
     for (Point point : points) {
-      for (Outcome outcome : point.outcomes()) {
+      for (RunOutcome outcome : point.outcomes()) {
         List<String> cells = new ArrayList<>();
         point.at().forEach(level -> cells.add(level.text()));
         if (sweep.isHysteresis()) {

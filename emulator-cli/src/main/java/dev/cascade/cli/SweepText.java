@@ -2,9 +2,9 @@ package dev.cascade.cli;
 
 import dev.cascade.cli.sweep.Answers;
 import dev.cascade.cli.sweep.Band;
-import dev.cascade.cli.sweep.Level;
 import dev.cascade.cli.sweep.Point;
 import dev.cascade.cli.sweep.Sweep;
+import dev.cascade.cli.sweep.SweptValue;
 import dev.cascade.cli.sweep.TextChart;
 import dev.cascade.cli.sweep.TextChart.Curve;
 import dev.cascade.cli.sweep.TextMap;
@@ -111,7 +111,7 @@ final class SweepText {
   // ---- curves
 
   private void curve(String measure) {
-    List<Level> levels = sweep.points().stream().map(Point::level).toList();
+    List<SweptValue> levels = sweep.points().stream().map(Point::level).toList();
     List<Curve> curves = new ArrayList<>(List.of(new Curve(UP, bands(sweep.points(), measure))));
     if (sweep.isHysteresis()) {
       curves.add(new Curve(DOWN, bands(sweep.down(), measure)));
@@ -171,13 +171,13 @@ final class SweepText {
   // ---- maps
 
   private void maps() {
-    List<Level> across = sweep.levels(0);
-    List<Level> up = sweep.levels(1);
+    List<SweptValue> across = sweep.levels(0);
+    List<SweptValue> up = sweep.levels(1);
     for (String property : sweep.asked().properties()) {
       List<List<@Nullable Double>> shares = new ArrayList<>();
-      for (Level row : up) {
+      for (SweptValue row : up) {
         List<@Nullable Double> line = new ArrayList<>();
-        for (Level column : across) {
+        for (SweptValue column : across) {
           Votes votes =
               sweep.at(column, row).map(p -> p.votes(property)).orElse(new Votes(0, 0, 0));
           int known = votes.holds() + votes.violated();
@@ -190,7 +190,7 @@ final class SweepText {
     sweep.asked().measures().forEach(measure -> measured(measure, across, up));
   }
 
-  private void measured(String measure, List<Level> across, List<Level> up) {
+  private void measured(String measure, List<SweptValue> across, List<SweptValue> up) {
     double low = Double.POSITIVE_INFINITY;
     double high = Double.NEGATIVE_INFINITY;
     for (Point point : sweep.points()) {
@@ -205,10 +205,10 @@ final class SweepText {
     List<String> heading = new ArrayList<>(List.of(""));
     across.forEach(level -> heading.add(level.text()));
     table.row(heading);
-    for (Level row : up) {
+    for (SweptValue row : up) {
       List<@Nullable Double> line = new ArrayList<>();
       List<String> cells = new ArrayList<>(List.of(row.text()));
-      for (Level column : across) {
+      for (SweptValue column : across) {
         Band band = sweep.at(column, row).map(point -> point.band(measure)).orElse(null);
         double share = band == null || high == low ? 0 : (band.mean() - low) / (high - low);
         line.add(band == null ? null : (Double) share);
@@ -224,8 +224,8 @@ final class SweepText {
 
   private void map(
       String title,
-      List<Level> across,
-      List<Level> up,
+      List<SweptValue> across,
+      List<SweptValue> up,
       List<List<@Nullable Double>> shares,
       String legend) {
     out.println(

@@ -73,7 +73,7 @@ final class WhatHelps {
     for (Trial trial : trials) {
       Answer.Remedy without =
           trial.without() == null
-              ? new Answer.Remedy(Variants.BASE, answer.toll(), answer.lasted())
+              ? new Answer.Remedy(VariantRuns.BASE, answer.toll(), answer.lasted())
               : tried.get(activeIn(trial.without()));
       List<Answer.Remedy> with =
           trial.with().stream()
@@ -151,7 +151,7 @@ final class WhatHelps {
             / (double) Math.max(1, scenario.timing().duration().toSeconds());
     tellHowLong(emulations.size(), runs / Math.min(emulations.size(), pool.size()), wallTime);
     Map<List<String>, Answer.Remedy> results = new ConcurrentHashMap<>();
-    new Batch(List.copyOf(emulations.values()), pool)
+    new RunBatch(List.copyOf(emulations.values()), pool)
         .run(
             (emulation, turn) -> {
               tried(turn.run(emulation))
@@ -179,7 +179,7 @@ final class WhatHelps {
   private String sentence(
       List<String> combined, Answer.Remedy without, Collection<Answer.Remedy> with) {
     Map<String, List<Answer.Remedy>> variants = new LinkedHashMap<>();
-    variants.put(Variants.BASE, List.of(without));
+    variants.put(VariantRuns.BASE, List.of(without));
     with.forEach(remedy -> variants.put(remedy.mitigation(), List.of(remedy)));
     Ranking ranking = new Ranking(variants);
     String where = combined.isEmpty() ? "" : " with " + String.join(", ", combined);

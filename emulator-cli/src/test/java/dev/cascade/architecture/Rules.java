@@ -97,7 +97,7 @@ final class Rules {
               "waits a limited time for other JVMs; one thread that joins again after a cut"),
           Map.entry("dev.cascade.cluster.Children", "one thread that reads a child's stderr"),
           Map.entry("dev.cascade.cluster.Parent", "one thread that waits for the parent's end"),
-          Map.entry("dev.cascade.cluster.Keys", "secrets must be random"));
+          Map.entry("dev.cascade.cluster.ClusterKey", "secrets must be random"));
 
   static final List<Ban> CLOCKS_ENTROPY_THREADS =
       List.of(

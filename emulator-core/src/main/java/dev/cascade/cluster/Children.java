@@ -88,7 +88,7 @@ public final class Children implements AutoCloseable {
     }
 
     static Child start(Cluster cluster, List<String> command, Consumer<String> output) {
-      String label = "child-" + Keys.random();
+      String label = "child-" + ClusterKey.random();
       // Java says on stdout why it cannot start.
       ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
       builder.environment().putAll(cluster.environmentOfChild(label));

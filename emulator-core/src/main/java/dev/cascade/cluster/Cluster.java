@@ -57,7 +57,7 @@ public final class Cluster implements AutoCloseable {
    */
   public static Cluster join(
       ClusterSettings settings, Map<String, String> identity, @Nullable Worker worker) {
-    Cluster cluster = new Cluster(settings, Identity.of(identity), worker);
+    Cluster cluster = new Cluster(settings, JvmComparison.of(identity), worker);
     if (!cluster.membership.await(settings.joinWithin(), cluster.membership::hasJoined)) {
       cluster.close();
       throw new ClusterException(

@@ -63,7 +63,7 @@ public record ClusterSettings(
 
   /** The same, for this JVM and those that get the secret from it. */
   public ClusterSettings withRandomSecret() {
-    return withSecret(Keys.random());
+    return withSecret(ClusterKey.random());
   }
 
   /** The same, with a label. */

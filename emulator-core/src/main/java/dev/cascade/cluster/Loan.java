@@ -57,7 +57,7 @@ final class Loan {
     if (worker == null || ask != null) {
       return new Answer(asked.mesh(), address, Reply.BUSY, "");
     }
-    String difference = Identity.difference(identity, address, asked.identity(), asked.from());
+    String difference = JvmComparison.difference(identity, address, asked.identity(), asked.from());
     if (difference != null) {
       notices.accept("refused: " + difference);
       return new Answer(asked.mesh(), address, Reply.REFUSED, difference);

@@ -95,7 +95,7 @@ final class Node {
       more.put("pekko.remote.artery.advanced.tcp-magic", List.of(magic(settings.secret())));
     }
     if (settings.keys() != null) {
-      more.putAll(Keys.read(settings.keys()).config());
+      more.putAll(ClusterKey.read(settings.keys()).config());
     }
     return ConfigFactory.parseMap(more)
         .withFallback(ConfigFactory.parseResources(Node.class, "/cascade-cluster.conf"))

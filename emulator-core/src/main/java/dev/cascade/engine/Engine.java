@@ -91,7 +91,7 @@ public final class Engine implements AutoCloseable {
    */
   public static void serve(
       Mesh mesh, EngineSettings settings, List<Entry> entries, Instruments instruments) {
-    Members.serve(mesh, settings, entries, instruments);
+    TeamMembers.serve(mesh, settings, entries, instruments);
   }
 
   /** What there was to choose so far; null if no schedule was asked for. */
@@ -110,11 +110,11 @@ public final class Engine implements AutoCloseable {
     if (failure != null) {
       return;
     }
-    Failed first = null;
+    OrderedFailure first = null;
     isGathered = false;
     eventsOfMembers = new ArrayList<>();
     for (Order.Rest rest : team.run(timeNanos)) {
-      first = Failed.first(first, rest.failed());
+      first = OrderedFailure.first(first, rest.failed());
       eventsOfMembers.add(rest.events());
     }
     nowNanos = timeNanos;
@@ -164,9 +164,9 @@ public final class Engine implements AutoCloseable {
   }
 
   private void note(List<Order.Done> done) {
-    Failed first = null;
+    OrderedFailure first = null;
     for (Order.Done one : done) {
-      first = Failed.first(first, one.failed());
+      first = OrderedFailure.first(first, one.failed());
     }
     if (failure == null && first != null) {
       failure = first.failure();

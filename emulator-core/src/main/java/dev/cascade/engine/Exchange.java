@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Exchange {
   private final Mesh mesh;
-  private final Layout layout;
+  private final ShardLayout layout;
   private final boolean[] speaks; // which JVMs report after this window
   private final long[] quietNanos; // when the next event of a shard happens that has nothing to do
   private final long[] waitedNanos; // by JVM
@@ -25,7 +25,7 @@ final class Exchange {
   private long windows;
   private long trips;
 
-  Exchange(Mesh mesh, Layout layout) {
+  Exchange(Mesh mesh, ShardLayout layout) {
     this.mesh = mesh;
     this.layout = layout;
     this.speaks = new boolean[layout.members()];

@@ -38,7 +38,7 @@ class ExploringShard extends Shard {
    */
   ExploringShard(
       EngineSettings settings,
-      Layout layout,
+      ShardLayout layout,
       Network network,
       Function<String, Metrics> metrics,
       @Nullable Delays delays) {

@@ -8,14 +8,14 @@ import org.jspecify.annotations.Nullable;
  * by each thread for itself: all come to the same answer, so that nobody has to be asked.
  */
 final class Front {
-  private final Layout layout;
+  private final ShardLayout layout;
   private final long[] next; // no event of a shard is earlier, those on their way to it included
   private final boolean[] failed;
   private long limitNanos;
   private long meetNanos;
   private @Nullable Moment firstFailure;
 
-  Front(Layout layout) {
+  Front(ShardLayout layout) {
     this.layout = layout;
     this.next = new long[layout.shards()];
     this.failed = new boolean[layout.shards()];

@@ -59,9 +59,9 @@ final class Guard {
   }
 
   /** The failure with its place in the order of events, or null if there is none. */
-  @Nullable Failed failed() {
+  @Nullable OrderedFailure failed() {
     RunFailure seen = failure;
-    return seen == null || failedAt == null ? null : new Failed(seen, failedAt, misplaced);
+    return seen == null || failedAt == null ? null : new OrderedFailure(seen, failedAt, misplaced);
   }
 
   /** Remembers a turn, to be shown if its actor fails. */

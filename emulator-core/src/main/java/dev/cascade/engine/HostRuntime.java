@@ -50,7 +50,7 @@ final class HostRuntime implements Cpu.Clock {
   private final Shard shard;
   private final HostInfo info;
   private final Cpu cpu;
-  private final Connections connections = new Connections();
+  private final HostConnections connections = new HostConnections();
   private final Disks disks;
   private final Map<String, String> arguments;
   private final Map<String, Integer> ended = new TreeMap<>();
@@ -448,7 +448,7 @@ final class HostRuntime implements Cpu.Clock {
     return disks.of(lifetime, top.description());
   }
 
-  Connections connections() {
+  HostConnections connections() {
     return connections;
   }
 

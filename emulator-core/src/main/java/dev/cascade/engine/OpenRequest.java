@@ -73,7 +73,7 @@ final class OpenRequest {
   }
 
   void begin() {
-    if (client.openRequests >= Connections.MAX) { // EMFILE: connect() fails at once
+    if (client.openRequests >= HostConnections.MAX) { // EMFILE: connect() fails at once
       client.openRequests++; // as finish counts one less
       host.shard().transport().dropUnsent(host, client, request);
       finish(new Outcome.Refused(), null);

@@ -43,7 +43,7 @@ sealed interface Order<A extends Record> {
    * @param failed the first failure of the JVM's shards
    * @param found whether there was what the deed was for
    */
-  record Done(@Nullable Failed failed, boolean found) {}
+  record Done(@Nullable OrderedFailure failed, boolean found) {}
 
   /**
    * The shards rest.
@@ -52,7 +52,7 @@ sealed interface Order<A extends Record> {
    * @param events taken since the start
    * @param gathered what was measured and recorded meanwhile, for another JVM
    */
-  record Rest(@Nullable Failed failed, long events, @Nullable Gathered gathered) {}
+  record Rest(@Nullable OrderedFailure failed, long events, @Nullable Gathered gathered) {}
 
   /** Hosts by name. */
   record Names(List<String> hosts) {}

@@ -13,7 +13,7 @@ final class Pipe {
 
   private final HostRuntime host;
   private final Consumer<Message> out;
-  private final Ring waiting = new Ring(); // the head included
+  private final MessageRing waiting = new MessageRing(); // the head included
   private double bytesPerSecond;
   private long waitingBytes;
   private double headLeft;

@@ -25,7 +25,7 @@ final class PriorityShard extends ExploringShard {
 
   PriorityShard(
       EngineSettings settings,
-      Layout layout,
+      ShardLayout layout,
       Network network,
       Function<String, Metrics> metrics,
       Priorities priorities) {

@@ -46,7 +46,7 @@ final class ProcessQueue
   private State state = State.IDLE;
   private @Nullable Message head;
   private @Nullable Message only; // the one that waits: seldom do more
-  private @Nullable Waiting waiting; // all that wait, where more have once done so
+  private @Nullable MailboxLanes waiting; // all that wait, where more have once done so
   private @Nullable MessageType lastType;
   private @Nullable CostFunction<Object> cost;
   private @Nullable FullMailbox full;
@@ -73,7 +73,7 @@ final class ProcessQueue
   private final boolean isProcess;
   private final @Nullable ToIntFunction<Object> lane;
   private final @Nullable ProcessQueue parent; // null for what was started on the host itself
-  private final Identity identity;
+  private final ActorNames identity;
   private final Cpu.@Nullable Group cpuGroup;
   private @Nullable OwnMetrics metrics;
 
@@ -84,7 +84,7 @@ final class ProcessQueue
 
   /**
    * Answers that this process owes, if it was started on the host itself; kept by {@link
-   * Connections}.
+   * HostConnections}.
    */
   @Nullable Map<ReplyTo, Bill> owed;
 
@@ -114,7 +114,7 @@ final class ProcessQueue
     this.paused = process != null && process.paused;
     this.dead = process != null && process.dead;
     this.identity =
-        new Identity(host, process == null ? null : process.identity, name, isAddressed);
+        new ActorNames(host, process == null ? null : process.identity, name, isAddressed);
     this.isProcess = spec != null;
     if (spec == null) {
       this.capacity = boundedTo > 0 ? boundedTo : ProcessSpec.DEFAULT_CAPACITY;
@@ -228,7 +228,7 @@ final class ProcessQueue
       shard.ledger().drop(this, message, "stopped");
       if (top != this // of a whole process all connections end, in the order it took them up
           && message.connection != null
-          && host.connections().release(this, message.connection) == Connections.Found.OPEN) {
+          && host.connections().release(this, message.connection) == HostConnections.Found.OPEN) {
         shard.transport().reset(host, message.connection);
       }
     }
@@ -243,7 +243,7 @@ final class ProcessQueue
 
   /**
    * Takes a message in, or does what the process's overflow rule says. Outcomes are exempt from it,
-   * as there is one for each open request, and those are bounded by {@link Connections#MAX}.
+   * as there is one for each open request, and those are bounded by {@link HostConnections#MAX}.
    */
   void accept(Message message) {
     if (isDead()) {
@@ -255,7 +255,7 @@ final class ProcessQueue
       return;
     }
     if (message.kind == Message.Kind.REQUEST && host != null && host.connections().isFull(this)) {
-      shard.ledger().drop(this, message, Connections.TOO_MANY);
+      shard.ledger().drop(this, message, HostConnections.TOO_MANY);
       shard.transport().unanswered(message);
       return;
     }
@@ -336,9 +336,9 @@ final class ProcessQueue
   }
 
   /** All that wait, in a line. */
-  private Waiting line() {
+  private MailboxLanes line() {
     if (waiting == null) {
-      waiting = new Waiting(lane);
+      waiting = new MailboxLanes(lane);
     }
     if (only != null) {
       waiting.add(only);

@@ -50,7 +50,7 @@ final class Regions {
    * @param shardsOfMembers number of shards of each JVM
    * @param work what each host has to do, as far as known
    */
-  static Layout layout(
+  static ShardLayout layout(
       List<Integer> shardsOfMembers,
       Latencies latencies,
       List<HostInfo> hosts,
@@ -60,13 +60,13 @@ final class Regions {
       Regions apart = new Regions(latencies, hosts, work);
       apart.mergeNearest(shards);
       apart.split(shards);
-      Layout chosen = apart.layout(shardsOfMembers, shards);
+      ShardLayout chosen = apart.layout(shardsOfMembers, shards);
       if (apart.regions.size() > 1 && isWider(chosen, latencies.leastNanos())) {
         return chosen;
       }
     }
     if (hosts.size() > DEALT_MAX) {
-      return Layout.even(shardsOfMembers, latencies.leastNanos());
+      return ShardLayout.even(shardsOfMembers, latencies.leastNanos());
     }
     Regions together = new Regions(latencies, hosts, work);
     together.mergeNearest(1);
@@ -75,7 +75,7 @@ final class Regions {
   }
 
   /** Whether some window is longer: else an even spread shares the work better. */
-  private static boolean isWider(Layout chosen, long evenNanos) {
+  private static boolean isWider(ShardLayout chosen, long evenNanos) {
     for (int from = 0; from < chosen.shards(); from++) {
       for (int to = 0; to < chosen.shards(); to++) {
         if (from != to && chosen.distanceNanos(from, to) > evenNanos) {
@@ -131,7 +131,7 @@ final class Regions {
     return 1 + work.getOrDefault(host.name(), 0L);
   }
 
-  private Layout layout(List<Integer> shardsOfMembers, int shards) {
+  private ShardLayout layout(List<Integer> shardsOfMembers, int shards) {
     Map<String, Integer> shardOfHost = new LinkedHashMap<>();
     List<List<HostInfo>> hostsOfShards = new ArrayList<>();
     for (Region region : regions) {
@@ -154,13 +154,13 @@ final class Regions {
     }
     long[][] nanos = new long[shards][shards];
     for (int from = 0; from < shards; from++) {
-      Arrays.fill(nanos[from], Layout.NEVER);
+      Arrays.fill(nanos[from], ShardLayout.NEVER);
       for (int to = 0; to < shards; to++) {
         if (from != to) {
           nanos[from][to] = leastNanos(hostsOfShards.get(from), hostsOfShards.get(to));
         }
       }
     }
-    return Layout.chosen(shardsOfMembers, nanos, shardOfHost);
+    return ShardLayout.chosen(shardsOfMembers, nanos, shardOfHost);
   }
 }

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 class Shard {
   private final int index;
   private final long seed;
-  private final Layout layout;
+  private final ShardLayout layout;
   private final EventQueue queue = new EventQueue();
   private final ArrayDeque<Turn> ready = new ArrayDeque<>();
   private final List<ProcessQueue> submitted = new ArrayList<>();
@@ -62,7 +62,7 @@ class Shard {
   Shard(
       int index,
       EngineSettings settings,
-      Layout layout,
+      ShardLayout layout,
       Network network,
       Function<String, Metrics> metrics) {
     this.index = index;

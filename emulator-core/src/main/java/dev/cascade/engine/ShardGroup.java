@@ -36,7 +36,7 @@ final class ShardGroup implements AutoCloseable {
    */
   ShardGroup(
       EngineSettings settings,
-      Layout layout,
+      ShardLayout layout,
       List<Entry> entries,
       Instruments instruments,
       Duration patience,
@@ -61,7 +61,7 @@ final class ShardGroup implements AutoCloseable {
   }
 
   private static Shard shard(
-      int index, EngineSettings settings, Layout layout, Function<String, Metrics> metrics) {
+      int index, EngineSettings settings, ShardLayout layout, Function<String, Metrics> metrics) {
     Network network = new Network(settings.network());
     Schedule schedule = settings.schedule();
     if (schedule == null) {
@@ -114,10 +114,10 @@ final class ShardGroup implements AutoCloseable {
   }
 
   /** The first failure of these shards in the order of events, or null. */
-  @Nullable Failed failed() {
-    Failed first = null;
+  @Nullable OrderedFailure failed() {
+    OrderedFailure first = null;
     for (Shard shard : shards) {
-      first = Failed.first(first, shard.guard().failed());
+      first = OrderedFailure.first(first, shard.guard().failed());
     }
     return first;
   }

@@ -14,13 +14,13 @@ import java.util.Map;
  * @param work turns that each host has had, where the run is repeated to share them better
  */
 record Shares(List<Integer> shards, boolean spreadEvenly, Map<String, Long> work) {
-  Layout layout(EngineSettings settings, List<Entry> entries) {
+  ShardLayout layout(EngineSettings settings, List<Entry> entries) {
     if (settings.clock() == EngineSettings.Clock.REAL) {
-      return Layout.even(shards, Layout.NEVER);
+      return ShardLayout.even(shards, ShardLayout.NEVER);
     }
     Latencies latencies = new Latencies(settings.network());
     if (spreadEvenly || shards.equals(List.of(1))) {
-      return Layout.even(shards, latencies.leastNanos());
+      return ShardLayout.even(shards, latencies.leastNanos());
     }
     List<HostInfo> hosts = new ArrayList<>();
     entries.forEach(entry -> entry.place().accept(new EntryPlacement(null, entry, hosts)));

@@ -28,7 +28,7 @@ final class Team implements AutoCloseable {
   private final Duration patience;
   private final @Nullable Workforce workforce;
 
-  private @Nullable Members members;
+  private @Nullable TeamMembers members;
   private int shards; // of each JVM
   private boolean isLaunched;
   private boolean spreadsEvenly;
@@ -116,12 +116,12 @@ final class Team implements AutoCloseable {
 
   /** This JVM's shards. */
   ShardGroup here() {
-    return ask(Members::here);
+    return ask(TeamMembers::here);
   }
 
   /** Whether all hosts are in this JVM. */
   boolean isAlone() {
-    return ask(Members::size) == 1;
+    return ask(TeamMembers::size) == 1;
   }
 
   /** How the JVMs shared the run so far; null if there never was another one. */
@@ -158,7 +158,7 @@ final class Team implements AutoCloseable {
 
   /** Takes what the other JVMs measured and recorded; what this one did is in its shards. */
   List<Gathered> takeGathered() {
-    List<Gathered> others = ask(Members::takeGathered);
+    List<Gathered> others = ask(TeamMembers::takeGathered);
     gatheredNanos = nowNanos;
     deedsAtGathering = deeds.size();
     return others;
@@ -185,11 +185,11 @@ final class Team implements AutoCloseable {
   // ---- launches and losses
 
   /** Asks until no JVM is lost over it. */
-  private <A> A ask(Function<Members, A> question) {
+  private <A> A ask(Function<TeamMembers, A> question) {
     List<LostJvm> lost = new ArrayList<>(); // another one may be lost while the run is repeated
     while (true) {
       try {
-        Members now = members;
+        TeamMembers now = members;
         if (now == null) {
           now = launch();
           repeat(now);
@@ -200,7 +200,7 @@ final class Team implements AutoCloseable {
         }
         lost.clear();
         return question.apply(now);
-      } catch (Members.MisplacedException unforeseen) {
+      } catch (TeamMembers.MisplacedException unforeseen) {
         spreadsEvenly = true;
       } catch (MeshBrokenException broken) {
         lossesSeen++;
@@ -210,20 +210,21 @@ final class Team implements AutoCloseable {
     }
   }
 
-  private Members launch() {
+  private TeamMembers launch() {
     Mesh mesh = workforce == null || lossesSeen >= LOSSES_MAX ? null : workforce.assemble();
     if (isLaunched) {
       instruments.restart();
     }
     isLaunched = true;
-    Members launched =
-        new Members(settings, shards, entries, instruments, patience, mesh, spreadsEvenly, work);
+    TeamMembers launched =
+        new TeamMembers(
+            settings, shards, entries, instruments, patience, mesh, spreadsEvenly, work);
     members = launched;
     return launched;
   }
 
   /** Does again what was done to the world so far. */
-  private void repeat(Members now) {
+  private void repeat(TeamMembers now) {
     for (int i = 0; i < deeds.size(); i++) {
       discardIfGathered(now, i);
       now.run(deeds.get(i).timeNanos(), 0);
@@ -236,7 +237,7 @@ final class Team implements AutoCloseable {
   }
 
   /** What was gathered before the loss is not gathered again. */
-  private void discardIfGathered(Members now, int deedsDone) {
+  private void discardIfGathered(TeamMembers now, int deedsDone) {
     if (deedsDone == deedsAtGathering) {
       now.run(gatheredNanos, 0);
       for (Gathered again : now.takeGathered()) {
@@ -253,7 +254,7 @@ final class Team implements AutoCloseable {
   /** Ends the run in all JVMs. */
   @Override
   public void close() {
-    Members now = members;
+    TeamMembers now = members;
     members = null;
     if (now != null) {
       now.close();

@@ -113,7 +113,7 @@ final class Transport {
     shard.ledger().sent();
     Address self = Objects.requireNonNull(client.address(), "only processes open connections");
     Message unsent = message(Message.Kind.REQUEST, request, self, self, null);
-    shard.ledger().drop(client, unsent, Connections.TOO_MANY);
+    shard.ledger().drop(client, unsent, HostConnections.TOO_MANY);
   }
 
   /** What waits before something narrow is too much already. */

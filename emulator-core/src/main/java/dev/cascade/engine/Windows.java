@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Windows implements Driver {
   private final List<Shard> shards;
-  private final Layout layout;
+  private final ShardLayout layout;
   private final @Nullable Exchange exchange;
   private final Barrier barrier;
   private final ShardReport[][] reports; // two sets in turn: one is read while one is written
@@ -30,7 +30,7 @@ final class Windows implements Driver {
    * @param shards those of this JVM
    * @param exchange connects them to the others; null if there are none
    */
-  Windows(List<Shard> shards, Layout layout, @Nullable Exchange exchange) {
+  Windows(List<Shard> shards, ShardLayout layout, @Nullable Exchange exchange) {
     this.shards = shards;
     this.layout = layout;
     this.exchange = exchange;

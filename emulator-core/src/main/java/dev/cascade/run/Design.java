@@ -40,7 +40,7 @@ record Design(EngineSettings settings, List<Entry> entries) {
         new EngineSettings(
             scenario.timing().seed(),
             options.shards(),
-            new Wiring(scenario, blueprint).network(),
+            new NetworkWiring(scenario, blueprint).network(),
             options.checked(),
             options.clock(),
             scenario.timing().schedule());

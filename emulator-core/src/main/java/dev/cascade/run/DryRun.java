@@ -17,8 +17,8 @@ public final class DryRun {
    */
   public static void of(Scenario scenario) {
     Blueprint blueprint = Blueprint.of(scenario);
-    new Wiring(scenario, blueprint).network();
-    new Judges(scenario, new Readings(new SeriesStore(), 0), new Journal(RunListener.NONE));
+    new NetworkWiring(scenario, blueprint).network();
+    new Judges(scenario, new Readings(new SeriesStore(), 0), new RunJournal(RunListener.NONE));
     for (MethodStep step : MetricVocabulary.steps(scenario)) {
       if (step.trigger() instanceof MethodStep.When when) {
         Method.condition(step, when, MetricVocabulary.vocabulary(scenario));

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 final class Judges {
   private final Scenario scenario;
   private final Readings readings;
-  private final Journal journal;
+  private final RunJournal journal;
   private final Vocabulary vocabulary;
   private final TimelineWatch timeline;
   private final PropertyWatch watch;
@@ -47,7 +47,7 @@ final class Judges {
   private List<ProbeResult> before = List.of();
   private List<ProbeResult> after = List.of();
 
-  Judges(Scenario scenario, Readings readings, Journal journal) {
+  Judges(Scenario scenario, Readings readings, RunJournal journal) {
     this.scenario = scenario;
     this.readings = readings;
     this.journal = journal;

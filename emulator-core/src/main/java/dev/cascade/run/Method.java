@@ -38,7 +38,7 @@ final class Method {
   private final Engine engine;
   private final Targets targets;
   private final Faults faults;
-  private final Journal journal;
+  private final RunJournal journal;
   private final Consumer<Occurrence> events;
   private final Agenda agenda = new Agenda();
   private final List<MethodStep> waiting = new ArrayList<>();
@@ -49,7 +49,7 @@ final class Method {
       Scenario scenario,
       Engine engine,
       Blueprint blueprint,
-      Journal journal,
+      RunJournal journal,
       Consumer<Occurrence> events,
       Readings readings) {
     this.scenario = scenario;
@@ -226,8 +226,8 @@ final class Method {
                             .formatted(step.name(), name)));
     @SuppressWarnings("unchecked") // the reader takes actions from the model of the target's entry
     C config = (C) entry.config();
-    Console<C> console =
-        new Console<>(engine, targets, step.name(), entry.name(), operate.target(), config);
+    EngineOperation<C> console =
+        new EngineOperation<>(engine, targets, step.name(), entry.name(), operate.target(), config);
     operate.action().perform(console, operate.parameters());
     noteStep(now, step, operate.action().name(), List.of(entry.name()));
   }

@@ -55,7 +55,7 @@ public final class Run implements AutoCloseable {
   private final ShardMetrics metrics;
   private final SeriesStore series = new SeriesStore();
   private final Readings readings;
-  private final Journal journal;
+  private final RunJournal journal;
   private final Engine engine;
   private final ShardChoice shardChoice;
   private final Requests requests;
@@ -124,7 +124,7 @@ public final class Run implements AutoCloseable {
     this.endNanos = timing.duration().toNanos();
     this.samplingNanos = timing.sampling().toNanos();
     this.readings = new Readings(series, timing.warmup().toNanos());
-    this.journal = new Journal(listener);
+    this.journal = new RunJournal(listener);
     this.judges = new Judges(scenario, readings, journal);
     Blueprint blueprint = Blueprint.of(scenario);
     this.metrics = new ShardMetrics(witness::watching);

@@ -120,7 +120,7 @@ class CutIT {
   @Test
   void aCoordinatorThatIsCutOffGoesOnAloneAndFindsTheOthersAgain() {
     Path keys = scratch.resolve("keys");
-    Keys.make(keys);
+    ClusterKey.make(keys);
     TestJvm coordinator = start(0, Coordinator.class, keys.toString());
     await().atMost(START).until(() -> coordinator.text().contains("formed."));
     for (int i = 1; i < MACHINES; i++) {

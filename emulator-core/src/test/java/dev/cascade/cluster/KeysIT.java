@@ -21,8 +21,8 @@ class KeysIT {
   void onlyJvmsWithTheKeyTakePart() {
     Path keys = scratch.resolve("keys");
     Path others = scratch.resolve("others");
-    Keys.make(keys);
-    Keys.make(others);
+    ClusterKey.make(keys);
+    ClusterKey.make(others);
     ClusterSettings settings = ClusterSettings.local().withKeys(keys);
     try (Cluster cluster = Cluster.join(settings, Peer.identity("1"), null)) {
       try (TestJvm peer =
@@ -48,15 +48,15 @@ class KeysIT {
   @Test
   void keysAreReadableByTheirOwnerOnly() throws IOException {
     Path keys = scratch.resolve("keys");
-    Keys.make(keys);
+    ClusterKey.make(keys);
     for (String file : List.of("cluster.p12", "password")) {
       assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(keys.resolve(file))))
           .isEqualTo("rw-------");
     }
-    assertThatThrownBy(() -> Keys.make(keys)).hasMessageContaining("has keys already");
+    assertThatThrownBy(() -> ClusterKey.make(keys)).hasMessageContaining("has keys already");
     Files.setPosixFilePermissions(
         keys.resolve("password"), PosixFilePermissions.fromString("rw-r--r--"));
-    assertThatThrownBy(() -> Keys.read(keys)).hasMessageContaining("chmod 600");
+    assertThatThrownBy(() -> ClusterKey.read(keys)).hasMessageContaining("chmod 600");
   }
 
   @Test

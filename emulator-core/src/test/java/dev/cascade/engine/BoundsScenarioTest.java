@@ -60,7 +60,7 @@ class BoundsScenarioTest {
             .hosts(
                 "many",
                 1,
-                boot -> boot.start("main", asks(Connections.MAX + 3, Duration.ofMillis(1))))
+                boot -> boot.start("main", asks(HostConnections.MAX + 3, Duration.ofMillis(1))))
             .hosts("few", 1, boot -> boot.start("main", asks(2, Duration.ofMillis(500))))
             .hosts(
                 "server",
@@ -77,8 +77,8 @@ class BoundsScenarioTest {
       assertThat(engine.messages().dropped())
           .containsExactlyInAnyOrderEntriesOf(
               Map.of(
-                  new MessageCounts.Drop("many/main", "Ask", Connections.TOO_MANY), 3L,
-                  new MessageCounts.Drop("server/main", "Ask", Connections.TOO_MANY), 2L));
+                  new MessageCounts.Drop("many/main", "Ask", HostConnections.TOO_MANY), 3L,
+                  new MessageCounts.Drop("server/main", "Ask", HostConnections.TOO_MANY), 2L));
       assertThat(engine.takeEvents())
           .hasSize(3)
           .allMatch(event -> event.host().equals("many-1") && event.name().equals("Refused"));

@@ -73,7 +73,7 @@ class ProcessTableTest {
         new Shard(
             0,
             new EngineSettings(1, 1, network, false),
-            Layout.even(List.of(1), 0),
+            ShardLayout.even(List.of(1), 0),
             new Network(network),
             host -> World.NoMetrics.INSTANCE);
     return new ProcessQueue(shard, null, null, name, 0, 0, null);

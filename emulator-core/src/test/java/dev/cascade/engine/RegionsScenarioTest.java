@@ -135,7 +135,8 @@ class RegionsScenarioTest {
 
   @Test
   void eachRegionHasItsOwnShardAndWindowsAsLongAsItsLinks() {
-    Layout layout = Regions.layout(List.of(1, 1, 1), new Latencies(network()), hosts(), Map.of());
+    ShardLayout layout =
+        Regions.layout(List.of(1, 1, 1), new Latencies(network()), hosts(), Map.of());
 
     int a = shardOf(layout, "node-a1-1");
     int b = shardOf(layout, "node-b-1");
@@ -156,7 +157,7 @@ class RegionsScenarioTest {
     }
     List<HostInfo> hosts = new ArrayList<>(hosts());
 
-    Layout layout =
+    ShardLayout layout =
         Regions.layout(
             List.of(2),
             new Latencies(NetworkPlan.uniform(LinkProfile.of(NEAR, Duration.ZERO))),
@@ -211,7 +212,7 @@ class RegionsScenarioTest {
     }
   }
 
-  private static int shardOf(Layout layout, String host) {
+  private static int shardOf(ShardLayout layout, String host) {
     return layout.shardOf(Address.of(host, "main").hostKey());
   }
 }

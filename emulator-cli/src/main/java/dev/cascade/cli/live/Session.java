@@ -49,7 +49,7 @@ public final class Session implements AutoCloseable {
   private boolean isToViolation;
   private long untilNanos = Long.MAX_VALUE;
   private long replayedToNanos;
-  private Pace pace = new Pace(10, 0);
+  private PlaybackPace pace = new PlaybackPace(10, 0);
   private String trouble = "";
   private int version;
   private long changes;
@@ -223,7 +223,7 @@ public final class Session implements AutoCloseable {
     isPlaying = current.isLive();
     isToViolation = toViolation;
     untilNanos = until;
-    pace = new Pace(speed, momentNanos());
+    pace = new PlaybackPace(speed, momentNanos());
   }
 
   /** Rests where it is. */
@@ -446,7 +446,7 @@ public final class Session implements AutoCloseable {
     current = next;
     replayedToNanos = toNanos;
     trouble = "";
-    pace = new Pace(pace.factor(), toNanos);
+    pace = new PlaybackPace(pace.factor(), toNanos);
     untilNanos = Long.MAX_VALUE;
     for (Branch branch : branches) {
       if (branch != current && branch != compared) {

@@ -42,9 +42,9 @@ public final class Amounts {
 
   /** A number where there is little room: two digits, or all before the point. */
   static String brief(double value, String unit) {
-    if (unit.equals(Units.RATIO)) {
+    if (unit.equals(MetricUnits.RATIO)) {
       return twoDigits(100 * value) + " %";
-    } else if (unit.equals(Units.SECONDS)) {
+    } else if (unit.equals(MetricUnits.SECONDS)) {
       return DurationText.brief(Duration.ofNanos(Math.round(value * 1e9)));
     } else if (value >= MILLION) {
       return twoDigits(value / MILLION) + "M" + unit;
@@ -69,12 +69,12 @@ public final class Amounts {
 
   /** A number of a measurement, in the unit that its name ends in. */
   public static String ofMeasurement(String name, double value) {
-    return of(value, Units.ofMeasurement(name));
+    return of(value, MetricUnits.ofMeasurement(name));
   }
 
   /** A number that a property judges, in the unit that its expression has. */
   public static String ofExpression(String expression, double value) {
-    return of(value, Units.ofExpression(expression));
+    return of(value, MetricUnits.ofExpression(expression));
   }
 
   /** A number in its unit. */
@@ -83,9 +83,9 @@ public final class Amounts {
       return "no data";
     }
     BigDecimal exact = new BigDecimal(value);
-    if (unit.equals(Units.SECONDS)) {
+    if (unit.equals(MetricUnits.SECONDS)) {
       return seconds(exact);
-    } else if (unit.equals(Units.RATIO)) {
+    } else if (unit.equals(MetricUnits.RATIO)) {
       return number(exact.movePointRight(2).round(DIGITS)) + " %";
     }
     String text = number(exact);

@@ -210,7 +210,7 @@ final class ChartChoice {
     return new Chart(
         part.metric(),
         help(part.metric()),
-        Units.of(part.series().get(0)),
+        MetricUnits.of(part.series().get(0)),
         lines(part.series(), part.subject()));
   }
 

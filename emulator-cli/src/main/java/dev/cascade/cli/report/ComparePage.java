@@ -144,7 +144,7 @@ public final class ComparePage {
     charts(numbers);
     runs();
     html.close("main");
-    return Page.of(title() + " · compared", html, numbers);
+    return HtmlPage.of(title() + " · compared", html, numbers);
   }
 
   private String title() {
@@ -353,7 +353,7 @@ public final class ComparePage {
     for (Map.Entry<Shown, List<Series>> one : series.entrySet()) {
       Sampler sampler = new Sampler(new Grid(one.getKey().series().store(), ticksEach));
       Map<String, double[]> columns = sampler.columns(one.getValue());
-      unit = Units.of(one.getValue().get(0));
+      unit = MetricUnits.of(one.getValue().get(0));
       durations = columns.containsKey("p95");
       Map<String, double[]> kept = new LinkedHashMap<>();
       kept.put(

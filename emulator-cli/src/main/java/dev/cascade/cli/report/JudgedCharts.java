@@ -111,7 +111,7 @@ final class JudgedCharts {
       if (measured == null || store.ticks() == 0) {
         return null;
       }
-      String unit = Units.ofExpression(expression);
+      String unit = MetricUnits.ofExpression(expression);
       String name = property.path("name").asText();
       int track = tracks.add("", unit, columns(measured, everyTick));
       List<Line> lines = new ArrayList<>();
@@ -160,7 +160,7 @@ final class JudgedCharts {
         return new Chart(
             name,
             rule(property),
-            Units.of(chosen.get(0)),
+            MetricUnits.of(chosen.get(0)),
             choice.lines(chosen, ChartChoice.subjectOf(chosen.get(0).key())),
             name);
       }

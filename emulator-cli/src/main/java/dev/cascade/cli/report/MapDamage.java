@@ -53,7 +53,7 @@ record MapDamage(Line line, int worst) {
   }
 
   private static MapDamage of(String words, double[] column, int worst) {
-    return new MapDamage(new Line(words, Units.RATIO, List.of(column)), worst);
+    return new MapDamage(new Line(words, MetricUnits.RATIO, List.of(column)), worst);
   }
 
   private static double busy(List<double @Nullable []> full, int at) {

@@ -21,7 +21,7 @@ record MapMark(String words, String style, double from, double to, boolean isTri
   private static final int WORDS_MAX = 26;
 
   /** The steps after the warm-up, by the boxes that they were done to. */
-  static Map<String, List<MapMark>> byBox(Wiring wiring, FinishedRun run) {
+  static Map<String, List<MapMark>> byBox(CallGraph wiring, FinishedRun run) {
     Map<String, List<MapMark>> marks = new LinkedHashMap<>();
     for (History.Step step : run.history().steps()) {
       String target = wiring.targetOf(step);

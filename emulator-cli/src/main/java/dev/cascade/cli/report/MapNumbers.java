@@ -1,8 +1,8 @@
 package dev.cascade.cli.report;
 
+import dev.cascade.cli.report.CallGraph.Arrow;
 import dev.cascade.cli.report.Vitals.Vital;
 import dev.cascade.cli.report.Vitals.Way;
-import dev.cascade.cli.report.Wiring.Arrow;
 import dev.cascade.metrics.CounterSeries;
 import dev.cascade.metrics.GaugeSeries;
 import dev.cascade.metrics.Series;
@@ -31,7 +31,7 @@ final class MapNumbers {
       new TreeSet<>(
           List.of("target", "upstream", "of", "about", "client", "call", "path", "place", "host"));
 
-  private final Wiring wiring;
+  private final CallGraph wiring;
   private final Grid grid;
   private final Map<String, Map<String, List<Series>>> byBox = new TreeMap<>();
 
@@ -71,12 +71,12 @@ final class MapNumbers {
   record Traffic(Line rate, Line failed) {
     Traffic(double[] rate, double[] failed) {
       this(
-          new Line("#", Units.PER_SECOND, List.of(rate)),
-          new Line("# fail", Units.RATIO, List.of(failed)));
+          new Line("#", MetricUnits.PER_SECOND, List.of(rate)),
+          new Line("# fail", MetricUnits.RATIO, List.of(failed)));
     }
   }
 
-  MapNumbers(Wiring wiring, SeriesStore store, Grid grid) {
+  MapNumbers(CallGraph wiring, SeriesStore store, Grid grid) {
     this.wiring = wiring;
     this.grid = grid;
     Set<String> names = new TreeSet<>();
@@ -172,7 +172,7 @@ final class MapNumbers {
   List<Line> ofUser(String box, Traffic own, double warmup) {
     double[] times = grid.times();
     List<Line> lines = new ArrayList<>();
-    lines.add(new Line("# requests", Units.PER_SECOND, own.rate().columns()));
+    lines.add(new Line("# requests", MetricUnits.PER_SECOND, own.rate().columns()));
     if (IntStream.range(0, times.length)
         .anyMatch(at -> times[at] >= warmup && own.failed().value(at) > 0)) {
       lines.add(own.failed());
@@ -185,7 +185,7 @@ final class MapNumbers {
         // Errors may come fast: where most requests fail, their time says nothing good.
         most[at] = own.failed().value(at) > MOST ? Double.NaN : most[at];
       }
-      lines.add(new Line("95 % within #", Units.SECONDS, List.of(most)));
+      lines.add(new Line("95 % within #", MetricUnits.SECONDS, List.of(most)));
     }
     return lines;
   }

@@ -39,7 +39,7 @@ final class Outcomes {
   /** The worst that was measured, in the unit that its expression has. */
   static String measured(JsonNode property) {
     JsonNode measured = property.path("measured");
-    String unit = Units.ofExpression(JudgedCharts.expression(property));
+    String unit = MetricUnits.ofExpression(JudgedCharts.expression(property));
     return measured.isNumber() ? Amounts.of(measured.asDouble(), unit) : NOTHING;
   }
 
@@ -48,8 +48,8 @@ final class Outcomes {
     JsonNode measured = threshold.path("measured");
     String unit =
         switch (threshold.path("measure").asText()) {
-          case "seconds" -> Units.SECONDS;
-          case "share" -> Units.RATIO;
+          case "seconds" -> MetricUnits.SECONDS;
+          case "share" -> MetricUnits.RATIO;
           default -> "";
         };
     return "%s: %s, %s"
@@ -78,7 +78,7 @@ final class Outcomes {
   /** A measurement, whose unit is in its name if it has one. */
   static String measurement(String name, JsonNode number) {
     return number.isNumber()
-        ? Amounts.of(number.asDouble(), Units.ofMeasurement(name))
+        ? Amounts.of(number.asDouble(), MetricUnits.ofMeasurement(name))
         : number(number);
   }
 

@@ -24,7 +24,7 @@ final class RunCharts {
 
   private final Html html;
   private final FinishedRun run;
-  private final Wiring wiring;
+  private final CallGraph wiring;
   private final boolean hasTables;
   private final Grid grid;
   private final Tracks tracks;
@@ -35,7 +35,7 @@ final class RunCharts {
    *
    * @param hasTables whether all series are in the run's folder as text
    */
-  RunCharts(Html html, FinishedRun run, Wiring wiring, boolean hasTables) {
+  RunCharts(Html html, FinishedRun run, CallGraph wiring, boolean hasTables) {
     this.html = html;
     this.run = run;
     this.wiring = wiring;
@@ -60,7 +60,7 @@ final class RunCharts {
       charts.grid(judged);
     }
     List<Placed> all = choice.placed();
-    Turn turn = Turn.of(run, grid);
+    TurningPoint turn = TurningPoint.of(run, grid);
     List<Placed> changed = turn.mostChanged(all, tracks);
     if (!changed.isEmpty()) {
       html.element("h3", turn.title());

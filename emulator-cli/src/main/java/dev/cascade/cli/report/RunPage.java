@@ -24,7 +24,7 @@ public final class RunPage {
   public static final String FILE = "report.html";
 
   private final FinishedRun run;
-  private final Wiring wiring;
+  private final CallGraph wiring;
   private final List<String> files;
   private final String prefix;
   private final Map<String, List<String>> whys;
@@ -41,7 +41,7 @@ public final class RunPage {
     this.whys = whys;
     this.around = around;
     this.run = FinishedRun.of(folder, series);
-    this.wiring = Wiring.of(folder.scenarioFile());
+    this.wiring = CallGraph.of(folder.scenarioFile());
     this.files = filesOf(folder.path());
     this.prefix = prefix(file, folder.path());
   }
@@ -116,7 +116,7 @@ public final class RunPage {
     files();
     html.close("main");
     footer();
-    return Page.of(run.title() + " · " + Opening.verdict(run), html, numbers);
+    return HtmlPage.of(run.title() + " · " + Opening.verdict(run), html, numbers);
   }
 
   private void messagesAround() {

@@ -17,11 +17,11 @@ import java.util.Map;
 record Saturation(Map<String, Double> since) {
   private static final double FULL = 0.98;
 
-  static Saturation of(Wiring wiring, SeriesStore store, Grid grid, double warmup) {
+  static Saturation of(CallGraph wiring, SeriesStore store, Grid grid, double warmup) {
     MapNumbers numbers = new MapNumbers(wiring, store, grid);
     Map<String, Double> since = new LinkedHashMap<>();
     double[] times = grid.times();
-    for (Wiring.Box box : wiring.boxes()) {
+    for (CallGraph.Box box : wiring.boxes()) {
       double[] full = numbers.full(box.name());
       for (int i = 0; full != null && i < full.length; i++) {
         if (times[i] >= warmup && full[i] >= FULL) {

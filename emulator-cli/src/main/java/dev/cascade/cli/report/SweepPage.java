@@ -7,9 +7,9 @@ import dev.cascade.cli.sweep.Answers;
 import dev.cascade.cli.sweep.Band;
 import dev.cascade.cli.sweep.Edge;
 import dev.cascade.cli.sweep.Knee;
-import dev.cascade.cli.sweep.Level;
 import dev.cascade.cli.sweep.Point;
 import dev.cascade.cli.sweep.Sweep;
+import dev.cascade.cli.sweep.SweptValue;
 import dev.cascade.cli.sweep.TextMap;
 import dev.cascade.cli.sweep.Votes;
 import dev.cascade.run.RunJson;
@@ -57,7 +57,7 @@ public final class SweepPage {
     }
     files();
     html.close("main");
-    return Page.of(sweep.asked().title() + " · swept", html, numbers);
+    return HtmlPage.of(sweep.asked().title() + " · swept", html, numbers);
   }
 
   private void header() {
@@ -133,7 +133,7 @@ public final class SweepPage {
   /** The unit of what is varied, or its words. */
   private void axis() {
     ObjectNode axis = numbers.putObject("x");
-    Level first = sweep.points().get(0).level();
+    SweptValue first = sweep.points().get(0).level();
     axis.put("unit", unit(first.text()));
     boolean words = sweep.points().stream().anyMatch(p -> !p.level().text().matches("-?[0-9].*"));
     if (words) {
@@ -144,15 +144,15 @@ public final class SweepPage {
 
   private static String unit(String level) {
     if (level.matches("-?[0-9.]+/(s|m|min|h)")) {
-      return Units.PER_SECOND;
+      return MetricUnits.PER_SECOND;
     } else if (level.endsWith("bit/s")) {
       return "bit/s";
     } else if (level.matches("-?[0-9.]+%")) {
       return "%";
     } else if (level.matches("([0-9.]+(ns|us|µs|ms|s|m|h|d))+")) {
-      return Units.SECONDS;
+      return MetricUnits.SECONDS;
     }
-    return level.matches("-?[0-9.]+[kKMGTiB]+") ? Units.BYTES : "";
+    return level.matches("-?[0-9.]+[kKMGTiB]+") ? MetricUnits.BYTES : "";
   }
 
   private void marks(ArrayNode marks) {
@@ -184,7 +184,7 @@ public final class SweepPage {
     if (sweep.isHysteresis()) {
       lines.add(banded("down", sweep.down(), measure, tracks));
     }
-    return new Chart(measure, "", Units.ofMeasurement(measure), lines);
+    return new Chart(measure, "", MetricUnits.ofMeasurement(measure), lines);
   }
 
   private static Line banded(String label, List<Point> points, String measure, Tracks tracks) {
@@ -197,7 +197,8 @@ public final class SweepPage {
       lows[i] = band == null ? Double.NaN : band.low();
       highs[i] = band == null ? Double.NaN : band.high();
     }
-    int track = tracks.add("", Units.ofMeasurement(measure), Sampler.columns(means, lows, highs));
+    int track =
+        tracks.add("", MetricUnits.ofMeasurement(measure), Sampler.columns(means, lows, highs));
     return new Line(label, track, Sampler.VALUE, true);
   }
 
@@ -207,7 +208,8 @@ public final class SweepPage {
     if (sweep.isHysteresis()) {
       lines.add(shares("down", sweep.down(), property, tracks));
     }
-    return new Chart(property, "share of the runs that violate it", Units.RATIO, lines, property);
+    return new Chart(
+        property, "share of the runs that violate it", MetricUnits.RATIO, lines, property);
   }
 
   private static Line shares(String label, List<Point> points, String property, Tracks tracks) {
@@ -215,7 +217,7 @@ public final class SweepPage {
         points.stream()
             .mapToDouble(point -> share(point.votes(property)).orElse(Double.NaN))
             .toArray();
-    int track = tracks.add("", Units.RATIO, Sampler.columns(shares));
+    int track = tracks.add("", MetricUnits.RATIO, Sampler.columns(shares));
     return new Line(label, track, Sampler.VALUE, false);
   }
 
@@ -262,7 +264,7 @@ public final class SweepPage {
     if (band == null) {
       return "no data";
     }
-    String unit = Units.ofMeasurement(measure);
+    String unit = MetricUnits.ofMeasurement(measure);
     String mean = Amounts.of(band.mean(), unit);
     return band.runs() == 1
         ? mean
@@ -277,7 +279,7 @@ public final class SweepPage {
         property,
         "Share of the runs that violate it; darker is more.",
         point -> share(point.votes(property)).orElse(Double.NaN),
-        share -> Amounts.of(share, Units.RATIO),
+        share -> Amounts.of(share, MetricUnits.RATIO),
         0,
         1);
   }
@@ -297,7 +299,7 @@ public final class SweepPage {
           Band band = point.band(measure);
           return band == null ? Double.NaN : band.mean();
         },
-        mean -> Amounts.of(mean, Units.ofMeasurement(measure)),
+        mean -> Amounts.of(mean, MetricUnits.ofMeasurement(measure)),
         low,
         high);
   }
@@ -309,8 +311,8 @@ public final class SweepPage {
       DoubleFunction<String> words,
       double low,
       double high) {
-    List<Level> across = sweep.levels(0);
-    List<Level> up = new ArrayList<>(sweep.levels(1));
+    List<SweptValue> across = sweep.levels(0);
+    List<SweptValue> up = new ArrayList<>(sweep.levels(1));
     Collections.reverse(up);
     html.open("section").element("h2", title).element("p", note, "class", "quiet");
     html.open("div", "class", "wide").open("table", "class", "map").open("thead").open("tr");
@@ -318,9 +320,9 @@ public final class SweepPage {
         "th", sweep.asked().paths().get(1) + " \\ " + sweep.asked().paths().get(0), "scope", "col");
     across.forEach(level -> html.element("th", level.text(), "scope", "col"));
     html.close("tr").close("thead").open("tbody");
-    for (Level row : up) {
+    for (SweptValue row : up) {
       html.open("tr").element("th", row.text(), "scope", "row");
-      for (Level column : across) {
+      for (SweptValue column : across) {
         double number = sweep.at(column, row).map(value::applyAsDouble).orElse(Double.NaN);
         double share = high > low ? (number - low) / (high - low) : 0;
         int heat = Double.isNaN(number) ? 0 : TextMap.shade(share);

@@ -2,10 +2,10 @@ package dev.cascade.cli.report;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.cascade.cli.report.CallGraph.Arrow;
+import dev.cascade.cli.report.CallGraph.Box;
 import dev.cascade.cli.report.MapNumbers.Line;
 import dev.cascade.cli.report.MapNumbers.Traffic;
-import dev.cascade.cli.report.Wiring.Arrow;
-import dev.cascade.cli.report.Wiring.Box;
 import dev.cascade.metrics.SeriesStore;
 import dev.cascade.run.RunJson;
 import java.math.BigDecimal;
@@ -48,7 +48,7 @@ final class SystemMap {
   private final MapDamage damage;
   private final int left;
 
-  SystemMap(Wiring wiring, FinishedRun run) {
+  SystemMap(CallGraph wiring, FinishedRun run) {
     SeriesStore store = run.series().store();
     Map<String, List<MapMark>> done = MapMark.byBox(wiring, run);
     choose(wiring, new MapNumbers(wiring, store, Grid.of(store, MOMENTS_MIN)), done);
@@ -95,7 +95,7 @@ final class SystemMap {
   }
 
   /** Those that were seen; of too many the ones with marks, loads, and the busiest. */
-  private void choose(Wiring wiring, MapNumbers numbers, Map<String, List<MapMark>> done) {
+  private void choose(CallGraph wiring, MapNumbers numbers, Map<String, List<MapMark>> done) {
     Map<String, Integer> calls = new LinkedHashMap<>();
     wiring
         .arrows()

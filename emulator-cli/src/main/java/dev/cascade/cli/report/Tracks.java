@@ -45,7 +45,7 @@ final class Tracks {
     Integer place = known.get(keys);
     if (place == null) {
       String name = keys.size() == 1 ? keys.get(0).toString() : "";
-      place = add(name, Units.of(series.get(0)), sampler.columns(series));
+      place = add(name, MetricUnits.of(series.get(0)), sampler.columns(series));
       known.put(keys, place);
     }
     return place;

@@ -37,9 +37,11 @@ final class Vitals {
     /** The unit of its number. */
     String unit() {
       if (way == Way.SHARE || metric.endsWith("_ratio") || metric.equals("spartan_allocated")) {
-        return Units.RATIO;
+        return MetricUnits.RATIO;
       }
-      return metric.endsWith("_seconds") ? Units.SECONDS : way == Way.RATE ? Units.PER_SECOND : "";
+      return metric.endsWith("_seconds")
+          ? MetricUnits.SECONDS
+          : way == Way.RATE ? MetricUnits.PER_SECOND : "";
     }
   }
 

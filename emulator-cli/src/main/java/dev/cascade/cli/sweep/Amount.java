@@ -144,8 +144,8 @@ record Amount(Kind kind, BigDecimal count, String unit) {
     return count.doubleValue() / kind.base;
   }
 
-  Level level() {
-    return new Level(toString(), value());
+  SweptValue level() {
+    return new SweptValue(toString(), value());
   }
 
   /** As a scenario says it. */

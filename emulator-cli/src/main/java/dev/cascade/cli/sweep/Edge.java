@@ -18,12 +18,12 @@ import java.util.List;
  */
 public record Edge(
     String property,
-    Level below,
-    Level above,
+    SweptValue below,
+    SweptValue above,
     Result from,
     Result to,
-    Level sureBelow,
-    Level sureAbove) {
+    SweptValue sureBelow,
+    SweptValue sureAbove) {
 
   /** All edges of a property over points in the order of their levels. */
   public static List<Edge> of(List<Point> points, String property) {
@@ -50,7 +50,7 @@ public record Edge(
     return edges;
   }
 
-  private static Level sure(List<Point> points, String property, int start, int step) {
+  private static SweptValue sure(List<Point> points, String property, int start, int step) {
     int at = start;
     while (at + step >= 0
         && at + step < points.size()

@@ -40,11 +40,11 @@ public final class EdgeSearch {
    * @param run gives the points of some levels, fewer if it was stopped
    * @return all points, in the order of their levels
    */
-  public List<Point> points(Function<List<Level>, List<Point>> run) {
+  public List<Point> points(Function<List<SweptValue>, List<Point>> run) {
     List<Point> points = new ArrayList<>(run.apply(levels.coarse()));
     for (int round = 0; round < ROUNDS_MAX; round++) {
       points.sort(Comparator.comparingDouble(point -> point.level().value()));
-      List<Level> next = next(points);
+      List<SweptValue> next = next(points);
       if (next.isEmpty()) {
         break;
       }
@@ -59,8 +59,8 @@ public final class EdgeSearch {
   }
 
   /** The middles of all edges that are not near enough. */
-  private List<Level> next(List<Point> points) {
-    Set<Level> next = new LinkedHashSet<>();
+  private List<SweptValue> next(List<Point> points) {
+    Set<SweptValue> next = new LinkedHashSet<>();
     for (String property : properties) {
       for (Edge edge : Edge.of(points, property)) {
         if (edge.width() > levels.tolerance(until, edge.above()) * (1 + 1e-9)) {

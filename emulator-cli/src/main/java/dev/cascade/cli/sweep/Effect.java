@@ -85,7 +85,7 @@ public record Effect(
 
   private static @Nullable Move move(Point base, Point changed, String measure) {
     Map<Long, Double> bySeed = new LinkedHashMap<>();
-    for (Outcome outcome : base.outcomes()) {
+    for (RunOutcome outcome : base.outcomes()) {
       Double number = outcome.measurements().get(measure);
       if (number != null) {
         bySeed.put(outcome.seed(), number);
@@ -93,7 +93,7 @@ public record Effect(
     }
     List<Double> differences = new ArrayList<>();
     List<Double> bases = new ArrayList<>();
-    for (Outcome outcome : changed.outcomes()) {
+    for (RunOutcome outcome : changed.outcomes()) {
       Double number = outcome.measurements().get(measure);
       Double other = bySeed.get(outcome.seed());
       if (number != null && other != null) {

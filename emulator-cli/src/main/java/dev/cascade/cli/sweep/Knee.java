@@ -21,9 +21,9 @@ import org.jspecify.annotations.Nullable;
  * @param seeds how many runs the level has that has fewest
  * @param distance from the line, 0 to 1: how sharp it is
  */
-public record Knee(Level at, @Nullable Interval interval, int seeds, double distance) {
+public record Knee(SweptValue at, @Nullable Interval interval, int seeds, double distance) {
   /** From this level to that. */
-  public record Interval(Level low, Level high) {}
+  public record Interval(SweptValue low, SweptValue high) {}
 
   /**
    * Of three values one resample in 27 is the least of them thrice, more than the 2.5 % that either
@@ -74,8 +74,8 @@ public record Knee(Level at, @Nullable Interval interval, int seeds, double dist
     }
     places.sort(null);
     int seeds = numbers.stream().mapToInt(List::size).min().orElse(0);
-    Level low = measured.get(places.get((int) (MISS * RESAMPLES))).level();
-    Level high = measured.get(places.get((int) ((1 - MISS) * RESAMPLES))).level();
+    SweptValue low = measured.get(places.get((int) (MISS * RESAMPLES))).level();
+    SweptValue high = measured.get(places.get((int) ((1 - MISS) * RESAMPLES))).level();
     return Optional.of(
         new Knee(
             measured.get(bend.place()).level(),

@@ -30,13 +30,17 @@ public final class Levels {
   private static final Pattern BEGINS = Pattern.compile("-?\\d.*");
 
   private final String path;
-  private final List<Level> all;
+  private final List<SweptValue> all;
   private final @Nullable Amount first;
   private final @Nullable Amount last;
   private final boolean hasStep;
 
   private Levels(
-      String path, List<Level> all, @Nullable Amount first, @Nullable Amount last, boolean step) {
+      String path,
+      List<SweptValue> all,
+      @Nullable Amount first,
+      @Nullable Amount last,
+      boolean step) {
     this.path = path;
     this.all = List.copyOf(all);
     this.first = first;
@@ -74,21 +78,21 @@ public final class Levels {
       parts.add(part.strip());
     }
     List<Amount> amounts = parts.stream().flatMap(part -> Amount.parse(part).stream()).toList();
-    List<Level> levels = new ArrayList<>();
+    List<SweptValue> levels = new ArrayList<>();
     boolean numbers = amounts.size() == parts.size();
     if (numbers) {
       Amount one = amounts.get(0);
       amounts.forEach(amount -> requireSameKind(text, one, amount));
       for (int i = 0; i < parts.size(); i++) {
-        levels.add(new Level(parts.get(i), amounts.get(i).value()));
+        levels.add(new SweptValue(parts.get(i), amounts.get(i).value()));
       }
-      levels.sort(Comparator.comparingDouble(Level::value));
+      levels.sort(Comparator.comparingDouble(SweptValue::value));
     } else {
-      parts.forEach(part -> levels.add(new Level(part, levels.size())));
+      parts.forEach(part -> levels.add(new SweptValue(part, levels.size())));
     }
     boolean distinct =
         numbers
-            ? levels.stream().map(Level::value).distinct().count() == levels.size()
+            ? levels.stream().map(SweptValue::value).distinct().count() == levels.size()
             : new LinkedHashSet<>(parts).size() == parts.size();
     if (!distinct) {
       throw new IllegalArgumentException("The list (%s) has a value twice.".formatted(text));
@@ -110,7 +114,7 @@ public final class Levels {
     if (step == null) {
       return new Levels(path, List.of(), from, to, false);
     }
-    List<Level> levels =
+    List<SweptValue> levels =
         step.matches("[x*]\\d+(\\.\\d+)?")
             ? byFactor(text, from, to, new BigDecimal(step.substring(1)))
             : bySteps(text, from, to, step);
@@ -126,7 +130,7 @@ public final class Levels {
                         .formatted(range, text)));
   }
 
-  private static List<Level> bySteps(String text, Amount from, Amount to, String stepText) {
+  private static List<SweptValue> bySteps(String text, Amount from, Amount to, String stepText) {
     Amount step = amount(text, stepText);
     requireSameKind(text, from, step);
     if (step.count().signum() <= 0) {
@@ -142,7 +146,7 @@ public final class Levels {
               .formatted(stepText, text, niceStep(from, to)));
     }
     requireFew(text, steps.add(BigDecimal.ONE).min(BigDecimal.valueOf(1L << 40)).longValue());
-    List<Level> levels = new ArrayList<>();
+    List<SweptValue> levels = new ArrayList<>();
     for (int i = 0; i <= steps.intValue(); i++) {
       Amount amount = from.with(from.count().add(step.count().multiply(BigDecimal.valueOf(i))));
       levels.add(level(amount, to));
@@ -150,13 +154,13 @@ public final class Levels {
     return levels;
   }
 
-  private static List<Level> byFactor(String text, Amount from, Amount to, BigDecimal factor) {
+  private static List<SweptValue> byFactor(String text, Amount from, Amount to, BigDecimal factor) {
     if (factor.compareTo(BigDecimal.ONE) <= 0 || from.count().signum() <= 0) {
       throw new IllegalArgumentException(
           "The range (%s) cannot grow: it must begin above 0, by a factor above 1. Maybe 25..400:x2?"
               .formatted(text));
     }
-    List<Level> levels = new ArrayList<>();
+    List<SweptValue> levels = new ArrayList<>();
     BigDecimal next = from.count();
     while (next.compareTo(to.count()) <= 0) {
       levels.add(
@@ -168,7 +172,7 @@ public final class Levels {
   }
 
   /** In the unit of both ends, or, of times with different ones, in what reads best. */
-  private static Level level(Amount amount, Amount last) {
+  private static SweptValue level(Amount amount, Amount last) {
     boolean mixed = amount.kind() == Amount.Kind.TIME && !amount.unit().equals(last.unit());
     return (mixed ? amount.in("") : amount).level();
   }
@@ -211,7 +215,7 @@ public final class Levels {
   }
 
   /** All values, least first; none if there is no step. */
-  public List<Level> all() {
+  public List<SweptValue> all() {
     return all;
   }
 
@@ -233,12 +237,12 @@ public final class Levels {
   }
 
   /** A few levels from end to end, where a search begins. */
-  public List<Level> coarse() {
+  public List<SweptValue> coarse() {
     if (first == null || last == null) {
       throw new IllegalStateException("A list has no levels between those it names.");
     }
     Amount end = last;
-    List<Level> levels = new ArrayList<>();
+    List<SweptValue> levels = new ArrayList<>();
     for (int i = 0; i < COARSE; i++) {
       BigDecimal count =
           first
@@ -254,18 +258,18 @@ public final class Levels {
   }
 
   /** A level about halfway; empty if there is none between. */
-  public Optional<Level> between(Level low, Level high) {
+  public Optional<SweptValue> between(SweptValue low, SweptValue high) {
     BigDecimal below = count(low);
     BigDecimal above = count(high);
     BigDecimal middle = below.add(above).divide(BigDecimal.valueOf(2), MathContext.DECIMAL64);
     Amount exact = rounded(middle, above.subtract(below));
-    Level level = level(exact, Objects.requireNonNull(last));
+    SweptValue level = level(exact, Objects.requireNonNull(last));
     return low.value() < level.value() && level.value() < high.value()
         ? Optional.of(level)
         : Optional.empty();
   }
 
-  private BigDecimal count(Level level) {
+  private BigDecimal count(SweptValue level) {
     return Amount.parse(level.text())
         .orElseThrow(() -> new IllegalStateException(level + " is no level of " + path))
         .count();
@@ -290,7 +294,7 @@ public final class Levels {
    * @param until a share of the greater level, {@code 1%}, or a distance, {@code 0.1/s}
    * @throws IllegalArgumentException if it is neither
    */
-  public double tolerance(String until, Level high) {
+  public double tolerance(String until, SweptValue high) {
     Amount wanted = Amount.parse(until).orElse(null);
     if (wanted == null || wanted.count().signum() <= 0 || first == null) {
       throw new IllegalArgumentException(

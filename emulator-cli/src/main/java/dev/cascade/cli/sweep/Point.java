@@ -11,14 +11,14 @@ import org.jspecify.annotations.Nullable;
  * @param at the level of each parameter
  * @param outcomes one for each seed that was run to its end
  */
-public record Point(List<Level> at, List<Outcome> outcomes) {
+public record Point(List<SweptValue> at, List<RunOutcome> outcomes) {
   public Point {
     at = List.copyOf(at);
-    outcomes = outcomes.stream().filter(Outcome::isWhole).toList();
+    outcomes = outcomes.stream().filter(RunOutcome::isWhole).toList();
   }
 
   /** The level of the first parameter. */
-  public Level level() {
+  public SweptValue level() {
     return at.get(0);
   }
 
@@ -41,7 +41,7 @@ public record Point(List<Level> at, List<Outcome> outcomes) {
   /** The numbers of a measurement, of the runs that have one. */
   public List<Double> numbers(String measurement) {
     List<Double> numbers = new ArrayList<>();
-    for (Outcome outcome : outcomes) {
+    for (RunOutcome outcome : outcomes) {
       Double number = outcome.measurements().get(measurement);
       if (number != null) {
         numbers.add(number);

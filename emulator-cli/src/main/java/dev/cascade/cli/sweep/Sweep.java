@@ -69,7 +69,7 @@ public record Sweep(
   }
 
   /** The levels of a parameter that were tried, in order. */
-  public List<Level> levels(int parameter) {
+  public List<SweptValue> levels(int parameter) {
     return points.stream().map(point -> point.at().get(parameter)).distinct().toList();
   }
 
@@ -102,7 +102,7 @@ public record Sweep(
   }
 
   /** The point at a pair of levels, if it was tried. */
-  public Optional<Point> at(Level first, Level second) {
+  public Optional<Point> at(SweptValue first, SweptValue second) {
     return points.stream().filter(point -> point.at().equals(List.of(first, second))).findFirst();
   }
 }

@@ -34,7 +34,7 @@ public final class TextChart {
   }
 
   /** The lines of curves over levels in their order; none if there is nothing to draw. */
-  public List<String> lines(List<Level> levels, List<Curve> curves) {
+  public List<String> lines(List<SweptValue> levels, List<Curve> curves) {
     List<Band> known =
         curves.stream()
             .flatMap(curve -> curve.bands().stream())
@@ -58,7 +58,7 @@ public final class TextChart {
 
   /** The characters of one chart. */
   private final class Canvas {
-    private final List<Level> levels;
+    private final List<SweptValue> levels;
     private final double bottom;
     private final double top;
     private final String[] labels = new String[ROWS];
@@ -67,7 +67,7 @@ public final class TextChart {
     private final int[] places;
     private final char[][] grid;
 
-    Canvas(List<Level> levels, double bottom, double top) {
+    Canvas(List<SweptValue> levels, double bottom, double top) {
       this.levels = levels;
       this.bottom = bottom;
       this.top = top;

@@ -28,7 +28,10 @@ public final class TextMap {
    * @param shares 0 to 1, by up and across; null where nothing is known
    */
   public static List<String> lines(
-      List<Level> across, List<Level> up, List<List<@Nullable Double>> shares, int columns) {
+      List<SweptValue> across,
+      List<SweptValue> up,
+      List<List<@Nullable Double>> shares,
+      int columns) {
     int margin = up.stream().mapToInt(level -> level.text().length()).max().orElse(0);
     int widest = across.stream().mapToInt(level -> level.text().length()).max().orElse(1) + 1;
     int room = Math.max(1, (columns - margin - 3) / across.size());

@@ -17,9 +17,9 @@ class EdgeSearchTest {
   private static final int SEEDS = 10;
 
   private final Levels levels = Levels.of("x=0.0..100.0").orElseThrow();
-  private final List<Level> tried = new ArrayList<>();
+  private final List<SweptValue> tried = new ArrayList<>();
 
-  private List<Point> search(String until, ToIntFunction<Level> violatedOfTen) {
+  private List<Point> search(String until, ToIntFunction<SweptValue> violatedOfTen) {
     return new EdgeSearch(levels, until, Set.of(Synthetic.PROPERTY))
         .points(
             some -> {

@@ -37,7 +37,7 @@ class LevelsTest {
           """)
   void rangesAndListsAreSpeltOut(String range, String levels) {
     assertThat(Levels.of("a.b=" + range).orElseThrow().all())
-        .extracting(Level::text)
+        .extracting(SweptValue::text)
         .containsExactly(levels.split(" "));
   }
 
@@ -50,9 +50,9 @@ class LevelsTest {
     "10%..20%:10%, 10, 20"
   })
   void valuesAreInBaseUnits(String range, double first, double last) {
-    List<Level> levels = Levels.of("x=" + range).orElseThrow().all();
+    List<SweptValue> levels = Levels.of("x=" + range).orElseThrow().all();
 
-    assertThat(levels).extracting(Level::value).containsExactly(first, last);
+    assertThat(levels).extracting(SweptValue::value).containsExactly(first, last);
   }
 
   @ParameterizedTest
@@ -110,10 +110,10 @@ class LevelsTest {
   @Test
   void searchBeginsAtBothEndsAndBetween() {
     assertThat(Levels.of("x=2/s..10/s").orElseThrow().coarse())
-        .extracting(Level::text)
+        .extracting(SweptValue::text)
         .containsExactly("2/s", "4/s", "6/s", "8/s", "10/s");
     assertThat(Levels.of("x=1..3").orElseThrow().coarse())
-        .extracting(Level::text)
+        .extracting(SweptValue::text)
         .containsExactly("1", "2", "3");
   }
 
@@ -124,22 +124,22 @@ class LevelsTest {
 
     assertThat(rates.between(rates.coarse().get(0), rates.coarse().get(1)).orElseThrow().text())
         .isEqualTo("3/s");
-    assertThat(threads.between(new Level("4", 4), new Level("7", 7)).orElseThrow().text())
+    assertThat(threads.between(new SweptValue("4", 4), new SweptValue("7", 7)).orElseThrow().text())
         .isIn("5", "6");
-    assertThat(threads.between(new Level("4", 4), new Level("5", 5))).isEmpty();
+    assertThat(threads.between(new SweptValue("4", 4), new SweptValue("5", 5))).isEmpty();
   }
 
   @Test
   void nearnessIsAShareOrADistance() {
     Levels rates = Levels.of("x=2/s..10/s").orElseThrow();
 
-    assertThat(rates.tolerance("1%", new Level("10/s", 10))).isEqualTo(0.1);
-    assertThat(rates.tolerance("0.5/s", new Level("10/s", 10))).isEqualTo(0.5);
+    assertThat(rates.tolerance("1%", new SweptValue("10/s", 10))).isEqualTo(0.1);
+    assertThat(rates.tolerance("0.5/s", new SweptValue("10/s", 10))).isEqualTo(0.5);
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> rates.tolerance("soon", new Level("10/s", 10)));
+        .isThrownBy(() -> rates.tolerance("soon", new SweptValue("10/s", 10)));
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> rates.tolerance("0%", new Level("10/s", 10)));
+        .isThrownBy(() -> rates.tolerance("0%", new SweptValue("10/s", 10)));
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> rates.tolerance("1ms", new Level("10/s", 10)));
+        .isThrownBy(() -> rates.tolerance("1ms", new SweptValue("10/s", 10)));
   }
 }

@@ -51,7 +51,7 @@ class TextTest {
 
   @Test
   void mapIsDarkWhereThereIsMuch() {
-    List<Level> two = Synthetic.levels(2);
+    List<SweptValue> two = Synthetic.levels(2);
 
     List<String> lines =
         TextMap.lines(two, two, List.of(List.of(0.0, 0.5), List.of(0.99, 1.0)), 60);

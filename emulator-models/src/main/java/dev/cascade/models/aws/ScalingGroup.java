@@ -66,7 +66,7 @@ final class ScalingGroup extends AbstractBehavior<WireMessage> {
   private final List<Address> loadBalancers;
   private final TimerScheduler<WireMessage> timers;
 
-  private final GroupState state;
+  private final ScalingGroupState state;
   private final TreeMap<String, Long> launching = new TreeMap<>();
   private final TreeMap<String, Long> draining = new TreeMap<>();
   private final StatusChecks checks;
@@ -75,7 +75,7 @@ final class ScalingGroup extends AbstractBehavior<WireMessage> {
       Env<WireMessage> env,
       ScalingGroupConfig config,
       List<Address> loadBalancers,
-      GroupState state,
+      ScalingGroupState state,
       TimerScheduler<WireMessage> timers) {
     super(env.context());
     this.env = env;
@@ -84,7 +84,7 @@ final class ScalingGroup extends AbstractBehavior<WireMessage> {
     this.state = state;
     this.timers = timers;
     this.checks = new StatusChecks(config.statusCheckFailures());
-    disk().read(FILE, GroupState.Kept.class).ifPresent(state::restore);
+    disk().read(FILE, ScalingGroupState.Kept.class).ifPresent(state::restore);
     disk().read(UNDER_WAY, UnderWay.class).ifPresent(this::goOn);
     state.instances().stream()
         .filter(instance -> !launching.containsKey(instance))
@@ -114,7 +114,7 @@ final class ScalingGroup extends AbstractBehavior<WireMessage> {
 
   /** A group that has its first instances already. */
   static ProcessSpec<WireMessage> spec(
-      ScalingGroupConfig config, List<Address> loadBalancers, Supplier<GroupState> first) {
+      ScalingGroupConfig config, List<Address> loadBalancers, Supplier<ScalingGroupState> first) {
     return ProcessSpec.of(
         env ->
             Behaviors.withTimers(

@@ -152,7 +152,8 @@ public final class ScalingGroupModel implements Model<ScalingGroupConfig> {
           KubernetesNode.boot(boot, config.node(), config.cluster());
         });
     placement.starts(INSTANCE, KubernetesNode.POD);
-    GroupState first = new GroupState(entry, config.min(), config.max(), initial, zones);
+    ScalingGroupState first =
+        new ScalingGroupState(entry, config.min(), config.max(), initial, zones);
     for (String instance : first.instances()) {
       placement.host(instance, first.zone(instance), INSTANCE);
     }
@@ -167,7 +168,7 @@ public final class ScalingGroupModel implements Model<ScalingGroupConfig> {
         ScalingGroup.spec(
             config,
             loadBalancers,
-            () -> new GroupState(entry, config.min(), config.max(), initial, zones)));
+            () -> new ScalingGroupState(entry, config.min(), config.max(), initial, zones)));
   }
 
   @Override

@@ -64,7 +64,7 @@ final class Proxy extends AbstractBehavior<WireMessage> {
   private final ProxyMeter meter;
 
   private final @Nullable KeptConnections<WireMessage> connections;
-  private final Cluster cluster;
+  private final UpstreamHosts cluster;
   private final Map<Address, ActorRef<Checker.Command>> checkers = new TreeMap<>();
 
   private int checkersMade;
@@ -87,7 +87,7 @@ final class Proxy extends AbstractBehavior<WireMessage> {
             ? null
             : new KeptConnections<>(
                 env, timers, config.upstreamIdleTimeout(), ConnectionChanged::new);
-    this.cluster = new Cluster(config.healthyPanicThreshold().value());
+    this.cluster = new UpstreamHosts(config.healthyPanicThreshold().value());
     upstream.addresses().forEach(this::add);
     meter.reviewed(cluster);
     ActorRef<WireMessage> self = getContext().getSelf();

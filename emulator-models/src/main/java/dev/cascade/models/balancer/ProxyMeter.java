@@ -222,7 +222,7 @@ final class ProxyMeter {
     env.event(event, "balancer", balancer, "upstream", host.host());
   }
 
-  void reviewed(Cluster cluster) {
+  void reviewed(UpstreamHosts cluster) {
     hosts.set(cluster.hosts().size());
     healthy.set(cluster.healthy());
     panic.set(cluster.isPanic() ? 1 : 0);

@@ -59,7 +59,7 @@ final class Controller extends AbstractBehavior<Controller.Command> {
   private final BrokerConfig config;
   private final int brokers;
   private final BrokerMeter meter;
-  private final Leadership leadership;
+  private final LeaderElection leadership;
 
   private final TreeMap<Integer, Long> incarnations = new TreeMap<>();
   private final TreeMap<Integer, ReplicaWire.FetchMetadata> waiting = new TreeMap<>(); // by broker
@@ -77,13 +77,13 @@ final class Controller extends AbstractBehavior<Controller.Command> {
     this.config = config;
     this.brokers = brokers;
     this.meter = new BrokerMeter(env.metrics(), broker);
-    Layout layout = new Layout(config, brokers);
+    ReplicaPlacement layout = new ReplicaPlacement(config, brokers);
     Stored stored =
         env.disk(Disk.Lifetime.MACHINE)
             .read(FILE, Stored.class)
             .orElseGet(() -> new Stored(layout.partitions(), layout.brokers(), 0));
     this.leadership =
-        new Leadership(
+        new LeaderElection(
             stored.partitions(), layout.uncleanTopics(), stored.alive(), stored.version());
     stored.alive().forEach(this::awaitSession);
     timers.startTimerAtFixedRate(

@@ -25,7 +25,7 @@ final class Purgatory extends AbstractBehavior<Purgatory.Command> {
   private final TimerScheduler<Command> timers;
   private final Partitions partitions;
 
-  private final Waiting<Wire.Fetch> parked = new Waiting<>(Wire.Fetch::partitions);
+  private final WaitingRequests<Wire.Fetch> parked = new WaitingRequests<>(Wire.Fetch::partitions);
   private long parks;
 
   private Purgatory(Env<Command> env, TimerScheduler<Command> timers, Partitions partitions) {

@@ -34,7 +34,7 @@ final class ReplicaFetcher extends AbstractBehavior<ReplicaFetcher.Command> {
 
   private final Env<Command> env;
   private final TimerScheduler<Command> timers;
-  private final Replicas replicas;
+  private final PartitionReplicas replicas;
   private final Duration backoff;
   private final int self;
   private final int leader;
@@ -46,7 +46,7 @@ final class ReplicaFetcher extends AbstractBehavior<ReplicaFetcher.Command> {
   private ReplicaFetcher(
       Env<Command> env,
       TimerScheduler<Command> timers,
-      Replicas replicas,
+      PartitionReplicas replicas,
       Duration backoff,
       int self,
       int leader,
@@ -77,7 +77,7 @@ final class ReplicaFetcher extends AbstractBehavior<ReplicaFetcher.Command> {
    * @param diskNanos how long a write of so many bytes takes
    */
   static ProcessSpec<Command> spec(
-      Replicas replicas,
+      PartitionReplicas replicas,
       Duration backoff,
       int self,
       int leader,

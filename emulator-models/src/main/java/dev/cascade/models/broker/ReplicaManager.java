@@ -32,7 +32,7 @@ final class ReplicaManager extends AbstractBehavior<ReplicaManager.Command> {
       int records,
       @Nullable GroupRecord group,
       Acks acks,
-      Consumer<Replicas.@Nullable Refusal> done)
+      Consumer<PartitionReplicas.@Nullable Refusal> done)
       implements Command {}
 
   /** A record whose producer waits for no acknowledgement, to the leader wherever that is. */
@@ -58,7 +58,8 @@ final class ReplicaManager extends AbstractBehavior<ReplicaManager.Command> {
   private record WaitOver(long number) implements Command {}
 
   /** Records that producers wait for until all in-sync replicas have them. */
-  private record Awaited(String partition, long end, Consumer<Replicas.@Nullable Refusal> done) {}
+  private record Awaited(
+      String partition, long end, Consumer<PartitionReplicas.@Nullable Refusal> done) {}
 
   /** Kafka's request.timeout.ms of producers, which the broker waits, too. */
   private static final Duration PRODUCE_TIMEOUT = Duration.ofSeconds(30);
@@ -68,22 +69,23 @@ final class ReplicaManager extends AbstractBehavior<ReplicaManager.Command> {
   private final Env<Command> env;
   private final TimerScheduler<Command> timers;
   private final BrokerConfig config;
-  private final Replicas replicas;
+  private final PartitionReplicas replicas;
   private final List<Address> brokers;
   private final Address controller;
   private final Runnable whenLearned;
 
-  private final Waiting<Awaited> produces = new Waiting<>(produce -> List.of(produce.partition()));
-  private final Waiting<Wire.Fetch> reads = new Waiting<>(Wire.Fetch::partitions);
-  private final Waiting<ReplicaWire.FetchCopy> copies =
-      new Waiting<>(fetch -> fetch.ends().stream().map(ReplicaWire.CopyEnd::key).toList());
+  private final WaitingRequests<Awaited> produces =
+      new WaitingRequests<>(produce -> List.of(produce.partition()));
+  private final WaitingRequests<Wire.Fetch> reads = new WaitingRequests<>(Wire.Fetch::partitions);
+  private final WaitingRequests<ReplicaWire.FetchCopy> copies =
+      new WaitingRequests<>(fetch -> fetch.ends().stream().map(ReplicaWire.CopyEnd::key).toList());
   private long numbers;
 
   private ReplicaManager(
       Env<Command> env,
       TimerScheduler<Command> timers,
       BrokerConfig config,
-      Replicas replicas,
+      PartitionReplicas replicas,
       List<Address> brokers,
       Address controller,
       Runnable whenLearned) {
@@ -106,7 +108,7 @@ final class ReplicaManager extends AbstractBehavior<ReplicaManager.Command> {
    */
   static ProcessSpec<Command> spec(
       BrokerConfig config,
-      Replicas replicas,
+      PartitionReplicas replicas,
       List<Address> brokers,
       Address controller,
       Runnable whenLearned) {
@@ -135,7 +137,8 @@ final class ReplicaManager extends AbstractBehavior<ReplicaManager.Command> {
   }
 
   private Behavior<Command> onAppend(Append append) {
-    Replicas.Refusal refusal = replicas.refusal(append.topic(), append.partition(), append.acks());
+    PartitionReplicas.Refusal refusal =
+        replicas.refusal(append.topic(), append.partition(), append.acks());
     if (refusal != null) {
       append.done().accept(refusal);
       return this;
@@ -228,7 +231,7 @@ final class ReplicaManager extends AbstractBehavior<ReplicaManager.Command> {
     }
   }
 
-  private void forget(Waiting<?> from, long number) {
+  private void forget(WaitingRequests<?> from, long number) {
     timers.cancel(number);
     from.remove(number);
   }
@@ -249,7 +252,7 @@ final class ReplicaManager extends AbstractBehavior<ReplicaManager.Command> {
       if (enough) {
         replicas.acknowledged(key, produce.end());
       }
-      produce.done().accept(enough ? null : Replicas.Refusal.NOT_ENOUGH_REPLICAS);
+      produce.done().accept(enough ? null : PartitionReplicas.Refusal.NOT_ENOUGH_REPLICAS);
     }
     for (var waiting : reads.of(key)) {
       if (answer(waiting.getValue(), false)) {
@@ -263,7 +266,7 @@ final class ReplicaManager extends AbstractBehavior<ReplicaManager.Command> {
     for (var waiting : produces.all()) {
       if (!replicas.leads(waiting.getValue().partition())) {
         forget(produces, waiting.getKey());
-        waiting.getValue().done().accept(Replicas.Refusal.NOT_LEADER_OR_FOLLOWER);
+        waiting.getValue().done().accept(PartitionReplicas.Refusal.NOT_LEADER_OR_FOLLOWER);
       }
     }
     for (var waiting : reads.all()) {
@@ -312,7 +315,7 @@ final class ReplicaManager extends AbstractBehavior<ReplicaManager.Command> {
   private Behavior<Command> onWaitOver(WaitOver over) {
     Awaited produce = produces.remove(over.number());
     if (produce != null) {
-      produce.done().accept(Replicas.Refusal.REQUEST_TIMED_OUT);
+      produce.done().accept(PartitionReplicas.Refusal.REQUEST_TIMED_OUT);
     }
     Wire.Fetch read = reads.remove(over.number());
     if (read != null) {

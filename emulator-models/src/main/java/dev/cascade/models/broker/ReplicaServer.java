@@ -33,7 +33,7 @@ final class ReplicaServer implements WorkerPool.Service<WireRequest> {
   private final int self;
   private final RandomStream cpu;
   private final DiskWrites disk;
-  private final Replicas replicas;
+  private final PartitionReplicas replicas;
   private final ActorRef<ReplicaManager.Command> manager;
   private final ActorRef<Coordinator.Command> coordinator;
 
@@ -51,8 +51,8 @@ final class ReplicaServer implements WorkerPool.Service<WireRequest> {
     this.self = self;
     this.cpu = env.random("cpu");
     this.disk = new DiskWrites(env, config.diskBandwidth());
-    Layout layout = new Layout(config, brokers.size());
-    this.replicas = new Replicas(env, broker, config, layout.topics(), self);
+    ReplicaPlacement layout = new ReplicaPlacement(config, brokers.size());
+    this.replicas = new PartitionReplicas(env, broker, config, layout.topics(), self);
     List<ActorRef<ReplicaFetcher.Command>> fetchers = new ArrayList<>();
     List<ActorRef<Coordinator.Command>> coordinators = new ArrayList<>(); // one, once it is there
     this.manager =

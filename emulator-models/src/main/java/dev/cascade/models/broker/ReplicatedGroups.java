@@ -9,7 +9,8 @@ import org.apache.pekko.actor.typed.ActorRef;
  * Groups in {@code __consumer_offsets}: the leader of a group's partition coordinates it, and what
  * it writes is on other brokers, too.
  */
-record ReplicatedGroups(Replicas replicas, ActorRef<ReplicaManager.Command> manager, int partitions)
+record ReplicatedGroups(
+    PartitionReplicas replicas, ActorRef<ReplicaManager.Command> manager, int partitions)
     implements GroupStore {
   /** The partition of a group, by its name's hash as in Kafka. */
   static int partition(String group, int partitions) {

@@ -65,7 +65,7 @@ final class CacheMeter {
     (wasStored ? stored : full).increment();
   }
 
-  void holds(Store store) {
+  void holds(ItemStore store) {
     items.set(store.size());
     bytes.set((double) store.bytes());
     evictions.add(store.evictions() - evicted);

@@ -27,7 +27,7 @@ final class CacheServer implements WorkerPool.Service<WireRequest> {
   private final Env<?> env;
   private final CacheConfig config;
   private final CacheMeter meter;
-  private final Store store;
+  private final ItemStore store;
   private final RandomStream gets;
   private final RandomStream sets;
   private final @Nullable ActorRef<Fetcher.Command> fetcher;
@@ -37,7 +37,7 @@ final class CacheServer implements WorkerPool.Service<WireRequest> {
     this.config = config;
     this.meter = new CacheMeter(env.metrics(), cache);
     this.store =
-        new Store(
+        new ItemStore(
             config.maxMemory().bytes(),
             (int) config.itemOverhead().bytes(),
             config.eviction(),

@@ -66,7 +66,7 @@ public final class LookAside extends AbstractBehavior<LookAside.Command> {
 
   private final CacheServers servers;
   private final RandomStream jitter;
-  private final CacheMeter meter;
+  private final CacheClientMeter meter;
   private final long items; // tells this call's items from those of others in the same cache
 
   private final Map<Long, Flight> flights = new TreeMap<>();
@@ -89,7 +89,7 @@ public final class LookAside extends AbstractBehavior<LookAside.Command> {
     this.origin = origin;
     this.servers = new CacheServers(config, servers);
     this.jitter = env.random("ttl");
-    this.meter = new CacheMeter(env, service, call.name(), config.target());
+    this.meter = new CacheClientMeter(env, service, call.name(), config.target());
     this.items = Hash64.of(call.target() + call.path());
   }
 
@@ -119,12 +119,12 @@ public final class LookAside extends AbstractBehavior<LookAside.Command> {
 
   /** The metrics that it keeps. */
   public static List<MetricInfo> metrics() {
-    return CacheMeter.DOCUMENTATION;
+    return CacheClientMeter.DOCUMENTATION;
   }
 
   /** The events that it records. */
   public static List<EventInfo> events() {
-    return List.of(CacheMeter.SERVER_EJECTED);
+    return List.of(CacheClientMeter.SERVER_EJECTED);
   }
 
   @Override

@@ -29,13 +29,13 @@ final class ClassifierJobs extends AbstractBehavior<ClassifierJobs.Command> {
   private final String service;
   private final List<String> serving;
   private final Updates updates;
-  private final Map<Verdict, Metrics.Counter> reads = new EnumMap<>(Verdict.class);
+  private final Map<ReadingVerdict, Metrics.Counter> reads = new EnumMap<>(ReadingVerdict.class);
 
   private ClassifierJobs(Env<Command> env, ClassifierHostConfig config, Classification whole) {
     super(env.context());
     this.service = config.service();
     this.serving = whole.candidates(service);
-    for (Verdict verdict : Verdict.values()) {
+    for (ReadingVerdict verdict : ReadingVerdict.values()) {
       reads.put(
           verdict,
           env.metrics()
@@ -62,7 +62,8 @@ final class ClassifierJobs extends AbstractBehavior<ClassifierJobs.Command> {
   }
 
   private void judge(Optional<String> text) {
-    Verdict verdict = Verdict.of(text, text.filter(updates::wrote).isPresent(), service, serving);
+    ReadingVerdict verdict =
+        ReadingVerdict.of(text, text.filter(updates::wrote).isPresent(), service, serving);
     Objects.requireNonNull(reads.get(verdict)).increment();
   }
 

@@ -31,13 +31,13 @@ final class Console extends AbstractBehavior<WireMessage> {
   static final String PROCESS = "console";
 
   /** What is typed, one after the other. */
-  record Type(List<Command> commands) implements WireMessage {
+  record Type(List<ShellCommand> commands) implements WireMessage {
     Type {
       commands = List.copyOf(commands);
     }
   }
 
-  private record Done(Command command, Outcome outcome) implements WireMessage {}
+  private record Done(ShellCommand command, Outcome outcome) implements WireMessage {}
 
   /** After which a command that does not come back is interrupted: a guess. */
   private static final Duration PATIENCE = Duration.ofMinutes(1);
@@ -50,7 +50,7 @@ final class Console extends AbstractBehavior<WireMessage> {
   private final Env<WireMessage> env;
   private final KeyValueWriter keyValues;
   private final Function<String, ProcessSpec<WireMessage>> fleetctl;
-  private final ArrayDeque<Command> waiting = new ArrayDeque<>();
+  private final ArrayDeque<ShellCommand> waiting = new ArrayDeque<>();
   private boolean busy;
   private int launches;
 
@@ -98,7 +98,7 @@ final class Console extends AbstractBehavior<WireMessage> {
   }
 
   private Behavior<WireMessage> onType(Type type) {
-    for (Command command : type.commands()) {
+    for (ShellCommand command : type.commands()) {
       if (waiting.size() >= LINES) {
         env.dropped(type, "console");
       } else {
@@ -111,7 +111,7 @@ final class Console extends AbstractBehavior<WireMessage> {
 
   private void next() {
     while (!busy && !waiting.isEmpty()) {
-      Command command = waiting.removeFirst();
+      ShellCommand command = waiting.removeFirst();
       switch (command.verb()) {
         case DELETE_JOURNALS ->
             new DiskStorage(env.disk(Disk.Lifetime.MACHINE), Journald.PROCESS + "/")
@@ -137,12 +137,12 @@ final class Console extends AbstractBehavior<WireMessage> {
     }
   }
 
-  private void ask(Command command, Function<ReplyTo, ? extends UnitCall> call) {
+  private void ask(ShellCommand command, Function<ReplyTo, ? extends UnitCall> call) {
     request(command, UnitCall.PROCESS, call);
   }
 
   private void request(
-      Command command, String process, Function<ReplyTo, ? extends WireRequest> call) {
+      ShellCommand command, String process, Function<ReplyTo, ? extends WireRequest> call) {
     busy = true;
     env.request(
         Address.of(env.host().name(), process),
@@ -162,14 +162,14 @@ final class Console extends AbstractBehavior<WireMessage> {
   }
 
   private void restartFailed(String prefix, UnitReply.Units units) {
-    List<Command> commands = new ArrayList<>();
+    List<ShellCommand> commands = new ArrayList<>();
     units
         .states()
         .forEach(
             (unit, state) -> {
               if (state == UnitState.FAILED && unit.startsWith(prefix)) {
-                commands.add(new Command(Command.Verb.RESET_FAILED, unit, ""));
-                commands.add(new Command(Command.Verb.START, unit, ""));
+                commands.add(new ShellCommand(ShellCommand.Verb.RESET_FAILED, unit, ""));
+                commands.add(new ShellCommand(ShellCommand.Verb.START, unit, ""));
               }
             });
     for (int i = commands.size() - 1; i >= 0; i--) {

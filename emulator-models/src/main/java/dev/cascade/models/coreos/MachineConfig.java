@@ -39,7 +39,7 @@ public record MachineConfig(
    *
    * @throws IllegalArgumentException if it is about something that they do not have
    */
-  void check(Command command) {
+  void check(ShellCommand command) {
     new UnitReferences(units, cluster != null).check(command);
   }
 }

@@ -66,8 +66,8 @@ public final class MachineModel implements Model<MachineConfig> {
     HostSpec hardware = HostSpec.cores(config.cores());
     placement.template(MEMBER, hardware, boot -> boot(boot, config));
     placement.template(MACHINE, hardware, boot -> boot(boot, config));
-    placement.serves(MEMBER, Units.ETCD);
-    for (String process : Units.processes(config)) { // so that faults can name them
+    placement.serves(MEMBER, UnitFiles.ETCD);
+    for (String process : UnitFiles.processes(config)) { // so that faults can name them
       placement.starts(MEMBER, process);
       placement.starts(MACHINE, process);
     }
@@ -105,7 +105,7 @@ public final class MachineModel implements Model<MachineConfig> {
 
   private static void boot(Boot boot, MachineConfig config) {
     Journal journal = new Journal(config.journald().streams());
-    Units units = new Units(boot, config, journal);
+    UnitFiles units = new UnitFiles(boot, config, journal);
     KeyValueWriter keyValues =
         config.units().stream()
             .filter(unit -> unit.consul() != null)
@@ -123,7 +123,7 @@ public final class MachineModel implements Model<MachineConfig> {
             }));
     List<Provision> provision =
         config.provision().stream()
-            .filter(each -> Units.host(boot, each.machine()).equals(boot.host().name()))
+            .filter(each -> UnitFiles.host(boot, each.machine()).equals(boot.host().name()))
             .toList();
     boot.start(
         Console.PROCESS,
@@ -140,7 +140,7 @@ public final class MachineModel implements Model<MachineConfig> {
   }
 
   /** A person's fleetctl: units whose names begin so are submitted and started. */
-  private static ProcessSpec<WireMessage> fleetctl(Boot boot, Units units, String prefix) {
+  private static ProcessSpec<WireMessage> fleetctl(Boot boot, UnitFiles units, String prefix) {
     List<Address> etcd = boot.addresses(boot.host().entry());
     List<FleetUnit> meant =
         units.fleetUnits().stream().filter(unit -> unit.name().startsWith(prefix)).toList();

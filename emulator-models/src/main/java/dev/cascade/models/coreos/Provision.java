@@ -18,11 +18,11 @@ public record Provision(
   public Provision {
     Durations.requirePositive("after", after);
     commands = List.copyOf(commands);
-    commands.forEach(Command::parse);
+    commands.forEach(ShellCommand::parse);
   }
 
   /** What they mean. */
-  List<Command> parsed() {
-    return commands.stream().map(Command::parse).toList();
+  List<ShellCommand> parsed() {
+    return commands.stream().map(ShellCommand::parse).toList();
   }
 }

@@ -65,7 +65,7 @@ final class ReplaceAction implements Action<MachineConfig, ReplaceAction.Paramet
       Duration gone = after.plus(parameters.drain());
       operation.command(
           Address.of(host.name(), Console.PROCESS),
-          new Console.Type(List.of(new Command(Command.Verb.STOP, Units.FLEET, ""))),
+          new Console.Type(List.of(new ShellCommand(ShellCommand.Verb.STOP, UnitFiles.FLEET, ""))),
           after);
       operation.terminate(host.name(), gone);
       operation.launch(

@@ -27,7 +27,7 @@ final class RunAction implements Action<MachineConfig, RunAction.Parameters> {
       commands = List.copyOf(commands);
       hosts = List.copyOf(hosts);
       except = List.copyOf(except);
-      commands.forEach(Command::parse);
+      commands.forEach(ShellCommand::parse);
       if (commands.isEmpty()) {
         throw new IllegalArgumentException(
             "The commands (none) must be at least one. Maybe systemctl restart systemd-journald?");
@@ -55,12 +55,12 @@ final class RunAction implements Action<MachineConfig, RunAction.Parameters> {
 
   @Override
   public void check(MachineConfig config, Parameters parameters) {
-    parameters.commands().forEach(line -> config.check(Command.parse(line)));
+    parameters.commands().forEach(line -> config.check(ShellCommand.parse(line)));
   }
 
   @Override
   public void perform(Operation<MachineConfig> operation, Parameters parameters) {
-    List<Command> commands = parameters.commands().stream().map(Command::parse).toList();
+    List<ShellCommand> commands = parameters.commands().stream().map(ShellCommand::parse).toList();
     Duration after = Duration.ZERO;
     for (HostInfo host : operation.hosts()) {
       boolean meant = parameters.hosts().isEmpty() || parameters.hosts().contains(host.name());

@@ -66,7 +66,7 @@ final class UnitReferences {
    *
    * @throws IllegalArgumentException if it is about something that is not there
    */
-  void check(Command command) {
+  void check(ShellCommand command) {
     switch (command.verb()) {
       case START, STOP, RESTART, RESET_FAILED -> requireUnit(command);
       case RESTART_FAILED -> requireBeginning(command, own());
@@ -95,26 +95,27 @@ final class UnitReferences {
     return names;
   }
 
-  private void requireUnit(Command command) {
+  private void requireUnit(ShellCommand command) {
     Set<String> known = own();
     known.add(Journald.PROCESS);
     known.add(Dockerd.PROCESS);
     if (cluster) {
-      known.add(Units.ETCD);
-      known.add(Units.FLEET);
+      known.add(UnitFiles.ETCD);
+      known.add(UnitFiles.FLEET);
     }
     if (!known.contains(command.object())) {
       throw unknown(command, "no unit of these machines", known);
     }
   }
 
-  private static void requireBeginning(Command command, Set<String> known) {
+  private static void requireBeginning(ShellCommand command, Set<String> known) {
     if (known.stream().noneMatch(name -> name.startsWith(command.object()))) {
       throw unknown(command, "the beginning of no unit's name", known);
     }
   }
 
-  private static IllegalArgumentException unknown(Command command, String what, Set<String> known) {
+  private static IllegalArgumentException unknown(
+      ShellCommand command, String what, Set<String> known) {
     return new IllegalArgumentException(
         "The command (%s) is about (%s), %s.%s"
             .formatted(

@@ -58,7 +58,7 @@ final class DatabaseServer implements WorkerPool.Service<HttpRequest> {
   private final @Nullable Replicated replicated;
 
   /** This host's copy of a database with a log, and the actor that changes it. */
-  private record Replicated(Store store, ActorRef<WireMessage> member) {}
+  private record Replicated(RowStore store, ActorRef<WireMessage> member) {}
 
   private DatabaseServer(
       Env<?> env,
@@ -95,7 +95,7 @@ final class DatabaseServer implements WorkerPool.Service<HttpRequest> {
       DatabaseConfig config,
       ReplicationConfig replication,
       Member.Peers peers) {
-    Store store = new Store(env.disk(Disk.Lifetime.MACHINE));
+    RowStore store = new RowStore(env.disk(Disk.Lifetime.MACHINE));
     return new Replicated(
         store, env.spawn(Member.NAME, Member.spec(database, config, replication, peers, store)));
   }
@@ -265,7 +265,7 @@ final class DatabaseServer implements WorkerPool.Service<HttpRequest> {
 
   /** Answers a query that this host's role does not allow, or no longer does. */
   private void fail(Kind kind, HttpRequest request, WorkerPool.Worker worker) {
-    boolean isOut = replicated != null && replicated.store().access() == Store.Access.NONE;
+    boolean isOut = replicated != null && replicated.store().access() == RowStore.Access.NONE;
     ended(database, kind.query(), isOut ? "unavailable" : "read-only").increment();
     worker
         .env()

@@ -47,7 +47,7 @@ final class Follower {
 
   private final Env<WireMessage> env;
   private final TimerScheduler<WireMessage> timers;
-  private final Store store;
+  private final RowStore store;
   private final boolean acknowledgesApplied;
   private final ActorRef<WireMessage> self;
   private final ActorRef<Applier.Apply> applier;
@@ -63,7 +63,7 @@ final class Follower {
   Follower(
       Env<WireMessage> env,
       TimerScheduler<WireMessage> timers,
-      Store store,
+      RowStore store,
       @Nullable SynchronousConfig synchronous,
       DurationDistribution apply,
       String database) {

@@ -6,7 +6,7 @@ import dev.cascade.models.database.ReplicationWire.Fetch;
 import dev.cascade.models.database.ReplicationWire.Heartbeat;
 import dev.cascade.models.database.ReplicationWire.Report;
 import dev.cascade.models.database.ReplicationWire.Standing;
-import dev.cascade.models.database.Store.Access;
+import dev.cascade.models.database.RowStore.Access;
 import dev.cascade.node.Address;
 import dev.cascade.node.Env;
 import dev.cascade.node.EventInfo;
@@ -94,7 +94,7 @@ final class Member extends AbstractBehavior<WireMessage> {
   private final TimerScheduler<WireMessage> timers;
   private final Peers peers;
   private final @Nullable FailoverConfig failover;
-  private final Store store;
+  private final RowStore store;
   private final Sender sender;
   private final Follower follower;
   private final RandomStream promotionRandom;
@@ -112,7 +112,7 @@ final class Member extends AbstractBehavior<WireMessage> {
       DatabaseConfig config,
       ReplicationConfig replication,
       Peers peers,
-      Store store) {
+      RowStore store) {
     super(env.context());
     this.env = env;
     this.timers = timers;
@@ -138,7 +138,7 @@ final class Member extends AbstractBehavior<WireMessage> {
       DatabaseConfig config,
       ReplicationConfig replication,
       Peers peers,
-      Store store) {
+      RowStore store) {
     ProcessSpec<WireMessage> spec =
         ProcessSpec.of(
             env ->

@@ -56,7 +56,7 @@ final class Monitor extends AbstractBehavior<WireMessage> {
   private final TimerScheduler<WireMessage> timers;
   private final FailoverConfig config;
   private final List<String> hosts;
-  private final Leadership leadership;
+  private final PrimaryElection leadership;
   private final ActorRef<WireMessage> writer;
   private final ActorRef<WireMessage> readers;
 
@@ -72,8 +72,8 @@ final class Monitor extends AbstractBehavior<WireMessage> {
     this.timers = timers;
     this.config = config;
     this.hosts = hosts;
-    this.leadership = new Leadership(hosts, config.detection().toNanos(), config.rejoin());
-    disk().read(FILE, Leadership.Kept.class).ifPresent(leadership::restore);
+    this.leadership = new PrimaryElection(hosts, config.detection().toNanos(), config.rejoin());
+    disk().read(FILE, PrimaryElection.Kept.class).ifPresent(leadership::restore);
     List<String> replicas = hosts.size() > 1 ? hosts.subList(1, hosts.size()) : hosts;
     this.writer =
         env.spawn(WRITER, Resolver.spec(config.dnsTtl(), addresses(List.of(leadership.primary()))));

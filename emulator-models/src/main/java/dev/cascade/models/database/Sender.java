@@ -43,7 +43,7 @@ final class Sender {
 
   private final Env<WireMessage> env;
   private final TimerScheduler<WireMessage> timers;
-  private final Store store;
+  private final RowStore store;
   private final @Nullable SynchronousConfig synchronous;
   private final Map<String, Fetch> parked = new TreeMap<>(); // one for each replica
   private final Acknowledgements<Consumer<Boolean>> acknowledgements;
@@ -54,7 +54,7 @@ final class Sender {
   Sender(
       Env<WireMessage> env,
       TimerScheduler<WireMessage> timers,
-      Store store,
+      RowStore store,
       @Nullable SynchronousConfig synchronous,
       String database) {
     this.env = env;

@@ -93,11 +93,11 @@ public final class AutomationModel implements Model<AutomationConfig> {
 
   @Override
   public List<MetricInfo> metrics() {
-    return Stream.concat(Log.METRICS.stream(), Updates.METRICS.stream()).toList();
+    return Stream.concat(AutomationLog.METRICS.stream(), Updates.METRICS.stream()).toList();
   }
 
   @Override
   public List<EventInfo> events() {
-    return Stream.concat(Log.EVENTS.stream(), Updates.EVENTS.stream()).toList();
+    return Stream.concat(AutomationLog.EVENTS.stream(), Updates.EVENTS.stream()).toList();
   }
 }

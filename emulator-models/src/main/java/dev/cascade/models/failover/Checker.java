@@ -42,7 +42,7 @@ final class Checker extends AbstractBehavior<Checker.Command> {
   private final TimerScheduler<Command> timers;
   private final AutomationConfig config;
   private final Surface surface;
-  private final Log log;
+  private final AutomationLog log;
   private final Mover<Command> mover;
   private final FileClient<Command> files;
 
@@ -59,7 +59,7 @@ final class Checker extends AbstractBehavior<Checker.Command> {
     this.timers = timers;
     this.config = config;
     this.surface = surface;
-    this.log = new Log(env, surface.pager());
+    this.log = new AutomationLog(env, surface.pager());
     this.files = new FileClient<>(env, config.disk(), GoOn::new);
     this.mover = new Mover<>(env, config, surface, log, this::after, busy, this::batchEnded);
     if (!mover.resume()) {
@@ -205,7 +205,7 @@ final class Checker extends AbstractBehavior<Checker.Command> {
       log.page("too-many-moves");
       failed("too-many-moves");
     } else {
-      mover.begin(new Progress(moves, 0));
+      mover.begin(new BatchProgress(moves, 0));
     }
   }
 

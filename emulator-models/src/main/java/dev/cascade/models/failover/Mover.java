@@ -35,13 +35,13 @@ final class Mover<C> {
   private final Env<C> env;
   private final AutomationConfig config;
   private final Surface surface;
-  private final Log log;
+  private final AutomationLog log;
   private final Later<C> later;
   private final Consumer<Boolean> busy;
   private final Consumer<Optional<String>> ended;
   private final Disk disk;
 
-  private Batch batch = new Batch(new Progress(List.of(), 0));
+  private MoveBatch batch = new MoveBatch(new BatchProgress(List.of(), 0));
   private boolean probed;
   private Optional<String> stopped = Optional.empty();
 
@@ -55,7 +55,7 @@ final class Mover<C> {
       Env<C> env,
       AutomationConfig config,
       Surface surface,
-      Log log,
+      AutomationLog log,
       Later<C> later,
       Consumer<Boolean> busy,
       Consumer<Optional<String>> ended) {
@@ -71,7 +71,7 @@ final class Mover<C> {
 
   /** Goes on with what a process before this one has left; false if it left nothing. */
   boolean resume() {
-    Optional<Progress> left = disk.read(PROGRESS, Progress.class);
+    Optional<BatchProgress> left = disk.read(PROGRESS, BatchProgress.class);
     left.ifPresent(
         progress -> {
           log.batchResumed(progress.left().size());
@@ -80,13 +80,13 @@ final class Mover<C> {
     return left.isPresent();
   }
 
-  void begin(Progress progress) {
+  void begin(BatchProgress progress) {
     log.batchStarted(progress.left().size());
     start(progress);
   }
 
-  private void start(Progress progress) {
-    batch = new Batch(progress);
+  private void start(BatchProgress progress) {
+    batch = new MoveBatch(progress);
     probed = config.check().probe() == null;
     stopped = Optional.empty();
     busy.accept(true);

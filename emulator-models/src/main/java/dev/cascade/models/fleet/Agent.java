@@ -96,7 +96,7 @@ final class Agent {
       return;
     }
     isBusy = true;
-    etcd.ask(config.etcdTimeout(), to -> new EtcdCall.Get(Registry.JOBS, true, to), this::onUnits);
+    etcd.ask(config.etcdTimeout(), to -> new EtcdCall.Get(FleetKeys.JOBS, true, to), this::onUnits);
   }
 
   private void onUnits(@Nullable EtcdReply reply) {
@@ -105,7 +105,7 @@ final class Agent {
     if (reply instanceof EtcdReply.Nodes units) {
       seen = units.index();
       TreeSet<String> wanted = new TreeSet<>();
-      for (Registry.Job job : Registry.jobs(units.nodes()).values()) {
+      for (FleetKeys.Job job : FleetKeys.jobs(units.nodes()).values()) {
         if (isMine(job)) {
           wanted.add(job.unit().name());
         }
@@ -115,7 +115,7 @@ final class Agent {
     whenDone.accept(seen);
   }
 
-  private boolean isMine(Registry.Job job) {
+  private boolean isMine(FleetKeys.Job job) {
     return job.launched()
         && (job.unit().global()
             ? ClusterPlan.fitsMachine(job.unit(), id, metadata)

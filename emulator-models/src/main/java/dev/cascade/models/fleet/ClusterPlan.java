@@ -45,12 +45,13 @@ final class ClusterPlan {
   }
 
   private final SortedMap<String, SortedMap<String, String>> machines;
-  private final TreeMap<String, Registry.Job> jobs;
+  private final TreeMap<String, FleetKeys.Job> jobs;
   private final SortedMap<String, TreeSet<String>> unitsOf = new TreeMap<>();
   private final List<Task> tasks = new ArrayList<>();
 
   private ClusterPlan(
-      SortedMap<String, SortedMap<String, String>> machines, SortedMap<String, Registry.Job> jobs) {
+      SortedMap<String, SortedMap<String, String>> machines,
+      SortedMap<String, FleetKeys.Job> jobs) {
     this.machines = machines;
     this.jobs = new TreeMap<>(jobs);
     machines.keySet().forEach(id -> unitsOf.put(id, new TreeSet<>()));
@@ -65,7 +66,8 @@ final class ClusterPlan {
 
   /** What is to be done, in order. */
   static List<Task> of(
-      SortedMap<String, SortedMap<String, String>> machines, SortedMap<String, Registry.Job> jobs) {
+      SortedMap<String, SortedMap<String, String>> machines,
+      SortedMap<String, FleetKeys.Job> jobs) {
     ClusterPlan plan = new ClusterPlan(machines, jobs);
     plan.unscheduleAll();
     plan.scheduleAll();
@@ -73,7 +75,7 @@ final class ClusterPlan {
   }
 
   private void unscheduleAll() {
-    for (Registry.Job job : new ArrayList<>(jobs.values())) {
+    for (FleetKeys.Job job : new ArrayList<>(jobs.values())) {
       String machine = job.machine();
       Reason reason = machine == null ? null : reasonAgainst(job, machine);
       if (machine != null && reason != null) {
@@ -88,7 +90,7 @@ final class ClusterPlan {
     }
   }
 
-  private @Nullable Reason reasonAgainst(Registry.Job job, String machine) {
+  private @Nullable Reason reasonAgainst(FleetKeys.Job job, String machine) {
     if (!job.launched()) {
       return Reason.INACTIVE;
     }
@@ -99,7 +101,7 @@ final class ClusterPlan {
   }
 
   private void scheduleAll() {
-    for (Registry.Job job : new ArrayList<>(jobs.values())) {
+    for (FleetKeys.Job job : new ArrayList<>(jobs.values())) {
       if (job.launched() && !job.unit().global() && job.machine() == null) {
         String machine = leastLoaded(job.unit());
         if (machine != null) {
@@ -143,7 +145,7 @@ final class ClusterPlan {
       return false;
     }
     for (String name : neighbours) {
-      Registry.Job other = jobs.get(name);
+      FleetKeys.Job other = jobs.get(name);
       if (unit.shuns(name) || (other != null && other.unit().shuns(unit.name()))) {
         return false;
       }

@@ -115,8 +115,8 @@ public final class Fleetctl extends AbstractBehavior<WireMessage> {
 
   private void submit(List<FleetUnit> units) {
     for (FleetUnit unit : units) {
-      put(Registry.object(unit.name()), unit.text());
-      put(Registry.wanted(unit.name()), Registry.LAUNCHED);
+      put(FleetKeys.object(unit.name()), unit.text());
+      put(FleetKeys.wanted(unit.name()), FleetKeys.LAUNCHED);
     }
   }
 
@@ -133,7 +133,7 @@ public final class Fleetctl extends AbstractBehavior<WireMessage> {
       return this;
     }
     for (String unit : target.units()) {
-      put(Registry.wanted(unit), target.launched() ? Registry.LAUNCHED : Registry.INACTIVE);
+      put(FleetKeys.wanted(unit), target.launched() ? FleetKeys.LAUNCHED : FleetKeys.INACTIVE);
     }
     next();
     return this;

@@ -136,7 +136,7 @@ public final class Fleetd extends AbstractBehavior<WireMessage> {
   private final SortedMap<String, String> metadata;
   private final boolean takesOver;
 
-  private Engine engine;
+  private UnitScheduler engine;
   private Agent agent;
   private long round;
   private boolean purging;
@@ -207,8 +207,8 @@ public final class Fleetd extends AbstractBehavior<WireMessage> {
     };
   }
 
-  private Engine newEngine() {
-    return new Engine(env, exec, config, etcd, this::onLooked);
+  private UnitScheduler newEngine() {
+    return new UnitScheduler(env, exec, config, etcd, this::onLooked);
   }
 
   private Agent newAgent() {
@@ -220,7 +220,7 @@ public final class Fleetd extends AbstractBehavior<WireMessage> {
     if (message instanceof EtcdClient.Answered answered
         && answered.outcome() instanceof Outcome.Reply reply
         && reply.message() instanceof EtcdReply.Nodes nodes) {
-      nanos += config.unitCpu().toNanos() * nodes.nodes().size() / Registry.KEYS_OF_A_UNIT;
+      nanos += config.unitCpu().toNanos() * nodes.nodes().size() / FleetKeys.KEYS_OF_A_UNIT;
     }
     return new Cost(nanos, 0);
   }
@@ -245,8 +245,8 @@ public final class Fleetd extends AbstractBehavior<WireMessage> {
 
   private EtcdCall setKey(EtcdCall.Condition condition, ReplyTo to) {
     return new EtcdCall.Put(
-        Registry.machine(id),
-        Registry.metadata(metadata),
+        FleetKeys.machine(id),
+        FleetKeys.metadata(metadata),
         config.agentTtl().toNanos(),
         condition,
         0,
@@ -363,7 +363,7 @@ public final class Fleetd extends AbstractBehavior<WireMessage> {
     watching = true;
     etcd.ask(
         WATCH.plus(config.etcdTimeout()),
-        to -> new EtcdCall.Watch(Registry.JOBS, seen, WATCH.toNanos(), to),
+        to -> new EtcdCall.Watch(FleetKeys.JOBS, seen, WATCH.toNanos(), to),
         this::onWatched);
   }
 
@@ -408,7 +408,7 @@ public final class Fleetd extends AbstractBehavior<WireMessage> {
     engine.purge();
     etcd.ask(
         config.etcdTimeout(),
-        to -> new EtcdCall.Delete(Registry.machine(id), 0, to),
+        to -> new EtcdCall.Delete(FleetKeys.machine(id), 0, to),
         reply -> {
           keyGone = true; // or etcd is away, and it dies by itself
           exitIfPurged();

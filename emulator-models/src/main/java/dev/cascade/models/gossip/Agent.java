@@ -108,7 +108,7 @@ final class Agent implements Memberlist.Port {
             config.handoff().priority(),
             config.handoff().newestFirst());
     RandomStream random = socket.random("gossip");
-    Protocol protocol = config.protocol();
+    ProtocolSettings protocol = config.protocol();
     long phase =
         config.phases() == GossipConfig.Phases.RANDOM
             ? (long) (random.nextDouble() * protocol.probeIntervalNanos())

@@ -245,7 +245,7 @@ public record GossipConfig(
   }
 
   /** The protocol's settings, all of them. */
-  Protocol protocol() {
+  ProtocolSettings protocol() {
     return preset.with(this);
   }
 }

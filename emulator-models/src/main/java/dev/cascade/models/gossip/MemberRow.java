@@ -10,20 +10,20 @@ import org.jspecify.annotations.Nullable;
  * news about a member reach all agents within seconds, what the processor needs for them lies side
  * by side. The columns of places and suspicions are there only while an agent uses them.
  */
-final class MemberRow extends Column<Belief> {
+final class MemberRow extends AgentColumn<Belief> {
   private static final int[] NOWHERE = {};
   private static final Suspicion[] UNSUSPECTED = {};
 
   final Address member;
 
-  /** The agents that remember it among their {@link Failed} ones. */
+  /** The agents that remember it among their {@link FailedMembers} ones. */
   final BitSet failed = new BitSet(0);
 
   /** The agents that have it in their lists of failed ones, where it may stay for a while. */
   final BitSet listed = new BitSet(0);
 
   /** Statuses of the member from Serf's intents. */
-  final Column<Status> statuses = new Column<>();
+  final AgentColumn<Status> statuses = new AgentColumn<>();
 
   private int[] places = NOWHERE; // in the agents' queues of broadcasts, from 1 on
   private int queues;

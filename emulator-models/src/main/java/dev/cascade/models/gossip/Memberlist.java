@@ -27,7 +27,7 @@ final class Memberlist {
   private static final long NEVER = Long.MAX_VALUE;
 
   private final Address self;
-  private final Protocol protocol;
+  private final ProtocolSettings protocol;
   private final @Nullable String key;
   private final RandomStream random;
   private final View view;
@@ -36,8 +36,8 @@ final class Memberlist {
   private final Intents intents;
   private final Health health = new Health();
   private final Members members;
-  private final Prober.Port probes = new Probes();
-  private final Prober prober;
+  private final FailureDetector.Port probes = new Probes();
+  private final FailureDetector prober;
   private final Ticker gossip;
   private long exchangeNanos = NEVER;
   private boolean isStaggering = true;
@@ -55,7 +55,7 @@ final class Memberlist {
    */
   Memberlist(
       Address self,
-      Protocol protocol,
+      ProtocolSettings protocol,
       @Nullable String key,
       Beliefs beliefs,
       RandomStream random,
@@ -70,7 +70,7 @@ final class Memberlist {
     this.broadcasts = new BroadcastQueue<>(view.agent());
     this.intents = new Intents(self, protocol.intents(), view);
     this.members = new Members(self, protocol, view, broadcasts, intents, health, port);
-    this.prober = new Prober(self, protocol, view, members, health, probes, startNanos);
+    this.prober = new FailureDetector(self, protocol, view, members, health, probes, startNanos);
     this.gossip = new Ticker(startNanos, protocol.gossipIntervalNanos());
   }
 
@@ -175,7 +175,7 @@ final class Memberlist {
 
   /** Tries to reach a dead member now and then, as Serf does: it may have been cut off. */
   private void reconnect() {
-    Failed failed = view.failed();
+    FailedMembers failed = view.failed();
     boolean isTurn = random.nextDouble() * Math.max(1, view.alive()) < failed.size();
     Address member = isTurn ? failed.pick() : null;
     if (member != null) {
@@ -246,7 +246,7 @@ final class Memberlist {
   }
 
   /** The failure detector's way out: news ride on its packets. */
-  private final class Probes implements Prober.Port {
+  private final class Probes implements FailureDetector.Port {
     @Override
     public void send(Packet.Kind kind, Address to, long number, @Nullable Address about) {
       int bytes = Sizes.probe(kind, about == null ? to : about);

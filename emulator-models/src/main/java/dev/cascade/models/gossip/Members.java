@@ -28,7 +28,7 @@ final class Members {
   }
 
   private final Address self;
-  private final Protocol protocol;
+  private final ProtocolSettings protocol;
   private final View view;
   private final BroadcastQueue<News> broadcasts;
   private final Intents intents;
@@ -43,7 +43,7 @@ final class Members {
 
   Members(
       Address self,
-      Protocol protocol,
+      ProtocolSettings protocol,
       View view,
       BroadcastQueue<News> broadcasts,
       Intents intents,

@@ -68,8 +68,8 @@ public enum Preset {
   }
 
   /** These settings, where a scenario gives no others. */
-  Protocol with(GossipConfig given) {
-    return new Protocol(
+  ProtocolSettings with(GossipConfig given) {
+    return new ProtocolSettings(
         or(given.probeInterval(), probeInterval).toNanos(),
         or(given.probeTimeout(), probeTimeout).toNanos(),
         or(given.indirectChecks(), indirectChecks),

@@ -23,7 +23,7 @@ final class View {
   private final RandomStream random;
   private final long deadForNanos;
   private final boolean forgetsDead;
-  private final Failed failed;
+  private final FailedMembers failed;
 
   private MemberRow[] order = new MemberRow[8];
   private int size;
@@ -51,7 +51,7 @@ final class View {
     this.random = random;
     this.deadForNanos = deadForNanos;
     this.forgetsDead = forgetsDead;
-    this.failed = new Failed(agent, random);
+    this.failed = new FailedMembers(agent, random);
   }
 
   /** The agent's number in the columns of each {@link MemberRow}. */
@@ -95,7 +95,7 @@ final class View {
   }
 
   /** Those who died without a leave and have not returned. */
-  Failed failed() {
+  FailedMembers failed() {
     return failed;
   }
 

@@ -20,7 +20,7 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
  * Watches all addresses of a service from outside. What it sees of an address is stored by way of
  * that address, as a point that a customer sends is: of one that takes nothing it cannot tell.
  */
-final class Canary extends AbstractBehavior<Canary.Command> implements Outbox.Fate {
+final class Canary extends AbstractBehavior<Canary.Command> implements SendBuffer.Fate {
   sealed interface Command {}
 
   private enum RoundDue implements Command {
@@ -50,7 +50,7 @@ final class Canary extends AbstractBehavior<Canary.Command> implements Outbox.Fa
   private final Env<Command> env;
   private final CanaryConfig config;
   private final List<Address> targets;
-  private final List<Outbox<Command>> outboxes = new ArrayList<>();
+  private final List<SendBuffer<Command>> outboxes = new ArrayList<>();
   private final Metrics.Counter ok;
   private final Metrics.Counter failed;
   private final Metrics.Counter dropped;
@@ -67,7 +67,7 @@ final class Canary extends AbstractBehavior<Canary.Command> implements Outbox.Fa
     for (Address target : targets) {
       WakeUp wakeUp = new WakeUp(outboxes.size());
       outboxes.add(
-          new Outbox<>(
+          new SendBuffer<>(
               env,
               target,
               config.patience(),
@@ -113,7 +113,7 @@ final class Canary extends AbstractBehavior<Canary.Command> implements Outbox.Fa
     boolean answered = Ending.of(probed.outcome()) == Ending.SUCCESS;
     (answered ? ok : failed).increment();
     String path = answered ? config.okPath() : config.failedPath();
-    outboxes.get(probed.address()).add(new Outbox.Batch(path, 1, env.nowNanos()));
+    outboxes.get(probed.address()).add(new SendBuffer.Batch(path, 1, env.nowNanos()));
     return this;
   }
 
@@ -128,16 +128,16 @@ final class Canary extends AbstractBehavior<Canary.Command> implements Outbox.Fa
   }
 
   @Override
-  public void onTime(Outbox.Batch batch) {}
+  public void onTime(SendBuffer.Batch batch) {}
 
   @Override
-  public void late(Outbox.Batch batch) {}
+  public void late(SendBuffer.Batch batch) {}
 
   @Override
-  public void caughtUp(Outbox.Batch batch) {}
+  public void caughtUp(SendBuffer.Batch batch) {}
 
   @Override
-  public void dropped(Outbox.Batch batch) {
+  public void dropped(SendBuffer.Batch batch) {
     dropped.increment();
   }
 }

@@ -14,7 +14,7 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /** A program that sends measurements: makes a batch every so often, and gets rid of it. */
-final class Sender extends AbstractBehavior<Sender.Command> implements Outbox.Fate {
+final class Sender extends AbstractBehavior<Sender.Command> implements SendBuffer.Fate {
   sealed interface Command {}
 
   private enum FlushDue implements Command {
@@ -50,7 +50,7 @@ final class Sender extends AbstractBehavior<Sender.Command> implements Outbox.Fa
   private final SenderConfig config;
   private final Address target;
   private final int hosts;
-  private final Outbox<Command> outbox;
+  private final SendBuffer<Command> outbox;
   private final Metrics.Counter ok;
   private final Metrics.Counter failed;
   private final Metrics.Counter sent;
@@ -70,7 +70,7 @@ final class Sender extends AbstractBehavior<Sender.Command> implements Outbox.Fa
     this.target = target;
     this.hosts = hosts;
     this.outbox =
-        new Outbox<>(
+        new SendBuffer<>(
             env,
             target,
             config.patience(),
@@ -108,7 +108,7 @@ final class Sender extends AbstractBehavior<Sender.Command> implements Outbox.Fa
     int points = (int) made;
     rest = made - points;
     if (points > 0 && config.acknowledged()) {
-      outbox.add(new Outbox.Batch(config.path(), points, env.nowNanos()));
+      outbox.add(new SendBuffer.Batch(config.path(), points, env.nowNanos()));
     } else if (points > 0) {
       sent.add(points);
       env.send(target, new Datagram(config.path(), points * (int) config.pointSize().bytes()));
@@ -127,22 +127,22 @@ final class Sender extends AbstractBehavior<Sender.Command> implements Outbox.Fa
   }
 
   @Override
-  public void onTime(Outbox.Batch batch) {
+  public void onTime(SendBuffer.Batch batch) {
     ok.add(batch.points());
   }
 
   @Override
-  public void late(Outbox.Batch batch) {
+  public void late(SendBuffer.Batch batch) {
     failed.add(batch.points());
   }
 
   @Override
-  public void caughtUp(Outbox.Batch batch) {
+  public void caughtUp(SendBuffer.Batch batch) {
     caughtUp.add(batch.points());
   }
 
   @Override
-  public void dropped(Outbox.Batch batch) {
+  public void dropped(SendBuffer.Batch batch) {
     dropped.add(batch.points());
   }
 }

@@ -66,7 +66,7 @@ final class KinesisConsumer extends AbstractBehavior<WireMessage> {
             config,
             application,
             stream,
-            new ConsumerMeter(env.metrics(), application, config.shows()),
+            new StreamReaderMeter(env.metrics(), application, config.shows()),
             (checkpoint, got) -> me.tell(new Reached(checkpoint, got.children())));
     List<String> checkpoints =
         disk.files().stream().filter(file -> file.startsWith(PREFIX)).toList();

@@ -73,6 +73,6 @@ public final class KinesisConsumerModel implements Model<KinesisConsumerConfig> 
 
   @Override
   public List<MetricInfo> metrics() {
-    return ConsumerMeter.DOCUMENTATION;
+    return StreamReaderMeter.DOCUMENTATION;
   }
 }

@@ -47,7 +47,7 @@ final class ShardReader extends AbstractBehavior<ShardReader.Command> {
   private final KinesisConsumerConfig config;
   private final String application;
   private final Address stream;
-  private final ConsumerMeter meter;
+  private final StreamReaderMeter meter;
   private final BiConsumer<Checkpoint, Wire.Got> whenDone;
   private final RandomStream jitter;
 
@@ -61,7 +61,7 @@ final class ShardReader extends AbstractBehavior<ShardReader.Command> {
       KinesisConsumerConfig config,
       String application,
       Address stream,
-      ConsumerMeter meter,
+      StreamReaderMeter meter,
       BiConsumer<Checkpoint, Wire.Got> whenDone) {}
 
   private ShardReader(

@@ -17,8 +17,8 @@ final class Shards {
   private static final long KEYS = 1L << 62;
 
   private final long retentionNanos;
-  private final List<Shard> all = new ArrayList<>(); // by number
-  private final TreeMap<Long, Shard> open = new TreeMap<>(); // by the first hash of its range
+  private final List<StreamShard> all = new ArrayList<>(); // by number
+  private final TreeMap<Long, StreamShard> open = new TreeMap<>(); // by the first hash of its range
   private long[] firstKeys = {}; // of the open shards, in order
   private final TreeSet<String> applications = new TreeSet<>();
 
@@ -38,8 +38,8 @@ final class Shards {
     return part == parts ? KEYS : KEYS / parts * part;
   }
 
-  private Shard add(int parent, long keyFrom, long keyTo) {
-    Shard shard = new Shard(all.size(), parent, keyFrom, keyTo, retentionNanos);
+  private StreamShard add(int parent, long keyFrom, long keyTo) {
+    StreamShard shard = new StreamShard(all.size(), parent, keyFrom, keyTo, retentionNanos);
     all.add(shard);
     open.put(keyFrom, shard);
     applications.forEach(shard::register);
@@ -47,7 +47,7 @@ final class Shards {
   }
 
   /** All of them, the closed ones too, by number. */
-  List<Shard> all() {
+  List<StreamShard> all() {
     return all;
   }
 
@@ -56,13 +56,13 @@ final class Shards {
     return open.size();
   }
 
-  Shard shard(int number) {
+  StreamShard shard(int number) {
     return all.get(number);
   }
 
   /** Those that were there at the start. */
   List<Integer> roots() {
-    return all.stream().filter(shard -> shard.parent() < 0).map(Shard::number).toList();
+    return all.stream().filter(shard -> shard.parent() < 0).map(StreamShard::number).toList();
   }
 
   /** An application reads them from now on, if it does not yet. */
@@ -78,7 +78,7 @@ final class Shards {
   }
 
   /** The open shard of a hash. */
-  Shard of(long hash) {
+  StreamShard of(long hash) {
     return open.floorEntry(hash >>> 2).getValue();
   }
 
@@ -98,7 +98,7 @@ final class Shards {
     }
     int throttled = 0;
     int place = 0;
-    for (Shard shard : open.values()) {
+    for (StreamShard shard : open.values()) {
       int count = parts[place++];
       if (count > 0) {
         throttled += count - shard.put(records.of(count), nowNanos);
@@ -113,16 +113,16 @@ final class Shards {
    */
   void splitTo(int count) {
     while (open.size() < count) {
-      Shard widest =
+      StreamShard widest =
           open.values().stream()
               .max(
-                  Comparator.comparingLong((Shard shard) -> shard.keyTo() - shard.keyFrom())
-                      .thenComparing(Shard::keyFrom, Comparator.reverseOrder()))
+                  Comparator.comparingLong((StreamShard shard) -> shard.keyTo() - shard.keyFrom())
+                      .thenComparing(StreamShard::keyFrom, Comparator.reverseOrder()))
               .orElseThrow();
       open.remove(widest.keyFrom());
       long middle = widest.keyFrom() + (widest.keyTo() - widest.keyFrom()) / 2;
-      Shard low = add(widest.number(), widest.keyFrom(), middle);
-      Shard high = add(widest.number(), middle, widest.keyTo());
+      StreamShard low = add(widest.number(), widest.keyFrom(), middle);
+      StreamShard high = add(widest.number(), middle, widest.keyTo());
       widest.close(List.of(low.number(), high.number()));
     }
     index();

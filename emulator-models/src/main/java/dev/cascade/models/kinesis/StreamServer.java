@@ -167,7 +167,7 @@ final class StreamServer extends AbstractBehavior<WireMessage> {
 
   private Behavior<WireMessage> onGetRecords(Wire.GetRecords get) {
     Reading reading = reading(get.application(), InitialPosition.TRIM_HORIZON);
-    Shard shard = shards.shard(get.shard());
+    StreamShard shard = shards.shard(get.shard());
     if (shard.parent() >= 0) {
       shards.shard(shard.parent()).finish(get.application());
     }
@@ -213,7 +213,7 @@ final class StreamServer extends AbstractBehavior<WireMessage> {
 
   private Behavior<WireMessage> onMeasureDue() {
     long now = env.monotonicNanos();
-    for (Shard shard : shards.all()) {
+    for (StreamShard shard : shards.all()) {
       shard.expire(now);
     }
     readings.forEach(
@@ -221,8 +221,8 @@ final class StreamServer extends AbstractBehavior<WireMessage> {
           long records = 0;
           long bytes = 0;
           long age = 0;
-          for (Shard shard : shards.all()) {
-            Shard.Amount lag = shard.lag(application);
+          for (StreamShard shard : shards.all()) {
+            StreamShard.Amount lag = shard.lag(application);
             records += lag.records();
             bytes += lag.bytes();
             age = Math.max(age, shard.ageNanos(application, env.nowNanos()));

@@ -79,7 +79,7 @@ final class Client extends AbstractBehavior<Client.Command> {
   private final Env<Command> env;
   private final TimerScheduler<Command> timers;
   private final LoadConfig config;
-  private final Share share;
+  private final LoadShare share;
   private final List<PathWeight> paths;
 
   private final RandomStream arrivalsRandom;
@@ -106,7 +106,7 @@ final class Client extends AbstractBehavior<Client.Command> {
       TimerScheduler<Command> timers,
       LoadConfig config,
       Tables tables,
-      Share share,
+      LoadShare share,
       Upstream upstream) {
     super(env.context());
     this.env = env;
@@ -155,7 +155,7 @@ final class Client extends AbstractBehavior<Client.Command> {
    * @param upstream whom they ask
    */
   static ProcessSpec<Command> spec(
-      LoadConfig config, Tables tables, Share share, Upstream upstream) {
+      LoadConfig config, Tables tables, LoadShare share, Upstream upstream) {
     ProcessSpec<Command> spec =
         ProcessSpec.of(
             env ->

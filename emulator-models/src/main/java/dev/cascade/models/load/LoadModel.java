@@ -64,7 +64,7 @@ public final class LoadModel implements Model<LoadConfig> {
     String name = boot.host().name();
     int number = Integer.parseInt(name.substring(name.lastIndexOf('-') + 1)) - 1;
     Upstream upstream = new Upstream(targets, boot.registry(config.target()).orElse(null));
-    boot.start(PROCESS, Client.spec(config, tables, new Share(number, hosts), upstream));
+    boot.start(PROCESS, Client.spec(config, tables, new LoadShare(number, hosts), upstream));
   }
 
   @Override

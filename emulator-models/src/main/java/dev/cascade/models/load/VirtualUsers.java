@@ -12,7 +12,7 @@ final class VirtualUsers {
   private final BitSet present = new BitSet();
 
   /** Those that fall to a host: every n-th. */
-  VirtualUsers(List<UserSchedule.Step> all, Share share) {
+  VirtualUsers(List<UserSchedule.Step> all, LoadShare share) {
     for (UserSchedule.Step step : all) {
       if (step.user() % share.hosts() == share.host()) {
         steps.add(step);

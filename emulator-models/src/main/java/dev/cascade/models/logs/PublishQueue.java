@@ -11,13 +11,13 @@ import java.util.List;
  */
 final class PublishQueue {
   private final AgentConfig config;
-  private Batch gathered;
+  private LineBatch gathered;
   private final ArrayDeque<ArrayDeque<Records>> batches = new ArrayDeque<>();
   private List<Records> underWay = List.of();
 
   PublishQueue(AgentConfig config) {
     this.config = config;
-    this.gathered = new Batch(config);
+    this.gathered = new LineBatch(config);
   }
 
   /**
@@ -41,7 +41,7 @@ final class PublishQueue {
   }
 
   /** The batch that is gathered. */
-  Batch gathered() {
+  LineBatch gathered() {
     return gathered;
   }
 
@@ -49,7 +49,7 @@ final class PublishQueue {
   void flush() {
     if (!gathered.isEmpty()) {
       add(gathered.records());
-      gathered = new Batch(config);
+      gathered = new LineBatch(config);
     }
   }
 

@@ -38,14 +38,14 @@ final class Messages {
    * @param messages for the worker
    * @param exhausted messages that have reached the limit of deliveries in place of being received
    */
-  record Received(List<Message> messages, List<Message> exhausted) {}
+  record Received(List<QueuedMessage> messages, List<QueuedMessage> exhausted) {}
 
   private final QueueConfig config;
   private final Disk disk;
 
-  private final TreeMap<Message.Id, Message> all = new TreeMap<>();
-  private final TreeSet<Message> visible = new TreeSet<>(Message.BY_PLACE);
-  private final TreeSet<Message> held = new TreeSet<>(Message.BY_TIMEOUT);
+  private final TreeMap<QueuedMessage.Id, QueuedMessage> all = new TreeMap<>();
+  private final TreeSet<QueuedMessage> visible = new TreeSet<>(QueuedMessage.BY_PLACE);
+  private final TreeSet<QueuedMessage> held = new TreeSet<>(QueuedMessage.BY_TIMEOUT);
   private long numbers;
 
   /** What the disk has of an earlier life. */
@@ -54,35 +54,35 @@ final class Messages {
     this.disk = disk;
     for (String file : disk.files()) {
       if (file.startsWith(FOLDER)) { // others on this host have files, too
-        disk.read(file, Message.class).ifPresent(this::index);
+        disk.read(file, QueuedMessage.class).ifPresent(this::index);
       }
     }
     held.stream()
-        .map(Message::holder)
+        .map(QueuedMessage::holder)
         .filter(Objects::nonNull)
         .distinct()
         .toList()
         .forEach(worker -> disconnect(worker, 0)); // connections ended with the process
   }
 
-  private void index(Message message) {
+  private void index(QueuedMessage message) {
     all.put(message.id(), message);
     (message.isVisible() ? visible : held).add(message);
     numbers = Math.max(numbers, message.id().number() + 1);
   }
 
-  private static String file(Message.Id id) {
+  private static String file(QueuedMessage.Id id) {
     return FOLDER + id.sentNanos() + "-" + id.number();
   }
 
-  private Message replace(Message before, Message after) {
+  private QueuedMessage replace(QueuedMessage before, QueuedMessage after) {
     (before.isVisible() ? visible : held).remove(before);
     index(after);
     disk.write(file(after.id()), after);
     return after;
   }
 
-  private void remove(Message message) {
+  private void remove(QueuedMessage message) {
     all.remove(message.id());
     (message.isVisible() ? visible : held).remove(message);
     disk.delete(file(message.id()));
@@ -100,8 +100,8 @@ final class Messages {
     if (all.size() >= config.maxLength()) {
       return false;
     }
-    Message.Id id = new Message.Id(sentNanos, numbers++);
-    Message message = new Message(id, key, nowNanos, 0, Message.VISIBLE, null);
+    QueuedMessage.Id id = new QueuedMessage.Id(sentNanos, numbers++);
+    QueuedMessage message = new QueuedMessage(id, key, nowNanos, 0, QueuedMessage.VISIBLE, null);
     index(message);
     disk.write(file(id), message);
     return true;
@@ -116,10 +116,10 @@ final class Messages {
 
   /** Gives a worker the first visible messages, as many as it takes and as may be in flight. */
   Received receive(int max, Address worker, long nowNanos) {
-    List<Message> messages = new ArrayList<>();
-    List<Message> exhausted = new ArrayList<>();
+    List<QueuedMessage> messages = new ArrayList<>();
+    List<QueuedMessage> exhausted = new ArrayList<>();
     while (messages.size() < max && canReceive()) {
-      Message first = visible.first();
+      QueuedMessage first = visible.first();
       if (first.receives() >= config.receiveLimit()) {
         exhausted.add(replace(first, first.leaving(nowNanos + MOVE_NANOS)));
       } else {
@@ -130,8 +130,8 @@ final class Messages {
   }
 
   /** Deletes a message that a worker has done; false if the protocol does not let this receipt. */
-  boolean delete(Message.Id id, int receipt) {
-    Message message = all.get(id);
+  boolean delete(QueuedMessage.Id id, int receipt) {
+    QueuedMessage message = all.get(id);
     if (message == null || isLeaving(message) || !mayDelete(message, receipt)) {
       return false;
     }
@@ -139,7 +139,7 @@ final class Messages {
     return true;
   }
 
-  private boolean mayDelete(Message message, int receipt) {
+  private boolean mayDelete(QueuedMessage message, int receipt) {
     return switch (config.protocol()) {
       case SQS -> message.receives() == receipt;
       case CELERY_REDIS -> !message.isVisible();
@@ -147,28 +147,28 @@ final class Messages {
     };
   }
 
-  private static boolean isHeld(@Nullable Message message, int receipt) {
+  private static boolean isHeld(@Nullable QueuedMessage message, int receipt) {
     return message != null && message.holder() != null && message.receives() == receipt;
   }
 
-  private static boolean isLeaving(Message message) {
+  private static boolean isLeaving(QueuedMessage message) {
     return !message.isVisible() && message.holder() == null;
   }
 
   /** Begins the time-out anew; false if the worker no longer has the message. */
-  boolean extend(Message.Id id, int receipt, long nowNanos) {
-    Message message = all.get(id);
+  boolean extend(QueuedMessage.Id id, int receipt, long nowNanos) {
+    QueuedMessage message = all.get(id);
     if (!isHeld(message, receipt)) {
       return false;
     }
-    Message known = Objects.requireNonNull(message, "it is held");
+    QueuedMessage known = Objects.requireNonNull(message, "it is held");
     replace(known, known.until(nowNanos + config.timeoutNanos()));
     return true;
   }
 
   /** A worker has failed: with a connection its message returns at once, else at its time-out. */
-  void fail(Message.Id id, int receipt, long nowNanos) {
-    Message message = all.get(id);
+  void fail(QueuedMessage.Id id, int receipt, long nowNanos) {
+    QueuedMessage message = all.get(id);
     if (config.protocol() == Protocol.RABBITMQ && isHeld(message, receipt)) {
       giveBack(Objects.requireNonNull(message, "it is held"), nowNanos);
     }
@@ -185,7 +185,7 @@ final class Messages {
   }
 
   /** To its old place, before those that were sent later; in SQS only for the first few times. */
-  private void giveBack(Message message, long nowNanos) {
+  private void giveBack(QueuedMessage message, long nowNanos) {
     boolean toEnd = config.protocol() == Protocol.SQS && message.receives() >= RECEIVES_BEFORE_END;
     replace(message, message.visibleAt(toEnd ? nowNanos : message.placeNanos()));
   }
@@ -200,7 +200,7 @@ final class Messages {
   List<Address> timeOut(long nowNanos) {
     TreeSet<Address> late = new TreeSet<>();
     while (!held.isEmpty() && held.first().untilNanos() <= nowNanos) {
-      Message first = held.first();
+      QueuedMessage first = held.first();
       Address holder = first.holder();
       giveBack(first, nowNanos);
       if (config.protocol() == Protocol.RABBITMQ && holder != null) {
@@ -226,8 +226,8 @@ final class Messages {
   }
 
   /** A message has arrived at another queue, or was thrown away. */
-  void left(Message.Id id) {
-    Message message = all.get(id);
+  void left(QueuedMessage.Id id) {
+    QueuedMessage message = all.get(id);
     if (message != null && isLeaving(message)) {
       remove(message);
     }

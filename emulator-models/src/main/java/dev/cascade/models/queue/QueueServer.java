@@ -37,7 +37,7 @@ final class QueueServer extends AbstractBehavior<WireMessage> {
 
   private record WaitOver(Address worker, long poll) implements WireMessage {}
 
-  private record MoveEnded(Message.Id id, Outcome outcome) implements WireMessage {}
+  private record MoveEnded(QueuedMessage.Id id, Outcome outcome) implements WireMessage {}
 
   private enum Due implements WireMessage {
     TIMEOUT,
@@ -254,8 +254,8 @@ final class QueueServer extends AbstractBehavior<WireMessage> {
     alarmNanos = timeout;
   }
 
-  private void answer(Wire.Receive request, List<Message> received, long now) {
-    for (Message message : received) {
+  private void answer(Wire.Receive request, List<QueuedMessage> received, long now) {
+    for (QueuedMessage message : received) {
       meter.received.increment();
       if (message.receives() == 1) {
         meter.wait.recordNanos(now - message.placeNanos());
@@ -271,7 +271,7 @@ final class QueueServer extends AbstractBehavior<WireMessage> {
                 .toList()));
   }
 
-  private void moveAway(Message message) {
+  private void moveAway(QueuedMessage message) {
     if (deadLetterQueue == null) {
       meter.dropped.increment();
       messages.left(message.id());

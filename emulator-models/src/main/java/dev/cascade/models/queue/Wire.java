@@ -34,7 +34,7 @@ final class Wire {
    * @param receipt number of this delivery, from 1
    * @param key that the producer's request had
    */
-  record Delivery(Message.Id id, int receipt, long key) {}
+  record Delivery(QueuedMessage.Id id, int receipt, long key) {}
 
   /** Messages for a worker; none if it has waited in vain. */
   record Received(List<Delivery> messages) implements WireMessage {
@@ -62,7 +62,7 @@ final class Wire {
   }
 
   /** A worker acknowledges a message, or does not; answered by {@link Settled}. */
-  record Settle(Message.Id id, int receipt, Verdict verdict, ReplyTo replyTo)
+  record Settle(QueuedMessage.Id id, int receipt, Verdict verdict, ReplyTo replyTo)
       implements WireRequest {
     @Override
     public int sizeBytes() {

@@ -68,8 +68,8 @@ public enum Preset {
     this.buffer = buffer;
   }
 
-  Backoff backoff() {
-    return new Backoff(
+  ReconnectBackoff backoff() {
+    return new ReconnectBackoff(
         metadataRetries, METADATA_RETRY, reconnectBackoff, reconnectBackoffMax, reconnectJitter);
   }
 

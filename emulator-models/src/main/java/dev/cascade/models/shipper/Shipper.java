@@ -63,7 +63,7 @@ final class Shipper extends AbstractBehavior<Shipper.Command> {
   private final ShipperConfig config;
   private final List<Address> brokers;
   private final @Nullable Address daemon;
-  private final Backoff backoff;
+  private final ReconnectBackoff backoff;
   private final RandomStream choice;
   private final RandomStream jitter;
   private final Disk disk;

@@ -113,7 +113,8 @@ public record ShipperConfig(
       throw new IllegalArgumentException(
           "The cpuLimit (" + cpuLimit + ") must be positive. Maybe 0.1?");
     }
-    Backoff waits = backoff(preset, reconnectBackoff, reconnectBackoffMax, reconnectJitter);
+    ReconnectBackoff waits =
+        backoff(preset, reconnectBackoff, reconnectBackoffMax, reconnectJitter);
     if (waits.max().compareTo(waits.initial()) < 0) {
       throw new IllegalArgumentException(
           "The reconnectBackoffMax (%s) must not be shorter than the reconnectBackoff (%s)."
@@ -141,10 +142,10 @@ public record ShipperConfig(
     }
   }
 
-  private static Backoff backoff(
+  private static ReconnectBackoff backoff(
       Preset preset, @Nullable Duration initial, @Nullable Duration max, @Nullable Ratio jitter) {
-    Backoff usual = preset.backoff();
-    return new Backoff(
+    ReconnectBackoff usual = preset.backoff();
+    return new ReconnectBackoff(
         usual.quickRetries(),
         usual.quickWait(),
         initial == null ? usual.initial() : initial,
@@ -153,7 +154,7 @@ public record ShipperConfig(
   }
 
   /** Waits between attempts to connect. */
-  Backoff backoff() {
+  ReconnectBackoff backoff() {
     return backoff(preset, reconnectBackoff, reconnectBackoffMax, reconnectJitter);
   }
 

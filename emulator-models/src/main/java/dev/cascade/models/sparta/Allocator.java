@@ -103,7 +103,7 @@ final class Allocator extends AbstractBehavior<WireMessage> {
 
   private Build build;
   private Allocation allocation;
-  private final Sessions sessions = new Sessions();
+  private final AllocatorSessions sessions = new AllocatorSessions();
   private final Duty[] duties;
   private final TreeSet<Integer> pending = new TreeSet<>(); // services to be worked on
   private final List<Asked> waiting = new ArrayList<>(); // a handler each
@@ -219,7 +219,7 @@ final class Allocator extends AbstractBehavior<WireMessage> {
 
   /** Tells a client all of the allocation, unless the client knows of a newer one. */
   private void tell(Asked asked, long known) {
-    Sessions.Session session = sessions.heard(asked.request(), env.nowNanos());
+    AllocatorSessions.Session session = sessions.heard(asked.request(), env.nowNanos());
     if (session == null) {
       asked.whenDone().accept(new Wire.NoSession(asked.request().session()));
     } else if (known <= allocation.version()) {
@@ -235,7 +235,7 @@ final class Allocator extends AbstractBehavior<WireMessage> {
 
   private Behavior<WireMessage> onTick() {
     long ttlNanos = config.sessionTtl().toNanos();
-    for (Sessions.Session expired : sessions.expire(env.nowNanos(), ttlNanos)) {
+    for (AllocatorSessions.Session expired : sessions.expire(env.nowNanos(), ttlNanos)) {
       meter.expired();
       log.warn("session_expired");
       notice(expired.service, expired.number, Wire.Presence.GONE);
@@ -414,7 +414,7 @@ final class Allocator extends AbstractBehavior<WireMessage> {
     meter.version(next.version());
     TreeSet<Integer> changed = new TreeSet<>(before.differences(next));
     changed.addAll(subjects);
-    for (Sessions.Session session : sessions.all()) {
+    for (AllocatorSessions.Session session : sessions.all()) {
       Wire.Delta delta = session.delta(next, changed);
       if (delta != null) {
         meter.pushed();

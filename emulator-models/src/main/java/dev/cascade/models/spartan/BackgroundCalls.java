@@ -29,7 +29,7 @@ final class BackgroundCalls extends AbstractBehavior<BackgroundCalls.Command> {
   }
 
   private final TimerScheduler<Command> timers;
-  private final View view;
+  private final AllocationView view;
   private final List<Integer> callees;
   private final double perPeriod;
   private final int traceLines;
@@ -40,7 +40,7 @@ final class BackgroundCalls extends AbstractBehavior<BackgroundCalls.Command> {
       Env<Command> env,
       TimerScheduler<Command> timers,
       SpartanConfig config,
-      View view,
+      AllocationView view,
       List<Integer> callees,
       Log log) {
     super(env.context());
@@ -56,7 +56,7 @@ final class BackgroundCalls extends AbstractBehavior<BackgroundCalls.Command> {
   }
 
   static ProcessSpec<Command> spec(
-      SpartanConfig config, View view, List<Integer> callees, Log log) {
+      SpartanConfig config, AllocationView view, List<Integer> callees, Log log) {
     return ProcessSpec.of(
         env ->
             Behaviors.withTimers(

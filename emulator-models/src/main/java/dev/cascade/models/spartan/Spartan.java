@@ -60,7 +60,7 @@ final class Spartan extends AbstractBehavior<WireMessage> {
   private final List<Address> instances;
   private final int service;
   private final List<Integer> subscriptions;
-  private final View view;
+  private final AllocationView view;
   private final SpartanMeter meter;
   private final Log log;
   private final RandomStream delay;
@@ -109,7 +109,7 @@ final class Spartan extends AbstractBehavior<WireMessage> {
       List<Address> instances,
       int service,
       List<Integer> subscriptions,
-      View view,
+      AllocationView view,
       SpartanMeter meter,
       Log log) {
     Setup {
@@ -281,9 +281,9 @@ final class Spartan extends AbstractBehavior<WireMessage> {
   }
 
   private void take(Wire.Delta delta) {
-    View.Fit fit = view.apply(delta);
-    if (fit != View.Fit.APPLIED) {
-      if (fit == View.Fit.OLDER) {
+    AllocationView.Fit fit = view.apply(delta);
+    if (fit != AllocationView.Fit.APPLIED) {
+      if (fit == AllocationView.Fit.OLDER) {
         meter.sawOlder(view.version(), delta.version());
       }
       resync();
@@ -323,7 +323,7 @@ final class Spartan extends AbstractBehavior<WireMessage> {
   private void take(Wire.Snapshot snapshot) {
     heardNanos = env.nowNanos();
     long known = view.version();
-    if (view.apply(snapshot) == View.Fit.OLDER) {
+    if (view.apply(snapshot) == AllocationView.Fit.OLDER) {
       meter.sawOlder(known, snapshot.allocation().version());
       if (config.onOlder() == OnOlder.KEEP) {
         timers.startSingleTimer(Due.RESYNC, Due.RESYNC, config.keepRetry());

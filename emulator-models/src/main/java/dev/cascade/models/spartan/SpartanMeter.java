@@ -98,7 +98,7 @@ final class SpartanMeter {
     env.metrics().gauge("spartan_allocated", "service", entry).set(0);
   }
 
-  void show(View view) {
+  void show(AllocationView view) {
     inRing.set(view.inRing() ? 1 : 0);
     allocated.set(view.allocated() ? 1 : 0);
     version.set((double) view.version());

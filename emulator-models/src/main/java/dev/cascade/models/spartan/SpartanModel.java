@@ -75,7 +75,7 @@ public final class SpartanModel implements Model<SpartanConfig> {
     subscriptions.add(self);
     List<Integer> callees = callees(all, boot.addresses(entry), boot.host().name(), config.calls());
     subscriptions.addAll(callees);
-    Application.Routes routes = routes(boot, config, all, rings);
+    ServiceHandlers.Routes routes = routes(boot, config, all, rings);
     if (routes != null) {
       for (int i = 0; i < routes.addresses().size(); i++) {
         subscriptions.add(routes.first() + i);
@@ -83,7 +83,7 @@ public final class SpartanModel implements Model<SpartanConfig> {
     }
     Supplier<ProcessSpec<HttpRequest>> service =
         () ->
-            Application.spec(
+            ServiceHandlers.spec(
                 entry,
                 config,
                 env ->
@@ -91,7 +91,7 @@ public final class SpartanModel implements Model<SpartanConfig> {
                         instances,
                         self,
                         List.copyOf(subscriptions),
-                        new View(self, all.size()),
+                        new AllocationView(self, all.size()),
                         new SpartanMeter(env, entry),
                         Log.to(env, config.log())),
                 callees,
@@ -101,7 +101,7 @@ public final class SpartanModel implements Model<SpartanConfig> {
     boot.start(PROCESS, service.get());
   }
 
-  private static Application.@Nullable Routes routes(
+  private static ServiceHandlers.@Nullable Routes routes(
       Boot boot, SpartanConfig config, List<String> all, Map<List<String>, Ring> rings) {
     if (config.routesTo() == null) {
       return null;
@@ -109,7 +109,7 @@ public final class SpartanModel implements Model<SpartanConfig> {
     List<Address> targets = boot.addresses(config.routesTo());
     List<String> names = targets.stream().map(Address::host).toList();
     Ring ring = rings.computeIfAbsent(names, list -> Ring.of(list, config.buckets()));
-    return new Application.Routes(ring, all.indexOf(names.get(0)), targets);
+    return new ServiceHandlers.Routes(ring, all.indexOf(names.get(0)), targets);
   }
 
   /** Whom a service calls: others, chosen by the hash of both names. */

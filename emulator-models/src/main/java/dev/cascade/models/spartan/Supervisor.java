@@ -75,7 +75,7 @@ final class Supervisor extends AbstractBehavior<WireMessage> {
     env.request(
         Purpose.HEALTH_CHECK,
         Address.of(env.host().name(), SpartanModel.PROCESS),
-        replyTo -> new HttpRequest(Application.HEALTH, replyTo),
+        replyTo -> new HttpRequest(ServiceHandlers.HEALTH, replyTo),
         TIMEOUT,
         Checked::new);
     return this;

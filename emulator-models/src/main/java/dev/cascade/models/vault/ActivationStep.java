@@ -6,26 +6,26 @@ package dev.cascade.models.vault;
  */
 enum ActivationStep {
   /** Keys that another server has rotated meanwhile. */
-  READ_KEY_UPGRADE(Storage.Operation.GET, "core/upgrade/1", true),
-  READ_MASTER_KEY(Storage.Operation.GET, "core/master", true),
-  READ_KEYRING(Storage.Operation.GET, "core/keyring", true),
-  LIST_KEY_UPGRADES(Storage.Operation.LIST, "core/upgrade/", true),
+  READ_KEY_UPGRADE(ConsulStorage.Operation.GET, "core/upgrade/1", true),
+  READ_MASTER_KEY(ConsulStorage.Operation.GET, "core/master", true),
+  READ_KEYRING(ConsulStorage.Operation.GET, "core/keyring", true),
+  LIST_KEY_UPGRADES(ConsulStorage.Operation.LIST, "core/upgrade/", true),
 
-  READ_CLUSTER(Storage.Operation.GET, "core/cluster/local/info", false),
+  READ_CLUSTER(ConsulStorage.Operation.GET, "core/cluster/local/info", false),
   /** Tells the standbys where to forward requests. */
-  ADVERTISE(Storage.Operation.PUT, ActivationStep.LEADER, false),
-  READ_MOUNTS(Storage.Operation.GET, "core/mounts", false);
+  ADVERTISE(ConsulStorage.Operation.PUT, ActivationStep.LEADER, false),
+  READ_MOUNTS(ConsulStorage.Operation.GET, "core/mounts", false);
 
   /** Address of the active server. */
   static final String LEADER = "core/leader";
 
-  final Storage.Operation operation;
+  final ConsulStorage.Operation operation;
   final String key;
 
   /** Whether a failure casts doubt on the server's keys; after others it gives the lock back. */
   final boolean isAboutKeys;
 
-  ActivationStep(Storage.Operation operation, String key, boolean isAboutKeys) {
+  ActivationStep(ConsulStorage.Operation operation, String key, boolean isAboutKeys) {
     this.operation = operation;
     this.key = key;
     this.isAboutKeys = isAboutKeys;

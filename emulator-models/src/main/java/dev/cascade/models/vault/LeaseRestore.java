@@ -8,12 +8,12 @@ final class LeaseRestore {
   /** Reads at a time: ExpirationRestoreWorkerCount, helper/consts/consts.go. */
   private static final int WORKERS = 64;
 
-  private final Storage storage;
+  private final ConsulStorage storage;
   private final Runnable onFailure;
   private int unread;
   private boolean isStopped;
 
-  LeaseRestore(Storage storage, int leases, Runnable onFailure) {
+  LeaseRestore(ConsulStorage storage, int leases, Runnable onFailure) {
     this.storage = storage;
     this.unread = leases;
     this.onFailure = onFailure;
@@ -32,7 +32,7 @@ final class LeaseRestore {
 
   private void readNext() {
     if (!isStopped && unread > 0) {
-      storage.ask(Storage.Operation.GET, "sys/expire/id/" + unread--, this::onRead);
+      storage.ask(ConsulStorage.Operation.GET, "sys/expire/id/" + unread--, this::onRead);
     }
   }
 

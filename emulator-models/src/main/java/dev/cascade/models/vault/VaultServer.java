@@ -63,7 +63,7 @@ final class VaultServer extends AbstractBehavior<WireMessage> {
   /** Time-out of a forwarded request: DefaultMaxRequestDuration, vault/core.go. */
   private static final Duration REQUEST_MAX = Duration.ofSeconds(90);
 
-  private static final String LOCK = Storage.PREFIX + "core/lock";
+  private static final String LOCK = ConsulStorage.PREFIX + "core/lock";
 
   /** Writes of a new token: the token, its accessor and its lease; Vault writes indexes, too. */
   private static final List<String> TOKEN_KEYS =
@@ -87,7 +87,7 @@ final class VaultServer extends AbstractBehavior<WireMessage> {
   private final TimerScheduler<WireMessage> timers;
   private final VaultConfig config;
   private final ConsulClient consul;
-  private final Storage storage;
+  private final ConsulStorage storage;
   private final ConsulLock lock;
   private final VaultMeter meter;
 
@@ -109,7 +109,7 @@ final class VaultServer extends AbstractBehavior<WireMessage> {
     this.timers = timers;
     this.config = config;
     this.consul = new ConsulClient(env, servers);
-    this.storage = new Storage(env, consul, config.storage());
+    this.storage = new ConsulStorage(env, consul, config.storage());
     this.lock =
         new ConsulLock(
             env, timers, consul, LOCK, config.lock(), config.storage().timeout(), new Owner());
@@ -209,7 +209,7 @@ final class VaultServer extends AbstractBehavior<WireMessage> {
     } else if (path.equals(CREATE_TOKEN)) {
       writeToken(client, 0);
     } else {
-      storage.ask(Storage.Operation.GET, "logical" + path, isDone -> answer(client, isDone));
+      storage.ask(ConsulStorage.Operation.GET, "logical" + path, isDone -> answer(client, isDone));
     }
   }
 
@@ -219,7 +219,7 @@ final class VaultServer extends AbstractBehavior<WireMessage> {
       return;
     }
     storage.ask(
-        Storage.Operation.PUT,
+        ConsulStorage.Operation.PUT,
         TOKEN_KEYS.get(written),
         isDone -> {
           if (isDone) {
@@ -244,7 +244,7 @@ final class VaultServer extends AbstractBehavior<WireMessage> {
 
   private Behavior<WireMessage> onUnseal(Unseal unseal) {
     if (state == State.SEALED && shares.enter(unseal.shares())) {
-      storage.ask(Storage.Operation.GET, "core/keyring", this::onKeyringRead);
+      storage.ask(ConsulStorage.Operation.GET, "core/keyring", this::onKeyringRead);
     }
     return this;
   }
@@ -367,7 +367,7 @@ final class VaultServer extends AbstractBehavior<WireMessage> {
     become(State.STANDBY);
     meter.deposed();
     storage.ask(
-        Storage.Operation.DELETE,
+        ConsulStorage.Operation.DELETE,
         ActivationStep.LEADER,
         isDone -> {
           lock.unlock();

@@ -21,7 +21,7 @@ class HitRateTest {
     double[] rates = new double[RUNS];
     for (int run = 0; run < RUNS; run++) {
       RandomStream random = RandomStream.of(run + 1L);
-      Store store = new Store(items, 1, eviction, random.fork("eviction"));
+      ItemStore store = new ItemStore(items, 1, eviction, random.fork("eviction"));
       Keys drawn = new Keys(keys);
       int hits = 0;
       for (int i = -DRAWS; i < DRAWS; i++) { // the first half fills the store

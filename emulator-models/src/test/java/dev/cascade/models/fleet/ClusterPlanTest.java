@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /** Which machine runs what, by fleet's rules. */
 class ClusterPlanTest {
   private final SortedMap<String, SortedMap<String, String>> machines = new TreeMap<>();
-  private final SortedMap<String, Registry.Job> jobs = new TreeMap<>();
+  private final SortedMap<String, FleetKeys.Job> jobs = new TreeMap<>();
 
   private void machine(String id, String... metadata) {
     SortedMap<String, String> said = new TreeMap<>();
@@ -26,7 +26,7 @@ class ClusterPlanTest {
   }
 
   private void job(FleetUnit unit, boolean launched, @Nullable String machine) {
-    jobs.put(unit.name(), new Registry.Job(unit, launched, machine, machine == null ? 0 : 7));
+    jobs.put(unit.name(), new FleetKeys.Job(unit, launched, machine, machine == null ? 0 : 7));
   }
 
   private void job(String unit, @Nullable String machine) {

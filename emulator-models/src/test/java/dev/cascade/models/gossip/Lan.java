@@ -6,7 +6,7 @@ import java.util.stream.IntStream;
 
 /** A pool with memberlist's settings for one data centre (DefaultLANConfig, config.go). */
 final class Lan {
-  static final Protocol PROTOCOL = protocol(3, 117);
+  static final ProtocolSettings PROTOCOL = protocol(3, 117);
 
   private Lan() {}
 
@@ -25,9 +25,9 @@ final class Lan {
    *
    * @param gossipNodes receivers of each round of gossip; 0 if news ride on pings and acks only
    */
-  static Protocol protocol(int gossipNodes, int metadataBytes) {
+  static ProtocolSettings protocol(int gossipNodes, int metadataBytes) {
     long milli = 1_000_000;
-    return new Protocol(
+    return new ProtocolSettings(
         1000 * milli,
         500 * milli,
         3,

@@ -21,7 +21,7 @@ class MembersTest {
   private static final Address OTHER = Address.of("a-3", "agent");
 
   private final List<String> heard = new ArrayList<>();
-  private final Protocol protocol = Lan.PROTOCOL;
+  private final ProtocolSettings protocol = Lan.PROTOCOL;
   private final View view =
       new View(new Beliefs(), RandomStream.of(1), protocol.deadForNanos(), true);
   private final BroadcastQueue<News> broadcasts = new BroadcastQueue<>(view.agent());

@@ -47,7 +47,7 @@ final class TestPool {
     private long alarmNanos = Long.MAX_VALUE;
     private boolean isKilled;
 
-    Member(Address self, Protocol protocol, Beliefs beliefs, RandomStream random) {
+    Member(Address self, ProtocolSettings protocol, Beliefs beliefs, RandomStream random) {
       long phase = (long) (random.nextDouble() * protocol.probeIntervalNanos());
       this.memberlist =
           new Memberlist(self, protocol, null, beliefs, random, this, nowNanos - phase);
@@ -95,7 +95,7 @@ final class TestPool {
   }
 
   /** A pool whose members' tickers started at random times. */
-  TestPool(int size, Protocol protocol, RandomStream random) {
+  TestPool(int size, ProtocolSettings protocol, RandomStream random) {
     List<Address> addresses = Lan.members(size);
     for (Address address : addresses) {
       Member member = new Member(address, protocol, beliefs, random.fork(address.host()));
@@ -139,7 +139,7 @@ final class TestPool {
   }
 
   /** Starts a new member, which takes the table of one that is there. */
-  void join(Address address, Address seed, Protocol protocol, RandomStream random) {
+  void join(Address address, Address seed, ProtocolSettings protocol, RandomStream random) {
     Member member = new Member(address, protocol, beliefs, random);
     members.put(address, member);
     member.memberlist.start(List.of(), nowNanos);

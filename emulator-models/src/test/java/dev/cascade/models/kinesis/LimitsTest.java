@@ -16,8 +16,8 @@ class LimitsTest {
   private static final long SECOND = 1_000_000_000L;
   private static final long DAY = 86_400 * SECOND;
 
-  private static Shard shard() {
-    return new Shard(0, -1, 0, 1L << 62, DAY);
+  private static StreamShard shard() {
+    return new StreamShard(0, -1, 0, 1L << 62, DAY);
   }
 
   private static Records records(int bytes, int count) {
@@ -38,7 +38,7 @@ class LimitsTest {
   @ParameterizedTest
   @CsvSource({"200, 1000", "1000, 1000", "4000, 250", "1000000, 1"})
   void aShardTakesAThousandRecordsOrAMegabyteASecond(int bytes, int perSecond) {
-    Shard shard = shard();
+    StreamShard shard = shard();
     assertThat(shard.put(records(bytes, 5_000), 0)).isEqualTo(perSecond); // what the bucket held
 
     long taken = 0;
@@ -50,7 +50,7 @@ class LimitsTest {
 
   @Test
   void tenMegabytesCloseAShardForFiveSeconds() {
-    Shard shard = shard();
+    StreamShard shard = shard();
     for (int second = 0; second < 30; second++) {
       shard.put(records(1_000, 1_000), second * SECOND);
     }
@@ -66,7 +66,7 @@ class LimitsTest {
 
   @Test
   void aCallReadsTenThousandRecordsAtMost() {
-    Shard shard = shard();
+    StreamShard shard = shard();
     for (int second = 0; second < 30; second++) {
       shard.put(records(100, 1_000), second * SECOND);
     }
@@ -78,7 +78,7 @@ class LimitsTest {
 
   @Test
   void aShardAnswersFiveClassicCallsASecond() {
-    Shard shard = shard();
+    StreamShard shard = shard();
     int answered = 0;
     for (int i = 0; i < 100; i++) {
       answered += shard.get("app" + i % 10, 0, 0, false, i * SECOND / 10) == null ? 0 : 1;
@@ -91,11 +91,11 @@ class LimitsTest {
   /** It is not behind by what was there before it came, and reads what comes in the same second. */
   @Test
   void anApplicationThatBeginsAtTheLatestRecordReadsWhatComesAfterwards() {
-    Shard shard = shard();
+    StreamShard shard = shard();
     shard.put(records(1_000, 700), 0);
     shard.register("new", InitialPosition.LATEST);
     shard.register("old", InitialPosition.TRIM_HORIZON);
-    assertThat(shard.lag("new")).isEqualTo(new Shard.Amount(0, 0));
+    assertThat(shard.lag("new")).isEqualTo(new StreamShard.Amount(0, 0));
     shard.put(records(1_000, 300), 1);
 
     assertThat(shard.lag("new").records()).isEqualTo(300);
@@ -122,7 +122,7 @@ class LimitsTest {
 
   @Test
   void whatIsOlderThanTheRetentionIsLostToWhoHasNotReadIt() {
-    Shard shard = new Shard(0, -1, 0, 1L << 62, 60 * SECOND);
+    StreamShard shard = new StreamShard(0, -1, 0, 1L << 62, 60 * SECOND);
     shard.register("slow");
     shard.put(records(1_000, 700), 0);
     shard.put(records(1_000, 300), 50 * SECOND);
@@ -134,8 +134,8 @@ class LimitsTest {
 
     assertThat(shard.takeLost("slow")).isEqualTo(700);
     assertThat(shard.takeLost("fast")).isZero();
-    assertThat(shard.lag("slow")).isEqualTo(new Shard.Amount(300, 300_000));
-    assertThat(shard.lag("fast")).isEqualTo(new Shard.Amount(0, 0));
+    assertThat(shard.lag("slow")).isEqualTo(new StreamShard.Amount(300, 300_000));
+    assertThat(shard.lag("fast")).isEqualTo(new StreamShard.Amount(0, 0));
     assertThat(shard.ageNanos("slow", 62 * SECOND)).isEqualTo(62 * SECOND); // written at 0
   }
 

@@ -92,7 +92,7 @@ class LoadConfigTest {
     LoadConfig config =
         LoadConfig.users("server", "/", 7, DurationDistribution.constant(Duration.ofSeconds(1)));
 
-    assertThat(List.of(0, 1, 2).stream().map(host -> new Share(host, 3).users(config)))
+    assertThat(List.of(0, 1, 2).stream().map(host -> new LoadShare(host, 3).users(config)))
         .containsExactly(3, 2, 2);
   }
 }

@@ -39,7 +39,7 @@ class UserScheduleTest {
     VirtualUsers users =
         new VirtualUsers(
             List.of(step(0, 0, true), step(1, 0, false), step(2, 0, true), step(3, 0, false)),
-            new Share(0, 1));
+            new LoadShare(0, 1));
 
     assertThat(users.advance()).isTrue();
     assertThat(users.advance()).isFalse();
@@ -55,6 +55,6 @@ class UserScheduleTest {
   void hostsShareThemOut() {
     List<Step> steps = UserSchedule.steps(5, List.of());
 
-    assertThat(new VirtualUsers(steps, new Share(1, 2)).next()).isEqualTo(step(0, 1, true));
+    assertThat(new VirtualUsers(steps, new LoadShare(1, 2)).next()).isEqualTo(step(0, 1, true));
   }
 }

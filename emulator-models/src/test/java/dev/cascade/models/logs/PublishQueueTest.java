@@ -46,13 +46,13 @@ class PublishQueueTest {
 
   @Test
   void aBatchHoldsSoManyRecordsAndBytes() {
-    Batch byRecords = new Batch(AgentConfig.DEFAULT);
+    LineBatch byRecords = new LineBatch(AgentConfig.DEFAULT);
     LineKind small = new LineKind("shop", "went", Level.INFO, 200);
     assertThat(byRecords.add(new Lines(small, 400, 1))).isEqualTo(400);
     assertThat(byRecords.add(new Lines(KIND, 400, 2))).isEqualTo(100);
     assertThat(byRecords.records()).containsExactly(new Records(small, 1, 400, 1), records(100, 2));
 
-    Batch byBytes = new Batch(AgentConfig.DEFAULT);
+    LineBatch byBytes = new LineBatch(AgentConfig.DEFAULT);
     LineKind large = new LineKind("shop", "dumped", Level.ERROR, 20_000);
     assertThat(byBytes.add(new Lines(large, 400, 1))).isEqualTo(250); // 5 MB
   }
@@ -60,7 +60,7 @@ class PublishQueueTest {
   /** 256 lines of 200 B fit into 50 KiB. */
   @Test
   void aggregationPutsLinesOfOneKindIntoOneRecord() {
-    Batch batch = new Batch(AgentConfig.DEFAULT.aggregated(new Size(51_200)));
+    LineBatch batch = new LineBatch(AgentConfig.DEFAULT.aggregated(new Size(51_200)));
     LineKind small = new LineKind("shop", "went", Level.INFO, 200);
     batch.add(new Lines(small, 300, 1));
     batch.add(new Lines(small, 300, 2));

@@ -29,8 +29,8 @@ class MessagesTest {
     return messages;
   }
 
-  private static Message one(Messages messages, Address worker, long now) {
-    List<Message> got = messages.receive(1, worker, now).messages();
+  private static QueuedMessage one(Messages messages, Address worker, long now) {
+    List<QueuedMessage> got = messages.receive(1, worker, now).messages();
     assertThat(got).hasSize(1);
     return got.get(0);
   }
@@ -40,14 +40,14 @@ class MessagesTest {
   void aMessageIsVisibleAgainAfterItsTimeout(Protocol protocol) {
     Messages messages = messages(config(protocol), 0);
 
-    Message first = one(messages, ANNA, 5);
+    QueuedMessage first = one(messages, ANNA, 5);
     assertThat(messages.canReceive()).isFalse();
     assertThat(messages.nextTimeoutNanos()).isEqualTo(15);
     messages.timeOut(14);
     assertThat(messages.canReceive()).isFalse();
     messages.timeOut(15);
 
-    Message second = one(messages, BEN, 15);
+    QueuedMessage second = one(messages, BEN, 15);
     assertThat(second.id()).isEqualTo(first.id());
     assertThat(second.receives()).isEqualTo(2);
     assertThat(messages.delete(second.id(), 2)).isTrue();
@@ -57,8 +57,8 @@ class MessagesTest {
   @Test
   void inSqsTheLatestReceiptDeletesEvenWhenItIsLate() {
     Messages messages = messages(config(Protocol.SQS), 0, 1);
-    Message first = one(messages, ANNA, 2);
-    Message other = one(messages, ANNA, 2);
+    QueuedMessage first = one(messages, ANNA, 2);
+    QueuedMessage other = one(messages, ANNA, 2);
     messages.timeOut(12);
 
     assertThat(messages.delete(other.id(), 1)).isTrue(); // nobody has received it since
@@ -70,7 +70,7 @@ class MessagesTest {
   @Test
   void inCeleryAnyWorkerDeletesWhatSomebodyHolds() {
     Messages messages = messages(config(Protocol.CELERY_REDIS), 0);
-    Message message = one(messages, ANNA, 0);
+    QueuedMessage message = one(messages, ANNA, 0);
     messages.timeOut(10);
     assertThat(messages.delete(message.id(), 1)).isFalse(); // it is in the list again
 
@@ -81,7 +81,7 @@ class MessagesTest {
   @Test
   void inRabbitMqAConnectionThatEndsReturnsAllItsMessages() {
     Messages messages = messages(config(Protocol.RABBITMQ), 0, 1, 2);
-    Message late = one(messages, ANNA, 3);
+    QueuedMessage late = one(messages, ANNA, 3);
     one(messages, ANNA, 4);
     one(messages, BEN, 5);
 
@@ -108,7 +108,7 @@ class MessagesTest {
   @Test
   void anExtendedMessageStaysAwayForAnotherTimeout() {
     Messages messages = messages(config(Protocol.SQS), 0);
-    Message message = one(messages, ANNA, 0);
+    QueuedMessage message = one(messages, ANNA, 0);
 
     assertThat(messages.extend(message.id(), 1, 8)).isTrue();
     messages.timeOut(17);
@@ -122,7 +122,7 @@ class MessagesTest {
   @Test
   void aMessageReturnsToItsOldPlaceUntilSqsMovesItToTheEnd() {
     Messages messages = messages(config(Protocol.SQS), 0, 1);
-    Message.Id first = new Message.Id(0, 0);
+    QueuedMessage.Id first = new QueuedMessage.Id(0, 0);
     for (int i = 0; i < 3; i++) {
       assertThat(one(messages, ANNA, 10L * i + 2).id()).isEqualTo(first);
       messages.timeOut(10L * (i + 1) + 2);
@@ -134,12 +134,15 @@ class MessagesTest {
   @Test
   void aMessageLeavesInPlaceOfOneMoreDelivery() {
     Messages messages = messages(config(Protocol.SQS).maxReceives(1, "dead"), 0, 1);
-    Message message = one(messages, ANNA, 2);
+    QueuedMessage message = one(messages, ANNA, 2);
     messages.timeOut(12);
 
     Messages.Received received = messages.receive(1, BEN, 12);
-    assertThat(received.exhausted()).extracting(Message::id).containsExactly(message.id());
-    assertThat(received.messages()).extracting(Message::id).hasSize(1).doesNotContain(message.id());
+    assertThat(received.exhausted()).extracting(QueuedMessage::id).containsExactly(message.id());
+    assertThat(received.messages())
+        .extracting(QueuedMessage::id)
+        .hasSize(1)
+        .doesNotContain(message.id());
     assertThat(messages.delete(message.id(), 1)).isFalse(); // it is on its way
     messages.left(message.id());
     assertThat(messages.inFlight()).isEqualTo(1);
@@ -176,7 +179,7 @@ class MessagesTest {
   @Test
   void aQueueThatRestartsHasTheSameMessages() {
     Messages before = messages(config(Protocol.SQS), 0, 1, 2);
-    Message held = one(before, ANNA, 3);
+    QueuedMessage held = one(before, ANNA, 3);
     before.delete(one(before, ANNA, 3).id(), 1);
 
     Messages after = new Messages(config(Protocol.SQS), disk);

@@ -1,0 +1,103 @@
+package dev.cascade.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.cascade.metrics.Readings;
+import dev.cascade.metrics.SeriesStore;
+import dev.cascade.property.Expression;
+import dev.cascade.property.PropertySpec;
+import dev.cascade.property.Truth;
+import dev.cascade.property.Vocabulary;
+import dev.cascade.run.MetricVocabulary;
+import dev.cascade.run.RunResult;
+import dev.cascade.scenario.Scenario;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * Whether a system is well again at the end of a run: the properties that an earlier run violated
+ * are true again, whatever they say of time. Where that violated none, users count.
+ */
+final class RecoveryCheck {
+  /** Users who lose fewer of their requests are well. */
+  private static final double FAILED_MAX = 0.01;
+
+  private final List<PropertySpec> properties;
+  private final Duration calm;
+
+  /**
+   * What to ask for.
+   *
+   * @param properties that must be true; none if users count
+   * @param calm how long it must be so at the end
+   */
+  RecoveryCheck(List<PropertySpec> properties, Duration calm) {
+    this.properties = List.copyOf(properties);
+    this.calm = calm;
+  }
+
+  /** The properties of a scenario that a kept run violated, and that can be true again. */
+  static List<PropertySpec> violated(Scenario scenario, JsonNode results) {
+    return Staircase.judged(scenario).stream()
+        .filter(
+            property -> {
+              for (JsonNode found : results.path("properties")) {
+                if (found.path("name").asText().equals(property.name())) {
+                  return found.path("result").asText().equals("violated");
+                }
+              }
+              return false;
+            })
+        .toList();
+  }
+
+  /** The question in a sentence. */
+  String words() {
+    String what =
+        properties.isEmpty()
+            ? "less than 1 % of the users' requests fail"
+            : String.join(", ", properties.stream().map(PropertySpec::name).toList())
+                + (properties.size() == 1 ? " is true" : " are true");
+    return "%s during the last %s of a run".formatted(what, TypedTime.words(calm));
+  }
+
+  /** Whether a run ended well; what lies before a time is left out of every window. */
+  boolean isSeenIn(RunResult result, Duration from) {
+    SeriesStore store = result.recording().series();
+    int last = store.ticks() - 1;
+    if (last < 0 || !result.end().ending().isWhole()) {
+      return false;
+    }
+    long end = store.timeNanos(last);
+    if (properties.isEmpty()) {
+      return failedRatio(store, end) < FAILED_MAX;
+    }
+    Vocabulary words = MetricVocabulary.vocabulary(result.scenario());
+    Readings readings = new Readings(store, from.toNanos());
+    return properties.stream()
+        .allMatch(property -> isTrue(property, words, readings, end - calm.toNanos()));
+  }
+
+  /** The part of the users' requests that failed in the last window; all if nobody was served. */
+  private double failedRatio(SeriesStore store, long end) {
+    Felt felt = Felt.of(store, Duration.ofNanos(end).minus(calm));
+    return felt.requests() == 0 ? 1 : felt.failedRatio();
+  }
+
+  private static boolean isTrue(
+      PropertySpec property, Vocabulary words, Readings readings, long fromNanos) {
+    Expression expression = Expression.condition(property.expression(), words);
+    Truth bad = property.mode() == PropertySpec.Mode.NEVER ? Truth.TRUE : Truth.FALSE;
+    boolean isKnown = false;
+    for (int tick = readings.store().ticks() - 1; tick >= 0; tick--) {
+      if (readings.store().timeNanos(tick) < fromNanos) {
+        break;
+      }
+      Truth truth = expression.judgeOrDoubt(readings, tick).worst();
+      if (truth == bad) {
+        return false;
+      }
+      isKnown |= truth != Truth.UNKNOWN;
+    }
+    return isKnown;
+  }
+}

@@ -1,0 +1,191 @@
+package dev.cascade.models.database;
+
+import dev.cascade.models.database.LockTable.Row;
+import dev.cascade.node.Disk;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * One host's copy of the database: its log, the rows that its applied changes made, and whether
+ * queries may use it. Log and role are on the disk before anyone learns of a change.
+ */
+final class RowStore {
+  private static final String FILE = "database";
+
+  /** Queries that this host accepts. */
+  enum Access {
+    /** Nothing: the host does not know its role, or stays out. */
+    NONE,
+    READ_ONLY,
+    READ_WRITE
+  }
+
+  /**
+   * What the disk keeps.
+   *
+   * @param term in which the host took its role; terms number the primaries
+   * @param primary whether that role was the primary's
+   * @param start changes that the log held then
+   * @param applied changes that queries see
+   * @param answered changes whose clients got an answer, as far as this host was primary
+   */
+  private record Kept(
+      long term, boolean primary, int start, ChangeLog log, int applied, int answered) {}
+
+  private final Disk disk;
+  private final Map<Row, Integer> rows = new LinkedHashMap<>(); // and the change that made each
+  private final StaleReads reads = new StaleReads();
+  private final boolean recovered;
+
+  private long term;
+  private boolean primary;
+  private int start;
+  private ChangeLog log;
+  private int applied;
+  private int answered;
+  private Access access = Access.NONE;
+
+  RowStore(Disk disk) {
+    this.disk = disk;
+    Optional<Kept> kept = disk.read(FILE, Kept.class);
+    recovered = kept.isPresent();
+    Kept state = kept.orElseGet(() -> new Kept(0, false, 0, ChangeLog.empty(), 0, 0));
+    term = state.term();
+    primary = state.primary();
+    start = state.start();
+    log = state.log();
+    answered = state.answered();
+    while (applied < state.applied()) {
+      show();
+    }
+  }
+
+  private void keep() {
+    disk.write(FILE, new Kept(term, primary, start, log, applied, answered));
+  }
+
+  /** Whether the disk held a database before this start. */
+  boolean isRecovered() {
+    return recovered;
+  }
+
+  // ---- the role
+
+  long term() {
+    return term;
+  }
+
+  boolean isPrimary() {
+    return primary;
+  }
+
+  /** Changes that the log held when this host took its role. */
+  int start() {
+    return start;
+  }
+
+  /** Takes a role. */
+  void become(long newTerm, boolean newPrimary, Access newAccess) {
+    term = newTerm;
+    primary = newPrimary;
+    start = log.size();
+    access = newAccess;
+    keep();
+  }
+
+  Access access() {
+    return access;
+  }
+
+  void allow(Access newAccess) {
+    access = newAccess;
+  }
+
+  /** Whether a query of this kind may run here now. */
+  boolean admits(boolean write) {
+    return access == Access.READ_WRITE || (access == Access.READ_ONLY && !write);
+  }
+
+  // ---- the log
+
+  ChangeLog log() {
+    return log;
+  }
+
+  int applied() {
+    return applied;
+  }
+
+  /** Whether changes wait to be applied. */
+  boolean isBehind() {
+    return applied < log.size();
+  }
+
+  /** Commits a change of the primary's own. */
+  void commit(Change change) {
+    log = log.append(change);
+    show();
+    keep();
+  }
+
+  /** Takes changes from the primary, to be applied later. */
+  void receive(Iterable<Change> changes) {
+    for (Change change : changes) {
+      log = log.append(change);
+    }
+    keep();
+  }
+
+  /**
+   * Applies the next change.
+   *
+   * @return reads that it shows to have been stale
+   */
+  int apply() {
+    Change change = log.get(applied);
+    show();
+    keep();
+    return reads.applied(change);
+  }
+
+  private void show() {
+    rows.putIfAbsent(log.get(applied).row(), applied);
+    applied++;
+  }
+
+  /** The clients of all changes before this one have their answers. */
+  void answered(int end) {
+    if (end > answered) {
+      answered = end;
+      keep();
+    }
+  }
+
+  /**
+   * Discards the changes from a position on, as another primary never had them.
+   *
+   * @return discarded writes of this host as primary whose clients were told that they succeeded
+   */
+  int discard(int end) {
+    int lost = Math.max(0, answered - end);
+    if (end < log.size()) {
+      log = log.truncate(end);
+      applied = Math.min(applied, end);
+      rows.values().removeIf(madeBy -> madeBy >= end);
+    }
+    answered = 0;
+    keep();
+    return lost;
+  }
+
+  // ---- rows
+
+  /** Reads a row. Returns whether it is there. */
+  boolean read(Row row, long nowNanos) {
+    if (!primary) {
+      reads.read(row, nowNanos);
+    }
+    return rows.containsKey(row);
+  }
+}

@@ -1,0 +1,214 @@
+package dev.cascade.models.gossip;
+
+import dev.cascade.node.Address;
+import java.util.ArrayDeque;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An agent's failure detector (state.go): it pings one member after the other, asks others for help
+ * with one that does not answer, and helps others.
+ */
+final class FailureDetector {
+  /** How a probe reaches others. */
+  interface Port {
+    /**
+     * Sends a ping, an indirect ping, an ack or a nack, and news as far as they fit.
+     *
+     * @param about for an indirect ping, the member to ping
+     */
+    void send(Packet.Kind kind, Address to, long number, @Nullable Address about);
+
+    /** Pings a member and tells it that it is suspected. */
+    void pingSuspect(Address to, long number, News suspicion);
+
+    /**
+     * Pings a member over a connection; {@link FailureDetector#connected} tells that it answered.
+     */
+    void connect(Address to, long number, long timeoutNanos);
+  }
+
+  private final Address self;
+  private final ProtocolSettings protocol;
+  private final View view;
+  private final Members members;
+  private final Health health;
+  private final Port port;
+  private final Ticker ticker;
+
+  /** Pings on behalf of others; as all wait equally long, the first ends first. */
+  private final ArrayDeque<Relay> relays = new ArrayDeque<>();
+
+  private @Nullable Probe probe;
+  private long numbers;
+
+  private static final class Probe {
+    final Belief target;
+    final long number;
+    final long helpNanos;
+    final long endNanos;
+    boolean isSent;
+    boolean isHelped;
+    boolean isConnected;
+    int helpers;
+    int nacks;
+
+    Probe(Belief target, long number, long helpNanos, long endNanos) {
+      this.target = target;
+      this.number = number;
+      this.helpNanos = helpNanos;
+      this.endNanos = endNanos;
+    }
+
+    long nextNanos() {
+      return isHelped ? endNanos : Math.min(helpNanos, endNanos);
+    }
+  }
+
+  private record Relay(Address asker, long askersNumber, long number, long untilNanos) {}
+
+  FailureDetector(
+      Address self,
+      ProtocolSettings protocol,
+      View view,
+      Members members,
+      Health health,
+      Port port,
+      long startNanos) {
+    this.self = self;
+    this.protocol = protocol;
+    this.view = view;
+    this.members = members;
+    this.health = health;
+    this.port = port;
+    this.ticker = new Ticker(startNanos, protocol.probeIntervalNanos());
+  }
+
+  /** When a probe begins, though nothing can be sent; {@link Long#MAX_VALUE} if one is open. */
+  long nextStartNanos() {
+    return probe == null ? ticker.nextNanos() : Long.MAX_VALUE;
+  }
+
+  /** Begins a probe that is due, and gets stuck before its first packet. */
+  void start(long nowNanos) {
+    if (probe == null && ticker.nextNanos() <= nowNanos) {
+      ticker.take(nowNanos);
+      probe = next(nowNanos);
+    }
+  }
+
+  /** When there is something to do. */
+  long nextNanos() {
+    long next = probe == null ? ticker.nextNanos() : probe.nextNanos();
+    return relays.isEmpty() ? next : Math.min(next, relays.getFirst().untilNanos());
+  }
+
+  /** Does what is due. */
+  void due(long nowNanos) {
+    if (probe != null && !probe.isSent) {
+      ping(probe, nowNanos);
+    }
+    while (!relays.isEmpty() && relays.getFirst().untilNanos() <= nowNanos) {
+      Relay over = relays.removeFirst();
+      port.send(Packet.Kind.NACK, over.asker(), over.askersNumber(), null);
+    }
+    if (probe != null && !probe.isHelped && probe.helpNanos <= nowNanos) {
+      askForHelp(probe, nowNanos);
+    }
+    if (probe != null && probe.endNanos <= nowNanos) {
+      giveUp(probe, nowNanos);
+    }
+    start(nowNanos);
+    if (probe != null && !probe.isSent) {
+      ping(probe, nowNanos);
+    }
+  }
+
+  private @Nullable Probe next(long nowNanos) {
+    Belief target = view.nextToProbe(self, nowNanos);
+    long patience = protocol.probeIntervalNanos() * (health.score() + 1);
+    return target == null
+        ? null
+        : new Probe(
+            target, ++numbers, nowNanos + protocol.probeTimeoutNanos(), nowNanos + patience);
+  }
+
+  private void ping(Probe open, long nowNanos) {
+    open.isSent = true;
+    Belief target = open.target;
+    if (target.state() == State.SUSPECT && protocol.detector().tellsSuspects) {
+      port.pingSuspect(target.member(), open.number, new News(target, self, nowNanos));
+    } else {
+      port.send(Packet.Kind.PING, target.member(), open.number, null);
+    }
+  }
+
+  private void askForHelp(Probe open, long nowNanos) {
+    open.isHelped = true;
+    Address target = open.target.member();
+    List<Address> helpers =
+        view.pick(
+            protocol.indirectChecks(),
+            nowNanos,
+            belief ->
+                belief.state() == State.ALIVE
+                    && !belief.member().equals(self)
+                    && !belief.member().equals(target));
+    open.helpers = helpers.size();
+    for (Address helper : helpers) {
+      port.send(Packet.Kind.INDIRECT_PING, helper, open.number, target);
+    }
+    if (open.endNanos > nowNanos) {
+      port.connect(target, open.number, open.endNanos - nowNanos);
+    }
+  }
+
+  private void giveUp(Probe open, long nowNanos) {
+    probe = null;
+    if (open.isConnected) {
+      health.better();
+      return;
+    }
+    if (protocol.detector().adaptsProbes) {
+      health.worse(open.helpers == 0 ? 1 : Math.max(0, open.helpers - open.nacks));
+    }
+    members.suspect(open.target, nowNanos);
+  }
+
+  /** A member answered a ping. */
+  void acked(long number) {
+    if (probe != null && probe.number == number) {
+      probe = null;
+      health.better();
+      return;
+    }
+    for (Relay relay : relays) {
+      if (relay.number() == number) {
+        relays.remove(relay);
+        port.send(Packet.Kind.ACK, relay.asker(), relay.askersNumber(), null);
+        return;
+      }
+    }
+  }
+
+  /** A helper says that it got no answer either; so at least the helper hears this agent. */
+  void nacked(long number) {
+    if (probe != null && probe.number == number) {
+      probe.nacks++;
+    }
+  }
+
+  /** The probed member answered over a connection. */
+  void connected(long number) {
+    if (probe != null && probe.number == number) {
+      probe.isConnected = true;
+    }
+  }
+
+  /** Pings a member on behalf of another agent. */
+  void help(Address asker, long askersNumber, Address member, long nowNanos) {
+    long number = ++numbers;
+    relays.add(new Relay(asker, askersNumber, number, nowNanos + protocol.probeTimeoutNanos()));
+    port.send(Packet.Kind.PING, member, number, null);
+  }
+}

@@ -1,0 +1,70 @@
+package dev.cascade.models.queue;
+
+import dev.cascade.node.Address;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.Comparator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A message of a queue.
+ *
+ * @param key what its sender asked for of many alike; negative if nothing
+ * @param placeNanos its place among those that are visible: when it was sent, or came to the end
+ * @param receives deliveries so far; the number of the latest is its receipt
+ * @param untilNanos when it is visible again; {@link #VISIBLE} if it is
+ * @param holder the worker that has it; null if it is visible, or on its way to another queue
+ */
+@RecordBuilder
+record QueuedMessage(
+    Id id, long key, long placeNanos, int receives, long untilNanos, @Nullable Address holder) {
+  static final long VISIBLE = -1;
+
+  static final Comparator<QueuedMessage> BY_PLACE =
+      Comparator.comparingLong(QueuedMessage::placeNanos).thenComparing(QueuedMessage::id);
+
+  static final Comparator<QueuedMessage> BY_TIMEOUT =
+      Comparator.comparingLong(QueuedMessage::untilNanos).thenComparing(QueuedMessage::id);
+
+  /**
+   * Names a message.
+   *
+   * @param sentNanos when it was sent, also if another queue had it first
+   * @param number tells those of one instant apart
+   */
+  record Id(long sentNanos, long number) implements Comparable<Id> {
+    @Override
+    public int compareTo(Id other) {
+      int order = Long.compare(sentNanos, other.sentNanos);
+      return order == 0 ? Long.compare(number, other.number) : order;
+    }
+  }
+
+  boolean isVisible() {
+    return untilNanos == VISIBLE;
+  }
+
+  QueuedMessage receivedBy(Address worker, long newUntilNanos) {
+    return QueuedMessageCopy.of(this)
+        .receives(receives + 1)
+        .untilNanos(newUntilNanos)
+        .holder(worker)
+        .build();
+  }
+
+  /** Held by nobody while it is moved to another queue. */
+  QueuedMessage leaving(long newUntilNanos) {
+    return QueuedMessageCopy.of(this).untilNanos(newUntilNanos).holder(null).build();
+  }
+
+  QueuedMessage until(long newUntilNanos) {
+    return QueuedMessageCopy.of(this).untilNanos(newUntilNanos).build();
+  }
+
+  QueuedMessage visibleAt(long newPlaceNanos) {
+    return QueuedMessageCopy.of(this)
+        .placeNanos(newPlaceNanos)
+        .untilNanos(VISIBLE)
+        .holder(null)
+        .build();
+  }
+}

@@ -1,0 +1,34 @@
+package dev.cascade.models.shipper;
+
+import java.time.Duration;
+
+/**
+ * Waits between attempts to reach a broker. Some clients try a few times in quick succession and
+ * only then back off; each such round counts as one failure.
+ *
+ * @param quickRetries attempts of a round beside its first
+ * @param quickWait between the attempts of a round
+ * @param initial after the first round; doubles with each further one
+ * @param max bound of the doubling
+ * @param jitter share of a wait by which it varies at random, up and down, 0 to 1
+ */
+record ReconnectBackoff(
+    int quickRetries, Duration quickWait, Duration initial, Duration max, double jitter) {
+  private static final int MAX_DOUBLINGS = 60;
+
+  /**
+   * The wait before the next attempt.
+   *
+   * @param failures attempts that failed since the last success, at least 1
+   * @param random 0 to 1
+   */
+  Duration after(int failures, double random) {
+    int round = failures / (quickRetries + 1);
+    if (failures % (quickRetries + 1) != 0) {
+      return quickWait;
+    }
+    double doubled = initial.toNanos() * StrictMath.pow(2, Math.min(MAX_DOUBLINGS, round - 1));
+    double bounded = Math.min((double) max.toNanos(), doubled);
+    return Duration.ofNanos((long) (bounded * (1 + jitter * (2 * random - 1))));
+  }
+}
