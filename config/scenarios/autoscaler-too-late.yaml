@@ -28,7 +28,8 @@ spec:
     - {name: crowd, at: 2m, action: change-rate, target: users, rate: 400/s, over: 30s}
 
   properties:
-    - {name: pages-work, always: "ratio('http_client_requests_failed', 'http_client_requests_total', '10s') < 0.05"}
+    - name: pages-work
+      always: "ratio('http_client_requests_failed', 'http_client_requests_total', '10s') < 0.05"
     - name: some-pages
       always: "ratio('http_client_requests_total{outcome=\"success\"}', 'http_client_requests_total', '10s') > 0.2"
     - name: enough-in-the-end

@@ -12,7 +12,9 @@ spec:
   configuration: {fanOut: shared, split: false}
 
   topology:
-    - {name: stock, model: database, config: {maxConnections: 100, queries: [{name: read, path: /read, cpu: 1ms}]}}
+    - name: stock
+      model: database
+      config: {maxConnections: 100, queries: [{name: read, path: /read, cpu: 1ms}]}
     - name: shop                # writes 0.4 MB/s; an order that fails is 60 kB more
       model: service
       replicas: 20
@@ -22,7 +24,9 @@ spec:
         endpoints: [{name: order, path: /order, cpu: 1ms, calls: [{name: stock, target: stock, path: /read, timeout: 1s}]}]
         logs: {stream: logs, normal: 20kB/s, lineSize: 1kB, errorLines: 60, agent: {queue: 5}}
     - {name: logs, model: kinesis, config: {shards: 2}}   # take 2 MB/s in, give 4 MB/s out: 1 MB/s to each of four
-    - {name: indexer, model: kinesis-consumer, config: {stream: logs, library: kcl-1, fanOut: $(fanOut), shows: true}}
+    - name: indexer
+      model: kinesis-consumer
+      config: {stream: logs, library: kcl-1, fanOut: $(fanOut), shows: true}
     - {name: metrics, model: kinesis-consumer, config: {stream: logs, library: kcl-1, fanOut: $(fanOut)}}
     - {name: archive, model: kinesis-consumer, config: {stream: logs, library: kcl-1, fanOut: $(fanOut)}}
     - {name: alerting, model: kinesis-consumer, config: {stream: logs, library: kcl-1, fanOut: $(fanOut)}}

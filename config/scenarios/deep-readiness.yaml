@@ -65,7 +65,9 @@ spec:
       eventually: "min(gauge('kubernetes_service_endpoints{service=\"web\"}')) >= 4"
 
   mitigations:
-    - {name: own-health, description: the probe asks the program alone, set: {configuration.ready: {path: /health}}}
+    - name: own-health
+      description: the probe asks the program alone
+      set: {configuration.ready: {path: /health}}
     - name: patient
       description: a pod stays ready for longer than the database is away
       set: {configuration.ready: {path: /ready, failureThreshold: 10}}

@@ -7,7 +7,15 @@ metadata:
 spec:
   duration: 20m
 
-  configuration: {platform: 20, services: 5, workloads: 1000, gap: 40ms, lifetime: 20s, forgetsDead: true, redeploy: false, key: ''}
+  configuration:
+    platform: 20
+    services: 5
+    workloads: 1000
+    gap: 40ms
+    lifetime: 20s
+    forgetsDead: true
+    redeploy: false
+    key: ''
 
   topology:
     - name: platform

@@ -32,12 +32,14 @@ spec:
     - {name: sick, at: 1m, action: cpu, target: shop-3, percent: 90%, duration: 3m}
 
   properties:
-    - {name: pages-work, always: "ratio('http_client_requests_failed', 'http_client_requests_total', '10s') < 0.03"}
+    - name: pages-work
+      always: "ratio('http_client_requests_failed', 'http_client_requests_total', '10s') < 0.03"
     - {name: pages-are-fast, always: "quantile(0.95, 'http_client_request_duration_seconds', '10s') < 0.6"}
 
   mitigations:
     - name: outlier-detection
-      set: {topology.proxy.outlierDetection: {consecutive5xx: 5, successfulActiveHealthCheckUnejectHost: false}}
+      set:
+        topology.proxy.outlierDetection: {consecutive5xx: 5, successfulActiveHealthCheckUnejectHost: false}
     - {name: least-request, set: {topology.proxy.lbPolicy: least-request}}
 
   expect: {base: {"*": violated}, outlier-detection: {"*": holds}, least-request: {"*": holds}}

@@ -28,9 +28,17 @@ spec:
     zoneFails: false      # the load balancers' nodes in one zone, in mid-run
     policy: cluster       # Kubernetes' default
     window: 8m            # measurements look back so far from the end
-    healthCheck: {enabled: $(checks), path: /health, interval: $(interval), timeout: 4s, healthyThreshold: 5, unhealthyThreshold: 2, spread: $(spread), aligned: $(aligned)}
-    health: {name: health, path: /health, cpu: 1ms, hold: 9ms}   # a Flask no-op (a guess: components D4)
-    pageCpu: 3ms          # most of a page is waiting: 95 % are short, 5 % long (components H4)
+    healthCheck:
+      enabled: $(checks)
+      path: /health
+      interval: $(interval)
+      timeout: 4s
+      healthyThreshold: 5
+      unhealthyThreshold: 2
+      spread: $(spread)
+      aligned: $(aligned)
+    health: {name: health, path: /health, cpu: 1ms, hold: 9ms}   # a Flask no-op (a guess)
+    pageCpu: 3ms          # most of a page is waiting: 95 % are short, 5 % long (a guess)
     pageHold:
       distribution: mixture
       parts:
@@ -53,7 +61,10 @@ spec:
             cores: 0.4
             nodePorts: [30080, 30443]
             externalTrafficPolicy: $(policy)
-            server: {threads: 5, queue: $(listenQueue), endpoints: [{name: page, path: /cart, cpu: $(pageCpu), hold: $(pageHold)}, $(health), $(ready)]}
+            server:
+              threads: 5
+              queue: $(listenQueue)
+              endpoints: [{name: page, path: /cart, cpu: $(pageCpu), hold: $(pageHold)}, $(health), $(ready)]
             readiness: $(probe)
             liveness: $(probe)
           - name: billing
@@ -61,7 +72,10 @@ spec:
             cores: 0.4
             nodePorts: [30081, 30444]
             externalTrafficPolicy: $(policy)
-            server: {threads: 5, queue: $(listenQueue), endpoints: [{name: page, path: /billing, cpu: $(pageCpu), hold: $(pageHold)}, $(health), $(ready)]}
+            server:
+              threads: 5
+              queue: $(listenQueue)
+              endpoints: [{name: page, path: /billing, cpu: $(pageCpu), hold: $(pageHold)}, $(health), $(ready)]
             readiness: $(probe)
             liveness: $(probe)
           - name: search
@@ -69,7 +83,10 @@ spec:
             cores: 0.4
             nodePorts: [30082, 30445]
             externalTrafficPolicy: $(policy)
-            server: {threads: 5, queue: $(listenQueue), endpoints: [{name: page, path: /search, cpu: $(pageCpu), hold: $(pageHold)}, $(health), $(ready)]}
+            server:
+              threads: 5
+              queue: $(listenQueue)
+              endpoints: [{name: page, path: /search, cpu: $(pageCpu), hold: $(pageHold)}, $(health), $(ready)]
             readiness: $(probe)
             liveness: $(probe)
           - name: reviews
@@ -77,7 +94,10 @@ spec:
             cores: 0.4
             nodePorts: [30083, 30446]
             externalTrafficPolicy: $(policy)
-            server: {threads: 5, queue: $(listenQueue), endpoints: [{name: page, path: /reviews, cpu: $(pageCpu), hold: $(pageHold)}, $(health), $(ready)]}
+            server:
+              threads: 5
+              queue: $(listenQueue)
+              endpoints: [{name: page, path: /reviews, cpu: $(pageCpu), hold: $(pageHold)}, $(health), $(ready)]
             readiness: $(probe)
             liveness: $(probe)
           - name: shop
@@ -85,14 +105,18 @@ spec:
             cores: 0.8
             nodePorts: [30084, 30447]
             externalTrafficPolicy: $(policy)
-            server: {threads: 5, queue: $(listenQueue), endpoints: [{name: page, path: /shop, cpu: $(pageCpu), hold: $(pageHold)}, $(health), $(ready)]}
+            server:
+              threads: 5
+              queue: $(listenQueue)
+              endpoints: [{name: page, path: /shop, cpu: $(pageCpu), hold: $(pageHold)}, $(health), $(ready)]
             readiness: $(probe)
             liveness: $(probe)
           - name: ingress   # a shared reverse proxy, which nobody uses yet
             replicas: 0
             cores: 0.5
             nodePorts: [30090]
-            ingress: {routes: {/cart: cart, /billing: billing, /search: search, /reviews: reviews, /shop: shop}}
+            ingress:
+              routes: {/cart: cart, /billing: billing, /search: search, /reviews: reviews, /shop: shop}
             readiness: {path: /health}
             liveness: {path: /health}
     - name: ingress-nodes
@@ -210,10 +234,23 @@ spec:
 
   timeline:   # the post-mortem has no clock: times after its cause, from what autoscalers and AWS say of theirs
     - {name: the-fifth-service, clock: +0s, given: event('deployment-scaled')}
-    - {name: nodes-are-asked-for, clock: +15s, tolerance: 15s, follows: the-fifth-service, emergent: "event('instance-launched')"}   # a loop of 10 s decides in less than 30 s
-    - {name: cluster-has-grown, clock: +3m, tolerance: 1m, emergent: "max(gauge('kubernetes_nodes_ready')) >= 28"}   # a node takes 2 to 4 minutes
-    - {name: checks-have-multiplied, clock: +3m30s, tolerance: 1m, emergent: "orElse(sum(rate('lb_health_checks_total{load_balancer=\"alb-cart\"}', '30s')), 0) > 45"}   # 48 a second, as soon as the nodes are there
-    - {name: connections-are-lost, clock: +3m, tolerance: 1m, emergent: "orElse(increase('service_rejected_total{service=\"cart\",reason=\"full\"}', '30s'), 0) > 0"}   # while they join
+    - name: nodes-are-asked-for   # a loop of 10 s decides in less than 30 s
+      clock: +15s
+      tolerance: 15s
+      follows: the-fifth-service
+      emergent: "event('instance-launched')"
+    - name: cluster-has-grown   # a node takes 2 to 4 minutes
+      clock: +3m
+      tolerance: 1m
+      emergent: "max(gauge('kubernetes_nodes_ready')) >= 28"
+    - name: checks-have-multiplied   # 48 a second, as soon as the nodes are there
+      clock: +3m30s
+      tolerance: 1m
+      emergent: "orElse(sum(rate('lb_health_checks_total{load_balancer=\"alb-cart\"}', '30s')), 0) > 45"
+    - name: connections-are-lost   # while they join
+      clock: +3m
+      tolerance: 1m
+      emergent: "orElse(increase('service_rejected_total{service=\"cart\",reason=\"full\"}', '30s'), 0) > 0"
 
   measurements:
     checks_per_second: sum(rate('lb_health_checks_total{load_balancer="alb-cart"}', '$(window)'))
@@ -287,7 +324,10 @@ spec:
     # As many checks come at once as before, only rarer: users hardly meet them, the listen queue does.
     longer-interval: {small-service-loses-no-connection: violated, "*": holds}
     # With half the checks, it is chance whether enough of them come at once.
-    one-target-group: {checks-do-not-follow-the-cluster: violated, small-service-is-not-slowed: {violatedIn: [0, 0.35]}, "*": holds}
+    one-target-group:
+      checks-do-not-follow-the-cluster: violated
+      small-service-is-not-slowed: {violatedIn: [0, 0.35]}
+      "*": holds
     # As many checks are issued; they do not reach the small service's pods, or not at once.
     local-policy: {checks-do-not-follow-the-cluster: violated, "*": holds}
     shared-ingress: {checks-do-not-follow-the-cluster: violated, "*": holds}

@@ -45,7 +45,9 @@ spec:
     - {name: more-connections, set: {topology.shop.maxConnections: 400}}
     - {name: lock-timeout, set: {topology.shop.queries.buy.lock.timeout: 500ms}}
     - {name: short-transaction, set: {topology.shop.queries.buy.hold: 5ms}}
-    - {name: short-transaction-and-fast-replica, combine: [short-transaction], set: {topology.shop.apply: 2ms}}
+    - name: short-transaction-and-fast-replica
+      combine: [short-transaction]
+      set: {topology.shop.apply: 2ms}
 
   expect:
     base: {reads-work: violated, replica-keeps-up: holds}

@@ -127,8 +127,20 @@ spec:
   method:
     # The fix, on one machine, on two more, on all.
     - {name: pilot, enabled: $(pilot), at: 7m, action: run, target: core, hosts: [core-1], commands: $(fix)}
-    - {name: pilot-2, enabled: $(rollOut), at: 9m, action: run, target: core, hosts: [core-2], commands: $(fix)}
-    - {name: pilot-3, enabled: $(rollOut), at: 11m, action: run, target: core, hosts: [core-3], commands: $(fix)}
+    - name: pilot-2
+      enabled: $(rollOut)
+      at: 9m
+      action: run
+      target: core
+      hosts: [core-2]
+      commands: $(fix)
+    - name: pilot-3
+      enabled: $(rollOut)
+      at: 11m
+      action: run
+      target: core
+      hosts: [core-3]
+      commands: $(fix)
     - name: roll-out
       enabled: $(rollOut)
       at: 13m
@@ -265,7 +277,7 @@ spec:
 
   # The post-mortem has two times, 22:25 and 22:58, and an order. What the method sets has the method's own times before the first;
 
-  # what comes of it within ten minutes (components H2.5) has 22:25, and must come in the text's order where one thing follows from another.
+  # what comes of it within ten minutes has 22:25, and must come in the text's order where one thing follows from another.
   timeline:
     - {name: fix-tested, clock: "22:10", given: event('pilot')}   # "tested on two other machines a few minutes apart"
     - {name: cpu-drops, clock: "22:10", tolerance: 1m, emergent: "min(gauge('journald_cpu_cores')) < 0.1"}
@@ -321,7 +333,11 @@ spec:
       tolerance: 5m
       follows: consul-back
       emergent: "max(gauge('consul_kv_keys')) < 1"
-    - {name: registry-back, clock: "22:52", tolerance: 5m, follows: consul-back, emergent: event('registry-serves')}
+    - name: registry-back
+      clock: "22:52"
+      tolerance: 5m
+      follows: consul-back
+      emergent: event('registry-serves')
     - name: back
       clock: "22:58"
       tolerance: 8m
@@ -340,7 +356,11 @@ spec:
   mitigations:
     - name: no-fix
       description: "the control; nobody restarts journald"
-      set: {configuration.pilot: false, configuration.rollOut: false, configuration.runbook: false, duration: 2h}
+      set:
+        configuration.pilot: false
+        configuration.rollOut: false
+        configuration.runbook: false
+        duration: 2h
     - {name: no-runbook, description: "nobody does anything", set: {configuration.runbook: false}}
     - name: slow-operators
       description: "people take twice as long"
@@ -363,7 +383,10 @@ spec:
       set: {configuration.clean: true, configuration.runbook: false}
     - name: consul-on-the-machine
       description: "(e) Consul without docker and fleet"
-      set: {configuration.consulInDocker: false, configuration.consulEnabled: true, configuration.runbook: false}
+      set:
+        configuration.consulInDocker: false
+        configuration.consulEnabled: true
+        configuration.runbook: false
     - name: one-command
       description: "journald is restarted by systemctl restart"
       set:

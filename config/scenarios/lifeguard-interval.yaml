@@ -34,7 +34,8 @@ spec:
       during: 105s
 
   properties:
-    - {name: few-are-taken-for-dead-wrongly, always: "orElse(sum(total('gossip_false_positives_total')), 0) < 20"}
+    - name: few-are-taken-for-dead-wrongly
+      always: "orElse(sum(total('gossip_false_positives_total')), 0) < 20"
 
   measurements:
     false_positives: sum(total('gossip_false_positives_total'))

@@ -8,7 +8,13 @@ metadata:
 spec:
   duration: 2m
 
-  configuration: {members: 128, anomalies: 16, anomalyDuration: 32768ms, alpha: 5, beta: 6, detector: lifeguard}
+  configuration:
+    members: 128
+    anomalies: 16
+    anomalyDuration: 32768ms
+    alpha: 5
+    beta: 6
+    detector: lifeguard
 
   topology:
     - name: agents

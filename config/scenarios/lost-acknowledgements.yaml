@@ -26,7 +26,13 @@ spec:
       retries: {max: 60, backoff: {base: 100ms, max: 4s}}   # for two minutes, as Kafka's producers do
 
   method:
-    - {name: congestion, at: 3m, action: latency, target: kafka-1, against: kafka, latency: 800ms, duration: 30s}   # followers may lag for 30 s and count as in sync
+    - name: congestion   # followers may lag for 30 s and count as in sync
+      at: 3m
+      action: latency
+      target: kafka-1
+      against: kafka
+      latency: 800ms
+      duration: 30s
     - {name: broker-dies, at: 3m20s, action: crash, target: kafka-1/broker, duration: 3m}
 
   properties:

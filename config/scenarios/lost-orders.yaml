@@ -41,7 +41,9 @@ spec:
   mitigations:
     - {name: synchronous, set: {topology.database.replication.synchronous: {}}}
     - name: fast-detection
-      set: {topology.database.replication.failover.heartbeat: 1s, topology.database.replication.failover.detection: 5s}
+      set:
+        topology.database.replication.failover.heartbeat: 1s
+        topology.database.replication.failover.detection: 5s
     - {name: synchronous-and-fast, combine: [synchronous, fast-detection]}
 
   expect:

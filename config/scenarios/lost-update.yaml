@@ -11,13 +11,21 @@ spec:
   configuration: {services: [shops], unit: 1s, commit: last-writer-wins}
 
   topology:
-    - {name: sparta, model: sparta, replicas: 3, config: {services: $(services), unit: $(unit), commit: $(commit)}}
-    - {name: shops, model: spartan, replicas: 20, config: {sparta: sparta, services: $(services), unit: $(unit)}}
+    - name: sparta
+      model: sparta
+      replicas: 3
+      config: {services: $(services), unit: $(unit), commit: $(commit)}
+    - name: shops
+      model: spartan
+      replicas: 20
+      config: {sparta: sparta, services: $(services), unit: $(unit)}
 
   load:
     - {name: users, executor: constant-arrival-rate, target: shops, path: /buy, rate: 10/s, timeout: 2s}
 
-  steadyState: {title: Everybody has what is theirs, probes: [{name: all-allocated, expr: "min(gauge('spartan_allocated')) == 1"}]}
+  steadyState:
+    title: Everybody has what is theirs
+    probes: [{name: all-allocated, expr: "min(gauge('spartan_allocated')) == 1"}]
 
   method:   # in half of all runs the work on the two overlaps such that a version falls
     - {name: sessions-move, at: 2m, action: reconnect, target: shops, hosts: [shops-1, shops-4]}

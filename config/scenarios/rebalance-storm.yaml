@@ -16,12 +16,23 @@ spec:
       config: {broker: kafka, topic: orders, hold: 1s, maxPollRecords: 500, maxPollInterval: 5m}
 
   load:
-    - {name: shop, executor: constant-arrival-rate, target: kafka, path: /orders, rate: 2.5/s, keys: {count: 10000}}
+    - name: shop
+      executor: constant-arrival-rate
+      target: kafka
+      path: /orders
+      rate: 2.5/s
+      keys: {count: 10000}
 
-  steadyState: {title: Records do not wait, probes: [{name: keeps-up, expr: "sum(gauge('broker_consumer_lag')) < 100"}]}
+  steadyState:
+    title: Records do not wait
+    probes: [{name: keeps-up, expr: "sum(gauge('broker_consumer_lag')) < 100"}]
 
   method:
-    - {name: release, at: 15m, action: crash, target: {name: billing, process: consumer, mode: all}, duration: 20m}   # 3,000 records wait then
+    - name: release   # 3,000 records wait then
+      at: 15m
+      action: crash
+      target: {name: billing, process: consumer, mode: all}
+      duration: 20m
 
   properties:
     - name: catches-up
@@ -40,4 +51,8 @@ spec:
     - {name: longer-interval, set: {topology.billing.maxPollInterval: 15m}}
     - {name: more-members, set: {topology.billing.replicas: 8}}
 
-  expect: {base: {"*": violated}, smaller-batches: {"*": holds}, longer-interval: {"*": holds}, more-members: {"*": violated}}
+  expect:
+    base: {"*": violated}
+    smaller-batches: {"*": holds}
+    longer-interval: {"*": holds}
+    more-members: {"*": violated}

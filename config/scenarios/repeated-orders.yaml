@@ -67,4 +67,8 @@ spec:
     - {name: wait-for-replica, set: {topology.database.replication.synchronous: {waitFor: applied}}}
     - {name: fast-replica, set: {topology.database.apply: 2ms}}
 
-  expect: {base: {"*": violated}, read-from-writer: {"*": holds}, wait-for-replica: {"*": holds}, fast-replica: {"*": holds}}
+  expect:
+    base: {"*": violated}
+    read-from-writer: {"*": holds}
+    wait-for-replica: {"*": holds}
+    fast-replica: {"*": holds}

@@ -75,18 +75,26 @@ spec:
 
   properties:
     - {name: no-request-fails, always: "orElse(increase('http_client_requests_failed', '10s'), 0) < 1"}
-    - {name: enough-pods-are-ready, always: "min(gauge('kubernetes_service_endpoints{service=\"carts\"}')) >= 6"}   # maxUnavailable is 25 %
-    - {name: all-pods-are-replaced, when: event('new-version'), within: 1m, eventually: event('rollout-completed')}
+    - name: enough-pods-are-ready   # maxUnavailable is 25 %
+      always: "min(gauge('kubernetes_service_endpoints{service=\"carts\"}')) >= 6"
+    - name: all-pods-are-replaced
+      when: event('new-version')
+      within: 1m
+      eventually: event('rollout-completed')
 
   mitigations:
-    - {name: pre-stop, description: a hook sleeps until all nodes have heard of it, set: {configuration.preStop: 5s}}
+    - name: pre-stop
+      description: a hook sleeps until all nodes have heard of it
+      set: {configuration.preStop: 5s}
     - name: finish
       description: the program finishes the requests that it has
       set: {configuration.onSigterm: finish}
     - name: retries
       description: web asks again until its node has heard of it
       set:
-        topology.cluster.deployments.web.server.endpoints.cart.calls.carts.retries: {max: 3, backoff: {base: 200ms, max: 1s, jitter: none}}
+        topology.cluster.deployments.web.server.endpoints.cart.calls.carts.retries:
+          max: 3
+          backoff: {base: 200ms, max: 1s, jitter: none}
 
   expect:
     base: {no-request-fails: violated, "*": holds}

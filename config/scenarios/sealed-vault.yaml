@@ -66,4 +66,7 @@ spec:
       consul-recovers: holds
       vault-recovers: {violatedIn: [0.4, 1]}
       deployments-succeed-again: {violatedIn: [0.4, 1]}
-    patient-lock: {consul-recovers: holds, vault-recovers: {violatedIn: [0, 0.5]}, deployments-succeed-again: holds}
+    patient-lock:
+      consul-recovers: holds
+      vault-recovers: {violatedIn: [0, 0.5]}
+      deployments-succeed-again: holds

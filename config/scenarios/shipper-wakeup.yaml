@@ -26,7 +26,8 @@ spec:
     - {name: second-cut, at: 8m, action: partition, target: kafka, cut: refuse, duration: 3m}
 
   properties:
-    - {name: pages-are-fast, always: "orElse(quantile(0.95, 'http_client_request_duration_seconds', '5s'), 0) < 0.1"}
+    - name: pages-are-fast
+      always: "orElse(quantile(0.95, 'http_client_request_duration_seconds', '5s'), 0) < 0.1"
     - name: logs-arrive
       when: event('shippers-reconnected')
       within: 3m
@@ -36,7 +37,8 @@ spec:
     shipper_cores: sum(rate('shipper_cpu_nanoseconds_total', '12m')) / 1e9
 
   mitigations:
-    - {name: jitter, set: {topology.shippers.reconnectBackoffMax: 60s, topology.shippers.reconnectJitter: 50%}}
+    - name: jitter
+      set: {topology.shippers.reconnectBackoffMax: 60s, topology.shippers.reconnectJitter: 50%}
     - {name: one-per-host, set: {topology.shippers.perHost: 1, topology.shippers.lines: 1500/s}}   # as many lines
     - {name: cpu-limit, set: {topology.shippers.cpuLimit: 0.05}}
 

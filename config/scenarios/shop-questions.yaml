@@ -74,7 +74,13 @@ spec:
     - name: slow-provider
       title: What if the payment provider takes 10 seconds?
       method:
-        - {name: delay-payments, at: 2m, action: latency, target: provider, direction: from, latency: 10s, duration: 3m}
+        - name: delay-payments
+          at: 2m
+          action: latency
+          target: provider
+          direction: from
+          latency: 10s
+          duration: 3m
       expect:                        # 10 checkouts/s hold 100 of 80 threads: no item is shown either
         items-are-shown: violated
         customers-can-pay: violated

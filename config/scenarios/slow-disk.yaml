@@ -9,7 +9,9 @@ spec:
   warmup: 1m
   topology:
     - {name: core, model: machine, replicas: 3, config: {cluster: {}}}   # fleet renews a key of each machine every few seconds
-  steadyState: {title: Somebody leads, probes: [{name: a-leader, expr: "sum(gauge('raft_leader{service=\"core\"}')) >= 1"}]}
+  steadyState:
+    title: Somebody leads
+    probes: [{name: a-leader, expr: "sum(gauge('raft_leader{service=\"core\"}')) >= 1"}]
   method:
     - {name: busy-storage, at: 5m, action: disk, target: core, latency: 2s, duration: 5m}
   properties:

@@ -27,7 +27,10 @@ spec:
         unreachableAfter: 10s
         replaceAfter: 0s
         startTime: 20s
-    - {name: proxy, model: balancer, replicas: 10, config: {target: shop, timeout: 1s, dns: {clientCache: forever}}}   # nginx with a plain name in proxy_pass
+    - name: proxy   # nginx with a plain name in proxy_pass
+      model: balancer
+      replicas: 10
+      config: {target: shop, timeout: 1s, dns: {clientCache: forever}}
 
   load: [{name: users, executor: constant-arrival-rate, target: proxy, path: /, rate: 50/s, timeout: 2s}]
 
@@ -59,4 +62,8 @@ spec:
       description: proxies avoid the dead while there is anybody else
       set: {topology.proxy.healthCheck: {path: /}}
 
-  expect: {base: {"*": violated}, respect-ttl: {"*": holds}, own-cache-time: {"*": holds}, health-checks: {"*": violated}}
+  expect:
+    base: {"*": violated}
+    respect-ttl: {"*": holds}
+    own-cache-time: {"*": holds}
+    health-checks: {"*": violated}

@@ -67,7 +67,10 @@ spec:
           minimumNumberOfCalls: 20
           waitDurationInOpenState: 10s
     - name: deadlines
-      set: {topology.frontend.deadlines: true, topology.orders.deadlines: true, topology.database.deadlines: true}
+      set:
+        topology.frontend.deadlines: true
+        topology.orders.deadlines: true
+        topology.database.deadlines: true
     - name: bulkhead
       set: {topology.frontend.endpoints.cart.maxConcurrency: 10}
     - name: bulkhead-newest-first

@@ -147,9 +147,16 @@ spec:
       follows: second-check
       for: 1m
       emergent: "ratio('sender_points_total{result=\"failed\"}', 'sender_points_total{result=~\"ok|failed\"}', '30s') < 0.05"
-    - {name: notification, clock: "16:08", tolerance: 2m, emergent: "event('people-paged', 'reason', 'batch-ended')"}
+    - name: notification
+      clock: "16:08"
+      tolerance: 2m
+      emergent: "event('people-paged', 'reason', 'batch-ended')"
     - {name: alerts, clock: "16:09", tolerance: 4m, emergent: "event('alarm')"}   # from 16:05 on: three bad minutes after the first address is back, which is 7 minutes and 45 s, and a move, after the check
-    - {name: investigating, clock: "16:20", tolerance: 7m, follows: notification, emergent: "event('people-look')"}   # 8 to 14 minutes after the first page
+    - name: investigating   # 8 to 14 minutes after the first page
+      clock: "16:20"
+      tolerance: 7m
+      follows: notification
+      emergent: "event('people-look')"
 
   measurements:
     failed_points: sum(total('sender_points_total{result="failed"}'))
@@ -173,7 +180,9 @@ spec:
     - name: parallel-calls
       description: the provider takes all moves at once
       set: {topology.provider.parallel: 7, topology.dougal.check.parallel: 7}
-    - {name: notify-each, description: people are told of each move, set: {topology.dougal.check.notifyEach: true}}
+    - name: notify-each
+      description: people are told of each move
+      set: {topology.dougal.check.notifyEach: true}
     - name: persist-progress
       description: a restart goes on with the batch
       set: {topology.dougal.check.persistProgress: true}

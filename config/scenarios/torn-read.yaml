@@ -27,7 +27,8 @@ spec:
           services: [{name: ingestion, profile: ingest}]
 
   properties:
-    - {name: nobody-believes-a-part, always: "orElse(total('classifier_reads_total{result=\"harmful\"}'), 0) < 1"}
+    - name: nobody-believes-a-part
+      always: "orElse(total('classifier_reads_total{result=\"harmful\"}'), 0) < 1"
     - {name: no-change-is-lost, always: "gauge('classifier_updates_lost') < 1"}
 
   measurements:
@@ -39,7 +40,8 @@ spec:
   mitigations:
     - {name: lock, set: {topology.enc.file.lockReads: true}}
     - {name: rename, set: {topology.enc.file.writeBy: rename}}
-    - {name: rename-without-locks, set: {topology.enc.file.writeBy: rename, topology.enc.file.lockWrites: false}}
+    - name: rename-without-locks
+      set: {topology.enc.file.writeBy: rename, topology.enc.file.lockWrites: false}
 
   expect:
     base: {nobody-believes-a-part: violated, no-change-is-lost: holds}

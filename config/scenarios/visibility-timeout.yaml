@@ -25,7 +25,9 @@ spec:
 
   load: [{name: shop, executor: constant-arrival-rate, target: jobs, path: /, rate: 6/s}]
 
-  steadyState: {title: Jobs do not wait, probes: [{name: keeps-up, expr: "sum(gauge('queue_messages_visible')) < 10"}]}
+  steadyState:
+    title: Jobs do not wait
+    probes: [{name: keeps-up, expr: "sum(gauge('queue_messages_visible')) < 10"}]
 
   method: [{name: renderer-stands-still, at: 10m, action: pause, target: renderer, duration: 2m}]
 
@@ -46,8 +48,10 @@ spec:
     - {name: heartbeat, set: {topology.workers.heartbeatInterval: 10s}}
     - {name: fewer-threads, set: {topology.workers.threads: 25}}
     - {name: more-workers, set: {topology.workers.replicas: 8}}
-    - {name: dead-letter-queue, set: {topology.jobs.deadLetterQueue: failed-jobs, topology.jobs.maxReceives: 3}}
-    - {name: dead-letters-at-once, set: {topology.jobs.deadLetterQueue: failed-jobs, topology.jobs.maxReceives: 1}}
+    - name: dead-letter-queue
+      set: {topology.jobs.deadLetterQueue: failed-jobs, topology.jobs.maxReceives: 3}
+    - name: dead-letters-at-once
+      set: {topology.jobs.deadLetterQueue: failed-jobs, topology.jobs.maxReceives: 1}
 
   expect:
     base: {catches-up: violated, "*": holds}
