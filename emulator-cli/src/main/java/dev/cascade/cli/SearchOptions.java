@@ -18,7 +18,7 @@ final class SearchOptions {
       defaultValue = "random",
       paramLabel = "NAME",
       description = {
-        "What chooses the order of what is concurrent: ${COMPLETION-CANDIDATES}.",
+        "Strategy that orders concurrent messages: ${COMPLETION-CANDIDATES}.",
         "random: latencies and ties as the seed draws them; pct: priorities of chains of"
             + " messages; delay: a few messages take longer."
       })
@@ -76,14 +76,15 @@ final class SearchOptions {
       names = "--deviations",
       defaultValue = "1",
       paramLabel = "N",
-      description = "Ends after so many runs that deviate; 0 for never. Default: ${DEFAULT-VALUE}.")
+      description =
+          "Ends after this number of runs that deviate; 0 for never. Default: ${DEFAULT-VALUE}.")
   int deviations = 1;
 
   @Option(
       names = "--runs",
       defaultValue = "1000",
       paramLabel = "N",
-      description = "Ends after so many runs. Default: ${DEFAULT-VALUE}.")
+      description = "Ends after this number of runs. Default: ${DEFAULT-VALUE}.")
   int runsMax = 1000;
 
   @Option(

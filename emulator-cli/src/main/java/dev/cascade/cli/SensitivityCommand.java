@@ -173,7 +173,7 @@ final class SensitivityCommand implements Callable<Integer> {
       return invalid.problems().stream()
           .findFirst()
           .map(ScenarioProblem::message)
-          .orElse("It is no scenario.");
+          .orElse("It is not a scenario.");
     }
   }
 

@@ -9,7 +9,7 @@ final class ShrinkOptions {
       names = "--shrink-runs",
       defaultValue = "500",
       paramLabel = "N",
-      description = "Shrinking ends after so many runs. Default: ${DEFAULT-VALUE}.")
+      description = "Shrinking ends after this number of runs. Default: ${DEFAULT-VALUE}.")
   int runs = 500;
 
   @Option(

@@ -26,7 +26,7 @@ final class WhyWords {
       case START -> kind.at() + " acts by timers of its own, since it started";
       case LOCAL -> kind.at() + " goes on";
       case LAUNCHED -> "a host of " + kind.at() + " appears";
-      case RECORDED -> kind.at() + " tells " + kind.subject();
+      case RECORDED -> kind.at() + " records " + kind.subject();
       case SENT -> kind.other() + " sends " + kind.at() + about;
       case ASKED -> kind.other() + " asks " + kind.at() + about;
       case ANSWERED -> kind.other() + " answers " + kind.at() + about;

@@ -40,7 +40,7 @@ class MistakesTest {
         Row.of("run", "SCENARIO", "./cascade run --help"),
         Row.of("run QUEUE more", "one argument too many (more)"),
         Row.of("run QUEUE --sede 3", "There is no option (--sede). Maybe --seed?"),
-        Row.of("run QUEUE --seed x", "--seed", "(x) is no whole number"),
+        Row.of("run QUEUE --seed x", "--seed", "(x) is not a whole number"),
         Row.of("run QUEUE --seed 1 --seeds 2..3", "Either --seed or --seeds"),
         Row.of("run QUEUE --seeds 5..1", "(5..1) must be a range upwards"),
         Row.of("run QUEUE --seeds few", "(few) cannot be read. Maybe 1..20"),

@@ -6,7 +6,7 @@ package dev.cascade.engine;
  */
 final class GossipTable {
   private static final int ROWS = 64;
-  private static final int WRITES = 20; // rows that a message touches, as in DESIGN §3's figures
+  private static final int WRITES = 20; // rows that a message touches
 
   private final long[] rows = new long[ROWS];
 

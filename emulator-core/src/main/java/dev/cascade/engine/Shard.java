@@ -130,7 +130,7 @@ class Shard {
     return new Moment(nowNanos, eventTie, eventOrigin, eventSequence);
   }
 
-  /** Nothing is left before this time; it is now. */
+  /** Advances the clock; all earlier events are done. */
   void reach(long timeNanos) {
     nowNanos = Math.max(nowNanos, timeNanos);
   }

@@ -415,7 +415,7 @@ public sealed interface Fault {
               + target.name()
               + "/"
               + target.process()
-              + ") names a process, but this fault strikes whole hosts. Maybe \""
+              + ") names a process, but this fault affects whole hosts. Maybe \""
               + target.name()
               + "\"?");
     }

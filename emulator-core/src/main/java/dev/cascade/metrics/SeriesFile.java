@@ -164,7 +164,7 @@ public final class SeriesFile {
       String magic = in.readUTF();
       if (!magic.equals(MAGIC)) {
         throw new IllegalArgumentException(
-            "This is no file of series (%s), or not of this version. Maybe repeat the run."
+            "This is not a file of series (%s), or not of this version. Maybe repeat the run."
                 .formatted(MAGIC));
       }
       int ticks = takeInt();

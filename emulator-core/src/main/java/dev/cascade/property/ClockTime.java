@@ -40,7 +40,7 @@ public final class ClockTime {
       return new ClockTime(text, LocalTime.parse(text), Duration.ZERO);
     } catch (DateTimeParseException invalid) {
       throw new IllegalArgumentException(
-          "The clock (%s) is no time of day and no time after the first entry. Maybe \"09:54\", \"12:43:08.850\" or +5m."
+          "The clock (%s) is neither a time of day nor a time after the first entry. Maybe \"09:54\", \"12:43:08.850\" or +5m."
               .formatted(written),
           invalid);
     }

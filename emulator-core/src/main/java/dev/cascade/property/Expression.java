@@ -128,7 +128,7 @@ public final class Expression {
   public @Nullable Double measure(Readings readings, int tick) {
     Quantity quantity = parsed.quantity();
     if (quantity == null) {
-      throw new IllegalStateException("The expression (%s) is no number.".formatted(text));
+      throw new IllegalStateException("The expression (%s) is not a number.".formatted(text));
     }
     Range range = tick < 0 ? null : quantity.at(TickView.endOf(readings, tick));
     // Both ends are the same, but for a division by what may be 0.

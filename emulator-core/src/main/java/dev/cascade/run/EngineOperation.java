@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Where an operator sits while a model's action is performed: the hands are the engine's.
+ * Runs a model's operator action against the engine.
  *
  * @param <C> the model's configuration
  */

@@ -241,7 +241,7 @@ final class Method {
           "action",
           action,
           "note",
-          "struck nothing: nobody matched the target, or it did not run");
+          "no effect: no running process matched the target");
       return;
     }
     List<String> shown = struck.subList(0, Math.min(STRUCK_SHOWN, struck.size()));

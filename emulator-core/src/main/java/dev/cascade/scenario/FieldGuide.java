@@ -43,17 +43,17 @@ public final class FieldGuide {
 
   private FieldGuide(ModelCatalog catalog) {
     this.catalog = catalog;
-    topics.add(of("metadata", Metadata.class, "What the scenario is called and about."));
+    topics.add(of("metadata", Metadata.class, "Name, title and description of the scenario."));
     topics.addAll(keys(Timing.class));
     for (Section section : Section.values()) {
       topics.add(section(section));
     }
-    topics.add(group("models", "What entries of the topology can be.", this::models));
-    topics.add(group("faults", "What a step can do to any system.", this::faults));
-    topics.add(group("actions", "What operators can do to entries of a model.", this::actions));
+    topics.add(group("models", "Models for the entries of the topology.", this::models));
+    topics.add(group("faults", "Faults that a step can inject into any system.", this::faults));
+    topics.add(group("actions", "Operator actions of each model.", this::actions));
     topics.add(group("expressions", "CEL, with functions of metrics.", FieldGuide::functions));
-    topics.add(group("metrics", "What can be measured.", this::metrics));
-    topics.add(group("events", "What models record, for event('…').", this::events));
+    topics.add(group("metrics", "Metrics of each model.", this::metrics));
+    topics.add(group("events", "Events that models record, for event('…').", this::events));
   }
 
   /** The documentation of scenarios with these models. */

@@ -110,7 +110,7 @@ final class HdrLogs {
     try {
       relative = Path.of(file);
     } catch (InvalidPathException noPath) {
-      throw new IllegalArgumentException("The file (%s) is no path.".formatted(file), noPath);
+      throw new IllegalArgumentException("The file (%s) is not a path.".formatted(file), noPath);
     }
     Path named = directory.resolve(relative).normalize();
     if (relative.isAbsolute() || !named.startsWith(directory.normalize())) {
@@ -148,7 +148,7 @@ final class HdrLogs {
       text = FileText.of(log);
     } catch (CharacterCodingException noText) {
       throw new IllegalArgumentException(
-          "The file (%s) is no text. Maybe it is compressed, or one histogram rather than a log?"
+          "The file (%s) is not text. Maybe it is compressed, or one histogram rather than a log?"
               .formatted(file),
           noText);
     }

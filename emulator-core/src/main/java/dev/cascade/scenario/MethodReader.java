@@ -114,7 +114,7 @@ final class MethodReader {
     spec.problems()
         .error(
             item.valueLocation("action"),
-            "The action (%s) is no fault, and the model (%s) offers none of that name.%s"
+            "The action (%s) is not a fault, and the model (%s) offers none of that name.%s"
                 .formatted(action, model.name(), Suggestion.maybe(action, known)));
     return Optional.empty();
   }
@@ -132,12 +132,12 @@ final class MethodReader {
     if (entry == null || !topology.unread().names().contains(entry)) {
       String why =
           entry == null
-              ? "and without a target it is no model's action"
-              : "and (%s) is no entry of the topology".formatted(entry);
+              ? "and without a target it is not a model's action"
+              : "and (%s) is not an entry of the topology".formatted(entry);
       spec.problems()
           .error(
               item.valueLocation("action"),
-              "The action (%s) is no fault, %s.%s"
+              "The action (%s) is not a fault, %s.%s"
                   .formatted(action, why, Suggestion.maybe(action, FAULTS.keySet())));
     }
     return Optional.empty();

@@ -29,7 +29,7 @@ public final class ModelDefaults {
     defaults.comment("", "%s: %s".formatted(model.name(), model.summary()));
     defaults.comment(
         "",
-        "What a scenario gets that says nothing. Keys in comments have no default. Mechanisms and"
+        "Defaults of the settings that a scenario omits. Keys in comments have no default. Mechanisms and"
             + " sources: docs/models/%s.md.".formatted(page));
     defaults.keys(model.configType(), "", false);
     return defaults.text.toString();

@@ -30,7 +30,7 @@ final class NameCheck {
             });
     return wrong.isEmpty()
         ? null
-        : "The name (%s) has a character that is no text (%s). Maybe remove it?"
+        : "The name (%s) has a character that is not text (%s). Maybe remove it?"
             .formatted(shown, wrong.get(0));
   }
 

@@ -94,7 +94,7 @@ final class RecordBinder {
       return FAILED;
     }
     if (tree instanceof Scalar scalar && scalar.isNull()) {
-      return fail(tree, "There is no value here; " + expected(type) + " is due.");
+      return fail(tree, "Missing value: expected " + expected(type) + ".");
     }
     if (type.isCollectionLikeType()) {
       return list(tree, type);
@@ -149,7 +149,7 @@ final class RecordBinder {
       return only == FAILED ? FAILED : make(tree, shape.creator(), only);
     }
     if (!(tree instanceof Mapping mapping)) {
-      return fail(tree, "This is " + tree.kind() + ", but a mapping is due.");
+      return fail(tree, "This is " + tree.kind() + ": expected a mapping.");
     }
     String name = mapping.text(variants.key());
     if (name == null) {
@@ -246,7 +246,7 @@ final class RecordBinder {
     }
     problems.error(
         tree == null ? mapping.location() : tree.location(),
-        "The key (" + key.name() + ") is missing; " + expected(key.type()) + " is due.");
+        "The key (" + key.name() + ") is missing: expected " + expected(key.type()) + ".");
     return FAILED;
   }
 
@@ -300,7 +300,7 @@ final class RecordBinder {
         tree instanceof Scalar scalar
             ? "The value (" + scalar.shown() + ") is " + scalar.kind()
             : "This is " + tree.kind();
-    return fail(tree, what + ", but " + expected(type) + " is due." + hint(tree, type));
+    return fail(tree, what + ": expected " + expected(type) + "." + hint(tree, type));
   }
 
   private static String hint(Tree tree, JavaType type) {

@@ -177,7 +177,7 @@ final class ScenarioCheck {
       zones.forEach(zone -> known.add(LinkRule.ZONE + zone));
       problems.error(
           at,
-          "The place (%s) is no entry of the topology, no host and no zone.%s"
+          "The place (%s) is not an entry of the topology, a host or a zone.%s"
               .formatted(place, Suggestion.maybe(place, known)));
     }
   }
@@ -309,7 +309,7 @@ final class ScenarioCheck {
   private void tellNoTarget(String name, String... path) {
     problems.error(
         where.ofWord(name, path),
-        "The target (%s) is no entry of the topology and no host.%s"
+        "The target (%s) is not an entry of the topology or a host.%s"
             .formatted(name, Suggestion.maybe(name, entries)));
   }
 
@@ -330,7 +330,7 @@ final class ScenarioCheck {
         && !isUnread(heal.step())) {
       problems.error(
           where.of(section, step, "step"),
-          "The step (%s) is no partition of the method.%s"
+          "The step (%s) is not a partition of the method.%s"
               .formatted(heal.step(), Suggestion.maybe(heal.step(), cuts)));
     }
     if (fault instanceof Fault.OnLinks onLinks) {

@@ -116,7 +116,7 @@ final class SpecReader {
               } else {
                 problems.error(
                     entry.value().location(),
-                    "This is %s, but an expression is due.".formatted(entry.value().kind()));
+                    "This is %s: expected an expression.".formatted(entry.value().kind()));
               }
             });
     return measurements;
@@ -151,7 +151,7 @@ final class SpecReader {
     if (!(entry.value() instanceof Sequence sequence) || sequence.items().isEmpty()) {
       problems.error(
           entry.value().location(),
-          "This is %s, but a list of thresholds is due. Maybe ['p(95)<500ms']?"
+          "This is %s: expected a list of thresholds. Maybe ['p(95)<500ms']?"
               .formatted(entry.value().kind()));
       return Optional.empty();
     }
@@ -194,7 +194,7 @@ final class SpecReader {
               } else {
                 problems.error(
                     entry.value().location(),
-                    "This is %s, but a mapping of properties is due."
+                    "This is %s: expected a mapping of properties."
                         .formatted(entry.value().kind()));
               }
               expect.put(variant, new Expectations(table));
@@ -230,7 +230,7 @@ final class SpecReader {
       return mapping;
     }
     if (tree != null && !isNothing(tree)) {
-      problems.error(tree.location(), "This is " + tree.kind() + ", but a mapping is due.");
+      problems.error(tree.location(), "This is " + tree.kind() + ": expected a mapping.");
     }
     return Tree.emptyMapping(spec.location());
   }
@@ -244,11 +244,11 @@ final class SpecReader {
         if (item instanceof Mapping mapping) {
           items.add(mapping);
         } else if (!(item instanceof Scalar scalar && scalar.isBroken())) {
-          problems.error(item.location(), "This is " + item.kind() + ", but a mapping is due.");
+          problems.error(item.location(), "This is " + item.kind() + ": expected a mapping.");
         }
       }
     } else if (tree != null && !isNothing(tree)) {
-      problems.error(tree.location(), "This is " + tree.kind() + ", but a list is due.");
+      problems.error(tree.location(), "This is " + tree.kind() + ": expected a list.");
     }
     return items;
   }

@@ -81,7 +81,7 @@ final class TopologyCheck {
         tell(
             entry.name(),
             name,
-            "The name (%s) is no entry of the topology.%s"
+            "The name (%s) is not an entry of the topology.%s"
                 .formatted(name, Suggestion.maybe(name, known)));
         fits = false;
       } else if (meant != null && !reference.admits(meant.model().name())) {

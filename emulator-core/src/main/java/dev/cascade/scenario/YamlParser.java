@@ -94,7 +94,7 @@ final class YamlParser {
   private static String explain(MarkedYAMLException unparsable, String line) {
     String problem = String.valueOf(unparsable.getProblem());
     String context = unparsable.getContext() == null ? "" : " " + unparsable.getContext();
-    String message = "This is no YAML (" + problem + context + ").";
+    String message = "This is not valid YAML (" + problem + context + ").";
     if (problem.contains("\\t") || line.stripTrailing().matches("[ -]*\t.*")) {
       return "A tab cannot indent YAML. Maybe use spaces?";
     }

@@ -70,7 +70,7 @@ class FaultsScenarioTest {
         .satisfies(
             entry -> {
               assertThat(entry.fields()).doesNotContainKey("target");
-              assertThat(entry.fields().get("note")).startsWith("struck nothing");
+              assertThat(entry.fields().get("note")).startsWith("no effect");
             });
   }
 

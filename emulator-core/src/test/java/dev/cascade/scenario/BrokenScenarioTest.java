@@ -110,7 +110,7 @@ class BrokenScenarioTest {
         Row.of(
             "name: calmer",
             "name: \"calmer\\e[2J\"",
-            "6:3: The name (calmer?[2J) has a character that is no text (U+001B). Maybe remove it?"));
+            "6:3: The name (calmer?[2J) has a character that is not text (U+001B). Maybe remove it?"));
   }
 
   private static Row timeline(String entries, String... messages) {
@@ -123,7 +123,7 @@ class BrokenScenarioTest {
             """
                 - {name: cut, clock: "9:00", given: event('slow')}
             """,
-            "48:26: The clock (9:00) is no time of day and no time after the first entry. Maybe \"09:54\", \"12:43:08.850\" or +5m."),
+            "48:26: The clock (9:00) is neither a time of day nor a time after the first entry. Maybe \"09:54\", \"12:43:08.850\" or +5m."),
         timeline(
             """
                 - {name: cut, clock: "09:00", emergent: event('slow')}
@@ -239,12 +239,12 @@ class BrokenScenarioTest {
         Row.of(
             "threads: 8",
             "threads: many",
-            "16:18: The value (many) is a text, but a whole number is due."),
+            "16:18: The value (many) is a text: expected a whole number."),
         Row.of(
             "threads: 8",
             "threads: 8.5",
-            "16:18: The value (8.5) is a number, but a whole number is due."),
-        Row.of("threads: 8", "threads: [8]", "16:18: This is a list, but a whole number is due."),
+            "16:18: The value (8.5) is a number: expected a whole number."),
+        Row.of("threads: 8", "threads: [8]", "16:18: This is a list: expected a whole number."),
         Row.of(
             "threads: 8",
             "threads: 99999999999",
@@ -252,16 +252,15 @@ class BrokenScenarioTest {
         Row.of(
             "threads: 8",
             "threads:",
-            "16:17: The key (threads) is missing; a whole number is due."),
+            "16:17: The key (threads) is missing: expected a whole number."),
         Row.of("threads: 8", "threads: 0", "16:18: The threads (0) must be at least one. Maybe 8?"),
-        Row.of("endpoints: []", "endpoints: {}", "18:20: This is a mapping, but a list is due."),
-        Row.of("zones: [a, b]", "zones: a", "14:14: The value (a) is a text, but a list is due."),
-        Row.of(
-            "zones: [a, b]", "zones: [a, {b: c}]", "14:18: This is a mapping, but a text is due."),
+        Row.of("endpoints: []", "endpoints: {}", "18:20: This is a mapping: expected a list."),
+        Row.of("zones: [a, b]", "zones: a", "14:14: The value (a) is a text: expected a list."),
+        Row.of("zones: [a, b]", "zones: [a, {b: c}]", "14:18: This is a mapping: expected a text."),
         Row.of(
             "queue: {capacity: 200}",
             "queue: 200",
-            "17:16: The value (200) is a number, but a mapping is due. Maybe {capacity: 200}?"),
+            "17:16: The value (200) is a number: expected a mapping. Maybe {capacity: 200}?"),
         Row.of(
             "duration: 2m",
             "duration: 120",
@@ -302,7 +301,7 @@ class BrokenScenarioTest {
         Row.of(
             "jitter: 200us",
             "jitter: 200us, oneWay: yes",
-            "25:70: The value (yes) is a text, but true or false is due. Maybe true?"),
+            "25:70: The value (yes) is a text: expected true or false. Maybe true?"),
         Row.of(
             "jitter: 200us",
             "jitter: 200us, latencyMin: 2ms",
@@ -330,7 +329,7 @@ class BrokenScenarioTest {
         Row.of(
             "duration: 2m",
             "duration: 2m\n  seed: x",
-            "7:9: The value (x) is a text, but a whole number is due."),
+            "7:9: The value (x) is a text: expected a whole number."),
         Row.of(
             "duration: 2m",
             "duration: 2m\n  sampling: 1h",
@@ -367,9 +366,9 @@ class BrokenScenarioTest {
             "name: edge",
             "name: pricing",
             "19:13: The name (pricing) is taken by another entry or load. Maybe number them?",
-            "25:14: The place (edge) is no entry of the topology, no host and no zone. Maybe one of: pricing, shoppers, zone:a, zone:b?",
-            "29:15: The name (edge) is no entry of the topology. Maybe one of: pricing, shoppers?",
-            "40:15: The target (edge) is no entry of the topology and no host. Maybe one of: pricing, shoppers?",
+            "25:14: The place (edge) is not an entry of the topology, a host or a zone. Maybe one of: pricing, shoppers, zone:a, zone:b?",
+            "29:15: The name (edge) is not an entry of the topology. Maybe one of: pricing, shoppers?",
+            "40:15: The target (edge) is not an entry of the topology or a host. Maybe one of: pricing, shoppers?",
             "51:13: The path (topology.edge.healthCheck.interval) leads nowhere: no item is called (edge). Maybe one of: pricing?"),
         Row.of(
             "name: shoppers",
@@ -379,9 +378,9 @@ class BrokenScenarioTest {
             "name: edge",
             "name: Edge",
             "19:13: The name (Edge) may hold only a-z, 0-9 and, inside, '-': hosts are named after it.",
-            "25:14: The place (edge) is no entry of the topology, no host and no zone. Maybe \"Edge\"?",
-            "29:15: The name (edge) is no entry of the topology. Maybe \"Edge\"?",
-            "40:15: The target (edge) is no entry of the topology and no host. Maybe \"Edge\"?",
+            "25:14: The place (edge) is not an entry of the topology, a host or a zone. Maybe \"Edge\"?",
+            "29:15: The name (edge) is not an entry of the topology. Maybe \"Edge\"?",
+            "40:15: The target (edge) is not an entry of the topology or a host. Maybe \"Edge\"?",
             "51:13: The path (topology.edge.healthCheck.interval) leads nowhere: no item is called (edge). Maybe \"Edge\"?"),
         Row.of(
             "model: balancer",
@@ -390,22 +389,22 @@ class BrokenScenarioTest {
         Row.of(
             "upstream: pricing",
             "upstream: prcing",
-            "22:19: The name (prcing) is no entry of the topology. Maybe \"pricing\"?"),
+            "22:19: The name (prcing) is not an entry of the topology. Maybe \"pricing\"?"),
         Row.of(
             "target: edge\n      path",
             "target: egde\n      path",
-            "29:15: The name (egde) is no entry of the topology. Maybe \"edge\"?"),
+            "29:15: The name (egde) is not an entry of the topology. Maybe \"edge\"?"),
         Row.of(
             "to: pricing",
             "to: pricin",
-            "25:24: The place (pricin) is no entry of the topology, no host and no zone. Maybe \"pricing\"?"),
+            "25:24: The place (pricin) is not an entry of the topology, a host or a zone. Maybe \"pricing\"?"),
         Row.of(
             "to: pricing", "to: zone:c", "25:24: The zone (c) has no hosts. Maybe one of: a, b?"),
         Row.of(
             "model: service",
             "model: balancer",
             "16:9: The key (threads) is unknown. Maybe one of: healthCheck, policy, retries, timeout, upstream?",
-            "16:9: The key (upstream) is missing; a text is due.",
+            "16:9: The key (upstream) is missing: expected a text.",
             "17:9: The key (queue) is unknown. Maybe one of: healthCheck, policy, retries, timeout, upstream?",
             "18:9: The key (endpoints) is unknown. Maybe one of: healthCheck, policy, retries, timeout, upstream?",
             "44:21: There is no metric (service_threads). Maybe one of: http_client_request_duration_seconds, http_client_requests_failed, http_client_requests_total, lb_health_checks_total, lb_healthy_endpoints?"),
@@ -420,15 +419,15 @@ class BrokenScenarioTest {
         Row.of(
             "action: latency",
             "action: latenzy",
-            "39:15: The action (latenzy) is no fault, and the model (balancer) offers none of that name. Maybe \"latency\"?"),
+            "39:15: The action (latenzy) is not a fault, and the model (balancer) offers none of that name. Maybe \"latency\"?"),
         Row.of(
             "action: latency",
             "action: scael",
-            "39:15: The action (scael) is no fault, and the model (balancer) offers none of that name. Maybe \"scale\"?"),
+            "39:15: The action (scael) is not a fault, and the model (balancer) offers none of that name. Maybe \"scale\"?"),
         Row.of(
             "action: latency\n      target: edge\n      latency: 20ms",
             "action: scael\n      target: nowhere",
-            "39:15: The action (scael) is no fault, and (nowhere) is no entry of the topology."),
+            "39:15: The action (scael) is not a fault, and (nowhere) is not an entry of the topology."),
         Row.of(
             "action: latency\n      target: edge\n      latency: 20ms",
             "action: scale\n      target: edge\n      replicas: -1",
@@ -436,11 +435,11 @@ class BrokenScenarioTest {
         Row.of(
             "action: latency\n      target: edge\n      latency: 20ms",
             "action: scale\n      replicas: 4",
-            "39:15: The action (scale) is no fault, and without a target it is no model's action."),
+            "39:15: The action (scale) is not a fault, and without a target it is not a model's action."),
         Row.of(
             "action: latency\n      target: edge",
             "action: latency\n      target: edgy",
-            "40:15: The target (edgy) is no entry of the topology and no host. Maybe \"edge\"?"),
+            "40:15: The target (edgy) is not an entry of the topology or a host. Maybe \"edge\"?"),
         Row.of(
             "action: latency\n      target: edge",
             "action: latency\n      target: {name: edge, mode: fixed}",
@@ -456,11 +455,11 @@ class BrokenScenarioTest {
         Row.of(
             "action: latency\n      target: edge",
             "action: latency\n      target: edge/proxy",
-            "40:15: The target (edge/proxy) names a process, but this fault strikes whole hosts. Maybe \"edge\"?"),
+            "40:15: The target (edge/proxy) names a process, but this fault affects whole hosts. Maybe \"edge\"?"),
         Row.of(
             "action: latency\n      target: edge\n      latency: 20ms",
             "action: heal\n      step: slo",
-            "40:13: The step (slo) is no partition of the method."),
+            "40:13: The step (slo) is not a partition of the method."),
         Row.of(
             "action: latency\n      target: edge\n      latency: 20ms",
             "action: cpu\n      target: edge",
@@ -521,7 +520,7 @@ class BrokenScenarioTest {
         Row.of(
             "checks: rate('lb_health_checks_total', '60s')",
             "checks: [1]",
-            "48:13: This is a list, but an expression is due."),
+            "48:13: This is a list: expected an expression."),
         Row.of(
             "http_client_request_duration_seconds:",
             "http_client_request_durations_seconds:",
@@ -537,7 +536,7 @@ class BrokenScenarioTest {
         Row.of(
             "['p(95)<0.2']",
             "'p(95)<0.2'",
-            "46:43: This is a text, but a list of thresholds is due. Maybe ['p(95)<500ms']?"),
+            "46:43: This is a text: expected a list of thresholds. Maybe ['p(95)<500ms']?"),
         Row.of(
             "['p(95)<0.2']",
             "[{threshold: p(95)<0.2, abortOnFail: true}]",
@@ -569,7 +568,7 @@ class BrokenScenarioTest {
         Row.of(
             "{capacity: 200}",
             "{capacity: ${rate}}",
-            "17:28: This is no YAML (expected ',' or '}', but got { while parsing a flow mapping). Maybe write $(name): a brace begins a mapping."),
+            "17:28: This is not valid YAML (expected ',' or '}', but got { while parsing a flow mapping). Maybe write $(name): a brace begins a mapping."),
         Row.of(
             "rate: 20/s",
             "rate: 20",
@@ -589,7 +588,7 @@ class BrokenScenarioTest {
         Row.of(
             "rate: 20/s",
             "rate: [20/s]\n    path: /$(rate)",
-            "9:11: This is a list, but a rate such as 300/s is due. (Used at 32:13.)",
+            "9:11: This is a list: expected a rate such as 300/s. (Used at 32:13.)",
             "10:12: The configuration (rate) is a list, which cannot be pasted into a text."),
         Row.of(
             "topology.edge.healthCheck.interval: 9s",
@@ -610,11 +609,11 @@ class BrokenScenarioTest {
         Row.of(
             "topology.edge.healthCheck.interval: 9s",
             "topology.edge.retries: 9",
-            "51:36: The value (9) is a number, but a mapping is due. Maybe {max: 9}?"),
+            "51:36: The value (9) is a number: expected a mapping. Maybe {max: 9}?"),
         Row.of(
             "topology.edge.healthCheck.interval: 9s",
             "topology.edge.healthCheck: 9s", // a path is missing as well
-            "51:40: The value (9s) is a text, but a mapping is due."),
+            "51:40: The value (9s) is a text: expected a mapping."),
         Row.of(
             "topology.edge.healthCheck.interval: 9s",
             "toplogy.edge.replicas: 9",
@@ -659,7 +658,7 @@ class BrokenScenarioTest {
         Row.of(
             "base: {quiet: holds}",
             "calmer: holds",
-            "53:13: This is a text, but a mapping of properties is due."));
+            "53:13: This is a text: expected a mapping of properties."));
   }
 
   private static Stream<Row> yamlItself() {
@@ -669,19 +668,19 @@ class BrokenScenarioTest {
         Row.of(
             "spec:",
             "spec",
-            "6:11: This is no YAML (could not find expected ':' while scanning a simple key)."),
+            "6:11: This is not valid YAML (could not find expected ':' while scanning a simple key)."),
         Row.of(
             "quiet: holds}",
             "quiet: holds",
-            "54:1: This is no YAML (expected ',' or '}', but got <stream end> while parsing a flow mapping). Maybe quote the text, or give each key a line of its own?"),
+            "54:1: This is not valid YAML (expected ',' or '}', but got <stream end> while parsing a flow mapping). Maybe quote the text, or give each key a line of its own?"),
         Row.of(
             "path: /price",
             "path: a: b",
-            "30:14: This is no YAML (mapping values are not allowed here). Maybe quote the text that has a colon in it?"),
+            "30:14: This is not valid YAML (mapping values are not allowed here). Maybe quote the text that has a colon in it?"),
         Row.of(
             "path: /price",
             "path: !!java.net.URL [x]",
-            "30:13: This is no YAML (Global tag is not allowed: tag:yaml.org,2002:java.net.URL)."),
+            "30:13: This is not valid YAML (Global tag is not allowed: tag:yaml.org,2002:java.net.URL)."),
         Row.of(
             "path: /price",
             "path: !secret x",
@@ -689,11 +688,11 @@ class BrokenScenarioTest {
         Row.of(
             "path: /price",
             "path: *nobody",
-            "30:13: This is no YAML (found undefined alias nobody)."),
+            "30:13: This is not valid YAML (found undefined alias nobody)."),
         Row.of(
             "path: /price",
             "path: \"\\q\"",
-            "30:15: This is no YAML (found unknown escape character q(113) while scanning a double-quoted scalar)."),
+            "30:15: This is not valid YAML (found unknown escape character q(113) while scanning a double-quoted scalar)."),
         Row.of(
             "path: /price",
             "path: a\u0007b",

@@ -127,16 +127,16 @@ class ExperimentsTest {
           """
           experiments:                                 | 16:3: The section (experiments) is empty. Maybe add - name: slow-database, or remove it?
           experiments: []                              | 16:3: The section (experiments) is empty. Maybe add - name: slow-database, or remove it?
-          experiments: {a: {}}                         | 16:16: This is a mapping, but a list is due.
-          experiments: [a]                             | 16:17: This is a text, but a mapping is due.
-          experiments: [{title: No name}]              | 16:17: The key (name) is missing; a text is due.
+          experiments: {a: {}}                         | 16:16: This is a mapping: expected a list.
+          experiments: [a]                             | 16:17: This is a text: expected a mapping.
+          experiments: [{title: No name}]              | 16:17: The key (name) is missing: expected a text.
           experiments: [{name: a}, {name: a}]          | 16:35: The name (a) is taken by another experiment. Maybe number them?
           experiments: [{name: a, expect: {quite: holds}}] | 16:36: The property (quite) does not exist. Maybe "quiet"?
           experiments: [{name: a, expect: {quiet: no}}] | 16:43: An expectation is holds, violated
           experiments: [{name: a, expects: {quiet: holds}}] | 16:27: The key (expects) is unknown. Maybe "expect"?
           experiments: [{name: a, set: {topology.prizing.threads: 3}}] | 16:33: The path (topology.prizing.threads) leads nowhere
           experiments: [{name: a, method: [{name: always-there, at: 1s, action: crash, target: pricing}]}] | 16:43: The name (always-there) is taken by another step.
-          experiments: [{name: Schwarzer Freitag für alle, method: [{name: x, at: 1s, action: crash, target: pricin}]}] | 16:102: The target (pricin) is no entry of the topology and no host. Maybe "pricing"?
+          experiments: [{name: Schwarzer Freitag für alle, method: [{name: x, at: 1s, action: crash, target: pricin}]}] | 16:102: The target (pricin) is not an entry of the topology or a host. Maybe "pricing"?
           """)
   void mistakeIsToldWithItsPlace(String section, String message) {
     assertThatThrownBy(() -> read(PLAIN + "  " + section + "\n")).hasMessageContaining(message);

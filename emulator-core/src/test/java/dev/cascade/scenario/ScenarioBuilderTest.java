@@ -86,7 +86,7 @@ class ScenarioBuilderTest {
     assertThatThrownBy(() -> build(builder))
         .isInstanceOf(ScenarioException.class)
         .hasMessageContaining("scenario small: The name (edge) is taken")
-        .hasMessageContaining("The target (edgy) is no entry of the topology and no host.")
+        .hasMessageContaining("The target (edgy) is not an entry of the topology or a host.")
         .hasMessageContaining("There is no metric (service_thread).");
   }
 

@@ -211,7 +211,7 @@ public final class ComparePage {
 
   private void timeline() {
     html.open("section", "id", "timeline").element("h2", "When they were violated");
-    html.element("p", "Of seed " + findings.shownSeed() + ".", "class", "quiet");
+    html.element("p", "Seed " + findings.shownSeed() + ".", "class", "quiet");
     Timeline timeline = new Timeline(html, end).open("When each variant violated each property");
     for (JsonNode property : results.get(0).path("properties")) {
       String name = property.path("name").asText();
@@ -261,7 +261,7 @@ public final class ComparePage {
     html.open("section", "id", "charts").element("h2", "Charts");
     html.element(
         "p",
-        "Of seed %d, rates and 95th percentiles. Shaded upright: faults and operators of the base."
+        "Seed %d, rates and 95th percentiles. Shaded upright: faults and operators of the base."
                 .formatted(findings.shownSeed())
             + " Drag to zoom all charts; a name below a chart hides its line.",
         "class",

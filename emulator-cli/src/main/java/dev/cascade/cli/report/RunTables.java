@@ -130,7 +130,7 @@ final class RunTables {
 
   private void messages() {
     html.section("messages", "Messages");
-    html.element("p", "What came into being, and what became of it.", "class", "quiet");
+    html.element("p", "Message counts by outcome.", "class", "quiet");
     html.open("div", "class", "accounts");
     account("came", List.of("sent", "duplicated"));
     account("became", List.of("handled", "dropped", "lostInCrashes", "queued", "inFlight"));

@@ -271,7 +271,7 @@ public final class Levels {
 
   private BigDecimal count(SweptValue level) {
     return Amount.parse(level.text())
-        .orElseThrow(() -> new IllegalStateException(level + " is no level of " + path))
+        .orElseThrow(() -> new IllegalStateException(level + " is not a level of " + path))
         .count();
   }
 

@@ -67,7 +67,7 @@ public final class ConsumerModel implements Model<ConsumerConfig> {
       others.problem(
           entry,
           config.topic(),
-          "The topic (%s) is none of (%s).%s"
+          "The topic (%s) does not exist in (%s).%s"
               .formatted(
                   config.topic(), config.broker(), Suggestion.maybe(config.topic(), topics)));
     }

@@ -36,7 +36,7 @@ final class UnitReferences {
           units.stream().filter(other -> other.consul() != null).map(UnitConfig::name).toList();
       if (!known.contains(settings.consul())) {
         throw new IllegalArgumentException(
-            "The settings of (%s) are to come from (%s), which is no unit with consul.%s"
+            "The settings of (%s) are to come from (%s), which is not a unit with consul.%s"
                 .formatted(
                     unit.name(), settings.consul(), Suggestion.maybe(settings.consul(), known)));
       }
@@ -45,7 +45,7 @@ final class UnitReferences {
       if (other.name().equals(unit.from())) {
         if (other.registry() == null) {
           throw new IllegalArgumentException(
-              "The unit (%s), from which (%s) has its image, is no registry. Maybe registry: {}?"
+              "The unit (%s), from which (%s) has its image, is not a registry. Maybe registry: {}?"
                   .formatted(other.name(), unit.name()));
         }
         requirePlace(other, "those who pull");

@@ -32,7 +32,7 @@ public record AskedPath(String target, String path) {
       others.problem(
           entry,
           path,
-          "The path (%s) is no endpoint of (%s).%s"
+          "The path (%s) is not an endpoint of (%s).%s"
               .formatted(path, target, Suggestion.maybe(path, served)));
     }
   }

@@ -29,7 +29,7 @@ final class UpdateShardCount implements Action<KinesisConfig, UpdateShardCount.P
 
   @Override
   public String summary() {
-    return "Splits shards until so many are open; only records that come later go to the new ones.";
+    return "Splits shards until the given number is open; only records that come later go to the new ones.";
   }
 
   @Override

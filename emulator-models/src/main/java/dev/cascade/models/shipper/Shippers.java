@@ -63,7 +63,7 @@ public final class Shippers {
       others.problem(
           entry,
           config.topic(),
-          "The topic (%s) is none of (%s).%s"
+          "The topic (%s) does not exist in (%s).%s"
               .formatted(
                   config.topic(), config.broker(), Suggestion.maybe(config.topic(), topics)));
     }

@@ -19,7 +19,7 @@ final class SpartanMeter {
           MetricInfo.gauge("spartan_version", "The version that a client knows.", "service"),
           MetricInfo.counter(
               "spartan_older_versions_total",
-              "How often a client was told of an older version than it knew.",
+              "Times that a client received an older version than it knew.",
               "service"),
           MetricInfo.counter(
               "spartan_evictions_total", "How often clients left the ring.", "service", "reason"),

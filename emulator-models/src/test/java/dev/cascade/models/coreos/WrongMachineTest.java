@@ -71,10 +71,10 @@ class WrongMachineTest {
         "fleetctl start app | systemctl start etc | is about (etc), no unit of these machines. Maybe"
             + " \"etcd\"?",
         "{consul: consul, key: a} | {consul: konsul, key: a}"
-            + " | The settings of (store) are to come from (konsul), which is no unit with consul."
+            + " | The settings of (store) are to come from (konsul), which is not a unit with consul."
             + " Maybe \"consul\"?",
         "from: store | from: consul"
-            + " | The unit (consul), from which (app) has its image, is no registry.",
+            + " | The unit (consul), from which (app) has its image, is not a registry.",
         "machines: [1, 2], consul | consul"
             + " | The unit (consul) needs machines, or other servers could not find it.",
         "machines: [3], registry | registry"

@@ -99,6 +99,6 @@ class PodCallScenarioTest {
     String wrong = onKubernetes("cluster/s1").replace("target: s5", "target: s55");
 
     assertThatThrownBy(() -> start(wrong))
-        .hasMessageContaining("The name (s55) is no entry of the topology. Maybe \"s5\"?");
+        .hasMessageContaining("The name (s55) is not an entry of the topology. Maybe \"s5\"?");
   }
 }

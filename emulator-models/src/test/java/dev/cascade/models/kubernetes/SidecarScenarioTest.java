@@ -190,6 +190,6 @@ class SidecarScenarioTest {
             () ->
                 new ScenarioReader(models)
                     .read(new ScenarioSource("s.yaml", wrong), Overrides.set()))
-        .hasMessageContaining("The topic (log) is none of (kafka). Maybe");
+        .hasMessageContaining("The topic (log) does not exist in (kafka). Maybe");
   }
 }

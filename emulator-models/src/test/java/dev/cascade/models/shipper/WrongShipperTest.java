@@ -45,10 +45,10 @@ class WrongShipperTest {
       delimiter = '|',
       quoteCharacter = '~',
       value = {
-        "topic: logs | topic: log | The topic (log) is none of (kafka). Maybe \"logs\"?",
+        "topic: logs | topic: log | The topic (log) does not exist in (kafka). Maybe \"logs\"?",
         "broker: kafka | broker: web | The entry (web) has the model (service), where only (broker)"
             + " can be. Maybe kafka?",
-        "beside: [web] | beside: [wbe] | The name (wbe) is no entry of the topology. Maybe"
+        "beside: [web] | beside: [wbe] | The name (wbe) is not an entry of the topology. Maybe"
             + " \"web\"?",
         "beside: [web], | | The shippers run beside no entry. Maybe beside: [web]?",
         "replicas: 1 | replicas: 3 | Maybe perHost: 3?",

@@ -61,9 +61,9 @@ class WrongScenarioTest {
         "repeated-orders | replication: {} | cores: 4"
             + " | The table (orders) of a query needs replication. Maybe add replication: {}?",
         "retry-storm | path: /\\n | path: /page\\n"
-            + " | The path (/page) is no endpoint of (server).",
+            + " | The path (/page) is not an endpoint of (server).",
         "healthcheck-storm | target: alb-cart, path: /cart | target: alb-cart, path: /carte"
-            + " | The path (/carte) is no endpoint of (alb-cart). Maybe \"/cart\"?",
+            + " | The path (/carte) is not an endpoint of (alb-cart). Maybe \"/cart\"?",
         "healthcheck-storm | target: alb-cart, path: /cart | target: cluster, path: /cart"
             + " | The target (cluster) answers no requests for paths. Maybe one of cluster/cart,",
         "healthcheck-storm | target: alb-cart, path: /cart | target: workers, path: /cart"
@@ -74,7 +74,7 @@ class WrongScenarioTest {
             + " | The desired (101) must lie between the min (4) and the max (100) of the group."
             + " Maybe raise the max?",
         "three-services | path: /orders, timeout: 10s | path: /order, timeout: 10s"
-            + " | The path (/order) is no endpoint of (orders). Maybe \"/orders\"?",
+            + " | The path (/order) is not an endpoint of (orders). Maybe \"/orders\"?",
         "three-services | target: database, path: /query | target: users, path: /query"
             + " | The target (users) answers no requests for paths. Maybe one of database,",
         "visibility-timeout | queue: jobs\\n | queue: renderer\\n"
