@@ -1,31 +1,25 @@
 package dev.cascade.models.alarms;
 
-import dev.cascade.models.http.HttpRequest;
-import dev.cascade.models.http.HttpResponse;
+import dev.cascade.models.http.HttpChecker;
 import dev.cascade.node.Address;
 import dev.cascade.node.Env;
 import dev.cascade.node.EventInfo;
 import dev.cascade.node.Metrics;
 import dev.cascade.node.Outcome;
 import dev.cascade.node.ProcessSpec;
-import dev.cascade.node.Purpose;
 import dev.cascade.random.RandomStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
-import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /** Checks hosts, each in a phase of its own, and fires alarms. */
-final class Monitor extends AbstractBehavior<Monitor.Command> {
-  sealed interface Command {}
+final class Monitor extends HttpChecker<Monitor.CheckDue, Monitor.Checked> {
+  record CheckDue(int target) implements Command {}
 
-  private record CheckDue(int target) implements Command {}
-
-  private record Checked(int target, Outcome outcome) implements Command {}
+  record Checked(int target, Outcome outcome) implements Result {}
 
   static final EventInfo FIRED =
       new EventInfo("alarm-fired", List.of("monitor", "host"), "A host has failed its checks.");
@@ -33,7 +27,6 @@ final class Monitor extends AbstractBehavior<Monitor.Command> {
   static final EventInfo ENDED =
       new EventInfo("alarm-ended", List.of("monitor", "host"), "A host passes its checks again.");
 
-  private final Env<Command> env;
   private final TimerScheduler<Command> timers;
   private final MonitorConfig config;
   private final String monitor;
@@ -49,8 +42,7 @@ final class Monitor extends AbstractBehavior<Monitor.Command> {
       String monitor,
       MonitorConfig config,
       List<Address> targets) {
-    super(env.context());
-    this.env = env;
+    super(env, CheckDue.class, Checked.class);
     this.timers = timers;
     this.config = config;
     this.monitor = monitor;
@@ -72,36 +64,26 @@ final class Monitor extends AbstractBehavior<Monitor.Command> {
         env -> Behaviors.withTimers(timers -> new Monitor(env, timers, monitor, config, targets)));
   }
 
-  @Override
-  public Receive<Command> createReceive() {
-    return newReceiveBuilder()
-        .onMessage(CheckDue.class, this::onCheckDue)
-        .onMessage(Checked.class, this::onChecked)
-        .build();
-  }
-
   private void checkAfter(int target, Duration time) {
     timers.startSingleTimer(target, new CheckDue(target), time);
   }
 
-  private Behavior<Command> onCheckDue(CheckDue due) {
+  @Override
+  protected Behavior<Command> onDue(CheckDue due) {
     checkAfter(due.target(), config.interval());
-    env.request(
-        Purpose.HEALTH_CHECK,
+    check(
         targets.get(due.target()),
-        replyTo -> new HttpRequest(config.path(), replyTo),
+        config.path(),
         config.timeout(),
         outcome -> new Checked(due.target(), outcome));
     return this;
   }
 
-  private Behavior<Command> onChecked(Checked checked) {
-    boolean succeeded =
-        checked.outcome() instanceof Outcome.Reply reply
-            && reply.message() instanceof HttpResponse response
-            && response.succeeded();
+  @Override
+  protected Behavior<Command> onResult(Checked checked) {
+
     Alarm alarm = alarms.get(checked.target());
-    if (alarm.checked(succeeded)) {
+    if (alarm.checked(checked.succeeded())) {
       firingNow += alarm.firing() ? 1 : -1;
       firing.set(firingNow);
       if (alarm.firing()) {

@@ -1,37 +1,30 @@
 package dev.cascade.models.aws;
 
-import dev.cascade.models.http.HttpRequest;
+import dev.cascade.models.http.HttpChecker;
 import dev.cascade.models.http.HttpResponse;
 import dev.cascade.node.Address;
 import dev.cascade.node.Env;
 import dev.cascade.node.Metrics;
 import dev.cascade.node.Outcome;
 import dev.cascade.node.ProcessSpec;
-import dev.cascade.node.Purpose;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
-import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /** Checks one target for one node and one group, each time on a connection of its own. */
-final class HealthChecker extends AbstractBehavior<HealthChecker.Command> {
-  /** What it understands. */
-  sealed interface Command {}
-
-  private enum CheckDue implements Command {
+final class HealthChecker extends HttpChecker<HealthChecker.CheckDue, HealthChecker.Checked> {
+  enum CheckDue implements Command {
     INSTANCE
   }
 
-  private record Checked(Outcome outcome) implements Command {}
+  record Checked(Outcome outcome) implements Result {}
 
   /** What is checked, for whom, and how long after the hour the node begins its intervals. */
   record Duty(String loadBalancer, String targetGroup, Address target, long phaseNanos) {}
 
-  private final Env<Command> env;
   private final Duty duty;
   private final HealthCheckConfig config;
   private final Consumer<TargetHealth.State> verdict;
@@ -46,8 +39,7 @@ final class HealthChecker extends AbstractBehavior<HealthChecker.Command> {
       HealthCheckConfig config,
       Consumer<TargetHealth.State> verdict,
       TimerScheduler<Command> timers) {
-    super(env.context());
-    this.env = env;
+    super(env, CheckDue.class, Checked.class);
     this.duty = duty;
     this.config = config;
     this.verdict = verdict;
@@ -82,29 +74,16 @@ final class HealthChecker extends AbstractBehavior<HealthChecker.Command> {
   }
 
   @Override
-  public Receive<Command> createReceive() {
-    return newReceiveBuilder()
-        .onMessage(CheckDue.class, this::onCheckDue)
-        .onMessage(Checked.class, this::onChecked)
-        .build();
-  }
-
-  private Behavior<Command> onCheckDue(CheckDue due) {
+  protected Behavior<Command> onDue(CheckDue due) {
     checks.increment();
-    env.request(
-        Purpose.HEALTH_CHECK,
-        duty.target(),
-        connection -> new HttpRequest(config.path(), connection),
-        config.timeout(),
-        Checked::new);
+    check(duty.target(), config.path(), config.timeout(), Checked::new);
     return this;
   }
 
-  private Behavior<Command> onChecked(Checked checked) {
-    boolean success =
-        checked.outcome() instanceof Outcome.Reply reply
-            && reply.message() instanceof HttpResponse response
-            && response.status() == 200;
+  @Override
+  protected Behavior<Command> onResult(Checked checked) {
+    HttpResponse response = checked.response();
+    boolean success = response != null && response.status() == 200;
     if (!success) {
       env.metrics()
           .counter(

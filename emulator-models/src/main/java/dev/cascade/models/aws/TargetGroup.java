@@ -1,5 +1,6 @@
 package dev.cascade.models.aws;
 
+import dev.cascade.models.http.HttpChecker;
 import dev.cascade.models.http.HttpRequest;
 import dev.cascade.models.http.HttpResponse;
 import dev.cascade.models.kubernetes.Handshake;
@@ -82,7 +83,7 @@ final class TargetGroup extends AbstractBehavior<TargetGroup.Command> {
   private final TimerScheduler<Command> timers;
 
   private final RoutingTable routing = new RoutingTable();
-  private final Map<String, ActorRef<HealthChecker.Command>> checkers = new TreeMap<>();
+  private final Map<String, ActorRef<HttpChecker.Command>> checkers = new TreeMap<>();
 
   private final Map<String, Address> addresses = new TreeMap<>();
   private final Map<Integer, Metrics.Counter> answers = new TreeMap<>();
@@ -247,14 +248,14 @@ final class TargetGroup extends AbstractBehavior<TargetGroup.Command> {
     ActorRef<Command> self = getContext().getSelf();
     HealthChecker.Duty duty =
         new HealthChecker.Duty(loadBalancer, group.name(), address(host), phaseNanos);
-    ProcessSpec<HealthChecker.Command> spec =
+    ProcessSpec<HttpChecker.Command> spec =
         HealthChecker.spec(duty, config.healthCheck(), state -> self.tell(new Judged(host, state)));
     checkers.put(host, env.spawn("check-" + host + "-" + checkersMade++, spec));
   }
 
   private void remove(String host) {
     routing.remove(host);
-    ActorRef<HealthChecker.Command> checker = checkers.remove(host);
+    ActorRef<HttpChecker.Command> checker = checkers.remove(host);
     if (checker != null) {
       getContext().stop(checker);
     }

@@ -1,36 +1,30 @@
 package dev.cascade.models.balancer;
 
-import dev.cascade.models.http.HttpRequest;
+import dev.cascade.models.http.HttpChecker;
 import dev.cascade.models.http.HttpResponse;
 import dev.cascade.node.Address;
 import dev.cascade.node.Env;
 import dev.cascade.node.Outcome;
 import dev.cascade.node.ProcessSpec;
-import dev.cascade.node.Purpose;
 import java.time.Duration;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
-import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+import org.jspecify.annotations.Nullable;
 
 /** Checks one host for its proxy: at once, and then an interval after the end of each check. */
-final class Checker extends AbstractBehavior<Checker.Command> {
-  /** What it understands. */
-  sealed interface Command {}
-
-  private enum CheckDue implements Command {
+final class Checker extends HttpChecker<Checker.CheckDue, Checker.Checked> {
+  enum CheckDue implements Command {
     INSTANCE
   }
 
-  private record Checked(Outcome outcome) implements Command {}
+  record Checked(Outcome outcome) implements Result {}
 
   /** Whom every check is told, in the checker's turn. */
   interface Report {
     void checked(CheckedHealth.Result result, boolean healthy);
   }
 
-  private final Env<Command> env;
   private final TimerScheduler<Command> timers;
   private final HealthCheck config;
   private final Address host;
@@ -43,8 +37,7 @@ final class Checker extends AbstractBehavior<Checker.Command> {
       HealthCheck config,
       Address host,
       Report report) {
-    super(env.context());
-    this.env = env;
+    super(env, CheckDue.class, Checked.class);
     this.timers = timers;
     this.config = config;
     this.host = host;
@@ -59,33 +52,21 @@ final class Checker extends AbstractBehavior<Checker.Command> {
   }
 
   @Override
-  public Receive<Command> createReceive() {
-    return newReceiveBuilder()
-        .onMessage(CheckDue.class, this::onCheckDue)
-        .onMessage(Checked.class, this::onChecked)
-        .build();
-  }
-
-  private Behavior<Command> onCheckDue(CheckDue due) {
-    env.request(
-        Purpose.HEALTH_CHECK,
-        host,
-        connection -> new HttpRequest(config.path(), connection),
-        config.timeout(),
-        Checked::new);
+  protected Behavior<Command> onDue(CheckDue due) {
+    check(host, config.path(), config.timeout(), Checked::new);
     return this;
   }
 
-  private Behavior<Command> onChecked(Checked checked) {
-    CheckedHealth.Result result = result(checked.outcome());
+  @Override
+  protected Behavior<Command> onResult(Checked checked) {
+    CheckedHealth.Result result = result(checked.response());
     report.checked(result, health.checked(result));
     timers.startSingleTimer(CheckDue.INSTANCE, config.interval());
     return this;
   }
 
-  private static CheckedHealth.Result result(Outcome outcome) {
-    if (outcome instanceof Outcome.Reply reply
-        && reply.message() instanceof HttpResponse response) {
+  private static CheckedHealth.Result result(@Nullable HttpResponse response) {
+    if (response != null) {
       return response.status() >= 200 && response.status() < 300
           ? CheckedHealth.Result.SUCCESS
           : CheckedHealth.Result.BAD_ANSWER;

@@ -1,6 +1,7 @@
 package dev.cascade.models.balancer;
 
 import dev.cascade.models.discovery.Upstream;
+import dev.cascade.models.http.HttpChecker;
 import dev.cascade.models.http.HttpRequest;
 import dev.cascade.models.http.HttpResponse;
 import dev.cascade.models.http.KeptConnections;
@@ -65,7 +66,7 @@ final class Proxy extends AbstractBehavior<WireMessage> {
 
   private final @Nullable KeptConnections<WireMessage> connections;
   private final UpstreamHosts cluster;
-  private final Map<Address, ActorRef<Checker.Command>> checkers = new TreeMap<>();
+  private final Map<Address, ActorRef<HttpChecker.Command>> checkers = new TreeMap<>();
 
   private int checkersMade;
   private int open;
@@ -328,7 +329,7 @@ final class Proxy extends AbstractBehavior<WireMessage> {
       connections.closeIdle(address);
     }
     meter.happened("upstream-removed", address);
-    ActorRef<Checker.Command> checker = checkers.remove(address);
+    ActorRef<HttpChecker.Command> checker = checkers.remove(address);
     if (checker != null) {
       getContext().stop(checker);
     }

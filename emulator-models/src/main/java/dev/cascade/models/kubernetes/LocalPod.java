@@ -1,5 +1,6 @@
 package dev.cascade.models.kubernetes;
 
+import dev.cascade.models.http.HttpChecker;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -12,7 +13,7 @@ final class LocalPod {
   final String process;
 
   final RestartBackoff backoff;
-  final List<ActorRef<Prober.Command>> probers = new ArrayList<>();
+  final List<ActorRef<HttpChecker.Command>> probers = new ArrayList<>();
 
   /** When this kubelet first heard of it. */
   final long arrivedNanos;

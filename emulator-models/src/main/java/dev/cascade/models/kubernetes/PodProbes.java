@@ -1,5 +1,6 @@
 package dev.cascade.models.kubernetes;
 
+import dev.cascade.models.http.HttpChecker;
 import dev.cascade.node.Address;
 import dev.cascade.node.Env;
 import dev.cascade.node.ProcessSpec;
@@ -65,7 +66,7 @@ final class PodProbes {
     ActorRef<Kubelet.Command> kubelet = env.context().getSelf();
     String name = pod.spec.name();
     int attempt = pod.attempt;
-    ProcessSpec<Prober.Command> spec =
+    ProcessSpec<HttpChecker.Command> spec =
         Prober.spec(
             Address.of(env.host().name(), Kubelet.process(name)),
             purpose,

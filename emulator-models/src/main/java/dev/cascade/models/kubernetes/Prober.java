@@ -1,7 +1,6 @@
 package dev.cascade.models.kubernetes;
 
-import dev.cascade.models.http.HttpRequest;
-import dev.cascade.models.http.HttpResponse;
+import dev.cascade.models.http.HttpChecker;
 import dev.cascade.node.Address;
 import dev.cascade.node.Env;
 import dev.cascade.node.Outcome;
@@ -10,22 +9,17 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
-import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.jspecify.annotations.Nullable;
 
 /** Probes one pod of its node for one purpose, and tells the kubelet when the verdict changes. */
-final class Prober extends AbstractBehavior<Prober.Command> {
-  /** What it understands. */
-  sealed interface Command {}
-
-  private enum ProbeDue implements Command {
+final class Prober extends HttpChecker<Prober.ProbeDue, Prober.Probed> {
+  enum ProbeDue implements Command {
     INSTANCE
   }
 
-  private record Probed(Outcome outcome) implements Command {}
+  record Probed(Outcome outcome) implements Result {}
 
   /** What a probe is for. */
   enum Purpose {
@@ -47,7 +41,6 @@ final class Prober extends AbstractBehavior<Prober.Command> {
     }
   }
 
-  private final Env<Command> env;
   private final Address pod;
   private final Purpose purpose;
   private final ProbeConfig config;
@@ -65,8 +58,7 @@ final class Prober extends AbstractBehavior<Prober.Command> {
       @Nullable Duration first,
       Consumer<Boolean> verdict,
       TimerScheduler<Command> timers) {
-    super(env.context());
-    this.env = env;
+    super(env, ProbeDue.class, Probed.class);
     this.pod = pod;
     this.purpose = purpose;
     this.config = config;
@@ -99,14 +91,7 @@ final class Prober extends AbstractBehavior<Prober.Command> {
   }
 
   @Override
-  public Receive<Command> createReceive() {
-    return newReceiveBuilder()
-        .onMessage(ProbeDue.class, this::onProbeDue)
-        .onMessage(Probed.class, this::onProbed)
-        .build();
-  }
-
-  private Behavior<Command> onProbeDue(ProbeDue due) {
+  protected Behavior<Command> onDue(ProbeDue due) {
     if (isProbing) {
       isDue = true; // once the last one has ended: a kubelet has one probe under way at a time
     } else {
@@ -118,19 +103,12 @@ final class Prober extends AbstractBehavior<Prober.Command> {
   private void probe() {
     isProbing = true;
     isDue = false;
-    env.request(
-        dev.cascade.node.Purpose.HEALTH_CHECK,
-        pod,
-        connection -> new HttpRequest(config.path(), connection),
-        config.timeout(),
-        Probed::new);
+    check(pod, config.path(), config.timeout(), Probed::new);
   }
 
-  private Behavior<Command> onProbed(Probed probed) {
-    boolean success =
-        probed.outcome() instanceof Outcome.Reply reply
-            && reply.message() instanceof HttpResponse response
-            && response.succeeded();
+  @Override
+  protected Behavior<Command> onResult(Probed probed) {
+    boolean success = probed.succeeded();
     env.metrics()
         .counter(
             "kubelet_probes_total",
