@@ -32,6 +32,11 @@
     <!-- Seeds for each claim about an incident of full size; as many as it takes with -Pfull. -->
     <cascade.seeds>1</cascade.seeds>
 
+    <!-- Options of the JVMs that run tests: the launcher's collector, as emulations are slower with G1. -->
+    <test.jvm>-XX:+UseParallelGC</test.jvm>
+    <!-- Two JVMs, each with the next class: most tests keep one core busy. -->
+    <test.forks>2</test.forks>
+
     <!-- Libraries -->
     <scala.binary.version>2.13</scala.binary.version>
     <pekko.version>1.7.0</pekko.version>
@@ -376,8 +381,8 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <!-- Two JVMs, each with the next class: most tests keep one core busy. -->
-            <forkCount>2</forkCount>
+            <forkCount>${test.forks}</forkCount>
+            <argLine>${test.jvm}</argLine>
             <systemPropertyVariables>
               <cascade.seeds>${cascade.seeds}</cascade.seeds>
             </systemPropertyVariables>
@@ -387,6 +392,9 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>3.6.1</version>
+          <configuration>
+            <argLine>${test.jvm}</argLine>
+          </configuration>
           <executions>
             <execution>
               <goals>
@@ -537,6 +545,13 @@
       </activation>
       <properties>
         <checks>-XDchecks=none</checks>
+        <!-- Despite its name: compiles the changed files, not their whole module. -->
+        <maven.compiler.useIncrementalCompilation>false</maven.compiler.useIncrementalCompilation>
+        <!-- A few tests end before the optimizing compiler pays. -->
+        <test.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1</test.jvm>
+        <test.forks>1</test.forks>
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+        <enforcer.skip>true</enforcer.skip>
         <spotless.apply.skip>true</spotless.apply.skip>
         <spotless.check.skip>true</spotless.check.skip>
       </properties>
