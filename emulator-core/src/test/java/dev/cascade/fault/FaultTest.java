@@ -71,6 +71,9 @@ class FaultTest {
             new Clock(EDGE, ClockOffset.parse("-5s"), null),
             new Fault.Disk(EDGE, SECOND, null));
 
+    assertThat(faults)
+        .as("a sample of each fault")
+        .hasSameSizeAs(Fault.class.getAnnotation(JsonSubTypes.class).value());
     for (Fault fault : faults) {
       String json = mapper.writerFor(Fault.class).writeValueAsString(fault);
 

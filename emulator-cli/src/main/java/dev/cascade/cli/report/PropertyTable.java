@@ -8,6 +8,9 @@ import java.util.Map;
 
 /** What was judged: rule, result and worst value of each property, and what led to a violation. */
 final class PropertyTable {
+  private static final List<String> HEADINGS =
+      List.of("", "property", "result", "expected", "=measured", "=first violation", "=longest");
+
   private final Html html;
   private final FinishedRun run;
   private final Map<String, List<String>> whys;
@@ -30,7 +33,7 @@ final class PropertyTable {
       return;
     }
     html.open("div", "class", "wide").open("table", "class", "properties");
-    html.head("", "property", "result", "expected", "=measured", "=first violation", "=longest");
+    html.head(HEADINGS.toArray(String[]::new));
     for (JsonNode property : run.properties()) {
       html.open("tr").open("td");
       Marks.of(html, property);
@@ -70,7 +73,10 @@ final class PropertyTable {
   private void why(String property) {
     List<String> lines = whys.get(property);
     if (lines != null) {
-      html.open("tr", "class", "why").open("td").close("td").open("td", "colspan", "6");
+      html.open("tr", "class", "why")
+          .open("td")
+          .close("td")
+          .open("td", "colspan", Integer.toString(HEADINGS.size() - 1));
       html.open("details").element("summary", "why " + property);
       html.element("pre", String.join("\n", lines)).close("details").close("td").close("tr");
     }
