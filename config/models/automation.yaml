@@ -1,7 +1,7 @@
 # Generated from the model's configuration by SchemaFileTest: not to be edited.
 # automation: Keeps virtual addresses on nodes that may have them, as a classifier says.
-# What a scenario gets that says nothing. Keys in comments have no default. Mechanisms and sources:
-# docs/models/failover.md.
+# Defaults of the settings that a scenario omits. Keys in comments have no default. Mechanisms and
+# sources: docs/models/failover.md.
 
 # Classifier, and the foreground jobs that change it. (a mapping; required)
 # classifier:

@@ -1,7 +1,7 @@
 # Generated from the model's configuration by SchemaFileTest: not to be edited.
 # autoscaler: Adds and takes away replicas of a service as Kubernetes' HorizontalPodAutoscaler does.
-# What a scenario gets that says nothing. Keys in comments have no default. Mechanisms and sources:
-# docs/models/autoscaler.md.
+# Defaults of the settings that a scenario omits. Keys in comments have no default. Mechanisms and
+# sources: docs/models/autoscaler.md.
 
 # Service that the autoscaler scales, starting from the service's own replicas. It can have only one
 # autoscaler. (a text; required)

@@ -1,7 +1,7 @@
 # Generated from the model's configuration by SchemaFileTest: not to be edited.
 # balancer: A proxy that spreads requests over the hosts of an entry, and avoids those not well.
-# What a scenario gets that says nothing. Keys in comments have no default. Mechanisms and sources:
-# docs/models/balancer.md.
+# Defaults of the settings that a scenario omits. Keys in comments have no default. Mechanisms and
+# sources: docs/models/balancer.md.
 
 # Name of the topology entry behind the proxy. (a text; required)
 # target:

@@ -1,7 +1,7 @@
 # Generated from the model's configuration by SchemaFileTest: not to be edited.
 # broker: Brokers that keep topics in partitions, and coordinate the groups that read them.
-# What a scenario gets that says nothing. Keys in comments have no default. Mechanisms and sources:
-# docs/models/broker.md.
+# Defaults of the settings that a scenario omits. Keys in comments have no default. Mechanisms and
+# sources: docs/models/broker.md.
 
 # Topics that producers publish to and consumers read. (a list, each a mapping)
 topics: []

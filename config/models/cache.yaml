@@ -1,7 +1,7 @@
 # Generated from the model's configuration by SchemaFileTest: not to be edited.
 # cache: Servers that keep items in memory, to look aside at or to read through.
-# What a scenario gets that says nothing. Keys in comments have no default. Mechanisms and sources:
-# docs/models/cache.md.
+# Defaults of the settings that a scenario omits. Keys in comments have no default. Mechanisms and
+# sources: docs/models/cache.md.
 
 # Memory for items on each server. The default is that of memcached's option -m. (a size such as
 # 512Mi)

@@ -1,7 +1,7 @@
 # Generated from the model's configuration by SchemaFileTest: not to be edited.
 # canary: Asks all addresses of a service, and stores what it saw of each by that way.
-# What a scenario gets that says nothing. Keys in comments have no default. Mechanisms and sources:
-# docs/models/ingestion.md.
+# Defaults of the settings that a scenario omits. Keys in comments have no default. Mechanisms and
+# sources: docs/models/ingestion.md.
 
 # Topology entry whose addresses the canary probes. (a text; required)
 # target:

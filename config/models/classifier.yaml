@@ -1,7 +1,7 @@
 # Generated from the model's configuration by SchemaFileTest: not to be edited.
 # classifier: A node classifier in a file, which jobs read and write at the same time.
-# What a scenario gets that says nothing. Keys in comments have no default. Mechanisms and sources:
-# docs/models/classifier.md.
+# Defaults of the settings that a scenario omits. Keys in comments have no default. Mechanisms and
+# sources: docs/models/classifier.md.
 
 # Classifier, and the jobs that change it. (a mapping; required)
 # file:

@@ -1,7 +1,7 @@
 # Generated from the model's configuration by SchemaFileTest: not to be edited.
 # consul-agent: Hosts whose Consul agent registers their services.
-# What a scenario gets that says nothing. Keys in comments have no default. Mechanisms and sources:
-# docs/models/consul.md.
+# Defaults of the settings that a scenario omits. Keys in comments have no default. Mechanisms and
+# sources: docs/models/consul.md.
 
 # Topology entry of the Consul servers, whose gossip pool the agents join. (a text; required)
 # servers:
@@ -51,6 +51,10 @@ gossip: {}
 #   Interval between two exchanges of whole member tables; 0s disables them. The default is the
 #   preset's, 30s with lan. (a duration such as 500ms)
 #   pushPullInterval:
+
+#   Timeout of an exchange of member tables. The default is the preset's, 10s with lan. (a duration
+#   such as 500ms)
+#   tcpTimeout:
 
 #   Forgets dead members after a full round of probes, as memberlist does. With false, old news
 #   cannot bring them back. (true or false)

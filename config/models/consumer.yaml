@@ -1,7 +1,7 @@
 # Generated from the model's configuration by SchemaFileTest: not to be edited.
 # consumer: A group of consumers that share a topic's partitions and read them in batches.
-# What a scenario gets that says nothing. Keys in comments have no default. Mechanisms and sources:
-# docs/models/broker.md.
+# Defaults of the settings that a scenario omits. Keys in comments have no default. Mechanisms and
+# sources: docs/models/broker.md.
 
 # Name of the topology entry with the brokers of the topic. (a text; required)
 # broker:

@@ -1,8 +1,8 @@
 # Generated from the model's configuration by SchemaFileTest: not to be edited.
 # database: A database with connections, row locks, and replicas that lag behind its writes and take
 # over.
-# What a scenario gets that says nothing. Keys in comments have no default. Mechanisms and sources:
-# docs/models/database.md.
+# Defaults of the settings that a scenario omits. Keys in comments have no default. Mechanisms and
+# sources: docs/models/database.md.
 
 # Number of queries that each host runs, or keeps waiting for a lock, at once. The default is
 # PostgreSQL's max_connections. (a whole number)

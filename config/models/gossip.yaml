@@ -1,7 +1,7 @@
 # Generated from the model's configuration by SchemaFileTest: not to be edited.
 # gossip: Agents that tell each other who is alive, as HashiCorp's memberlist does.
-# What a scenario gets that says nothing. Keys in comments have no default. Mechanisms and sources:
-# docs/models/gossip.md.
+# Defaults of the settings that a scenario omits. Keys in comments have no default. Mechanisms and
+# sources: docs/models/gossip.md.
 
 # Preset of memberlist that provides the defaults of omitted settings: lan, wan or local (config.go,
 # v0.1.0 to v0.5). (one of lan, wan, local)
@@ -41,6 +41,10 @@ preset: lan
 # Interval between two exchanges of whole member tables; 0s disables them. The default is the
 # preset's, 30s with lan. (a duration such as 500ms)
 # pushPullInterval:
+
+# Timeout of an exchange of member tables. The default is the preset's, 10s with lan. (a duration
+# such as 500ms)
+# tcpTimeout:
 
 # Forgets dead members after a full round of probes, as memberlist does. With false, old news cannot
 # bring them back. (true or false)

@@ -1,8 +1,8 @@
 # Generated from the model's configuration by SchemaFileTest: not to be edited.
 # kinesis-consumer: An application that reads a stream: an indexer, an archive; a thread for each
 # shard.
-# What a scenario gets that says nothing. Keys in comments have no default. Mechanisms and sources:
-# docs/models/kinesis.md.
+# Defaults of the settings that a scenario omits. Keys in comments have no default. Mechanisms and
+# sources: docs/models/kinesis.md.
 
 # Topology entry of the stream that the application reads. (a text; required)
 # stream:

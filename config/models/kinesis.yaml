@@ -1,7 +1,7 @@
 # Generated from the model's configuration by SchemaFileTest: not to be edited.
 # kinesis: A stream in shards, with the limits of Kinesis Data Streams on writing and reading.
-# What a scenario gets that says nothing. Keys in comments have no default. Mechanisms and sources:
-# docs/models/kinesis.md.
+# Defaults of the settings that a scenario omits. Keys in comments have no default. Mechanisms and
+# sources: docs/models/kinesis.md.
 
 # Number of shards at the start, 1 to 10000, each with an equal part of the partition keys' hashes.
 # (a whole number)

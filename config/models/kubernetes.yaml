@@ -1,7 +1,7 @@
 # Generated from the model's configuration by SchemaFileTest: not to be edited.
 # kubernetes: A Kubernetes cluster: deployments, scheduler, autoscaler, kubelets and kube-proxies.
-# What a scenario gets that says nothing. Keys in comments have no default. Mechanisms and sources:
-# docs/models/kubernetes.md.
+# Defaults of the settings that a scenario omits. Keys in comments have no default. Mechanisms and
+# sources: docs/models/kubernetes.md.
 
 # Deployments that run on the cluster. (a list, each a mapping)
 deployments: []
@@ -513,6 +513,10 @@ deployments: []
 #       preset's, 30s with lan. (a duration such as 500ms)
 #       pushPullInterval:
 
+#       Timeout of an exchange of member tables. The default is the preset's, 10s with lan. (a
+#       duration such as 500ms)
+#       tcpTimeout:
+
 #       Forgets dead members after a full round of probes, as memberlist does. With false, old news
 #       cannot bring them back. (true or false)
 #       forgetsDead: true
@@ -708,6 +712,10 @@ deployments: []
 #     Whether the agent leaves its pool when its pod ends, instead of falling silent. The pod ends
 #     10 s later for it. (true or false)
 #     leaves: false
+
+#     Share of the deployment's pods that have this sidecar: with 10%, every tenth one created. (a
+#     ratio such as 5%)
+#     share: 100%
 
 #   Work of the program before it listens. Without it, the program listens at once. (a mapping)
 #   startup:

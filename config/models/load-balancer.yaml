@@ -1,8 +1,8 @@
 # Generated from the model's configuration by SchemaFileTest: not to be edited.
 # load-balancer: An application load balancer whose nodes, one or more in each zone, check all
 # targets.
-# What a scenario gets that says nothing. Keys in comments have no default. Mechanisms and sources:
-# docs/models/aws.md.
+# Defaults of the settings that a scenario omits. Keys in comments have no default. Mechanisms and
+# sources: docs/models/aws.md.
 
 # Target groups that serve the requests in turn, at least one. (a list, each a mapping)
 targetGroups: []

@@ -1,7 +1,7 @@
 # Generated from the model's configuration by SchemaFileTest: not to be edited.
 # load: Users that ask for paths at a rate or one after the other, and repeat what fails.
-# What a scenario gets that says nothing. Keys in comments have no default. Mechanisms and sources:
-# docs/models/load.md.
+# Defaults of the settings that a scenario omits. Keys in comments have no default. Mechanisms and
+# sources: docs/models/load.md.
 
 # Executor that starts the requests: at a rate, by virtual users or by timers. (one of
 # constant-arrival-rate, ramping-arrival-rate, constant-vus, ramping-vus, timers; required)

@@ -1,7 +1,7 @@
 # Generated from the model's configuration by SchemaFileTest: not to be edited.
 # machine: Machines with systemd, journald and docker, and the units that run on them.
-# What a scenario gets that says nothing. Keys in comments have no default. Mechanisms and sources:
-# docs/models/coreos.md.
+# Defaults of the settings that a scenario omits. Keys in comments have no default. Mechanisms and
+# sources: docs/models/coreos.md.
 
 # Number of CPU cores of each machine. The default is a guess: a middling instance. (a whole number)
 cores: 4

@@ -1,7 +1,7 @@
 # Generated from the model's configuration by SchemaFileTest: not to be edited.
 # monitoring: Keeps what canaries saw, raises an alarm over it, and pages people.
-# What a scenario gets that says nothing. Keys in comments have no default. Mechanisms and sources:
-# docs/models/ingestion.md.
+# Defaults of the settings that a scenario omits. Keys in comments have no default. Mechanisms and
+# sources: docs/models/ingestion.md.
 
 # Path under which canaries store good results. (a text)
 okPath: /canary-ok

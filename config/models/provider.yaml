@@ -1,7 +1,7 @@
 # Generated from the model's configuration by SchemaFileTest: not to be edited.
 # provider: A hosting provider's interface that moves virtual addresses, about one a minute.
-# What a scenario gets that says nothing. Keys in comments have no default. Mechanisms and sources:
-# docs/models/provider.md.
+# Defaults of the settings that a scenario omits. Keys in comments have no default. Mechanisms and
+# sources: docs/models/provider.md.
 
 # Topology entry whose virtual addresses the provider moves. (a text; required)
 # vips:

@@ -1,7 +1,7 @@
 # Generated from the model's configuration by SchemaFileTest: not to be edited.
 # registry: A Docker registry that somebody else runs.
-# What a scenario gets that says nothing. Keys in comments have no default. Mechanisms and sources:
-# docs/models/docker.md.
+# Defaults of the settings that a scenario omits. Keys in comments have no default. Mechanisms and
+# sources: docs/models/docker.md.
 
 # Number of layers of an image. The default is a guess: a base image and what is built upon it. (a
 # whole number)

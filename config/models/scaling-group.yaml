@@ -1,7 +1,7 @@
 # Generated from the model's configuration by SchemaFileTest: not to be edited.
 # scaling-group: An Auto Scaling group of nodes that registers each of them in its target groups.
-# What a scenario gets that says nothing. Keys in comments have no default. Mechanisms and sources:
-# docs/models/aws.md.
+# Defaults of the settings that a scenario omits. Keys in comments have no default. Mechanisms and
+# sources: docs/models/aws.md.
 
 # Minimum number of instances. (a whole number; required)
 # min:

@@ -1,7 +1,7 @@
 # Generated from the model's configuration by SchemaFileTest: not to be edited.
 # service: Servers that answer HTTP requests with a pool of threads behind a bounded queue.
-# What a scenario gets that says nothing. Keys in comments have no default. Mechanisms and sources:
-# docs/models/service.md.
+# Defaults of the settings that a scenario omits. Keys in comments have no default. Mechanisms and
+# sources: docs/models/service.md.
 
 # Number of threads of one server, such as handler threads or uWSGI processes. Each serves one
 # request at a time, or is an event loop with style: async. (a whole number; required)

@@ -1,7 +1,7 @@
 # Generated from the model's configuration by SchemaFileTest: not to be edited.
 # shipper: Log or metric shippers beside other entries' processes, which write to a broker.
-# What a scenario gets that says nothing. Keys in comments have no default. Mechanisms and sources:
-# docs/models/shipper.md.
+# Defaults of the settings that a scenario omits. Keys in comments have no default. Mechanisms and
+# sources: docs/models/shipper.md.
 
 # Topology entry of the broker that the shippers write to. (a text; required)
 # broker:

@@ -1,7 +1,7 @@
 # Generated from the model's configuration by SchemaFileTest: not to be edited.
 # spartan: Services with a Sparta client, that answer what is theirs or pass it on by key.
-# What a scenario gets that says nothing. Keys in comments have no default. Mechanisms and sources:
-# docs/models/spartan.md.
+# Defaults of the settings that a scenario omits. Keys in comments have no default. Mechanisms and
+# sources: docs/models/spartan.md.
 
 # Entry of the cluster that allocates work to these services. (a text; required)
 # sparta:

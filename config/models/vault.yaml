@@ -1,7 +1,7 @@
 # Generated from the model's configuration by SchemaFileTest: not to be edited.
 # vault: Vault servers: tokens and secrets that they keep in Consul, and a seal.
-# What a scenario gets that says nothing. Keys in comments have no default. Mechanisms and sources:
-# docs/models/vault.md.
+# Defaults of the settings that a scenario omits. Keys in comments have no default. Mechanisms and
+# sources: docs/models/vault.md.
 
 # Topology entry of the Consul servers that store Vault's keys and its lock. (a text; required)
 # consul:
@@ -17,9 +17,13 @@ keyThreshold: 3
 # Starts the run with sealed servers. After a restart a server is always sealed. (true or false)
 sealed: false
 
-# Reaction of a server that has acquired the lock but cannot read its keys: seal itself, or retry.
-# The default is Vault's (vault/core.go, later vault/ha.go). (one of seal, retry)
+# Reaction of a server that has acquired the lock but cannot read its keys or leases: seal itself,
+# or retry. The default is Vault's (vault/core.go, later vault/ha.go). (one of seal, retry)
 onReloadError: seal
+
+# Number of leases in storage, which a server reads when it has become active. Tokens created during
+# the run do not add to it. (a whole number)
+leases: 0
 
 # Lock that makes one of the servers active. (a mapping)
 lock: {}
@@ -101,6 +105,10 @@ gossip: {}
 #   Interval between two exchanges of whole member tables; 0s disables them. The default is the
 #   preset's, 30s with lan. (a duration such as 500ms)
 #   pushPullInterval:
+
+#   Timeout of an exchange of member tables. The default is the preset's, 10s with lan. (a duration
+#   such as 500ms)
+#   tcpTimeout:
 
 #   Forgets dead members after a full round of probes, as memberlist does. With false, old news
 #   cannot bring them back. (true or false)

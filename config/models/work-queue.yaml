@@ -1,7 +1,7 @@
 # Generated from the model's configuration by SchemaFileTest: not to be edited.
 # work-queue: A queue that delivers a message again if no worker acknowledges it in time.
-# What a scenario gets that says nothing. Keys in comments have no default. Mechanisms and sources:
-# docs/models/queue.md.
+# Defaults of the settings that a scenario omits. Keys in comments have no default. Mechanisms and
+# sources: docs/models/queue.md.
 
 # Protocol of acknowledgement, which also gives the defaults of other keys. (one of sqs,
 # celery-redis, rabbitmq)

@@ -1,7 +1,7 @@
 # Generated from the model's configuration by SchemaFileTest: not to be edited.
 # worker: Workers that receive the messages of a work queue and run a job for each.
-# What a scenario gets that says nothing. Keys in comments have no default. Mechanisms and sources:
-# docs/models/queue.md.
+# Defaults of the settings that a scenario omits. Keys in comments have no default. Mechanisms and
+# sources: docs/models/queue.md.
 
 # Name of the work queue from which the workers receive messages. (a text; required)
 # queue:

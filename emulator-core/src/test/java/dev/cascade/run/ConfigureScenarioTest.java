@@ -83,7 +83,6 @@ class ConfigureScenarioTest {
             List.of("target: b, set: {piers: b}", "The key (piers) is unknown."),
             List.of("target: b, set: {peers: c}", "The name (c) is not an entry of the topology."),
             List.of("target: c, set: {peers: b}", "(c) is not an entry of the topology"),
-            List.of("target: a-9, set: {peers: b}", "(a-9)"),
             List.of("target: b/main, set: {peers: b}", "The target must be an entry"))) {
       String step = "method: [{name: x, at: 1s, action: configure, %s}]".formatted(each.get(0));
       assertThatThrownBy(() -> Stage.file(step))

@@ -71,6 +71,16 @@ class WhyScenarioTest {
                 .isEqualTo(Why.of(scenario, property, at)));
   }
 
+  @Test
+  void thePathLeadsFromTheFaultToTheViolation() {
+    Why why = why(scenario("three-services", "3m"), "home-works");
+
+    assertThat(why.path())
+        .map(number -> why.steps().get(number - 1).kind().at())
+        .startsWith("slow", "database/server")
+        .endsWith("users");
+  }
+
   /** What it waits for is missed when stop was 30 minutes ago. */
   @Test
   void retriesCauseTheTimeOutsThatCauseRetries() {
