@@ -1,6 +1,6 @@
 package dev.cascade.cli;
 
-import dev.cascade.scenario.ScenarioSchema;
+import dev.cascade.scenario.guide.ScenarioSchema;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;

@@ -127,6 +127,19 @@ class ArchitectureTest {
   }
 
   @Test
+  void theYamlBinderKnowsNothingOfScenariosButTheirSourcesAndProblems() {
+    ArchRuleDefinition.noClasses()
+        .that()
+        .resideInAPackage("dev.cascade.scenario.config")
+        .should()
+        .dependOnClassesThat()
+        .haveNameMatching(
+            "dev.cascade.scenario.(?!config|Location|Scenario(Source|Problem|Exception)).*")
+        .because("it lies below them; these four types are API and stay where users import them")
+        .check(PRODUCTION);
+  }
+
+  @Test
   void everyModelIsRegistered() {
     List<String> written =
         PRODUCTION.stream()

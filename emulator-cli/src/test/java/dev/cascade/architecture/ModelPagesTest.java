@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.cascade.node.Model;
 import dev.cascade.scenario.ModelCatalog;
-import dev.cascade.scenario.ModelTables;
-import dev.cascade.scenario.SettingGroups;
+import dev.cascade.scenario.guide.ModelTables;
+import dev.cascade.scenario.guide.SettingGroups;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -10,8 +10,8 @@ import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import dev.cascade.node.Model;
 import dev.cascade.scenario.ModelCatalog;
-import dev.cascade.scenario.ModelDefaults;
-import dev.cascade.scenario.ScenarioSchema;
+import dev.cascade.scenario.guide.ModelDefaults;
+import dev.cascade.scenario.guide.ScenarioSchema;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.yaml.snakeyaml.Yaml;
 
 /** The schema in the repository is that of its models, and every scenario there fits it. */
 class SchemaFileTest {
@@ -90,6 +91,10 @@ class SchemaFileTest {
         SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12)
             .getSchema(generated());
 
-    assertThat(schema.validate(Files.readString(scenario), InputFormat.YAML)).isEmpty();
+    // With aliases and merge keys resolved, which Jackson's YAML parser does not do.
+    Object document = new Yaml().load(Files.readString(scenario));
+
+    assertThat(schema.validate(new ObjectMapper().writeValueAsString(document), InputFormat.JSON))
+        .isEmpty();
   }
 }

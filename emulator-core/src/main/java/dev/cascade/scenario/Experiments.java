@@ -1,10 +1,12 @@
 package dev.cascade.scenario;
 
 import dev.cascade.node.Suggestion;
-import dev.cascade.scenario.Tree.Kind;
-import dev.cascade.scenario.Tree.Mapping;
-import dev.cascade.scenario.Tree.Scalar;
-import dev.cascade.scenario.Tree.Sequence;
+import dev.cascade.scenario.config.Problems;
+import dev.cascade.scenario.config.Tree;
+import dev.cascade.scenario.config.Tree.Kind;
+import dev.cascade.scenario.config.Tree.Mapping;
+import dev.cascade.scenario.config.Tree.Scalar;
+import dev.cascade.scenario.config.Tree.Sequence;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

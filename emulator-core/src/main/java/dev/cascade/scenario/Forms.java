@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.fault.Target;
 import dev.cascade.node.Guess;
 import dev.cascade.property.Expectation;
+import dev.cascade.scenario.config.Tree;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -15,11 +16,11 @@ import org.jspecify.annotations.Nullable;
  * The keys that list items of a scenario file have beside those of the model, fault or link that
  * they hold.
  */
-final class Forms {
+public final class Forms {
   private Forms() {}
 
   /** An entry of the topology. */
-  record Entry(
+  public record Entry(
       @JsonPropertyDescription(
               "Name of the entry, unique in the scenario. Its hosts are named after it.")
           String name,
@@ -38,7 +39,7 @@ final class Forms {
           @Nullable Tree config) {}
 
   /** A load; its other keys are the configuration of the model {@code load}. */
-  record Load(
+  public record Load(
       @JsonPropertyDescription(
               "Name of the load, unique in the scenario. Its hosts are named after it.")
           String name,
@@ -54,7 +55,7 @@ final class Forms {
           boolean enabled) {}
 
   /** A link; its other keys are those of {@link Link}. */
-  record Ends(
+  public record Ends(
       @JsonPropertyDescription(
               "Sending end of the link: an entry of the topology, a host, zone:NAME, or * for any host.")
           String from,
@@ -67,7 +68,7 @@ final class Forms {
           boolean oneWay) {}
 
   /** A step; its other keys are those of the fault or the model's action. */
-  record Step(
+  public record Step(
       @JsonPropertyDescription(
               "Name of the step, unique in the scenario. When the step is done, an event of this name records it.")
           String name,
@@ -87,7 +88,7 @@ final class Forms {
       @JsonPropertyDescription("Whether the scenario includes the step.")
           @JsonProperty(defaultValue = "true")
           boolean enabled) {
-    Step {
+    public Step {
       if ((at == null) == (when == null)) {
         throw new IllegalArgumentException(
             "A step needs either at or when"
@@ -102,17 +103,17 @@ final class Forms {
   }
 
   /** What the step {@code configure} needs. */
-  record Configure(
+  public record Configure(
       @JsonPropertyDescription(
               "Topology entry or load to configure, optionally limited to some of its hosts.")
           Target target,
       @JsonPropertyDescription(
               "New values by their path in the configuration, such as queue.capacity: 50.")
           Map<String, Tree> set) {
-    static final String SUMMARY =
+    public static final String SUMMARY =
         "Gives hosts another configuration: they shut down and start again with it at once.";
 
-    Configure {
+    public Configure {
       if (target.name() == null || target.process() != null) {
         throw new IllegalArgumentException(
             "The target must be an entry of the topology or a load, whose hosts start again.");
@@ -121,7 +122,7 @@ final class Forms {
   }
 
   /** A mitigation. */
-  record Overlay(
+  public record Overlay(
       @JsonPropertyDescription("Name of the mitigation, unique in the scenario.") String name,
       @JsonPropertyDescription("Description of the mitigation, in one sentence.")
           @Nullable String description,
@@ -132,7 +133,7 @@ final class Forms {
           List<String> combine) {}
 
   /** An experiment. */
-  record Experiment(
+  public record Experiment(
       @JsonPropertyDescription(
               "Name of the experiment, unique among the experiments. Run it with ./cascade run --experiment NAME.")
           String name,
@@ -151,7 +152,7 @@ final class Forms {
           Map<String, Expectation> expect) {}
 
   /** A threshold; a plain text is its expression. */
-  record Threshold(
+  public record Threshold(
       @JsonPropertyDescription(
               "Aggregation and comparison, such as p(95)<500ms, avg<0.1, rate<1% or count>100.")
           String threshold,
@@ -163,7 +164,7 @@ final class Forms {
               "Option of k6 that has no effect here: a run always goes to its end.")
           @Nullable Duration delayAbortEval) {
     @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
-    Threshold {}
+    public Threshold {}
 
     @JsonCreator
     static Threshold of(String threshold) {
@@ -172,7 +173,7 @@ final class Forms {
   }
 
   /** A measurement that is compared with another run. */
-  record Measurement(
+  public record Measurement(
       @JsonPropertyDescription("Expression that yields a number.") String expr,
       @JsonPropertyDescription(
               "Changes by path, as in --set, for a control run with the same seed. The number that this run yields is subtracted.")

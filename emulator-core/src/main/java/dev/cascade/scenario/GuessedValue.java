@@ -6,6 +6,7 @@ import dev.cascade.node.Ratio;
 import dev.cascade.node.Size;
 import dev.cascade.random.DurationDistribution;
 import dev.cascade.random.DurationText;
+import dev.cascade.scenario.config.Scalars;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;

@@ -25,12 +25,12 @@ public record Location(String source, int line, int column, @Nullable Location u
   }
 
   /** The same place, seen from where its value is used. */
-  Location usedAt(Location use) {
+  public Location usedAt(Location use) {
     return LocationCopy.of(this).usedAt(use).build();
   }
 
   /** So many characters further on the same line. */
-  Location plus(int characters) {
+  public Location plus(int characters) {
     return LocationCopy.of(this).column(column + characters).build();
   }
 

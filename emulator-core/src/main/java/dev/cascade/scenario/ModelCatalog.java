@@ -88,7 +88,7 @@ public final class ModelCatalog {
   }
 
   /** The metrics of the engine and of all models, by name. */
-  List<MetricInfo> allMetrics() {
+  public List<MetricInfo> allMetrics() {
     TreeMap<String, MetricInfo> byName = new TreeMap<>();
     metrics.forEach(info -> byName.put(info.name(), info));
     for (Model<?> model : models.values()) {

@@ -1,9 +1,12 @@
 package dev.cascade.scenario;
 
 import dev.cascade.node.Suggestion;
-import dev.cascade.scenario.Tree.Mapping;
-import dev.cascade.scenario.Tree.Scalar;
-import dev.cascade.scenario.Tree.Sequence;
+import dev.cascade.scenario.config.Problems;
+import dev.cascade.scenario.config.RecordShape;
+import dev.cascade.scenario.config.Tree;
+import dev.cascade.scenario.config.Tree.Mapping;
+import dev.cascade.scenario.config.Tree.Scalar;
+import dev.cascade.scenario.config.Tree.Sequence;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -15,18 +18,18 @@ import java.util.stream.Stream;
  * go by their name or, where they have none, by their target, path or place from 0; an entry of the
  * topology leads through to its {@code config}.
  */
-final class Overlay {
+public final class Overlay {
   private static final String SPEC = "spec";
   private static final int MAX_DEPTH = 50;
 
   private final Problems problems;
 
-  Overlay(Problems problems) {
+  public Overlay(Problems problems) {
     this.problems = problems;
   }
 
   /** The document with a value replaced; unchanged, and a problem told, if the path is wrong. */
-  Mapping set(Mapping document, String path, Tree value, Location at) {
+  public Mapping set(Mapping document, String path, Tree value, Location at) {
     return (Mapping) new Step(path, value, at, false).from(document);
   }
 

@@ -2,9 +2,11 @@ package dev.cascade.scenario;
 
 import dev.cascade.random.DurationText;
 import dev.cascade.scenario.MethodStep.At;
-import dev.cascade.scenario.Tree.Kind;
-import dev.cascade.scenario.Tree.Mapping;
-import dev.cascade.scenario.Tree.Scalar;
+import dev.cascade.scenario.config.RecordWriter;
+import dev.cascade.scenario.config.Tree;
+import dev.cascade.scenario.config.Tree.Kind;
+import dev.cascade.scenario.config.Tree.Mapping;
+import dev.cascade.scenario.config.Tree.Scalar;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -5,6 +5,7 @@ import dev.cascade.property.Expectations;
 import dev.cascade.property.PropertySpec;
 import dev.cascade.property.SteadyState;
 import dev.cascade.property.TimelineSpec;
+import dev.cascade.scenario.config.TreeHash;
 import dev.cascade.schedule.Schedule;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;

@@ -2,7 +2,12 @@ package dev.cascade.scenario;
 
 import dev.cascade.node.Suggestion;
 import dev.cascade.random.DurationText;
-import dev.cascade.scenario.Tree.Mapping;
+import dev.cascade.scenario.config.Problems;
+import dev.cascade.scenario.config.SourceLocations;
+import dev.cascade.scenario.config.Substitution;
+import dev.cascade.scenario.config.Tree;
+import dev.cascade.scenario.config.Tree.Mapping;
+import dev.cascade.scenario.config.YamlWriter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

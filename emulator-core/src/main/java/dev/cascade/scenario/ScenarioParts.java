@@ -2,8 +2,10 @@ package dev.cascade.scenario;
 
 import dev.cascade.property.PropertySpec;
 import dev.cascade.property.Vocabulary;
-import dev.cascade.scenario.Tree.Mapping;
-import dev.cascade.scenario.Tree.Sequence;
+import dev.cascade.scenario.config.Problems;
+import dev.cascade.scenario.config.SourceLocations;
+import dev.cascade.scenario.config.Tree.Mapping;
+import dev.cascade.scenario.config.Tree.Sequence;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,9 +1,17 @@
 package dev.cascade.scenario;
 
-import dev.cascade.scenario.Tree.Kind;
-import dev.cascade.scenario.Tree.Mapping;
-import dev.cascade.scenario.Tree.Scalar;
-import dev.cascade.scenario.Tree.Sequence;
+import dev.cascade.scenario.config.HdrLogs;
+import dev.cascade.scenario.config.Problems;
+import dev.cascade.scenario.config.RecordBinder;
+import dev.cascade.scenario.config.RecordShape;
+import dev.cascade.scenario.config.Relocation;
+import dev.cascade.scenario.config.Respelling;
+import dev.cascade.scenario.config.Tree;
+import dev.cascade.scenario.config.Tree.Kind;
+import dev.cascade.scenario.config.Tree.Mapping;
+import dev.cascade.scenario.config.Tree.Scalar;
+import dev.cascade.scenario.config.Tree.Sequence;
+import dev.cascade.scenario.config.YamlParser;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,9 +20,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads scenario files; tells everything that is wrong with one at once. */
 public final class ScenarioReader {
-  static final String API_VERSION = "cascade/v1alpha1";
-  static final String KIND = "Scenario";
-  static final List<String> ROOT_KEYS = List.of("apiVersion", "kind", "metadata", "spec");
+  public static final String API_VERSION = "cascade/v1alpha1";
+  public static final String KIND = "Scenario";
+  public static final List<String> ROOT_KEYS = List.of("apiVersion", "kind", "metadata", "spec");
 
   private final ModelCatalog catalog;
 

@@ -1,6 +1,7 @@
 package dev.cascade.scenario;
 
 import dev.cascade.node.Suggestion;
+import dev.cascade.scenario.config.FileText;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** The parts of a scenario's {@code spec} beside its plain settings, in the order of the file. */
-enum Section {
+public enum Section {
   CONFIGURATION(
       "configuration",
       "Values by name, for $(name) anywhere in the spec; --set and --values override them."),
@@ -31,8 +31,8 @@ enum Section {
       "Questions to one system by name, each with its changes and expected results."),
   EXPECT("expect", "Expected result of each property, without mitigations (base) and with each.");
 
-  final String key;
-  final String description;
+  public final String key;
+  public final String description;
 
   Section(String key, String description) {
     this.key = key;

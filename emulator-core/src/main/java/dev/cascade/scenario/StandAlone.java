@@ -1,8 +1,12 @@
 package dev.cascade.scenario;
 
-import dev.cascade.scenario.Tree.Kind;
-import dev.cascade.scenario.Tree.Mapping;
-import dev.cascade.scenario.Tree.Scalar;
+import dev.cascade.scenario.config.Problems;
+import dev.cascade.scenario.config.Tree;
+import dev.cascade.scenario.config.Tree.Kind;
+import dev.cascade.scenario.config.Tree.Mapping;
+import dev.cascade.scenario.config.Tree.Scalar;
+import dev.cascade.scenario.config.YamlParser;
+import dev.cascade.scenario.config.YamlWriter;
 import dev.cascade.schedule.Schedule;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -12,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * A variant of a file as a file of its own, which run by itself does the same and is judged by the
  * same: what a run folder keeps.
  */
-final class StandAlone {
+public final class StandAlone {
   private static final Location HERE = Location.of("the merged scenario");
 
   private StandAlone() {}
@@ -38,12 +42,12 @@ final class StandAlone {
   }
 
   /** The same file with another seed. */
-  static String seeded(String file, long seed) {
+  public static String seeded(String file, long seed) {
     return with(file, "seed", Scalar.of(HERE, Long.toString(seed), Kind.INTEGER));
   }
 
   /** The same file with another schedule, or none. */
-  static String scheduled(String file, @Nullable Schedule schedule) {
+  public static String scheduled(String file, @Nullable Schedule schedule) {
     Scalar value = schedule == null ? null : Scalar.of(HERE, schedule.toString(), Kind.TEXT);
     return with(file, "schedule", value);
   }

@@ -4,6 +4,7 @@ import dev.cascade.node.MetricInfo;
 import dev.cascade.node.MetricInfo.Kind;
 import dev.cascade.property.PropertySpec;
 import dev.cascade.property.Vocabulary;
+import dev.cascade.scenario.config.RecordShape;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;

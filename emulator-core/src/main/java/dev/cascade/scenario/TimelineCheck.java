@@ -4,6 +4,8 @@ import dev.cascade.node.Suggestion;
 import dev.cascade.property.PropertySpec;
 import dev.cascade.property.TimelineEntry;
 import dev.cascade.random.DurationText;
+import dev.cascade.scenario.config.Problems;
+import dev.cascade.scenario.config.SourceLocations;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

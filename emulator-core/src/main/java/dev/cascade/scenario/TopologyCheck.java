@@ -5,6 +5,8 @@ import dev.cascade.node.Address;
 import dev.cascade.node.Model;
 import dev.cascade.node.Reference;
 import dev.cascade.node.Suggestion;
+import dev.cascade.scenario.config.Problems;
+import dev.cascade.scenario.config.SourceLocations;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;

@@ -44,7 +44,7 @@ public record TopologyEntry<C>(
   }
 
   /** Whether a place is an entry or, by the names of hosts, one of its hosts. */
-  static boolean owns(String entry, String place) {
+  public static boolean owns(String entry, String place) {
     return place.equals(entry) || place.startsWith(entry + "-");
   }
 }

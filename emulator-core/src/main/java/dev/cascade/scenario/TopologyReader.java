@@ -1,7 +1,9 @@
 package dev.cascade.scenario;
 
 import dev.cascade.node.Model;
-import dev.cascade.scenario.Tree.Mapping;
+import dev.cascade.scenario.config.RecordShape;
+import dev.cascade.scenario.config.Tree;
+import dev.cascade.scenario.config.Tree.Mapping;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -10,8 +12,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** Reads the topology and the loads, which are entries of the model {@code load}. */
-final class TopologyReader {
-  static final String LOAD_MODEL = "load";
+public final class TopologyReader {
+  public static final String LOAD_MODEL = "load";
 
   private final SpecReader spec;
   private final ModelCatalog catalog;

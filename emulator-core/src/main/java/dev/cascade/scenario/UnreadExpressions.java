@@ -4,6 +4,8 @@ import dev.cascade.property.Expression;
 import dev.cascade.property.ExpressionException;
 import dev.cascade.property.PropertySpec;
 import dev.cascade.property.Vocabulary;
+import dev.cascade.scenario.config.Problems;
+import dev.cascade.scenario.config.SourceLocations;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;

@@ -3,7 +3,9 @@ package dev.cascade.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.cascade.scenario.FieldGuide.Topic;
+import dev.cascade.scenario.config.RecordShape;
+import dev.cascade.scenario.guide.FieldGuide;
+import dev.cascade.scenario.guide.FieldGuide.Topic;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -2,7 +2,9 @@ package dev.cascade.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.cascade.scenario.Tree.Mapping;
+import dev.cascade.scenario.config.Problems;
+import dev.cascade.scenario.config.Tree.Mapping;
+import dev.cascade.scenario.config.YamlParser;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

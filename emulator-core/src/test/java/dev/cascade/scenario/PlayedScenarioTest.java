@@ -2,6 +2,7 @@ package dev.cascade.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.cascade.scenario.edit.PlayedScenario;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

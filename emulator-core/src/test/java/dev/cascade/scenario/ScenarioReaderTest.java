@@ -12,6 +12,7 @@ import dev.cascade.scenario.TestModels.BalancerConfig;
 import dev.cascade.scenario.TestModels.LoadConfig;
 import dev.cascade.scenario.TestModels.ScaleTo;
 import dev.cascade.scenario.TestModels.ServiceConfig;
+import dev.cascade.scenario.config.YamlWriter;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

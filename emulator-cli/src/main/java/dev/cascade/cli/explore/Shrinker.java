@@ -1,7 +1,7 @@
 package dev.cascade.cli.explore;
 
-import dev.cascade.scenario.ReducibleScenario;
-import dev.cascade.scenario.ReducibleScenario.Knob;
+import dev.cascade.scenario.edit.ReducibleScenario;
+import dev.cascade.scenario.edit.ReducibleScenario.Knob;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

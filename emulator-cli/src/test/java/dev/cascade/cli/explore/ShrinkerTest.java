@@ -3,7 +3,7 @@ package dev.cascade.cli.explore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.cascade.cli.explore.Shrinker.Failing;
-import dev.cascade.scenario.ReducibleScenario;
+import dev.cascade.scenario.edit.ReducibleScenario;
 import java.time.Duration;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;

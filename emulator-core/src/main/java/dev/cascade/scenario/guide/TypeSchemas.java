@@ -1,4 +1,4 @@
-package dev.cascade.scenario;
+package dev.cascade.scenario.guide;
 
 import com.fasterxml.jackson.annotation.JsonClassDescription;
 import com.fasterxml.jackson.databind.JavaType;
@@ -7,10 +7,14 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.type.TypeFactory;
-import dev.cascade.scenario.RecordShape.RecordKey;
-import dev.cascade.scenario.Tree.Mapping;
-import dev.cascade.scenario.Tree.Scalar;
-import dev.cascade.scenario.Tree.Sequence;
+import dev.cascade.scenario.config.RecordShape;
+import dev.cascade.scenario.config.RecordShape.RecordKey;
+import dev.cascade.scenario.config.Scalars;
+import dev.cascade.scenario.config.Tree;
+import dev.cascade.scenario.config.Tree.Mapping;
+import dev.cascade.scenario.config.Tree.Scalar;
+import dev.cascade.scenario.config.Tree.Sequence;
+import dev.cascade.scenario.config.Variants;
 import java.math.BigDecimal;
 import java.util.Collection;
 import java.util.List;

@@ -1,9 +1,9 @@
-package dev.cascade.scenario;
+package dev.cascade.scenario.config;
 
-import dev.cascade.scenario.Tree.Kind;
-import dev.cascade.scenario.Tree.Mapping;
-import dev.cascade.scenario.Tree.Scalar;
-import dev.cascade.scenario.Tree.Sequence;
+import dev.cascade.scenario.config.Tree.Kind;
+import dev.cascade.scenario.config.Tree.Mapping;
+import dev.cascade.scenario.config.Tree.Scalar;
+import dev.cascade.scenario.config.Tree.Sequence;
 import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,12 +21,12 @@ import org.yaml.snakeyaml.nodes.Tag;
 import org.yaml.snakeyaml.resolver.Resolver;
 
 /** Writes trees as YAML that {@link YamlParser} reads back to the same values. */
-final class YamlWriter {
+public final class YamlWriter {
   private static final int LONGEST_LINE = 100;
 
   private YamlWriter() {}
 
-  static String write(Tree tree) {
+  public static String write(Tree tree) {
     DumperOptions options = new DumperOptions();
     options.setDefaultFlowStyle(FlowStyle.BLOCK);
     options.setIndicatorIndent(2);

@@ -1,8 +1,8 @@
-package dev.cascade.scenario;
+package dev.cascade.scenario.config;
 
-import dev.cascade.scenario.Tree.Mapping;
-import dev.cascade.scenario.Tree.Scalar;
-import dev.cascade.scenario.Tree.Sequence;
+import dev.cascade.scenario.config.Tree.Mapping;
+import dev.cascade.scenario.config.Tree.Scalar;
+import dev.cascade.scenario.config.Tree.Sequence;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -10,7 +10,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /** The SHA-256 of a tree's values, whatever their places and quotes. */
-final class TreeHash {
+public final class TreeHash {
   private final MessageDigest digest;
 
   private TreeHash() {
@@ -21,7 +21,7 @@ final class TreeHash {
     }
   }
 
-  static String of(Tree tree) {
+  public static String of(Tree tree) {
     TreeHash hash = new TreeHash();
     hash.add(tree);
     return HexFormat.of().formatHex(hash.digest.digest());

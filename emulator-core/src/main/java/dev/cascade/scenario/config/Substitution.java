@@ -1,11 +1,12 @@
-package dev.cascade.scenario;
+package dev.cascade.scenario.config;
 
 import dev.cascade.node.Suggestion;
-import dev.cascade.scenario.Tree.Kind;
-import dev.cascade.scenario.Tree.Mapping;
-import dev.cascade.scenario.Tree.Quotes;
-import dev.cascade.scenario.Tree.Scalar;
-import dev.cascade.scenario.Tree.Sequence;
+import dev.cascade.scenario.Location;
+import dev.cascade.scenario.config.Tree.Kind;
+import dev.cascade.scenario.config.Tree.Mapping;
+import dev.cascade.scenario.config.Tree.Quotes;
+import dev.cascade.scenario.config.Tree.Scalar;
+import dev.cascade.scenario.config.Tree.Sequence;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,7 +20,7 @@ import java.util.regex.Pattern;
  * Puts the values of the {@code configuration} in place of {@code $(name)}. A value that is nothing
  * but {@code $(name)} becomes what stands there, whatever its type; inside a text it is pasted.
  */
-final class Substitution {
+public final class Substitution {
   private static final Pattern REFERENCE =
       Pattern.compile("(\\$)?\\$\\(([^()\\s]*)\\)|\\$\\{([^{}\\s]*)\\}");
   private static final int MAX_DEPTH = 50;
@@ -36,13 +37,13 @@ final class Substitution {
   private final List<String> open = new ArrayList<>();
   private int size;
 
-  Substitution(Mapping configuration, Problems problems) {
+  public Substitution(Mapping configuration, Problems problems) {
     this.configuration = configuration;
     this.problems = problems;
   }
 
   /** The tree with all references resolved. */
-  Tree in(Tree tree) {
+  public Tree in(Tree tree) {
     if (tree instanceof Mapping mapping) {
       Map<String, Mapping.Entry> entries = new LinkedHashMap<>();
       mapping
@@ -58,7 +59,7 @@ final class Substitution {
   }
 
   /** Warns of entries that nothing has referred to. */
-  void warnOfUnused() {
+  public void warnOfUnused() {
     configuration
         .entries()
         .forEach(

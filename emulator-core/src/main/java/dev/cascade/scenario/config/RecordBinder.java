@@ -1,15 +1,16 @@
-package dev.cascade.scenario;
+package dev.cascade.scenario.config;
 
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import dev.cascade.node.Suggestion;
 import dev.cascade.random.DurationDistribution;
 import dev.cascade.random.DurationText;
-import dev.cascade.scenario.RecordShape.RecordKey;
-import dev.cascade.scenario.Tree.Kind;
-import dev.cascade.scenario.Tree.Mapping;
-import dev.cascade.scenario.Tree.Scalar;
-import dev.cascade.scenario.Tree.Sequence;
+import dev.cascade.scenario.Location;
+import dev.cascade.scenario.config.RecordShape.RecordKey;
+import dev.cascade.scenario.config.Tree.Kind;
+import dev.cascade.scenario.config.Tree.Mapping;
+import dev.cascade.scenario.config.Tree.Scalar;
+import dev.cascade.scenario.config.Tree.Sequence;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Executable;
 import java.lang.reflect.InvocationTargetException;
@@ -34,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * and knows where each value stands; relations are the records' own business, and what their
  * constructors say is reported at the key that they name.
  */
-final class RecordBinder {
+public final class RecordBinder {
   private static final Pattern ISO_DURATION =
       Pattern.compile("\\bPT(?=[0-9])([0-9]{1,9}H)?([0-9]{1,9}M)?([0-9]{1,9}(\\.[0-9]{1,9})?S)?");
   private static final Pattern KEY_WITH_VALUE = Pattern.compile("\\b([A-Za-z0-9]+) \\(");
@@ -45,22 +46,22 @@ final class RecordBinder {
 
   private final Problems problems;
 
-  RecordBinder(Problems problems) {
+  public RecordBinder(Problems problems) {
     this.problems = problems;
   }
 
   /** Reads a mapping into a record; empty if there were problems. */
-  <T> Optional<T> bind(Tree tree, Class<T> type) {
+  public <T> Optional<T> bind(Tree tree, Class<T> type) {
     return cast(type, value(tree, type(type)));
   }
 
   /** Reads those keys of a mapping that others have not taken into a record. */
-  <T> Optional<T> bindRest(Mapping mapping, Class<T> type, Collection<String> taken) {
+  public <T> Optional<T> bindRest(Mapping mapping, Class<T> type, Collection<String> taken) {
     return cast(type, record(mapping.without(taken), type, taken));
   }
 
   /** What a constructor makes, or says against it. */
-  <T> Optional<T> make(Tree tree, Supplier<T> constructor) {
+  public <T> Optional<T> make(Tree tree, Supplier<T> constructor) {
     try {
       return Optional.of(constructor.get());
     } catch (IllegalArgumentException broken) {

@@ -1,10 +1,11 @@
-package dev.cascade.scenario;
+package dev.cascade.scenario.config;
 
 import dev.cascade.random.DurationText;
-import dev.cascade.scenario.Tree.Kind;
-import dev.cascade.scenario.Tree.Mapping;
-import dev.cascade.scenario.Tree.Scalar;
-import dev.cascade.scenario.Tree.Sequence;
+import dev.cascade.scenario.Location;
+import dev.cascade.scenario.config.Tree.Kind;
+import dev.cascade.scenario.config.Tree.Mapping;
+import dev.cascade.scenario.config.Tree.Scalar;
+import dev.cascade.scenario.config.Tree.Sequence;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
@@ -31,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * on they are part of the scenario: of its hash, of what a run folder keeps, and of a replay, which
  * needs the file no more.
  */
-final class HdrLogs {
+public final class HdrLogs {
   /** Bytes of a log: hours of intervals; what a stranger's scenario makes us read is bounded. */
   private static final int MAX_BYTES = 1 << 20;
 
@@ -52,13 +53,13 @@ final class HdrLogs {
    *
    * @param directory of its file, which logs must lie in; null if it is no file
    */
-  HdrLogs(@Nullable Path directory, Problems problems) {
+  public HdrLogs(@Nullable Path directory, Problems problems) {
     this.directory = directory;
     this.problems = problems;
   }
 
   /** The tree with buckets in place of logs. */
-  Tree in(Tree tree) {
+  public Tree in(Tree tree) {
     if (tree instanceof Sequence sequence) {
       return new Sequence(sequence.location(), sequence.items().stream().map(this::in).toList());
     }

@@ -1,12 +1,13 @@
-package dev.cascade.scenario;
+package dev.cascade.scenario.config;
 
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.cascade.random.DurationText;
-import dev.cascade.scenario.RecordShape.RecordKey;
-import dev.cascade.scenario.Tree.Kind;
-import dev.cascade.scenario.Tree.Mapping;
-import dev.cascade.scenario.Tree.Scalar;
-import dev.cascade.scenario.Tree.Sequence;
+import dev.cascade.scenario.Location;
+import dev.cascade.scenario.config.RecordShape.RecordKey;
+import dev.cascade.scenario.config.Tree.Kind;
+import dev.cascade.scenario.config.Tree.Mapping;
+import dev.cascade.scenario.config.Tree.Scalar;
+import dev.cascade.scenario.config.Tree.Sequence;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.time.Duration;
@@ -20,7 +21,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Writes records as the trees that {@link RecordBinder} reads back. */
-final class RecordWriter {
+public final class RecordWriter {
   private static final Location NOWHERE = Location.of("Java");
 
   /** The method that says how a value is written, if its type has one. */
@@ -37,7 +38,7 @@ final class RecordWriter {
   private RecordWriter() {}
 
   /** A value as a tree; every default is spelt out, and what is null is left out. */
-  static Tree write(Object value) {
+  public static Tree write(Object value) {
     if (value instanceof Collection<?> list) {
       return new Sequence(NOWHERE, list.stream().map(RecordWriter::write).toList());
     }
@@ -65,7 +66,7 @@ final class RecordWriter {
   }
 
   /** A mapping of these keys, without those whose value is null. */
-  static Mapping mapping(Map<String, ? extends @Nullable Object> values) {
+  public static Mapping mapping(Map<String, ? extends @Nullable Object> values) {
     Map<String, Mapping.Entry> entries = new LinkedHashMap<>();
     values.forEach(
         (key, value) -> {
@@ -78,7 +79,7 @@ final class RecordWriter {
   }
 
   /** The keys of a record, that of its variant first. */
-  static Mapping record(Record value) {
+  public static Mapping record(Record value) {
     Map<String, @Nullable Object> values = new LinkedHashMap<>();
     putVariant(value.getClass(), value.getClass(), values);
     List<RecordKey> keys = RecordShape.of(value.getClass()).keys();
@@ -128,7 +129,7 @@ final class RecordWriter {
   }
 
   /** A list of trees. */
-  static Sequence list(List<? extends Tree> items) {
+  public static Sequence list(List<? extends Tree> items) {
     return new Sequence(NOWHERE, new ArrayList<>(items));
   }
 }

@@ -1,7 +1,7 @@
-package dev.cascade.scenario;
+package dev.cascade.scenario.config;
 
 import dev.cascade.node.Suggestion;
-import dev.cascade.scenario.Tree.Mapping;
+import dev.cascade.scenario.config.Tree.Mapping;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,11 +11,11 @@ import java.util.Map;
  * Tells which keys are unknown, and goes on with what they must mean: {@code topologi} is read as
  * the topology, so that nothing that refers to its entries is told to refer to nothing.
  */
-final class Respelling {
+public final class Respelling {
   private Respelling() {}
 
   /** The mapping with known keys alone, under the names that they should have. */
-  static Mapping of(Mapping mapping, List<String> known, Problems problems) {
+  public static Mapping of(Mapping mapping, List<String> known, Problems problems) {
     List<String> free = new ArrayList<>(known);
     free.removeAll(mapping.entries().keySet());
     Map<String, Mapping.Entry> respelt = new LinkedHashMap<>();

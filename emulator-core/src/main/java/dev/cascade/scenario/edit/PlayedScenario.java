@@ -1,8 +1,16 @@
-package dev.cascade.scenario;
+package dev.cascade.scenario.edit;
 
-import dev.cascade.scenario.Tree.Mapping;
-import dev.cascade.scenario.Tree.Scalar;
-import dev.cascade.scenario.Tree.Sequence;
+import dev.cascade.scenario.Location;
+import dev.cascade.scenario.Scenario;
+import dev.cascade.scenario.ScenarioSource;
+import dev.cascade.scenario.Section;
+import dev.cascade.scenario.config.Problems;
+import dev.cascade.scenario.config.Tree;
+import dev.cascade.scenario.config.Tree.Mapping;
+import dev.cascade.scenario.config.Tree.Scalar;
+import dev.cascade.scenario.config.Tree.Sequence;
+import dev.cascade.scenario.config.YamlParser;
+import dev.cascade.scenario.config.YamlWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,5 +1,6 @@
-package dev.cascade.scenario;
+package dev.cascade.scenario.config;
 
+import dev.cascade.scenario.Location;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -12,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * A YAML document as a tree of immutable nodes that know where they were written. Scalars keep
  * their text: what it means is decided by the type that it is read into.
  */
-sealed interface Tree {
+public sealed interface Tree {
   /** Where the node begins. */
   Location location();
 
@@ -71,11 +72,11 @@ sealed interface Tree {
       return scalarKind.words;
     }
 
-    boolean isBroken() {
+    public boolean isBroken() {
       return scalarKind == Kind.BROKEN;
     }
 
-    boolean isNull() {
+    public boolean isNull() {
       return scalarKind == Kind.NULL;
     }
 
@@ -92,14 +93,14 @@ sealed interface Tree {
     }
 
     /** The text, cut where it is too long for a message. */
-    String shown() {
+    public String shown() {
       return text.length() <= LONGEST_IN_MESSAGES
           ? text
           : text.substring(0, LONGEST_IN_MESSAGES) + "...";
     }
 
     /** A scalar that comes from elsewhere than a file. */
-    static Scalar of(Location location, String text, Kind kind) {
+    public static Scalar of(Location location, String text, Kind kind) {
       return new Scalar(location, text, kind, Quotes.UNTRACEABLE);
     }
   }
@@ -107,7 +108,7 @@ sealed interface Tree {
   /** Keys and values in the order of the file. */
   record Mapping(Location location, Map<String, Entry> entries) implements Tree {
     /** A value, and where its key stands. */
-    record Entry(Location key, Tree value) {}
+    public record Entry(Location key, Tree value) {}
 
     public Mapping {
       entries = Collections.unmodifiableMap(new LinkedHashMap<>(entries));
@@ -118,13 +119,13 @@ sealed interface Tree {
       return "a mapping";
     }
 
-    @Nullable Tree get(String key) {
+    public @Nullable Tree get(String key) {
       Entry entry = entries.get(key);
       return entry == null ? null : entry.value();
     }
 
     /** The text of a key's value, if it is a scalar. */
-    @Nullable String text(String key) {
+    public @Nullable String text(String key) {
       return get(key) instanceof Scalar scalar && !scalar.isNull() && !scalar.isBroken()
           ? scalar.text()
           : null;
@@ -143,30 +144,30 @@ sealed interface Tree {
     }
 
     /** Where a key stands, or the mapping if it is not there. */
-    Location keyLocation(String key) {
+    public Location keyLocation(String key) {
       Entry entry = entries.get(key);
       return entry == null ? location : entry.key();
     }
 
     /** Where a key's value stands, or the mapping if it is not there. */
-    Location valueLocation(String key) {
+    public Location valueLocation(String key) {
       Entry entry = entries.get(key);
       return entry == null ? location : entry.value().location();
     }
 
-    Mapping with(String key, Location keyLocation, Tree value) {
+    public Mapping with(String key, Location keyLocation, Tree value) {
       Map<String, Entry> changed = new LinkedHashMap<>(entries);
       changed.put(key, new Entry(keyLocation, value));
       return new Mapping(location, changed);
     }
 
-    Mapping only(Collection<String> keys) {
+    public Mapping only(Collection<String> keys) {
       Map<String, Entry> changed = new LinkedHashMap<>(entries);
       changed.keySet().retainAll(keys);
       return new Mapping(location, changed);
     }
 
-    Mapping without(Collection<String> keys) {
+    public Mapping without(Collection<String> keys) {
       Map<String, Entry> changed = new LinkedHashMap<>(entries);
       changed.keySet().removeAll(keys);
       return new Mapping(location, changed);
@@ -189,14 +190,14 @@ sealed interface Tree {
       return "a list";
     }
 
-    Sequence with(int index, Tree item) {
+    public Sequence with(int index, Tree item) {
       List<Tree> changed = new ArrayList<>(items);
       changed.set(index, item);
       return new Sequence(location, changed);
     }
 
     /** The place of the item with this {@code name}, or -1. */
-    int indexOf(String name) {
+    public int indexOf(String name) {
       for (int i = 0; i < items.size(); i++) {
         if (items.get(i) instanceof Mapping mapping && name.equals(mapping.text("name"))) {
           return i;
@@ -206,7 +207,7 @@ sealed interface Tree {
     }
 
     /** The place of the item that a segment of a path means, or -1: by name, place or label. */
-    int find(String segment) {
+    public int find(String segment) {
       int named = indexOf(segment);
       if (named >= 0) {
         return named;
@@ -219,7 +220,7 @@ sealed interface Tree {
     }
 
     /** Labels of the items, in their order. */
-    List<@Nullable String> labels() {
+    public List<@Nullable String> labels() {
       List<@Nullable String> labels = new ArrayList<>();
       for (Tree item : items) {
         labels.add(item instanceof Mapping mapping ? mapping.label() : null);
@@ -228,7 +229,7 @@ sealed interface Tree {
     }
 
     /** The names of the items that have one. */
-    List<String> names() {
+    public List<String> names() {
       List<String> names = new ArrayList<>();
       for (Tree item : items) {
         String name = item instanceof Mapping mapping ? mapping.text("name") : null;

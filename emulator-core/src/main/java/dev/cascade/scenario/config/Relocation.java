@@ -1,19 +1,20 @@
-package dev.cascade.scenario;
+package dev.cascade.scenario.config;
 
-import dev.cascade.scenario.Tree.Mapping;
-import dev.cascade.scenario.Tree.Quotes;
-import dev.cascade.scenario.Tree.Scalar;
-import dev.cascade.scenario.Tree.Sequence;
+import dev.cascade.scenario.Location;
+import dev.cascade.scenario.config.Tree.Mapping;
+import dev.cascade.scenario.config.Tree.Quotes;
+import dev.cascade.scenario.config.Tree.Scalar;
+import dev.cascade.scenario.config.Tree.Sequence;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 
 /** Copies trees to where they are used. */
-final class Relocation {
+public final class Relocation {
   private Relocation() {}
 
   /** The same tree with other locations. */
-  static Tree of(Tree tree, UnaryOperator<Location> move) {
+  public static Tree of(Tree tree, UnaryOperator<Location> move) {
     Location location = move.apply(tree.location());
     if (tree instanceof Mapping mapping) {
       Map<String, Mapping.Entry> entries = new LinkedHashMap<>();

@@ -1,4 +1,4 @@
-package dev.cascade.scenario;
+package dev.cascade.scenario.config;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
  * The text of a file, in whichever of Unicode's forms it was written: editors and shells of Windows
  * begin files with a byte-order mark, and PowerShell's {@code >} writes UTF-16.
  */
-final class FileText {
+public final class FileText {
   private static final char BYTE_ORDER_MARK = '\uFEFF';
 
   private FileText() {}
@@ -19,7 +19,7 @@ final class FileText {
    *
    * @throws CharacterCodingException if it is no Unicode text
    */
-  static String of(byte[] bytes) throws CharacterCodingException {
+  public static String of(byte[] bytes) throws CharacterCodingException {
     String text = charset(bytes).newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
     boolean isMarked = !text.isEmpty() && text.charAt(0) == BYTE_ORDER_MARK;
     return isMarked ? text.substring(1) : text;

@@ -1,8 +1,10 @@
-package dev.cascade.scenario;
+package dev.cascade.scenario.guide;
 
 import com.fasterxml.jackson.databind.JavaType;
 import dev.cascade.node.Model;
-import dev.cascade.scenario.RecordShape.RecordKey;
+import dev.cascade.scenario.config.RecordShape;
+import dev.cascade.scenario.config.RecordShape.RecordKey;
+import dev.cascade.scenario.config.Variants;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package dev.cascade.scenario;
+package dev.cascade.scenario.config;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import dev.cascade.node.Guess;
 import dev.cascade.node.SameAs;
+import dev.cascade.scenario.ScenarioSource;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.AnnotatedType;
 import java.lang.reflect.Constructor;
@@ -36,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param creator makes a value of all keys' values, in their order
  */
-record RecordShape(Class<?> type, List<RecordKey> keys, Executable creator) {
+public record RecordShape(Class<?> type, List<RecordKey> keys, Executable creator) {
   /** Reflection is slow, and a large file has the same few shapes again and again. */
   private static final ClassValue<RecordShape> SHAPES =
       new ClassValue<>() {
@@ -68,7 +69,7 @@ record RecordShape(Class<?> type, List<RecordKey> keys, Executable creator) {
    * @param guess what the default was guessed from, or null if it was not
    * @param sameAs the key whose value its absence means, or null
    */
-  record RecordKey(
+  public record RecordKey(
       String name,
       JavaType type,
       boolean nullable,
@@ -76,12 +77,12 @@ record RecordShape(Class<?> type, List<RecordKey> keys, Executable creator) {
       @Nullable String description,
       @Nullable String guess,
       @Nullable String sameAs) {
-    boolean required() {
+    public boolean required() {
       return !nullable && defaultText == null && sameAs == null && !type.isContainerType();
     }
 
     /** What the absence of the key means. */
-    Tree defaultTree() {
+    public Tree defaultTree() {
       return DEFAULTS.computeIfAbsent(name + ": " + defaultText, key -> parse());
     }
 
@@ -97,7 +98,7 @@ record RecordShape(Class<?> type, List<RecordKey> keys, Executable creator) {
   }
 
   /** The shape of a record class, or of one with a creator of several properties. */
-  static RecordShape of(Class<?> type) {
+  public static RecordShape of(Class<?> type) {
     return SHAPES.get(type);
   }
 
@@ -164,7 +165,7 @@ record RecordShape(Class<?> type, List<RecordKey> keys, Executable creator) {
     return words.isEmpty() ? null : words;
   }
 
-  List<String> names() {
+  public List<String> names() {
     return keys.stream().map(RecordKey::name).toList();
   }
 
@@ -183,7 +184,7 @@ record RecordShape(Class<?> type, List<RecordKey> keys, Executable creator) {
   }
 
   /** The static method that makes a value of one text, if the type has one. */
-  static Optional<Method> textCreator(Class<?> type) {
+  public static Optional<Method> textCreator(Class<?> type) {
     return CREATORS.get(type).text();
   }
 
@@ -211,7 +212,7 @@ record RecordShape(Class<?> type, List<RecordKey> keys, Executable creator) {
   }
 
   /** Whether a type is written as a mapping: not a record that one text alone makes. */
-  static boolean isMapping(Class<?> type) {
+  public static boolean isMapping(Class<?> type) {
     if (!type.isRecord()) {
       return CREATORS.get(type).properties().isPresent();
     }
@@ -221,7 +222,7 @@ record RecordShape(Class<?> type, List<RecordKey> keys, Executable creator) {
   /**
    * The constants of an enum by the words that files use: {@code LEAST_REQUEST} is least-request.
    */
-  static Map<String, Object> words(Class<?> type) {
+  public static Map<String, Object> words(Class<?> type) {
     Map<String, Object> words = new LinkedHashMap<>();
     for (Object constant : type.getEnumConstants()) {
       words.put(word((Enum<?>) constant), constant);
@@ -230,7 +231,7 @@ record RecordShape(Class<?> type, List<RecordKey> keys, Executable creator) {
   }
 
   /** The word that files use for a constant. */
-  static String word(Enum<?> constant) {
+  public static String word(Enum<?> constant) {
     try {
       JsonProperty property =
           constant.getDeclaringClass().getField(constant.name()).getAnnotation(JsonProperty.class);

@@ -1,13 +1,16 @@
-package dev.cascade.scenario;
+package dev.cascade.scenario.config;
 
+import dev.cascade.scenario.Location;
+import dev.cascade.scenario.ScenarioException;
+import dev.cascade.scenario.ScenarioProblem;
 import dev.cascade.scenario.ScenarioProblem.Severity;
 import java.util.List;
 import java.util.TreeSet;
 
 /** Collects what is wrong, so that all of it can be told at once; equal problems are told once. */
-final class Problems {
+public final class Problems {
   /** More than anybody reads; a hostile file may hold millions. */
-  static final int MAX = 200;
+  public static final int MAX = 200;
 
   /** Characters of a message; names in hostile files can be longer than any screen. */
   private static final int LONGEST = 600;
@@ -15,16 +18,16 @@ final class Problems {
   private final TreeSet<ScenarioProblem> found = new TreeSet<>();
   private int errors;
 
-  void error(Location location, String message) {
+  public void error(Location location, String message) {
     errors++;
     add(Severity.ERROR, location, message);
   }
 
-  void warn(Location location, String message) {
+  public void warn(Location location, String message) {
     add(Severity.WARNING, location, message);
   }
 
-  void addAll(Problems others) {
+  public void addAll(Problems others) {
     errors += others.errors;
     others.found.forEach(this::add);
   }
@@ -33,7 +36,7 @@ final class Problems {
    * The errors of a variant, where there was none before: what is wrong with the base is wrong with
    * each variant too, with other values in its sentence.
    */
-  void addErrorsElsewhere(Problems variant) {
+  public void addErrorsElsewhere(Problems variant) {
     for (ScenarioProblem problem : variant.found) {
       boolean isNew =
           found.stream().noneMatch(known -> known.location().compareTo(problem.location()) == 0);
@@ -45,7 +48,7 @@ final class Problems {
   }
 
   /** All of a part that is read on its own, where there was nothing before. */
-  void addElsewhere(Problems part) {
+  public void addElsewhere(Problems part) {
     addErrorsElsewhere(part);
     for (ScenarioProblem problem : part.warnings()) {
       if (found.stream().noneMatch(known -> known.location().compareTo(problem.location()) == 0)) {
@@ -70,15 +73,15 @@ final class Problems {
     return found.size() >= MAX;
   }
 
-  List<ScenarioProblem> all() {
+  public List<ScenarioProblem> all() {
     return List.copyOf(found);
   }
 
-  List<ScenarioProblem> warnings() {
+  public List<ScenarioProblem> warnings() {
     return found.stream().filter(problem -> problem.severity() == Severity.WARNING).toList();
   }
 
-  void throwIfAny() {
+  public void throwIfAny() {
     if (errors > 0) {
       throw new ScenarioException(
           found.stream().filter(problem -> problem.severity() == Severity.ERROR).toList());

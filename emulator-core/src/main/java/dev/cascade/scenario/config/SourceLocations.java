@@ -1,8 +1,9 @@
-package dev.cascade.scenario;
+package dev.cascade.scenario.config;
 
-import dev.cascade.scenario.Tree.Mapping;
-import dev.cascade.scenario.Tree.Scalar;
-import dev.cascade.scenario.Tree.Sequence;
+import dev.cascade.scenario.Location;
+import dev.cascade.scenario.config.Tree.Mapping;
+import dev.cascade.scenario.config.Tree.Scalar;
+import dev.cascade.scenario.config.Tree.Sequence;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -12,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * Finds where in its file a part of a scenario stands. What was built in Java stands nowhere, and
  * is told by the scenario's name alone.
  */
-final class SourceLocations {
+public final class SourceLocations {
   private final Location fallback;
   private final @Nullable Tree spec;
 
@@ -22,12 +23,12 @@ final class SourceLocations {
   }
 
   /** Of the spec of a file. */
-  static SourceLocations in(Tree spec) {
+  public static SourceLocations in(Tree spec) {
     return new SourceLocations(spec.location(), spec);
   }
 
   /** Of what was built in Java. */
-  static SourceLocations unknown(String scenario) {
+  public static SourceLocations unknown(String scenario) {
     return new SourceLocations(Location.of("scenario " + scenario), null);
   }
 
@@ -35,17 +36,17 @@ final class SourceLocations {
    * The value at a path of keys and item names, or what of the path there is. A key that the path
    * takes in an item may also stand in its {@code config}.
    */
-  Location of(String... path) {
+  public Location of(String... path) {
     return find(path).map(Tree::location).orElse(fallback);
   }
 
   /** The key of the value at a path. */
-  Location keyOf(String key, String... path) {
+  public Location keyOf(String key, String... path) {
     return find(path).orElse(null) instanceof Mapping mapping ? mapping.keyLocation(key) : of(path);
   }
 
   /** The first text that is this word, below a path. */
-  Location ofWord(String word, String... path) {
+  public Location ofWord(String word, String... path) {
     Tree start = find(path).orElse(null);
     Location found = start == null ? null : search(start, word);
     return found == null ? of(path) : found;
@@ -58,7 +59,7 @@ final class SourceLocations {
    * @param column counted from 1
    * @param key of the expression in the mapping at the path; empty if the path leads to it
    */
-  Location ofCharacter(int line, int column, String key, String... path) {
+  public Location ofCharacter(int line, int column, String key, String... path) {
     Tree tree = find(path).orElse(null);
     if (!key.isEmpty() && tree instanceof Mapping mapping && mapping.get(key) != null) {
       tree = mapping.get(key);
@@ -72,19 +73,19 @@ final class SourceLocations {
   }
 
   /** The names of the items of the list at a path, also of those that could not be read. */
-  List<String> names(String... path) {
+  public List<String> names(String... path) {
     return find(path).orElse(null) instanceof Sequence sequence ? sequence.names() : List.of();
   }
 
   /** How many items the list at a path has. */
-  int size(String... path) {
+  public int size(String... path) {
     return has(path) && find(path).orElse(null) instanceof Sequence sequence
         ? sequence.items().size()
         : 0;
   }
 
   /** The text at a path; empty if there is none. */
-  Optional<String> text(String... path) {
+  public Optional<String> text(String... path) {
     return has(path)
             && find(path).orElse(null) instanceof Scalar scalar
             && !scalar.isNull()
@@ -94,14 +95,14 @@ final class SourceLocations {
   }
 
   /** The keys of the mapping at a path. */
-  Collection<String> keys(String key) {
+  public Collection<String> keys(String key) {
     return spec instanceof Mapping mapping && mapping.get(key) instanceof Mapping inner
         ? inner.entries().keySet()
         : List.of();
   }
 
   /** The name of the second item so called in the list at a path. */
-  Location ofSecond(String name, String... path) {
+  public Location ofSecond(String name, String... path) {
     boolean again = false;
     if (find(path).orElse(null) instanceof Sequence sequence) {
       for (Tree item : sequence.items()) {
@@ -117,7 +118,7 @@ final class SourceLocations {
   }
 
   /** Whether a path leads somewhere. */
-  boolean has(String... path) {
+  public boolean has(String... path) {
     Tree tree = spec;
     for (String segment : path) {
       tree = child(tree, segment);

@@ -1,9 +1,10 @@
-package dev.cascade.scenario;
+package dev.cascade.scenario.guide;
 
 import dev.cascade.node.EventInfo;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Model;
-import dev.cascade.scenario.RecordShape.RecordKey;
+import dev.cascade.scenario.config.RecordShape;
+import dev.cascade.scenario.config.RecordShape.RecordKey;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;

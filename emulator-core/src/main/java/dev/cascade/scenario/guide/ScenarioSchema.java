@@ -1,4 +1,4 @@
-package dev.cascade.scenario;
+package dev.cascade.scenario.guide;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.util.DefaultIndenter;
@@ -15,6 +15,18 @@ import dev.cascade.property.Expectation;
 import dev.cascade.property.PropertySpec;
 import dev.cascade.property.SteadyState;
 import dev.cascade.property.TimelineEntry;
+import dev.cascade.scenario.Forms;
+import dev.cascade.scenario.Link;
+import dev.cascade.scenario.Metadata;
+import dev.cascade.scenario.MethodStep;
+import dev.cascade.scenario.ModelCatalog;
+import dev.cascade.scenario.NetworkSpec;
+import dev.cascade.scenario.ScenarioReader;
+import dev.cascade.scenario.Section;
+import dev.cascade.scenario.Timing;
+import dev.cascade.scenario.TopologyReader;
+import dev.cascade.scenario.config.RecordShape;
+import dev.cascade.scenario.config.Variants;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

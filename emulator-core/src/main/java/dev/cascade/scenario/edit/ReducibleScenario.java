@@ -1,9 +1,21 @@
-package dev.cascade.scenario;
+package dev.cascade.scenario.edit;
 
 import dev.cascade.random.DurationText;
-import dev.cascade.scenario.Tree.Mapping;
-import dev.cascade.scenario.Tree.Scalar;
-import dev.cascade.scenario.Tree.Sequence;
+import dev.cascade.scenario.GuessedValue;
+import dev.cascade.scenario.Location;
+import dev.cascade.scenario.Overlay;
+import dev.cascade.scenario.Scenario;
+import dev.cascade.scenario.ScenarioSource;
+import dev.cascade.scenario.Section;
+import dev.cascade.scenario.StandAlone;
+import dev.cascade.scenario.TopologyEntry;
+import dev.cascade.scenario.config.Problems;
+import dev.cascade.scenario.config.Tree;
+import dev.cascade.scenario.config.Tree.Mapping;
+import dev.cascade.scenario.config.Tree.Scalar;
+import dev.cascade.scenario.config.Tree.Sequence;
+import dev.cascade.scenario.config.YamlParser;
+import dev.cascade.scenario.config.YamlWriter;
 import dev.cascade.schedule.Schedule;
 import java.time.Duration;
 import java.util.ArrayList;

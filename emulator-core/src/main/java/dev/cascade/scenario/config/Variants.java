@@ -1,4 +1,4 @@
-package dev.cascade.scenario;
+package dev.cascade.scenario.config;
 
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
  * @param types each variant's record by its name
  * @param plain the variant that a value without that key is, if there is one
  */
-record Variants(String key, Map<String, Class<?>> types, @Nullable Class<?> plain) {
+public record Variants(String key, Map<String, Class<?>> types, @Nullable Class<?> plain) {
   /** The variants of a type that Jackson's annotations declare. */
-  static Optional<Variants> of(Class<?> type) {
+  public static Optional<Variants> of(Class<?> type) {
     JsonTypeInfo info = type.getAnnotation(JsonTypeInfo.class);
     JsonSubTypes subTypes = type.getAnnotation(JsonSubTypes.class);
     if (type.isRecord() || info == null || subTypes == null) {

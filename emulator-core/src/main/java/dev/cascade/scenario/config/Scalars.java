@@ -1,4 +1,4 @@
-package dev.cascade.scenario;
+package dev.cascade.scenario.config;
 
 import dev.cascade.node.Bandwidth;
 import dev.cascade.node.Rate;
@@ -6,8 +6,8 @@ import dev.cascade.node.Ratio;
 import dev.cascade.node.Size;
 import dev.cascade.node.Suggestion;
 import dev.cascade.random.DurationText;
-import dev.cascade.scenario.Tree.Kind;
-import dev.cascade.scenario.Tree.Scalar;
+import dev.cascade.scenario.config.Tree.Kind;
+import dev.cascade.scenario.config.Tree.Scalar;
 import dev.cascade.schedule.Schedule;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Reads single values: numbers, texts, words, and everything with a unit. */
-final class Scalars {
+public final class Scalars {
   private Scalars() {}
 
   /**
@@ -123,12 +123,12 @@ final class Scalars {
   }
 
   /** Whether a type is of whole numbers. */
-  static boolean isWhole(Class<?> type) {
+  public static boolean isWhole(Class<?> type) {
     return type == int.class || type == Integer.class || type == long.class || type == Long.class;
   }
 
   /** The regular expression of texts that a type with a unit is read from. */
-  static Optional<String> pattern(Class<?> type) {
+  public static Optional<String> pattern(Class<?> type) {
     if (type == Duration.class) {
       return Optional.of(DurationText.PATTERN);
     } else if (type == Rate.class) {
@@ -142,7 +142,7 @@ final class Scalars {
   }
 
   /** What a single value of a type looks like, for messages. */
-  static String expected(Class<?> type) {
+  public static String expected(Class<?> type) {
     if (type == Duration.class) {
       return "a duration such as 500ms";
     } else if (type == Rate.class) {

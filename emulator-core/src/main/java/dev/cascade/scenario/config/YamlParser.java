@@ -1,10 +1,12 @@
-package dev.cascade.scenario;
+package dev.cascade.scenario.config;
 
-import dev.cascade.scenario.Tree.Kind;
-import dev.cascade.scenario.Tree.Mapping;
-import dev.cascade.scenario.Tree.Quotes;
-import dev.cascade.scenario.Tree.Scalar;
-import dev.cascade.scenario.Tree.Sequence;
+import dev.cascade.scenario.Location;
+import dev.cascade.scenario.ScenarioSource;
+import dev.cascade.scenario.config.Tree.Kind;
+import dev.cascade.scenario.config.Tree.Mapping;
+import dev.cascade.scenario.config.Tree.Quotes;
+import dev.cascade.scenario.config.Tree.Scalar;
+import dev.cascade.scenario.config.Tree.Sequence;
 import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -33,7 +35,7 @@ import org.yaml.snakeyaml.reader.ReaderException;
  * Parses YAML into a {@link Tree}. SnakeYAML only composes nodes here and constructs nothing; files
  * come from strangers, so depth, aliases and the number of nodes are bounded.
  */
-final class YamlParser {
+public final class YamlParser {
   /** Nodes of a document with its aliases written out. */
   static final int MAX_NODES = 1_000_000;
 
@@ -60,7 +62,7 @@ final class YamlParser {
   }
 
   /** The document, or null if there is none that can be used; then there is a problem. */
-  static @Nullable Tree parse(ScenarioSource source, Problems problems) {
+  public static @Nullable Tree parse(ScenarioSource source, Problems problems) {
     return new YamlParser(source, problems).parse();
   }
 
@@ -236,7 +238,7 @@ final class YamlParser {
   }
 
   /** What a plain scalar of this text looks like. */
-  static Kind kindOf(String text) {
+  public static Kind kindOf(String text) {
     if (NULLS.contains(text)) {
       return Kind.NULL;
     }
