@@ -301,7 +301,8 @@ final class VaultServer extends AbstractBehavior<WireMessage> {
     public void lost() {
       if (isActivating) { // Vault looks only when it is active
         isLockLost = true;
-      } else {
+      } else if (state == State.ACTIVE) { // else it steps down already, after a failed restore
+
         stepDown();
       }
     }
