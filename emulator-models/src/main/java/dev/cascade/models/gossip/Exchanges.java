@@ -48,12 +48,14 @@ final class Exchanges extends AbstractBehavior<WireMessage> {
   }
 
   /**
-   * Members that writing the own table takes time for. Serf adds a status for each failed member,
-   * long after memberlist has forgotten it (LocalState, delegate.go, June 2018).
+   * Number of entries in this agent's table when it is written. Serf adds a status for each member
+   * that failed or left, long after memberlist has forgotten it (LocalState, delegate.go, June
+   * 2018).
    */
   private int ownEntries() {
     View view = agent.memberlist.view();
-    return agent.config.intents() ? Math.max(view.size(), view.known()) : view.size();
+    int statuses = view.known() + agent.memberlist.intents().left();
+    return agent.config.intents() ? Math.max(view.size(), statuses) : view.size();
   }
 
   /** Members in the table that an answer brings. */

@@ -19,9 +19,7 @@ final class GossipMeter {
           MetricInfo.gauge(
               "gossip_members", "Live members in an agent's view, itself included.", "entry"),
           MetricInfo.gauge(
-              "gossip_members_known",
-              "Live and failed members in an agent's view, as consul members lists them.",
-              "entry"),
+              "gossip_members_known", "Live and failed members in an agent's view.", "entry"),
           MetricInfo.gauge(
               "gossip_exchanges_open",
               "Exchanges of member tables that an agent is reading or writing.",

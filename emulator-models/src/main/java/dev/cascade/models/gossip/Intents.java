@@ -57,6 +57,11 @@ final class Intents {
     return queue.size();
   }
 
+  /** Number of members that have left on purpose. */
+  int left() {
+    return left.size();
+  }
+
   /** Fills the rest of a packet. */
   List<Intent> take(int room, int limit) {
     return queue.take(room, limit);

@@ -89,7 +89,7 @@ final class View {
     return size - dead;
   }
 
-  /** Live and failed members, as Serf lists them. */
+  /** Number of live and failed members. */
   int known() {
     return alive() + failed.size();
   }
