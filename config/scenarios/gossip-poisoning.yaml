@@ -2,77 +2,125 @@ apiVersion: cascade/v1alpha1
 kind: Scenario
 metadata:
   name: gossip-poisoning
-  title: A flapping link to Kafka makes a cluster evict its workloads over and over, until Consul, Vault and deployments fail
+  title: A flapping link to Kafka makes a cluster evict its workloads over and over, until Consul fails and Vault seals itself
   labels: {class: cascade, layer: containers, level: incident}
   description: |
-    Two hundred workloads run on eight Kubernetes nodes, each with a Consul agent
-    and two shippers, which send logs and metrics to Kafka. The network to Kafka
-    fails four times. Each time it returns, the shippers read the log lines that
-    piled up, all through their node's container daemon. A node whose daemon is
-    too busy to answer its kubelet is not ready, and loses its workloads. They
-    overload the node that takes them, which then fails as well. Each new workload
-    joins the gossip mesh before its program has started, and asks the Consul
-    servers for the table of all members. They have no time left for others: Vault
-    loses its lock, and deployments fail. After "On Infrastructure at Scale: A
-    Cascading Failure of Distributed Systems" (Target, January 2019), at a tenth of
-    its size.
+    Each workload on a Kubernetes cluster has a Consul agent and two shippers, which
+    send logs and metrics to Kafka. Whenever the network to Kafka returns, the
+    shippers read their backlog through the node's container daemon. A node whose
+    daemon does not answer loses its workloads, and starting them overloads the next
+    daemon. Each new agent joins the gossip mesh and asks the Consul servers for all
+    members, of which there are more and more. Consul loses its leader, Vault seals
+    itself, and deployments fail until operators encrypt the mesh. After "On
+    Infrastructure at Scale: A Cascading Failure of Distributed Systems" (Target,
+    January 2019), with a tenth of its mesh.
 spec:
-  duration: 100m
+  # A tenth of the incident. For 2,000 workloads: --values config/values/gossip-poisoning-full.yaml
+  duration: 5h30m
   warmup: 4m
+  sampling: 10s
 
-  network: {synRetransmits: [1s, 3s, 7s]}   # Linux before 6.5, as all was then
+  network:
+    synRetransmits: [1s, 3s, 7s]   # Linux before 6.5
 
+  # Values without a source are guesses.
   configuration:
-    # Values without a source are guesses.
-    nodes: 8                  # of the Kubernetes cluster; 80 at full size
-    pods: 200                 # workloads; 2,000 at full size
-    podsAtFirst: 100          # of them run at the start
-    others: 72                # members of the gossip mesh in other clusters
-    sharedShippers: false     # whether each node has one shipper of logs and one of metrics, instead of two in each workload
-    agentWaits: false         # whether an agent of Consul joins the mesh only when its workload has started
-    agentLeaves: false        # whether it tells the others when its workload is stopped
-    flapping: true            # whether the network to Kafka fails
-    encrypted: false          # whether operators encrypt the mesh at 80m, which shuts out members without the key
-    lines: 120/s              # log lines of each workload; tuned, so that 25 minutes pile up what hours did
-    shipperBackoff: 1500ms    # first wait of a log shipper before it reconnects; Filebeat's
-    readLine: 50us            # CPU time of the container daemon to read a log line
-    daemonThreads: 4          # calls that the container daemon serves at once
-    podEvictionTimeout: 1m    # from "not ready" to eviction; tuned, so that the cascade lasts; Kubernetes' default is 5m
-    largeCluster: 5           # clusters with more nodes evict even while 55 % of them are not ready; 50 at full size
-    request: 0.2              # cores that a workload requests, by which the scheduler places it
-    # A Consul agent's queue of news for other members (handoff) and its file of known members (snapshot), before Consul 1.2.3.
-    # Both are a tenth as large and ten times slower, as a tenth as many members come and go.
+    # ---- the clusters
+    nodes: 8
+    quiet: 170                # workloads that log 5 lines a second
+    chatty: 30                # 400 a second; tuned: half of the nodes get four, which fill their daemon's threads
+    productionNodes: 2
+    production: 16            # workloads
+    cores: 16
+    eviction:                 # Kubernetes 1.12, tuned, so that 8 nodes evict as steadily as 80
+      by: pods
+      rate: 0.02/s
+      secondaryRate: 0.005/s
+      unhealthyZoneThreshold: 70%
+      largeClusterSizeThreshold: 5
+    readLine: 600us           # CPU time of the daemon for a log line; tuned: one core a node
+    pull: 95s                 # and for an image; tuned: 50 pods take 20 minutes ("over 15" in Kubernetes issue 12099)
+
+    # ---- the sidecars
+    shippers: 100%            # of the workloads have their own
+    shipperBackoff: 1s        # longest wait before a reconnect, as with Kafka's Java producer
+    shipperJitter: 20%
+    agents: 100%              # of the workloads have one
+    agentWaits: false
+    agentLeaves: false
+
+    # ---- the mesh, before Consul 1.2.3 (Consul pull request 4511)
+    # It has a tenth of the members and of the news. So that it is as close to its limits as the
+    # real one, it sends a tenth of the packets, and has a tenth of the room in queues and files.
+    others: 24                # members outside the cluster
+    probeInterval: 10s
+    gossipInterval: 2s
+    tcpTimeout: 30s           # tuned: three times memberlist's, as an exchange takes five times as long
+    encryption: null
     handoff: {capacity: 102, priority: false, newestFirst: false}
-    snapshot: {inline: true, capacity: 102, limitBytes: 13107, rewrite: 150ms}
-    podSnapshot: {inline: true, capacity: 102, limitBytes: 13107, rewrite: 4s}   # 25 agents share a node's disk
-    # A new member exchanges its table with the Consul servers. Each entry takes them some 25 us; here a hundred times that, as a
-    # tenth as many join a pool of a tenth the size, and twice that (tuned), as dead members made the real one far larger.
-    tableEntry: 5ms
-    # Go's scheduler gives each thread 10 ms. There thousands of exchanges took turns, here some sixty do.
-    timeSlice: 250ms
-    maxExchanges: 100000      # at a time: no limit before Consul 1.2.3, then 128
+    inlineSnapshot: true      # an agent writes its file of members while news wait
+    podRewrite: 15s           # of that file; tuned: ten times 1.5 s, on a disk that unpacks images
+    maxExchanges: 100000      # of member tables at a time: no limit
+    tableEntry: 1250us        # CPU time; tuned: 25 us on 2 cores, times 100 for fewer joins and shorter tables
+    timeSlice: 100ms          # tuned: ten times that of Go's scheduler
+
+    # ---- what is given
+    flapping: true
+    longFlapping: false
+    diagnosis: 75m            # from the cascade becoming visible until operators stop it
+    research: 40m             # from then until they encrypt the mesh; in fact days
+    key: second
 
   topology:
     - name: kafka
       model: broker
       replicas: 3
-      config: {topics: [{name: logs, partitions: 12}, {name: metrics, partitions: 12}]}
+      config:
+        topics:
+          - {name: logs, partitions: 3, retentionBytes: 10MB}
+          - {name: metrics, partitions: 3, retentionBytes: 10MB}
+
+    - name: others
+      model: consul-agent
+      replicas: $(others)
+      config:
+        servers: consul
+        services: [others]
+        gossip: &mesh
+          probeInterval: $(probeInterval)
+          gossipInterval: $(gossipInterval)
+          tcpTimeout: $(tcpTimeout)
+          encryption: $(encryption)
+          handoff: $(handoff)
+          snapshot: &snapshot
+            inline: $(inlineSnapshot)
+            capacity: 102
+            limitBytes: 9800   # 200 members
+            rewrite: 150ms
+
     - name: consul
       model: consul
       replicas: 3
       config:
+        server: {messageCpu: 8ms}   # tuned
         gossip:
+          <<: *mesh
           joins: [others, vault]
-          handoff: $(handoff)
-          snapshot: $(snapshot)
-          entryCpu: $(tableEntry)
-          maxExchanges: $(maxExchanges)
+          cores: 1
           cpuDiscipline: first-come-first-served
           timeSlice: $(timeSlice)
+          entryCpu: $(tableEntry)
+          maxExchanges: $(maxExchanges)
+
     - name: vault
       model: vault
       replicas: 3
-      config: {consul: consul, gossip: {handoff: $(handoff), snapshot: $(snapshot)}}
+      config:
+        consul: consul
+        sealed: true    # until the step open-vault
+        leases: 30000   # tuned, with messageCpu: a new active server reads them for 4 minutes
+        gossip: *mesh
+
     - name: deployer
       model: deployer
       config:
@@ -81,163 +129,333 @@ spec:
         backends: others
         rate: 4/min
         clusters: [shop/web, shop/cart, search/web, mail/queue]
-    - name: others
-      model: consul-agent
-      replicas: $(others)
-      config: {servers: consul, services: [others], gossip: {handoff: $(handoff), snapshot: $(snapshot)}}
-    - name: cluster
+
+    - name: development
       model: kubernetes
       replicas: $(nodes)
       config:
         topologySpread: false   # each pod stands for a workload of its own
-        control:
+        control: &control
           nodeMonitorGracePeriod: 40s   # until Kubernetes 1.31
-          podEvictionTimeout: $(podEvictionTimeout)
-          eviction: {by: pods, largeClusterSizeThreshold: $(largeCluster), rate: 0.025/s, secondaryRate: 0.0025/s}
-        node: {cores: 8, allocatableCores: 8, runtime: {pull: 8s, readLine: $(readLine), threads: $(daemonThreads)}}
+          eviction: $(eviction)
+        node: &node
+          cores: $(cores)
+          allocatableCores: $(cores)
+          runtime: {pull: $(pull), readLine: $(readLine)}
         deployments:
-          - name: shop
-            replicas: $(podsAtFirst)
-            cores: $(request)
-            startup: {cpu: 40s, threads: 10}
+          - &workload
+            name: quiet
+            replicas: $(quiet)
+            cores: 0.59   # tuned: a node has room for 27
+            startup: {cpu: 40s, threads: 2}
+            rollingUpdate: {maxSurge: 0%, maxUnavailable: 10%}
+            server:
+              threads: 1
+              queue: {capacity: 10}
+              endpoints:
+                - {path: /, cpu: 5ms}
+              jobs:
+                - {name: work, every: 1m, cpu: 18s}
             sidecars:
-              - {consul: consul, services: [shop/web], waits: $(agentWaits), leaves: $(agentLeaves), gossip: {handoff: $(handoff), snapshot: $(podSnapshot)}}
-              - shipper:
+              - &agent
+                consul: consul
+                services: [workload]
+                share: $(agents)
+                waits: $(agentWaits)
+                leaves: $(agentLeaves)
+                gossip:
+                  <<: *mesh
+                  snapshot: {<<: *snapshot, rewrite: $(podRewrite)}
+              - share: $(shippers)
+                shipper: &logs
                   broker: kafka
                   topic: logs
-                  lines: $(lines)
-                  flushInterval: 5s
-                  reconnectBackoff: $(shipperBackoff)
-              - {shipper: {broker: kafka, topic: metrics, preset: telegraf, lines: 10/s}}
-            server:
-              threads: 2
-              queue: {capacity: 10}
-              endpoints: [{name: page, path: /, cpu: 5ms}]
-              jobs: [{name: work, every: 4s, cpu: 1s, maxConcurrency: 2}]
-    # A mitigation: as many lines as from 25 workloads. They read log files, not through the container daemon.
+                  preset: java-producer
+                  lines: 5/s
+                  flushInterval: 30s
+                  reconnectBackoffMax: $(shipperBackoff)
+                  reconnectJitter: $(shipperJitter)
+              - &few-metrics
+                share: $(shippers)
+                shipper: &metrics
+                  broker: kafka
+                  topic: metrics
+                  preset: telegraf
+                  lines: 10/s
+                  flushInterval: 1m
+          - <<: *workload
+            name: chatty
+            replicas: $(chatty)
+            sidecars:
+              - *agent
+              - share: $(shippers)
+                shipper: {<<: *logs, lines: 400/s}
+              - *few-metrics
+          - &production   # here only with the mitigation one-cluster
+            <<: *workload
+            name: production
+            replicas: 0
+            sidecars:     # its agents are in another mesh
+              - shipper: {<<: *logs, lines: 64/s}   # the mean of the others
+              - *few-metrics
+
+    - name: production
+      model: kubernetes
+      replicas: $(productionNodes)
+      config:
+        control: *control
+        node: *node
+        deployments:
+          - {<<: *production, replicas: $(production)}
+
+    # For the mitigation shared-shippers: the lines of 25 workloads.
     - name: node-logs
       model: shipper
-      enabled: $(sharedShippers)
-      config: {broker: kafka, topic: logs, beside: [cluster], lines: 3000/s, flushInterval: 5s, reconnectBackoff: $(shipperBackoff)}
+      enabled: false
+      config: {<<: *logs, beside: [development], lines: 1600/s}
     - name: node-metrics
       model: shipper
-      enabled: $(sharedShippers)
-      config: {broker: kafka, topic: metrics, beside: [cluster], preset: telegraf, lines: 250/s}
+      enabled: false
+      config: {<<: *metrics, beside: [development], lines: 250/s}
 
   method:
-    # Not all workloads start at once: those of the incident did over months.
-    - {name: grow-1, at: 45s, action: scale, target: {name: cluster}, deployment: shop, replicas: 125}
-    - {name: grow-2, at: 90s, action: scale, target: {name: cluster}, deployment: shop, replicas: 150}
-    - {name: grow-3, at: 135s, action: scale, target: {name: cluster}, deployment: shop, replicas: 175}
-    - {name: grow-4, at: 180s, action: scale, target: {name: cluster}, deployment: shop, replicas: $(pods)}
-    - {name: network-upgrade, enabled: $(flapping), at: 5m, action: partition, target: kafka, duration: 25m}
-    - {name: flap-1, enabled: $(flapping), at: 32m, action: partition, target: kafka, duration: 8m}
-    - {name: flap-2, enabled: $(flapping), at: 47m, action: partition, target: kafka, duration: 8m}
-    - {name: flap-3, enabled: $(flapping), at: 62m, action: partition, target: kafka, duration: 8m}
-    # Operators switch encryption on where they can at once: the servers, and what runs beside the cluster.
-    - {name: encrypt-servers, enabled: $(encrypted), at: 80m, action: encrypt, target: consul, key: second, gap: 10s}
-    - {name: encrypt-others, enabled: $(encrypted), at: 80m, action: encrypt, target: others, key: second}
-    - {name: encrypt-vault, enabled: $(encrypted), at: 80m, action: encrypt, target: vault, key: second}
-    - {name: unseal, enabled: $(encrypted), at: 82m, action: unseal, target: vault}
+    - {name: open-vault, at: 2m, action: unseal, target: vault}   # once the mesh has formed
 
+    # "Intermittent" for "several hours".
+    - &flap
+      name: network-upgrade
+      enabled: $(flapping)
+      at: 5m
+      action: partition
+      target: kafka
+      duration: 55m
+    - {<<: *flap, name: flap-2, at: 70m}
+    - {<<: *flap, name: flap-3, at: 135m, enabled: $(longFlapping)}
+    - {<<: *flap, name: flap-4, at: 200m, enabled: $(longFlapping)}
+    - {<<: *flap, name: flap-5, at: 265m, enabled: $(longFlapping)}
+    - {<<: *flap, name: flap-6, at: 330m, enabled: $(longFlapping)}
+
+    # The post-mortem does not say what ended the evictions.
+    - name: stop-evictions
+      when: total('scheduler_pods_bound_total') > $(quiet) + $(chatty)
+      after: $(diagnosis)
+      action: pause
+      target: development-control/node-lifecycle-controller
+    - name: encrypt
+      when: event('stop-evictions')
+      after: $(research)
+      action: configure
+      target: consul
+      set: {gossip.encryption: {key: $(key)}}
+    - &encrypt
+      name: encrypt-others
+      when: event('encrypt')
+      after: 30s
+      action: encrypt
+      target: others
+      key: $(key)
+    - {<<: *encrypt, name: encrypt-vault, target: vault}
+    - name: unseal
+      when: event('encrypt')
+      after: 10m
+      action: unseal
+      target: vault
+    # New pods get the key. The control plane restarts for it, and evicts again from then on.
+    - name: hand-out-key
+      when: event('unseal')
+      after: 5m
+      action: configure
+      target: development-control
+      set:
+        deployments.quiet.sidecars.0.gossip.encryption: {key: $(key)}
+        deployments.chatty.sidecars.0.gossip.encryption: {key: $(key)}
+    - &redeploy
+      name: redeploy
+      when: event('hand-out-key')
+      action: rollout
+      target: development
+      deployment: quiet
+    - {<<: *redeploy, name: redeploy-chatty, deployment: chatty}
+    - name: upgrade
+      when: event('rollout-completed', 'deployment', 'quiet')
+      action: configure
+      target: consul
+      set:
+        gossip.encryption: {key: $(key)}
+        gossip.handoff: {capacity: 102}
+        gossip.snapshot.inline: false
+        gossip.maxExchanges: 64   # 128 on 2 cores
+
+  # Warnings are links in the chain; the others are damage.
   properties:
-    # Fewer pods are started anew than half of the workloads.
-    - {name: workloads-stay, always: "total('scheduler_pods_bound_total') <= 0.5 * $(pods)"}
-    # No more than 1,000 items of news a minute find a member's queue full.
-    - {name: mesh-keeps-up, always: "orElse(sum(increase('gossip_news_dropped_total', '1m')), 0.0) < 1000.0"}
-    # From 85m on, five minutes after operators could encrypt the mesh, the Consul servers hear of few dead members that seem to return.
-    - name: servers-recover
-      when: seconds() >= 5100.0
-      within: 5m
+    - name: vault-stays-open
+      description: At least one of Vault's three servers is unsealed.
+      always: sum(gauge('vault_sealed')) < 3
+    # Ten times the 2 ms a second that the shippers of a workload usually take.
+    - name: shippers-stay-calm
+      severity: warn
+      always: sum(rate('shipper_cpu_nanoseconds_total', '10s')) < 2e7 * ($(quiet) + $(chatty))
+    - name: nodes-stay-ready
+      severity: warn
+      always: orElse(gauge('kubernetes_nodes_ready{host="development-control"}'), $(nodes)) > 0.85 * $(nodes)
+    - name: workloads-stay
+      description: Kubernetes replaces each workload at most once on average
+      always: total('scheduler_pods_bound_total') <= $(quiet) + $(chatty)
+    - name: production-stays
+      always: sum(gauge('kubernetes_service_endpoints{service="production"}')) > 0.75 * $(production)
+      for: 30m
+    - name: mesh-keeps-up
+      severity: warn
+      always: orElse(sum(increase('gossip_news_dropped_total', '1m')), 0) < 1000
+    - name: dead-stay-dead
+      severity: warn
+      always: total('gossip_resurrections_total{entry="consul"}') < 100
+    - name: consul-answers
+      always: orElse(quantile(0.99, 'vault_storage_seconds', '1m'), 0) < 10
+    - name: deployments-succeed
+      always: orElse(sum(increase('deployments_failed_total', '10m')), 0) < 20   # of some 40
+    - name: new-key-cures
+      description: The Consul servers know only members with the key.
+      when: event('encrypt-others')
+      within: 1m
       holdsFor: 5m
-      eventually: "orElse(sum(increase('gossip_news_total{entry=\"consul\",state=\"alive\"}', '1m')), 0.0) < 10.0"
-    # Vault always has an active server, which holds a lock in Consul.
-    - {name: vault-serves, always: "sum(gauge('vault_active')) >= 1"}
-    # Fewer than 3 deployments fail in 5 minutes, of some 20.
-    - {name: deployments-succeed, always: "orElse(sum(increase('deployments_failed_total', '5m')), 0.0) < 3.0"}
+      eventually: max(gauge('gossip_members_known{entry="consul"}')) <= 6 + $(others)
+    - name: deployments-recover
+      when: event('unseal')
+      within: 15m
+      holdsFor: 10m
+      eventually: orElse(sum(increase('deployments_failed_total', '10m')), 0) <= 2
+
+  # The post-mortem has no times of day, only an order of events within "several hours".
+  timeline:
+    - name: kafka-cut-off
+      clock: +0s
+      given: event('network-upgrade')
+    - &that-night
+      name: nodes-unhealthy
+      clock: +4h
+      tolerance: 4h
+      emergent: event('node-not-ready')
+    - <<: *that-night
+      name: workloads-move
+      follows: nodes-unhealthy
+      emergent: event('node-evicted')
+    - <<: *that-night
+      name: vault-seals-itself
+      follows: workloads-move
+      emergent: event('vault-sealed')
 
   measurements:
-    deployments_failed: "sum(total('deployments_failed_total'))"
-    workloads_moved: "total('scheduler_pods_bound_total')"   # pods bound to a node after the warm-up
-    members: "max(gauge('gossip_members{entry=\"consul\"}'))"
+    pods_created: total('scheduler_pods_bound_total')   # with those of the redeployment
+    pods_never_started: orElse(sum(total('kubelet_pods_ended_total{started!="program"}')), 0)
+    production_pods_lost: orElse(sum(total('kubelet_pods_ended_total{service="production"}')), 0)
+    resurrections: total('gossip_resurrections_total{entry="consul"}')
+    metrics_lost: sum(total('shipper_lines_dropped_total'))
+    deployments_failed: orElse(sum(total('deployments_failed_total')), 0)
 
   mitigations:
-    - {name: no-flapping, description: "control: the network to Kafka stays up", set: {configuration.flapping: false}}
+    - name: no-flapping
+      description: "Control: the network to Kafka stays up."
+      set: {configuration.flapping: false}
+    - name: small-clusters
+      description: This is one of ten small clusters, which evict nobody while 55 % or more of their nodes are not ready.
+      set:
+        configuration.eviction: {by: pods}
     - name: sparse
-      description: "10 workloads a node instead of 25"
+      description: A node has 8 workloads, as in production, not 25.
+      set: {configuration.nodes: 25}
+    - name: one-cluster
+      description: Production runs on the cluster of development, which gets a node more.
       set:
-        configuration.pods: 80
-        configuration.others: 192
-        configuration.podsAtFirst: 80
-        method.grow-1.enabled: false
-        method.grow-2.enabled: false
-        method.grow-3.enabled: false
-    - name: default-eviction
-      description: "nodes have 5 minutes to become ready again"
-      set: {configuration.podEvictionTimeout: 5m}
-    - name: small-cluster
-      description: "Kubernetes evicts nobody while 55 % of the nodes are not ready"
-      set: {configuration.largeCluster: 50}
-    - name: patient-shippers
-      description: "shippers reconnect one after the other"
-      set: {configuration.shipperBackoff: 45s}
+        configuration.nodes: 9
+        topology.production.enabled: false
+        topology.development.deployments.production.replicas: $(production)
+    - name: two-daemons
+      description: Nodes are half as large, and development has twice as many, each with its container daemon.
+      set: {configuration.nodes: 16, configuration.cores: 8}
     - name: log-files
-      description: "shippers read log files themselves, without the container daemon"
+      description: Shippers read log files, without the container daemon.
       set: {configuration.readLine: 0s}
-    - name: larger-daemon
-      description: "the container daemon has twice the threads"
-      set: {configuration.daemonThreads: 8}
     - name: shared-shippers
-      description: "one shipper of logs and one of metrics on each node, which read log files without the container daemon"
+      description: Each node of development has one shipper of metrics, and one that reads all log files.
       set:
-        configuration.sharedShippers: true
-        topology.cluster.deployments.shop.sidecars:
-          - {consul: consul, services: [shop/web], waits: $(agentWaits), leaves: $(agentLeaves), gossip: {handoff: $(handoff), snapshot: $(podSnapshot)}}
-    - {name: agent-last, description: "workloads start before their agents", set: {configuration.agentWaits: true}}
-    - {name: graceful-leave, description: "agents tell the mesh that they leave", set: {configuration.agentLeaves: true}}
+        configuration.shippers: 0%
+        topology.node-logs.enabled: true
+        topology.node-metrics.enabled: true
+    - name: jitter
+      description: Log shippers wait for 30 to 90 seconds before they reconnect.
+      set: {configuration.shipperBackoff: 1m, configuration.shipperJitter: 50%}
+    - name: agent-last
+      description: Workloads start before their agents.
+      set: {configuration.agentWaits: true}
+    - name: graceful-leave
+      description: Agents tell the mesh that they leave.
+      set: {configuration.agentLeaves: true}
+    - name: encrypted-before
+      description: The mesh has the key from the start, so that operators only restart Consul.
+      set:
+        configuration.encryption: {key: second}
+    - name: alive-first
+      description: "Consul 1.2.3: agents apply news of live members first, and the newest first."
+      set:
+        configuration.handoff: {capacity: 102}
+    - name: background-snapshot
+      description: "Consul 1.2.3: news do not wait for the file of members."
+      set: {configuration.inlineSnapshot: false}
+    - name: exchange-limit
+      description: "Consul 1.2.3: servers limit the exchanges of tables at a time."
+      set: {configuration.maxExchanges: 64}
     - name: consul-1.2.3
-      description: "agents of the version that copes with large pools"
-      set:
-        configuration.handoff: {}
-        configuration.snapshot: {}
-        configuration.podSnapshot: {}
-        configuration.maxExchanges: 13
-    - name: encryption
-      description: "members without the key are shut out from 80m on"
-      set: {configuration.encrypted: true}
+      description: All three changes of Consul 1.2.3.
+      combine: [alive-first, background-snapshot, exchange-limit]
+    - name: vault-retries
+      description: Vault gives back its lock after a failed read, and does not seal itself.
+      set: {topology.vault.onReloadError: retry}
 
+  # Chance decides whether 8 nodes cascade; if they do not, operators have nothing to cure.
   expect:
-    # Chance decides. Measured: 16 seeds of the base, 10 of agent-last, 6 of shared-shippers.
-    base:
-      workloads-stay: {violatedIn: [0.65, 1]}
-      mesh-keeps-up: {violatedIn: [0.4, 1]}
-      servers-recover: {violatedIn: [0.1, 1]}
-      vault-serves: {violatedIn: [0.5, 1]}
-      deployments-succeed: {violatedIn: [0.3, 1]}
-    no-flapping: {"*": holds}
-    sparse: {"*": holds}
-    default-eviction: {"*": holds}
-    small-cluster: {"*": {violatedIn: [0, 0.8]}}
-    patient-shippers: {"*": {violatedIn: [0, 0.9]}}
-    log-files: {"*": holds}
-    larger-daemon: {"*": holds}
-    shared-shippers: {"*": {violatedIn: [0, 0.65]}}
+    base: &outage
+      "*": any
+      shippers-stay-calm: violated
+      nodes-stay-ready: violated
+      workloads-stay: {violatedIn: [0.6, 1]}
+      production-stays: holds
+      mesh-keeps-up: {violatedIn: [0.6, 1]}
+      dead-stay-dead: {violatedIn: [0.4, 1]}
+      consul-answers: {violatedIn: [0.5, 1]}
+      vault-stays-open: {violatedIn: [0.4, 1]}
+      deployments-succeed: {violatedIn: [0.4, 1]}
+    no-flapping: {"*": holds, new-key-cures: any, deployments-recover: any}
+    log-files: &no-cascade
+      "*": holds
+      shippers-stay-calm: violated
+      new-key-cures: any
+      deployments-recover: any
+    shared-shippers: *no-cascade
+    sparse: {<<: *no-cascade, nodes-stay-ready: any}
+    two-daemons:
+      "*": any
+      workloads-stay: {violatedIn: [0, 0.3]}
+      vault-stays-open: {violatedIn: [0, 0.3]}
     agent-last:
-      workloads-stay: {violatedIn: [0.65, 1]}
-      mesh-keeps-up: {violatedIn: [0, 0.6]}
-      servers-recover: any
-      vault-serves: {violatedIn: [0, 0.35]}
-      deployments-succeed: {violatedIn: [0, 0.35]}
-    graceful-leave: {"*": any}
-    consul-1.2.3:
-      workloads-stay: violated
-      mesh-keeps-up: holds
-      servers-recover: {violatedIn: [0.3, 1]}
-      vault-serves: {violatedIn: [0.4, 1]}
-      deployments-succeed: {violatedIn: [0.1, 1]}
-    encryption:
-      workloads-stay: violated
-      mesh-keeps-up: {violatedIn: [0.4, 1]}
-      servers-recover: holds
-      vault-serves: {violatedIn: [0.5, 1]}
-      deployments-succeed: {violatedIn: [0.2, 1]}
+      "*": any
+      workloads-stay: {violatedIn: [0.6, 1]}
+      dead-stay-dead: {violatedIn: [0, 0.3]}
+      vault-stays-open: {violatedIn: [0, 0.3]}
+    one-cluster: {<<: *outage, production-stays: {violatedIn: [0.4, 1]}}
+    small-clusters:
+      "*": any
+      workloads-stay: {violatedIn: [0.3, 1]}
+    jitter: *outage
+    graceful-leave:
+      "*": any
+      dead-stay-dead: {violatedIn: [0.3, 1]}
+    encrypted-before: *outage
+    alive-first: *outage
+    exchange-limit: *outage
+    background-snapshot: &no-ghosts
+      <<: *outage
+      mesh-keeps-up: {violatedIn: [0, 0.3]}
+      dead-stay-dead: {violatedIn: [0, 0.3]}
+    consul-1.2.3: *no-ghosts
+    vault-retries: {<<: *outage, vault-stays-open: holds, deployments-succeed: any}

@@ -15,7 +15,7 @@ spec:
   configuration:
     pods: 100
     others: 300
-    # Consul before 1.2.3, with the room and the slowness that gossip-poisoning explains.
+    # Consul before 1.2.3, with a tenth of the room and ten times slower, for a tenth of the members.
     handoff: {capacity: 102, priority: false, newestFirst: false}
     snapshot: {inline: true, capacity: 102, limitBytes: 13107, rewrite: 150ms}
 

@@ -54,7 +54,13 @@ class ShippedScenariosScenarioTest {
       return Overrides.set("duration=5m10s", "configuration.pods=20", "configuration.others=20");
     }
     if (file.endsWith("gossip-poisoning.yaml")) {
-      return Overrides.set("duration=5m10s", "configuration.pods=40", "configuration.others=5");
+      return Overrides.set(
+          "duration=5m10s",
+          "configuration.quiet=10",
+          "configuration.chatty=2",
+          "configuration.production=2",
+          "configuration.others=5",
+          "topology.vault.leases=100");
     }
     if (file.getFileName().toString().matches("(gossip|lifeguard)-.*")) {
       return Overrides.set("duration=5m10s", "configuration.members=30");

@@ -5,60 +5,129 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.JournalEntry;
 import dev.cascade.run.RunResult;
+import dev.cascade.run.Verdict;
 import dev.cascade.scenario.ModelCatalog;
 import dev.cascade.scenario.Overrides;
+import dev.cascade.scenario.ScenarioFile;
 import dev.cascade.scenario.ScenarioReader;
 import dev.cascade.scenario.ScenarioSource;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** The first hour of {@code config/scenarios/gossip-poisoning.yaml}. */
+/** One run of {@code config/scenarios/gossip-poisoning.yaml}, from the trigger to the recovery. */
 class GossipPoisoningScenarioTest {
-  private static final Path FILE = Path.of("..", "config", "scenarios", "gossip-poisoning.yaml");
-  private static final double NETWORK_RETURNS = 30 * 60;
-  private static final double EVICTION_TIMEOUT = 60;
+  private static final Path CONFIG = Path.of("..", "config");
+  private static final String REPEAT = "./cascade run gossip-poisoning --seed 1";
+  private static final double NETWORK_RETURNS = 60 * 60;
+  private static final double EVICTION_TIMEOUT = 5 * 60;
 
   /** The controller sees a node's state at its next look, at most this late. */
   private static final double MONITOR_PERIOD = 5;
 
-  private static RunResult run(String... mitigations) {
-    return Emulation.of(
-            new ScenarioReader(ModelCatalog.load())
-                .read(ScenarioSource.file(FILE), Overrides.set("duration=60m", "seed=1"))
-                .scenario(List.of(mitigations)))
-        .run();
+  private static Emulation run;
+  private static RunResult result;
+
+  private static ScenarioFile read(Overrides overrides) {
+    return new ScenarioReader(ModelCatalog.load())
+        .read(ScenarioSource.file(CONFIG.resolve("scenarios/gossip-poisoning.yaml")), overrides);
+  }
+
+  @BeforeAll
+  static void runOnce() {
+    run = Emulation.of(read(Overrides.NONE), List.of(), 1).start();
+    result = run.runToEnd();
+  }
+
+  @AfterAll
+  static void close() {
+    run.close();
+  }
+
+  private static List<Double> times(String name) {
+    return result.recording().journal().stream()
+        .filter(entry -> entry.name().equals(name))
+        .map(entry -> entry.timeNanos() / 1e9)
+        .toList();
   }
 
   @Test
-  void nodesLoseTheirWorkloadsAfterTheirDaemonWasSilentForAMinute() {
+  void theFailureSpreadsFromShippersOverNodesAndTheMeshToVault() {
+    assertThat(
+            List.of("shippers-stay-calm", "nodes-stay-ready", "mesh-keeps-up", "vault-stays-open"))
+        .as(REPEAT)
+        .map(name -> result.property(name).result().firstViolation())
+        .doesNotContainNull()
+        .isSorted();
+    assertThat(result.property("dead-stay-dead").result().firstViolation()).as(REPEAT).isNotNull();
+    assertThat(result.verdict()).as(REPEAT).isEqualTo(Verdict.PASS);
+  }
+
+  @Test
+  void nodesLoseTheirWorkloadsAfterTheirDaemonWasSilentForFiveMinutes() {
     Map<String, Double> notReadySince = new TreeMap<>();
-    Map<String, Double> readyAgainSince = new TreeMap<>();
-    int evicted = 0;
-    for (JournalEntry entry : run().recording().journal()) {
+    for (JournalEntry entry : result.recording().journal()) {
       double seconds = entry.timeNanos() / 1e9;
       String node = entry.fields().get("node");
-      switch (entry.name()) {
-        case "node-not-ready" -> {
-          assertThat(seconds).as("./cascade run gossip-poisoning").isGreaterThan(NETWORK_RETURNS);
-          notReadySince.put(node, seconds);
-          readyAgainSince.remove(node);
-        }
-        case "node-ready" -> readyAgainSince.put(node, seconds);
-        case "node-evicted" -> {
-          evicted++;
-          assertThat(notReadySince).containsKey(node);
-          assertThat(seconds - readyAgainSince.getOrDefault(node, seconds))
-              .as("what the controller has not seen yet")
-              .isLessThan(MONITOR_PERIOD);
-          assertThat(seconds - notReadySince.get(node))
-              .isGreaterThan(EVICTION_TIMEOUT - MONITOR_PERIOD);
-        }
-        default -> {}
+      if (entry.name().equals("node-not-ready")) {
+        assertThat(seconds).as(REPEAT).isGreaterThan(NETWORK_RETURNS);
+        notReadySince.put(node, seconds);
+      } else if (entry.name().equals("node-evicted")) {
+        assertThat(node).as("production is packed sparsely").startsWith("development");
+        assertThat(seconds - notReadySince.get(node))
+            .as(REPEAT)
+            .isGreaterThan(EVICTION_TIMEOUT - MONITOR_PERIOD);
       }
     }
-    assertThat(evicted).as("more than the eight nodes have: some fail again").isGreaterThan(8);
+    assertThat(times("node-evicted")).as("the eight nodes fail again").hasSizeGreaterThan(2 * 8);
+  }
+
+  @Test
+  void mostPodsEndWithNothingButTheirSidecars() {
+    assertThat(run.value("sum(total('kubelet_pods_ended_total{started=\"sidecars\"}'))"))
+        .as(REPEAT)
+        .isGreaterThan(run.value("sum(total('kubelet_pods_ended_total'))") / 2);
+  }
+
+  @Test
+  void noDeploymentSucceedsFromTheLastSealUntilOperatorsUnsealVault() {
+    List<Double> seals = times("vault-sealed");
+    assertThat(seals).as(REPEAT).hasSize(3);
+    double unsealed = times("vault-unsealed").get(3); // the first three open the run
+    double lastTokenUsed = seals.get(2) + 10 * 60;
+
+    assertThat(unsealed).as(REPEAT).isGreaterThan(lastTokenUsed);
+    assertThat(times("deployment-succeeded"))
+        .as(REPEAT)
+        .noneMatch(time -> time > lastTokenUsed && time < unsealed)
+        .anyMatch(time -> time > unsealed);
+  }
+
+  @Test
+  void afterTheRedeploymentTheMeshHasEveryWorkloadAndNoGhost() {
+    assertThat(result.property("new-key-cures").word()).as(REPEAT).isEqualTo("holds");
+    assertThat(result.property("deployments-recover").word()).as(REPEAT).isEqualTo("holds");
+    assertThat(run.value("max(gauge('gossip_members{entry=\"consul\"}'))"))
+        .as(REPEAT)
+        .isEqualTo(200 + 24 + 3 + 3);
+  }
+
+  @Test
+  void theFullSizeHas2000WorkloadsAndTheSameMesh() {
+    ScenarioSource full = ScenarioSource.file(CONFIG.resolve("values/gossip-poisoning-full.yaml"));
+    ScenarioFile file = read(new Overrides(List.of(full), List.of("duration=5m10s")));
+    try (Emulation large = Emulation.of(file.scenario()).start()) {
+      large.runToEnd();
+
+      assertThat(
+              large.value(
+                  "sum(gauge('kubernetes_service_endpoints{host=\"development-control\"}'))"))
+          .isEqualTo(2000);
+      assertThat(large.value("max(gauge('gossip_members{entry=\"consul\"}'))")).isEqualTo(230);
+    }
   }
 }
