@@ -176,7 +176,7 @@ public final class CascadeMain implements Callable<Integer> {
       return parse.apply(text);
     } catch (NumberFormatException wrong) {
       throw new CommandLine.TypeConversionException(
-          "(%s) is not a whole number, or too large.".formatted(text));
+          "(%s) is not a whole number, or it is too large.".formatted(text));
     }
   }
 

@@ -123,6 +123,7 @@ final class WhyCommand implements Callable<Integer> {
       for (int number : why.path()) {
         wrap(out, "    → " + WhyWords.of(why.steps().get(number - 1).kind()), 8);
       }
+      wrap(out, "    → " + why.property().name() + " is violated", 8);
       out.add("");
     }
     out.add("  " + paint.bold("HOW IT CAME") + "  " + paint.dim("(before → since)"));

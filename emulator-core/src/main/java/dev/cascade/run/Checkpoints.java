@@ -90,7 +90,7 @@ public final class Checkpoints {
     DataInputStream data = new DataInputStream(new GZIPInputStream(in));
     String magic = data.readUTF();
     if (!magic.equals(MAGIC) && !magic.equals(MAGIC_2)) {
-      throw new IOException("This is not a file of checkpoints, or of another version.");
+      throw new IOException("This is not a file of checkpoints, or it is from another version.");
     }
     List<String> hosts = new ArrayList<>();
     int hostCount = data.readInt();

@@ -105,7 +105,7 @@ public final class Forms {
   /** What the step {@code configure} needs. */
   public record Configure(
       @JsonPropertyDescription(
-              "Topology entry or load to configure, optionally limited to some of its hosts.")
+              "Topology entry, load or host to configure; zones and mode choose among the hosts.")
           Target target,
       @JsonPropertyDescription(
               "New values by their path in the configuration, such as queue.capacity: 50.")
@@ -116,7 +116,7 @@ public final class Forms {
     public Configure {
       if (target.name() == null || target.process() != null) {
         throw new IllegalArgumentException(
-            "The target must be an entry of the topology or a load, whose hosts start again.");
+            "The target must be an entry of the topology, a load or a host, not a process.");
       }
     }
   }

@@ -81,7 +81,6 @@ final class Monitor extends HttpChecker<Monitor.CheckDue, Monitor.Checked> {
 
   @Override
   protected Behavior<Command> onResult(Checked checked) {
-
     Alarm alarm = alarms.get(checked.target());
     if (alarm.checked(checked.succeeded())) {
       firingNow += alarm.firing() ? 1 : -1;

@@ -47,7 +47,8 @@ final class ClusterDocumentation {
             "group"),
         MetricInfo.counter(
             "kubelet_pods_ended_total",
-            "Deleted pods that ended, by what had started: nothing, sidecars alone, or the program.",
+            "Deleted pods that ended, by how far they had started: nothing, sidecars, or a program"
+                + " that listened.",
             "service",
             "started"),
         MetricInfo.counter(

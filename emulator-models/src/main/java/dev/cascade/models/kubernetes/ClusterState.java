@@ -249,7 +249,6 @@ final class ClusterState {
     for (Pod pod : pods.on(node)) {
       DeploymentConfig deployment = deployments.get(pod.deployment());
       if (!pod.terminating() && deployment != null) {
-
         specs.add(
             new PodSpec(
                 pod.name(),

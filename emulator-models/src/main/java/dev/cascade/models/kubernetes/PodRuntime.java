@@ -71,7 +71,6 @@ final class PodRuntime {
 
   /** Tells the daemon of a pod that has been running all along. */
   void adopt(LocalPod pod) {
-
     env.send(daemon, new ContainerDaemon.Running(pod.spec.processes()));
   }
 
