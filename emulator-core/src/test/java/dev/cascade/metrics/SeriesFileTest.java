@@ -84,7 +84,7 @@ class SeriesFileTest {
     assertThatThrownBy(() -> read(Arrays.copyOf(bytes, bytes.length - 1)))
         .hasMessageContaining("ends too early");
     bytes[5]++;
-    assertThatThrownBy(() -> read(bytes)).hasMessageContaining("no file of series");
+    assertThatThrownBy(() -> read(bytes)).hasMessageContaining("not a file of series");
   }
 
   private static SeriesStore read(byte[] bytes) {
