@@ -70,14 +70,21 @@ class GossipPoisoningScenarioTest {
   @Test
   void nodesLoseTheirWorkloadsAfterTheirDaemonWasSilentForFiveMinutes() {
     Map<String, Double> notReadySince = new TreeMap<>();
+    Map<String, Double> readyAgainSince = new TreeMap<>();
     for (JournalEntry entry : result.recording().journal()) {
       double seconds = entry.timeNanos() / 1e9;
       String node = entry.fields().get("node");
       if (entry.name().equals("node-not-ready")) {
         assertThat(seconds).as(REPEAT).isGreaterThan(NETWORK_RETURNS);
         notReadySince.put(node, seconds);
+        readyAgainSince.remove(node);
+      } else if (entry.name().equals("node-ready")) {
+        readyAgainSince.put(node, seconds);
       } else if (entry.name().equals("node-evicted")) {
         assertThat(node).as("production is packed sparsely").startsWith("development");
+        assertThat(seconds - readyAgainSince.getOrDefault(node, seconds))
+            .as("what the controller has not seen yet")
+            .isLessThan(MONITOR_PERIOD);
         assertThat(seconds - notReadySince.get(node))
             .as(REPEAT)
             .isGreaterThan(EVICTION_TIMEOUT - MONITOR_PERIOD);
