@@ -27,8 +27,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The one pass over what no single record can know: names that refer to others. It judges scenarios
- * from files and from Java alike.
+ * Checks the names that refer from one record to another, in scenarios from files and from Java
+ * alike.
  */
 final class ScenarioCheck {
   private static final Set<String> FAULTS = Variants.of(Fault.class).orElseThrow().types().keySet();
@@ -48,7 +48,7 @@ final class ScenarioCheck {
   /**
    * Prepares.
    *
-   * @param unread what is known of entries that could not be read
+   * @param unread names, zones and labels of entries that could not be read
    */
   ScenarioCheck(Scenario scenario, Unread unread, SourceLocations where, Problems problems) {
     this.scenario = scenario;
@@ -62,7 +62,7 @@ final class ScenarioCheck {
     this.labels.addAll(unread.labels());
   }
 
-  /** Tells which names are taken twice, or refer to nothing. */
+  /** Reports names that are taken twice, or refer to nothing. */
   void names() {
     checkTopology();
     checkLinks();
@@ -225,6 +225,7 @@ final class ScenarioCheck {
       } else if (step.deed() instanceof MethodStep.Configure configure) {
         checkTarget(configure.target(), section, step.name(), "target");
         checkConfigured(configure.entry(), where.of(section, step.name()));
+        checkHostExists(configure, where.of(section, step.name(), "target"));
       } else if (step.deed() instanceof MethodStep.Inject inject) {
         checkFault(inject.fault(), cuts, section, step.name());
       }
@@ -259,7 +260,18 @@ final class ScenarioCheck {
     }
   }
 
-  /** Whether the system would be one with an entry's later configuration. */
+  /** Only a warning: an autoscaler may launch the host before the step. */
+  private void checkHostExists(MethodStep.Configure configure, Location at) {
+    String name = configure.target().name();
+    if (name != null && !entries.contains(name) && !entryOfHost.containsKey(name)) {
+      problems.warn(
+          at,
+          "The host (%s) does not exist at the start; the step has no effect unless it is launched in time.%s"
+              .formatted(name, Suggestion.maybe(name, entryOfHost.keySet())));
+    }
+  }
+
+  /** Checks the topology as it is after a {@code configure} step. */
   private void checkConfigured(TopologyEntry<?> later, Location at) {
     List<TopologyEntry<?>> entries = new ArrayList<>();
     scenario
@@ -357,7 +369,7 @@ final class ScenarioCheck {
             .noneMatch(read -> read.name().equals(step));
   }
 
-  /** What the network cannot do to the two sides of a fault. */
+  /** Rejects sides of a fault that the network cannot express. */
   private void checkSides(Fault.OnLinks fault, String section, String step) {
     boolean ofLinks =
         !(fault instanceof Fault.Bandwidth narrow && narrow.where() == Fault.Narrowed.INTERFACE);
@@ -428,7 +440,7 @@ final class ScenarioCheck {
             });
   }
 
-  /** Tells which expressions do not compile, or name metrics and events that nobody declares. */
+  /** Reports expressions that do not compile, or name metrics and events that nobody declares. */
   void expressions(Vocabulary vocabulary) {
     for (PropertySpec property : scenario.properties()) {
       boolean isThreshold = where.has(Section.THRESHOLDS.key, property.name());

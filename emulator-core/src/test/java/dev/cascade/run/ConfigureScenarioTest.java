@@ -77,6 +77,17 @@ class ConfigureScenarioTest {
   }
 
   @Test
+  void aHostThatDoesNotExistGetsAWarning() {
+    String step = "method: [{name: x, at: 1s, action: configure, target: %s, set: {peers: a}}]";
+
+    assertThat(Stage.file(step.formatted("a-9")).warnings())
+        .singleElement()
+        .asString()
+        .contains("The host (a-9) does not exist");
+    assertThat(Stage.file(step.formatted("a-1")).warnings()).isEmpty();
+  }
+
+  @Test
   void mistakesAreReportedWithTheirPlace() {
     for (List<String> each :
         List.of(
