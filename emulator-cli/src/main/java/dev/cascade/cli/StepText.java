@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** What a step does, as a sentence without its verb: {@code pause server/server for 30s}. */
+/** Describes a step in one line: {@code pause server/server for 30s}. */
 final class StepText {
   private StepText() {}
 
@@ -27,7 +27,7 @@ final class StepText {
       return MethodStep.Configure.ACTION + " " + target(configure.target());
     }
     Fault fault = ((MethodStep.Inject) step.deed()).fault();
-    return fault.getClass().getSimpleName().toLowerCase(Locale.ROOT) + rest((Record) fault);
+    return fault.action() + rest((Record) fault);
   }
 
   private static String rest(Record deed) {

@@ -4,20 +4,29 @@ import static dev.cascade.fault.FaultDocs.AGAINST;
 import static dev.cascade.fault.FaultDocs.DIRECTION;
 import static dev.cascade.fault.FaultDocs.DURATION;
 import static dev.cascade.fault.FaultDocs.TARGET;
+import static dev.cascade.fault.FaultText.ends;
+import static dev.cascade.fault.FaultText.hosts;
+import static dev.cascade.fault.FaultText.number;
+import static dev.cascade.fault.FaultText.share;
+import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.annotation.JsonClassDescription;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import dev.cascade.network.LinkFault;
 import dev.cascade.node.Ratio;
 import dev.cascade.random.DurationText;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A change to hosts, processes or links, as a value: what a step of the method names as its {@code
- * action}. The step's own further keys are the fault's.
+ * A change to hosts, processes or links. A step of the method names it as its {@code action}; the
+ * step's other keys are the fault's components.
+ *
+ * <p>A fault is defined here alone: a record with its keys, checks, effects and description, and
+ * its name in the list below.
  *
  * <p>A fault of hardware or links (cpu, clock, disk, bandwidth, partition …) holds until it is
  * healed or its duration is over, over crashes and boots of the host, too. A pause is a state of
@@ -41,49 +50,36 @@ import org.jspecify.annotations.Nullable;
   @JsonSubTypes.Type(value = Fault.Disk.class, name = "disk"),
 })
 public sealed interface Fault {
-  /**
-   * One method for each fault: whoever does something with all of them implements this, and the
-   * compiler names the places that a new fault needs.
-   */
-  interface Cases<T> {
-    T crash(Crash fault);
+  /** Applies the fault's effects. */
+  void inject(Injector injector);
 
-    T restart(Restart fault);
+  /** Describes the fault in the past tense, for reports: {@code took 2 cores of database}. */
+  String describe();
 
-    T pause(Pause fault);
-
-    T resume(Resume fault);
-
-    T partition(Partition fault);
-
-    T heal(Heal fault);
-
-    T latency(Latency fault);
-
-    T loss(Loss fault);
-
-    T duplicate(Duplicate fault);
-
-    T bandwidth(Bandwidth fault);
-
-    T cpu(Cpu fault);
-
-    T clock(Clock fault);
-
-    T disk(Disk fault);
+  /** Whether it ends other faults, so that reports do not blame an outage on it. */
+  default boolean repairs() {
+    return false;
   }
 
-  /** Calls the method of this fault. */
-  <T> T in(Cases<T> cases);
+  /** The fault's name in scenario files and journals. */
+  default String action() {
+    for (JsonSubTypes.Type type : Fault.class.getAnnotation(JsonSubTypes.class).value()) {
+      if (type.value() == getClass()) {
+        return type.name();
+      }
+    }
+    throw new IllegalStateException(
+        getClass().getSimpleName() + " has no name. Maybe add it to @JsonSubTypes of Fault?");
+  }
 
-  /** After this time it is undone; never if absent. */
+  /** Time after which the fault is undone; never if absent. */
   default @Nullable Duration duration() {
     return null;
   }
 
   /** A fault of hosts or of their processes. */
   sealed interface OnHosts extends Fault {
-    /** What it is done to. */
+    /** The affected hosts or processes. */
     Target target();
   }
 
@@ -95,11 +91,10 @@ public sealed interface Fault {
     /** The other end; all hosts that the target leaves out if absent. */
     @Nullable Target against();
 
-    /** Which messages it strikes, as seen from the target. */
+    /** Direction of the affected messages, as seen from the target. */
     Direction direction();
   }
 
-  /** Stops hosts or processes at once: what they held in memory is lost. */
   @JsonClassDescription("Stops hosts or processes at once: what they held in memory is lost.")
   record Crash(
       @JsonPropertyDescription(TARGET) Target target,
@@ -112,24 +107,38 @@ public sealed interface Fault {
     }
 
     @Override
-    public <T> T in(Cases<T> cases) {
-      return cases.crash(this);
+    public void inject(Injector injector) {
+      injector.crash(target);
+    }
+
+    @Override
+    public String describe() {
+      return "crashed " + hosts(target);
     }
   }
 
-  /** Starts crashed hosts or processes, and crashes and starts those that run. */
   @JsonClassDescription("Starts crashed hosts or processes; crashes and starts those that run.")
   record Restart(@JsonPropertyDescription(TARGET) Target target) implements OnHosts {
     @Override
-    public <T> T in(Cases<T> cases) {
-      return cases.restart(this);
+    public void inject(Injector injector) {
+      injector.restart(target);
+    }
+
+    @Override
+    public String describe() {
+      return "restarted " + hosts(target);
+    }
+
+    @Override
+    public boolean repairs() {
+      return true;
     }
   }
 
   /**
    * Freezes hosts or processes with their children: they keep their state and do nothing, as under
    * SIGSTOP. Timers go on: what fires meanwhile waits in the mailbox, a periodic one as often as it
-   * fired. What a network interface holds is still sent.
+   * fired. Messages queued in a network interface are still sent.
    */
   @JsonClassDescription("Freezes hosts or processes: they keep their state and do nothing.")
   record Pause(
@@ -141,21 +150,34 @@ public sealed interface Fault {
     }
 
     @Override
-    public <T> T in(Cases<T> cases) {
-      return cases.pause(this);
+    public void inject(Injector injector) {
+      injector.pause(target);
+    }
+
+    @Override
+    public String describe() {
+      return "paused " + hosts(target);
     }
   }
 
-  /** Lets what was paused go on. */
   @JsonClassDescription("Lets paused hosts or processes go on.")
   record Resume(@JsonPropertyDescription(TARGET) Target target) implements OnHosts {
     @Override
-    public <T> T in(Cases<T> cases) {
-      return cases.resume(this);
+    public void inject(Injector injector) {
+      injector.resume(target);
+    }
+
+    @Override
+    public String describe() {
+      return "resumed " + hosts(target);
+    }
+
+    @Override
+    public boolean repairs() {
+      return true;
     }
   }
 
-  /** Cuts the links between two sides. */
   @JsonClassDescription("Cuts the links between the target and the others.")
   record Partition(
       @JsonPropertyDescription(TARGET) Target target,
@@ -174,12 +196,18 @@ public sealed interface Fault {
     }
 
     @Override
-    public <T> T in(Cases<T> cases) {
-      return cases.partition(this);
+    public void inject(Injector injector) {
+      injector.impairLinks(
+          this, cut == Cut.REFUSE ? new LinkFault.Reject() : new LinkFault.Swallow());
+    }
+
+    @Override
+    public String describe() {
+      return (against == null ? "cut off " : "cut the links between ") + ends(this);
     }
   }
 
-  /** What a cut link does with a message. */
+  /** Handling of a message on a cut link. */
   enum Cut {
     /** It vanishes, as in a black hole: requests time out. */
     SWALLOW,
@@ -187,7 +215,6 @@ public sealed interface Fault {
     REFUSE
   }
 
-  /** Mends the cuts of one step, or of all. */
   @JsonClassDescription("Mends the cut of one partition step, or all cuts.")
   record Heal(
       @JsonPropertyDescription(
@@ -195,12 +222,21 @@ public sealed interface Fault {
           @Nullable String step)
       implements Fault {
     @Override
-    public <T> T in(Cases<T> cases) {
-      return cases.heal(this);
+    public void inject(Injector injector) {
+      injector.mendCuts(step);
+    }
+
+    @Override
+    public String describe() {
+      return step == null ? "mended all links" : "mended the links cut by " + step;
+    }
+
+    @Override
+    public boolean repairs() {
+      return true;
     }
   }
 
-  /** Adds to the latency of links. */
   @JsonClassDescription("Adds latency to the links between the target and the others.")
   record Latency(
       @JsonPropertyDescription(TARGET) Target target,
@@ -217,12 +253,7 @@ public sealed interface Fault {
       requireHosts("target", target);
       requireHosts("against", against);
       requireDuration(duration);
-      if (latency.isNegative() || latency.isZero()) {
-        throw new IllegalArgumentException(
-            "The latency ("
-                + DurationText.format(latency)
-                + ") that a fault adds must be positive.");
-      }
+      requireLatency(latency);
       if (jitter.compareTo(latency) > 0) {
         throw new IllegalArgumentException(
             "The jitter ("
@@ -234,12 +265,16 @@ public sealed interface Fault {
     }
 
     @Override
-    public <T> T in(Cases<T> cases) {
-      return cases.latency(this);
+    public void inject(Injector injector) {
+      injector.impairLinks(this, new LinkFault.Delay(latency, jitter));
+    }
+
+    @Override
+    public String describe() {
+      return "delayed messages of %s by %s".formatted(ends(this), DurationText.brief(latency));
     }
   }
 
-  /** Loses messages on links, beside what the links lose by themselves. */
   @JsonClassDescription("Loses messages between the target and the others.")
   record Loss(
       @JsonPropertyDescription(TARGET) Target target,
@@ -257,12 +292,16 @@ public sealed interface Fault {
     }
 
     @Override
-    public <T> T in(Cases<T> cases) {
-      return cases.loss(this);
+    public void inject(Injector injector) {
+      injector.impairLinks(this, new LinkFault.Loss(loss.value()));
+    }
+
+    @Override
+    public String describe() {
+      return "lost %s of the messages of %s".formatted(share(loss), ends(this));
     }
   }
 
-  /** Delivers messages twice. */
   @JsonClassDescription(
       "Delivers datagrams between the target and the others twice; what comes by connection, comes once.")
   record Duplicate(
@@ -279,12 +318,17 @@ public sealed interface Fault {
     }
 
     @Override
-    public <T> T in(Cases<T> cases) {
-      return cases.duplicate(this);
+    public void inject(Injector injector) {
+      injector.impairLinks(this, new LinkFault.Duplicate(duplicate.value()));
+    }
+
+    @Override
+    public String describe() {
+      return "duplicated messages of " + ends(this);
     }
   }
 
-  /** Narrows links, or what they start from: what does not fit waits at the sender. */
+  /** Excess messages wait at the sender. */
   @JsonClassDescription("Narrows the links between the target and the others.")
   record Bandwidth(
       @JsonPropertyDescription(TARGET) Target target,
@@ -310,20 +354,33 @@ public sealed interface Fault {
     }
 
     @Override
-    public <T> T in(Cases<T> cases) {
-      return cases.bandwidth(this);
+    public void inject(Injector injector) {
+      if (where == Narrowed.LINKS) {
+        injector.impairLinks(this, new LinkFault.Narrow(bandwidth.bytesPerSecond()));
+        return;
+      }
+      if (direction != Direction.TO) {
+        injector.narrowInterfaces(target, bandwidth.bytesPerSecond());
+      }
+      if (direction != Direction.FROM && against != null) {
+        injector.narrowInterfaces(against, bandwidth.bytesPerSecond());
+      }
+    }
+
+    @Override
+    public String describe() {
+      return "narrowed the links of " + ends(this);
     }
   }
 
-  /** What has a bandwidth. */
+  /** The bottleneck that a bandwidth fault narrows. */
   enum Narrowed {
     /** Each link between two hosts, one way. */
     LINKS,
-    /** The network interface of each host that sends, to whomever. */
+    /** The network interface of each sender, for all its receivers. */
     INTERFACE
   }
 
-  /** Takes cores away from hosts, as a noisy neighbour does. */
   @JsonClassDescription("Takes CPU away from hosts, as a noisy neighbour does.")
   record Cpu(
       @JsonPropertyDescription(TARGET) Target target,
@@ -348,12 +405,21 @@ public sealed interface Fault {
     }
 
     @Override
-    public <T> T in(Cases<T> cases) {
-      return cases.cpu(this);
+    public void inject(Injector injector) {
+      injector.takeCores(
+          target, all -> percent == null ? requireNonNull(cores) : percent.value() * all);
+    }
+
+    @Override
+    public String describe() {
+      String taken =
+          percent == null
+              ? number(requireNonNull(cores)) + " cores"
+              : share(percent) + " of the CPU";
+      return "took %s of %s".formatted(taken, hosts(target));
     }
   }
 
-  /** Sets the clocks of hosts wrong. */
   @JsonClassDescription("Sets the clocks of hosts wrong.")
   record Clock(
       @JsonPropertyDescription(TARGET) Target target,
@@ -367,8 +433,14 @@ public sealed interface Fault {
     }
 
     @Override
-    public <T> T in(Cases<T> cases) {
-      return cases.clock(this);
+    public void inject(Injector injector) {
+      injector.skewClocks(target, offset.value());
+    }
+
+    @Override
+    public String describe() {
+      return "set the clock of %s wrong by %s"
+          .formatted(hosts(target), DurationText.brief(offset.value()));
     }
   }
 
@@ -383,17 +455,17 @@ public sealed interface Fault {
     public Disk {
       requireHosts("target", target);
       requireDuration(duration);
-      if (latency.isNegative() || latency.isZero()) {
-        throw new IllegalArgumentException(
-            "The latency ("
-                + DurationText.format(latency)
-                + ") that a fault adds must be positive. Maybe 1s?");
-      }
+      requireLatency(latency);
     }
 
     @Override
-    public <T> T in(Cases<T> cases) {
-      return cases.disk(this);
+    public void inject(Injector injector) {
+      injector.slowDisks(target, latency);
+    }
+
+    @Override
+    public String describe() {
+      return "slowed the disk of %s by %s".formatted(hosts(target), DurationText.brief(latency));
     }
   }
 
@@ -403,6 +475,14 @@ public sealed interface Fault {
           "The duration ("
               + DurationText.format(duration)
               + ") of a fault must be positive. Maybe leave it out, if it is to last?");
+    }
+  }
+
+  private static void requireLatency(Duration latency) {
+    if (latency.isNegative() || latency.isZero()) {
+      throw new IllegalArgumentException(
+          "The latency (%s) that a fault adds must be positive. Maybe 1s?"
+              .formatted(DurationText.format(latency)));
     }
   }
 

@@ -15,8 +15,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which hosts or processes something is done to: first those that match, then as many of them as
- * the mode says. In files a plain name stands for all that bear it.
+ * Selects hosts or processes: filters them, then draws as many as the mode says. In files a plain
+ * name selects all that have it.
  */
 @RecordBuilder
 public record Target(

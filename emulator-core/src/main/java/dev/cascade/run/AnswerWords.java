@@ -1,6 +1,6 @@
 package dev.cascade.run;
 
-import dev.cascade.fault.Fault;
+import dev.cascade.fault.FaultText;
 import dev.cascade.property.PropertySpec;
 import dev.cascade.property.Result;
 import dev.cascade.property.analysis.Claim;
@@ -201,11 +201,7 @@ final class AnswerWords {
     return MetricVocabulary.steps(result.scenario()).stream()
         .filter(step -> step.name().equals(name))
         .noneMatch(
-            step ->
-                step.deed() instanceof MethodStep.Inject inject
-                    && !(inject.fault() instanceof Fault.Restart
-                        || inject.fault() instanceof Fault.Resume
-                        || inject.fault() instanceof Fault.Heal));
+            step -> step.deed() instanceof MethodStep.Inject inject && !inject.fault().repairs());
   }
 
   // ---- what was violated
@@ -269,7 +265,7 @@ final class AnswerWords {
     if (percent > 99.5) {
       return "nearly all";
     }
-    return percent < 1 ? DeedWords.number(percent) + " %" : Math.round(percent) + " %";
+    return percent < 1 ? FaultText.number(percent) + " %" : Math.round(percent) + " %";
   }
 
   private static String end(Duration to, boolean lastsToEnd) {

@@ -24,20 +24,21 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The timeline of a run: faults and operators act while the world rests, each exactly at its
+ * The timeline of a run: faults and operators act while the engine is stopped, each exactly at its
  * virtual time. An operator looks at every tick, like somebody in front of a dashboard, and acts
  * once.
  */
 final class Method {
-  /** Names in the journal for what a step struck; the rest is a number. */
-  private static final int STRUCK_SHOWN = 12;
+  /** The journal lists this many affected names, then only their count. */
+  private static final int AFFECTED_SHOWN = 12;
 
   private static final int ROLLBACKS = 1 << 30;
 
   private Scenario scenario;
   private final Engine engine;
   private final Targets targets;
-  private final Faults faults;
+  private final Blueprint blueprint;
+  private final HostFaults hostFaults;
   private final RunJournal journal;
   private final Consumer<Occurrence> events;
   private final Agenda agenda = new Agenda();
@@ -55,7 +56,8 @@ final class Method {
     this.scenario = scenario;
     this.engine = engine;
     this.targets = new Targets(engine, scenario);
-    this.faults = new Faults(engine, targets, blueprint);
+    this.blueprint = blueprint;
+    this.hostFaults = new HostFaults(engine, blueprint);
     this.journal = journal;
     this.events = events;
     Vocabulary vocabulary = MetricVocabulary.vocabulary(scenario);
@@ -125,17 +127,17 @@ final class Method {
         && !(step.deed() instanceof MethodStep.Configure);
   }
 
-  /** What an operator waits for: to be true once is enough to be seen. */
+  /** Compiles the condition that an operator waits for; it need be true only once. */
   static CompiledProperty condition(MethodStep step, MethodStep.When when, Vocabulary vocabulary) {
     return CompiledProperty.of(PropertySpec.sometimes(step.name(), when.condition()), vocabulary);
   }
 
-  /** When the next thing is due, in nanoseconds since the start. */
+  /** Time of the next step or undo, in nanoseconds since the start. */
   long nextTimeNanos() {
     return agenda.nextTimeNanos();
   }
 
-  /** Does the next thing; the world rests at its time. */
+  /** Performs the next step or undo; the engine has stopped at its time. */
   void doNext() {
     agenda.take().run();
   }
@@ -171,9 +173,7 @@ final class Method {
     long now = engine.nowNanos();
     engine.beginStep(step.name());
     if (step.deed() instanceof MethodStep.Inject inject) {
-      Faults.Done done = faults.inject(step.name(), inject.fault());
-      noteStep(now, step, done.what(), done.struck());
-      undoLater(now, step, inject.fault(), done);
+      inject(now, step, inject.fault());
     } else if (step.deed() instanceof MethodStep.Operate<?, ?> operate) {
       operate(now, step, operate);
     } else if (step.deed() instanceof MethodStep.Configure configure) {
@@ -200,15 +200,18 @@ final class Method {
     return running;
   }
 
-  private void undoLater(long now, MethodStep step, Fault fault, Faults.Done done) {
+  private void inject(long now, MethodStep step, Fault fault) {
+    Injection injection = new Injection(engine, blueprint, targets, hostFaults, step.name());
+    fault.inject(injection);
+    noteStep(now, step, fault.action(), injection.affected());
     Duration duration = fault.duration();
     if (duration != null) {
       long over = now + duration.toNanos();
       agenda.add(
           over,
           () -> {
-            done.undo().run();
-            journal.note(over, JournalEntry.Kind.UNDO, step.name(), "action", done.what());
+            injection.undo();
+            journal.note(over, JournalEntry.Kind.UNDO, step.name(), "action", fault.action());
           });
     }
   }
@@ -232,8 +235,8 @@ final class Method {
     noteStep(now, step, operate.action().name(), List.of(entry.name()));
   }
 
-  private void noteStep(long now, MethodStep step, String action, List<String> struck) {
-    if (struck.isEmpty()) {
+  private void noteStep(long now, MethodStep step, String action, List<String> affected) {
+    if (affected.isEmpty()) {
       journal.note(
           now,
           JournalEntry.Kind.STEP,
@@ -244,8 +247,8 @@ final class Method {
           "no effect: no running process matched the target");
       return;
     }
-    List<String> shown = struck.subList(0, Math.min(STRUCK_SHOWN, struck.size()));
-    String more = shown.size() < struck.size() ? ", … (" + struck.size() + ")" : "";
+    List<String> shown = affected.subList(0, Math.min(AFFECTED_SHOWN, affected.size()));
+    String more = shown.size() < affected.size() ? ", … (" + affected.size() + ")" : "";
     journal.note(
         now,
         JournalEntry.Kind.STEP,

@@ -14,8 +14,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Chooses what a step is done to. Candidates stand in the order of their names, and what is drawn
- * comes from a stream of the step's own, so that the choice does not depend on shards.
+ * Selects the hosts of a step. Candidates are sorted by name and each step draws from its own
+ * random stream, so that the choice does not depend on shards.
  */
 final class Targets {
   private final Engine engine;
@@ -28,15 +28,12 @@ final class Targets {
     }
   }
 
-  /** Of all hosts that match, those that the mode chooses. */
+  /** Selects among all matching hosts. */
   List<HostInfo> all(Target target, String step) {
     return target.choose(matching(target), engine.random(step));
   }
 
-  /**
-   * Of the hosts that match and have power, and on which the target's process runs if it names one,
-   * those that the mode chooses.
-   */
+  /** Selects among the matching hosts that are up and, if the target names a process, run it. */
   List<HostInfo> running(Target target, String step) {
     List<HostInfo> candidates = engine.running(matching(target), target.process());
     return target.choose(candidates, engine.random(step));

@@ -47,38 +47,60 @@ class FaultTest {
     assertThat(named).containsExactlyInAnyOrderElementsOf(records);
   }
 
+  /** At least one of each fault; RecordRoundTripTest also writes and reads them as YAML. */
+  static List<Fault> samples() {
+    return List.of(
+        new Crash(EDGE, SECOND),
+        new Fault.Restart(EDGE.mode(Target.Mode.PERCENT, 30.0).zones("a")),
+        new Fault.Pause(Target.of("edge-1/envoy"), null),
+        new Fault.Resume(EDGE),
+        new Partition(EDGE, PRICING, Direction.TO, Cut.REFUSE, SECOND),
+        new Heal("cut"),
+        new Heal(null),
+        new Latency(EDGE, null, Direction.BOTH, SECOND, Duration.ZERO, null),
+        new Loss(EDGE, null, Direction.FROM, Ratio.parse("5%"), null),
+        new Fault.Duplicate(EDGE, null, Direction.BOTH, Ratio.parse("5%"), null),
+        new Fault.Bandwidth(
+            EDGE,
+            null,
+            Direction.BOTH,
+            dev.cascade.node.Bandwidth.parse("1Mbit/s"),
+            Fault.Narrowed.INTERFACE,
+            null),
+        new Cpu(EDGE, 2.0, null, null),
+        new Cpu(EDGE, null, Ratio.parse("12.5%"), null),
+        new Clock(EDGE, ClockOffset.parse("-5s"), null),
+        new Fault.Disk(EDGE, SECOND, null));
+  }
+
   @Test
-  void everyFaultSurvivesJson() throws Exception {
-    List<Fault> faults =
-        List.of(
-            new Crash(EDGE, SECOND),
-            new Fault.Restart(EDGE),
-            new Fault.Pause(Target.of("edge-1/envoy"), null),
-            new Fault.Resume(EDGE),
-            new Partition(EDGE, PRICING, Direction.TO, Cut.REFUSE, SECOND),
-            new Heal("cut"),
-            new Latency(EDGE, null, Direction.BOTH, SECOND, Duration.ZERO, null),
-            new Loss(EDGE, null, Direction.FROM, Ratio.parse("5%"), null),
-            new Fault.Duplicate(EDGE, null, Direction.BOTH, Ratio.parse("5%"), null),
-            new Fault.Bandwidth(
-                EDGE,
-                null,
-                Direction.BOTH,
-                dev.cascade.node.Bandwidth.parse("1Mbit/s"),
-                Fault.Narrowed.INTERFACE,
-                null),
-            new Cpu(EDGE, 2.0, null, null),
-            new Clock(EDGE, ClockOffset.parse("-5s"), null),
-            new Fault.Disk(EDGE, SECOND, null));
+  void everyFaultHasASample() {
+    assertThat(samples())
+        .extracting(Fault::action)
+        .containsAll(
+            Stream.of(Fault.class.getAnnotation(JsonSubTypes.class).value())
+                .map(JsonSubTypes.Type::name)
+                .toList());
+  }
 
-    assertThat(faults)
-        .as("a sample of each fault")
-        .hasSameSizeAs(Fault.class.getAnnotation(JsonSubTypes.class).value());
-    for (Fault fault : faults) {
-      String json = mapper.writerFor(Fault.class).writeValueAsString(fault);
+  @ParameterizedTest
+  @MethodSource("samples")
+  void everyFaultSurvivesJson(Fault fault) throws Exception {
+    String json = mapper.writerFor(Fault.class).writeValueAsString(fault);
 
-      assertThat(mapper.readValue(json, Fault.class)).isEqualTo(fault);
-    }
+    assertThat(mapper.readValue(json, Fault.class)).isEqualTo(fault);
+  }
+
+  @Test
+  void descriptionsNameAmountAndTarget() {
+    assertThat(samples())
+        .extracting(Fault::describe)
+        .contains(
+            "paused edge-1/envoy",
+            "cut the links between edge and pricing",
+            "lost 5 % of the messages of edge",
+            "took 2 cores of edge",
+            "took 12.5 % of the CPU of edge");
   }
 
   static Stream<Arguments> nonsense() {

@@ -2,12 +2,7 @@ package dev.cascade.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.cascade.fault.ClockOffset;
-import dev.cascade.fault.Direction;
 import dev.cascade.fault.Fault;
-import dev.cascade.fault.Target;
-import dev.cascade.node.Bandwidth;
-import dev.cascade.node.Ratio;
 import dev.cascade.property.Expectation;
 import dev.cascade.random.DurationDistribution;
 import dev.cascade.scenario.config.Problems;
@@ -28,26 +23,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What is written as YAML is read back to an equal value. */
 class RecordRoundTripTest {
-  private static final Target EDGE = Target.of("edge").mode(Target.Mode.PERCENT, 30.0).zones("a");
+
   private static final Duration SHORT = Duration.ofNanos(1_500_000);
 
-  static Stream<Fault> faults() {
-    return Stream.of(
-        new Fault.Crash(Target.of("edge-1/envoy"), SHORT),
-        new Fault.Restart(EDGE),
-        new Fault.Partition(EDGE, Target.of("b"), Direction.TO, Fault.Cut.REFUSE, null),
-        new Fault.Heal(null),
-        new Fault.Latency(EDGE, null, Direction.BOTH, SHORT, Duration.ZERO, SHORT),
-        new Fault.Loss(EDGE, null, Direction.FROM, Ratio.parse("12.5%"), null),
-        new Fault.Bandwidth(
-            EDGE, null, Direction.BOTH, Bandwidth.parse("1Mbit/s"), Fault.Narrowed.LINKS, null),
-        new Fault.Cpu(EDGE, null, Ratio.parse("50%"), null),
-        new Fault.Clock(EDGE, ClockOffset.parse("-5s"), null),
-        new Fault.Disk(EDGE, SHORT, SHORT));
-  }
-
   @ParameterizedTest
-  @MethodSource("faults")
+  @MethodSource("dev.cascade.fault.FaultTest#samples")
   void faultsComeBack(Fault fault) {
     assertThat(roundTrip((Record) fault, Fault.class)).contains(fault);
   }

@@ -4,20 +4,18 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.cascade.fault.Fault;
+import dev.cascade.scenario.config.Variants;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What happened in a run, in the order of the journal: steps, events, and how properties stood. */
+/** The steps, events and property states of a run, in the order of its journal. */
 final class History {
-  private static final Set<String> FAULTS = faults(Fault.class, new TreeSet<>());
+  private static final Set<String> FAULTS = Variants.of(Fault.class).orElseThrow().types().keySet();
 
   private final List<JsonNode> journal;
   private final double end;
@@ -30,7 +28,7 @@ final class History {
    * @param kind {@code fault}, {@code operator} or {@code action}
    * @param from when it was done, in seconds
    * @param to when it was undone; null if it was not
-   * @param action what was done
+   * @param action name of the fault or action
    * @param target the hosts it was done to; may be empty
    */
   record Step(
@@ -68,16 +66,6 @@ final class History {
   History(List<JsonNode> journal, double end) {
     this.journal = journal;
     this.end = end;
-  }
-
-  private static Set<String> faults(Class<?> type, Set<String> words) {
-    Class<?>[] permitted = type.getPermittedSubclasses();
-    if (permitted == null) {
-      words.add(type.getSimpleName().toLowerCase(Locale.ROOT));
-    } else {
-      Stream.of(permitted).forEach(each -> faults(each, words));
-    }
-    return words;
   }
 
   private static double time(JsonNode entry) {

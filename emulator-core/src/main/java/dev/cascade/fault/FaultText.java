@@ -1,0 +1,41 @@
+package dev.cascade.fault;
+
+import dev.cascade.node.Ratio;
+import java.math.BigDecimal;
+import java.math.MathContext;
+
+/** Formats the parts of a sentence about a fault. Not API. */
+public final class FaultText {
+  private FaultText() {}
+
+  /** Describes a target: {@code one of checkout in a}. */
+  public static String hosts(Target target) {
+    String name = target.name() == null ? "all hosts" : target.name();
+    String whole = target.process() == null ? name : name + "/" + target.process();
+    double value = target.value() == null ? 1 : target.value();
+    String some =
+        switch (target.mode()) {
+          case ALL -> whole;
+          case ONE -> "one of " + whole;
+          case FIXED -> number(value) + " of " + whole;
+          case PERCENT -> number(value) + " % of " + whole;
+        };
+    return target.zones().isEmpty() ? some : some + " in " + String.join(" and ", target.zones());
+  }
+
+  /** Describes the ends of links: {@code edge and pricing}. */
+  static String ends(Fault.OnLinks links) {
+    return links.against() == null
+        ? hosts(links.target())
+        : hosts(links.target()) + " and " + hosts(links.against());
+  }
+
+  static String share(Ratio ratio) {
+    return number(100 * ratio.value()) + " %";
+  }
+
+  /** Rounds to three significant figures. */
+  public static String number(double value) {
+    return BigDecimal.valueOf(value).round(new MathContext(3)).stripTrailingZeros().toPlainString();
+  }
+}

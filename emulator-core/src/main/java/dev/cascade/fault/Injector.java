@@ -1,0 +1,53 @@
+package dev.cascade.fault;
+
+import dev.cascade.network.LinkFault;
+import java.time.Duration;
+import java.util.function.DoubleUnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The effects that faults are made of. A fault may combine different ones; a target that draws
+ * among the same candidates draws the same hosts for each. The run lists the affected hosts in its
+ * journal, and undoes the effects after the fault's duration.
+ *
+ * <p>Not API: it grows with the engine.
+ */
+public interface Injector {
+  /** Stops running hosts or processes at once. Undoing it starts them again. */
+  void crash(Target target);
+
+  /** Starts hosts or processes, after a crash of those that run. It is never undone. */
+  void restart(Target target);
+
+  /** Freezes running hosts or processes. */
+  void pause(Target target);
+
+  /** Lets paused hosts or processes go on. It is never undone. */
+  void resume(Target target);
+
+  /**
+   * Takes cores from running hosts. Overlapping faults add up.
+   *
+   * @param taken computes the cores to take from the cores that a host has
+   */
+  void takeCores(Target target, DoubleUnaryOperator taken);
+
+  /** Shifts the wall clocks of running hosts. Overlapping faults add up. */
+  void skewClocks(Target target, Duration offset);
+
+  /** Adds latency to each disk access of running hosts. Overlapping faults add up. */
+  void slowDisks(Target target, Duration latency);
+
+  /** Limits the sending rate of running hosts. Of overlapping faults the lowest limit holds. */
+  void narrowInterfaces(Target target, double bytesPerSecond);
+
+  /** Applies an effect to the links between the two sides of a fault. */
+  void impairLinks(Fault.OnLinks links, LinkFault.Effect effect);
+
+  /**
+   * Mends cut links. It is never undone.
+   *
+   * @param step the step that cut them; null for all cuts
+   */
+  void mendCuts(@Nullable String step);
+}
