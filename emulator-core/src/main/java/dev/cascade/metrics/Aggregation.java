@@ -1,13 +1,13 @@
 package dev.cascade.metrics;
 
-/** Makes one number of several series. */
+/** Combines several series into one number. */
 public enum Aggregation {
   SUM,
   AVG,
   MIN,
   MAX;
 
-  /** Starts with nothing, takes numbers in the order of their series, so that rounding repeats. */
+  /** Starts an empty aggregation. Add values in series order, so that rounding is reproducible. */
   Running start() {
     return new Running(this);
   }
@@ -40,7 +40,7 @@ public enum Aggregation {
       return count;
     }
 
-    /** The result; there must have been a number. */
+    /** The result; requires at least one value. */
     double result() {
       return aggregation == AVG ? value / count : value;
     }

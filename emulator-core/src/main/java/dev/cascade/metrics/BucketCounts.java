@@ -19,7 +19,7 @@ final class BucketCounts {
     total += count;
   }
 
-  /** Forgets all, and keeps the room. */
+  /** Resets all counts and keeps the allocated arrays. */
   void clear() {
     for (int group = 0; group < groups.length; group++) {
       if (inGroup[group] != 0) {

@@ -2,7 +2,7 @@ package dev.cascade.metrics;
 
 import java.util.Arrays;
 
-/** What one tick added to a histogram: the buckets that were hit, ascending, and how often each. */
+/** One tick's additions to a histogram: the buckets hit, ascending, and their counts. */
 final class BucketDelta {
   private final int[] indexes;
   private final long[] counts;
@@ -27,12 +27,12 @@ final class BucketDelta {
     return counts[place];
   }
 
-  /** All durations together. */
+  /** The sum of all durations. */
   long sumNanos() {
     return sumNanos;
   }
 
-  /** Both together. */
+  /** Merges this delta with another. */
   BucketDelta plus(BucketDelta other) {
     int[] mergedIndexes = new int[indexes.length + other.indexes.length];
     long[] mergedCounts = new long[mergedIndexes.length];

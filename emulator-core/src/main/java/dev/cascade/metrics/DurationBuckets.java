@@ -2,8 +2,8 @@ package dev.cascade.metrics;
 
 /**
  * HdrHistogram's buckets for three significant digits of nanoseconds: exact up to 2,047 ns, then at
- * most 1/1,024 of the value wide. The same numbers as HdrHistogram's, so that what is kept here can
- * be written to its log without loss.
+ * most 1/1,024 of the value wide. The indexes match HdrHistogram's, so the data can be written to
+ * its log without loss.
  */
 final class DurationBuckets {
   /** Three digits need 2 x 1,000 values at full resolution; HdrHistogram takes the next power. */
@@ -17,7 +17,7 @@ final class DurationBuckets {
 
   private DurationBuckets() {}
 
-  /** The bucket that a duration of so many nanoseconds, not negative, falls into. */
+  /** The bucket index of a non-negative duration in nanoseconds. */
   static int indexOf(long nanos) {
     int shift = 63 - HALF_MAGNITUDE - Long.numberOfLeadingZeros(nanos | (2 * HALF - 1));
     return (shift << HALF_MAGNITUDE) + (int) (nanos >>> shift);
@@ -33,7 +33,7 @@ final class DurationBuckets {
   }
 
   /**
-   * The rank of a quantile among so many durations, ceil(q x total), as HdrHistogram has it.
+   * The rank of a quantile among {@code total} durations: ceil(q x total), as in HdrHistogram.
    *
    * @param quantile 0 to 1
    */

@@ -3,8 +3,8 @@ package dev.cascade.metrics;
 import java.util.List;
 
 /**
- * What the durations of some histograms were over a stretch of ticks, which moves forward.
- * Quantiles are at most 0.1 % above the exact ones.
+ * Quantiles of a set of histograms over a sliding window of ticks. Quantiles are at most 0.1 %
+ * above the exact ones.
  */
 public final class DurationQuantiles {
   private static final double NANOS_PER_SECOND = 1e9;
@@ -13,17 +13,17 @@ public final class DurationQuantiles {
   private final HistogramWindow window = new HistogramWindow();
   private BucketCounts counts = new BucketCounts();
 
-  /** Of all durations that these histograms took. */
+  /** Creates quantiles over the combined samples of these histograms. */
   public DurationQuantiles(List<HistogramSeries> series) {
     this.series = List.copyOf(series);
   }
 
   /**
-   * Moves to other ticks.
+   * Moves the window.
    *
-   * @param after the last tick left out
-   * @param until the last tick taken in
-   * @return how many durations there were
+   * @param after the start tick, exclusive
+   * @param until the end tick, inclusive
+   * @return the number of samples in the window
    */
   public long moveTo(int after, int until) {
     counts = window.moveTo(after, until, series);
@@ -31,7 +31,7 @@ public final class DurationQuantiles {
   }
 
   /**
-   * A quantile in seconds; there must have been a duration.
+   * A quantile in seconds; requires at least one sample.
    *
    * @param quantile 0 to 1; 1 is the longest
    */

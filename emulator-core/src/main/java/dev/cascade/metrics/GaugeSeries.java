@@ -37,12 +37,12 @@ public final class GaugeSeries extends Series {
     return lastOf(changeAt(tick));
   }
 
-  /** The least value within a tick, by the last change up to it. */
+  /** The minimum within a tick, given the index of the last change at or before it. */
   double minOf(int change, int tick) {
     return changedIn(change, tick) ? mins.get(change) : lastOf(change);
   }
 
-  /** The greatest value within a tick, by the last change up to it. */
+  /** The maximum within a tick, given the index of the last change at or before it. */
   double maxOf(int change, int tick) {
     return changedIn(change, tick) ? maxs.get(change) : lastOf(change);
   }

@@ -65,7 +65,7 @@ public final class HistogramSeries extends Series {
     void bucket(int index, long count);
   }
 
-  /** Shows the buckets that were hit in one change, ascending. */
+  /** Visits the buckets that were hit in one change, ascending. */
   void forEachBucket(int change, BucketVisitor visitor) {
     VarBytes.Reader reader = buckets.reader(start(change), (int) ends.get(change));
     int index = 0;
@@ -81,7 +81,7 @@ public final class HistogramSeries extends Series {
     target.addSum(sign * sumNanosOf(change));
   }
 
-  /** One change. */
+  /** The bucket counts added by one change. */
   BucketDelta delta(int change) {
     IntColumn indexes = new IntColumn();
     LongColumn hits = new LongColumn();

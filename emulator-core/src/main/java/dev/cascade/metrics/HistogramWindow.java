@@ -3,8 +3,8 @@ package dev.cascade.metrics;
 import java.util.List;
 
 /**
- * The durations of some series over ticks that move forward: a step adds the new ticks and takes
- * the old ones away, so that a long window costs no more than a short one.
+ * A sliding window over histogram series. Each step adds the new ticks and subtracts the old ones,
+ * so a long window costs no more than a short one.
  */
 final class HistogramWindow {
   private final BucketCounts counts = new BucketCounts();
@@ -12,10 +12,10 @@ final class HistogramWindow {
   private int until = -1;
 
   /**
-   * Moves to other ticks.
+   * Moves the window.
    *
-   * @param newAfter the last tick left out
-   * @param newUntil the last tick taken in
+   * @param newAfter the start tick, exclusive
+   * @param newUntil the end tick, inclusive
    */
   BucketCounts moveTo(int newAfter, int newUntil, List<Series> series) {
     if (newAfter < after || newUntil < until || newAfter >= until) {

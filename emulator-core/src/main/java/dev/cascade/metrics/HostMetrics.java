@@ -7,15 +7,15 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The instruments of one user on a host: a process, or the host itself. When it ends, so do the
- * gauges that nobody else holds, as a series does in Prometheus when its target is gone: a dead
- * pod's queue is not 7 long for ever, it is nothing. Its counters and histograms stay.
+ * The instruments of one owner on a host: a process, or the host itself. Closing it ends the gauges
+ * that no other owner holds, as a Prometheus series ends when its target is gone: a dead pod's
+ * queue length has no value instead of staying at 7 forever. Counters and histograms remain.
  */
 public final class HostMetrics implements Metrics, AutoCloseable {
   private final MetricRegistry registry;
   private final String host;
 
-  /** Made when the first gauge is: most processes have none, and there may be many. */
+  /** Created with the first gauge: there may be many processes, and most have no gauge. */
   private @Nullable Set<GaugeCell> held;
 
   HostMetrics(MetricRegistry registry, String host) {
@@ -45,7 +45,7 @@ public final class HostMetrics implements Metrics, AutoCloseable {
     return registry.histogram(SeriesKey.of(name, labels));
   }
 
-  /** Ends the gauges that were asked for here, unless others hold them too. */
+  /** Ends the gauges obtained here, unless another owner also holds them. */
   @Override
   public void close() {
     if (held == null) {

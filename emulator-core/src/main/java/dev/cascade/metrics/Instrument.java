@@ -7,16 +7,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One series of one shard since the last tick. The first touch in a tick puts it on the registry's
- * list, so that a tick costs what was touched; every other touch is a field write.
+ * One shard's updates to a series since the last tick. The first update in a tick adds the
+ * instrument to the registry's list, so a tick processes only updated instruments; later updates
+ * are field writes.
  */
 abstract sealed class Instrument {
   final SeriesKey key;
 
-  /** Where the last tick put it; found by name only once. */
+  /** The store's series for this instrument, cached after the first lookup. */
   @Nullable Series series;
 
-  /** Its number on the way to another JVM, counted from 1; 0 while it has none. */
+  /** The ID used when sending it to another JVM, from 1; 0 until assigned. */
   int number;
 
   private final List<Instrument> touchedInTick;
@@ -41,7 +42,7 @@ abstract sealed class Instrument {
     touched = false;
   }
 
-  /** Adds up since the last tick. */
+  /** A counter's increase since the last tick. */
   static final class CounterCell extends Instrument implements Metrics.Counter {
     long delta;
 
@@ -74,13 +75,13 @@ abstract sealed class Instrument {
 
   /** Keeps its last value, and the least and greatest since the last tick, that tick's included. */
   static final class GaugeCell extends Instrument implements Metrics.Gauge {
-    /** NaN while nobody has set it, and after it ended. */
+    /** NaN before the gauge is first set and after it ends. */
     double last = Double.NaN;
 
     double min = Double.POSITIVE_INFINITY;
     double max = Double.NEGATIVE_INFINITY;
 
-    /** How many users of the registry hold it: it ends with the last of them. */
+    /** The number of owners; the gauge ends when the last one closes. */
     int holders;
 
     GaugeCell(SeriesKey key, List<Instrument> touchedInTick) {
@@ -105,7 +106,7 @@ abstract sealed class Instrument {
       touch();
     }
 
-    /** Takes over what another JVM's twin saw since the last tick. */
+    /** Merges the values that its counterpart in another JVM recorded since the last tick. */
     void take(double newMin, double newMax, double newLast) {
       min = Math.min(min, newMin);
       max = Math.max(max, newMax);
@@ -132,7 +133,7 @@ abstract sealed class Instrument {
     }
   }
 
-  /** Counts durations by bucket; a tick costs the buckets that were hit, not those there are. */
+  /** Counts durations by bucket; a tick processes only the buckets that were hit. */
   static final class HistogramCell extends Instrument implements Metrics.Histogram {
     private final int[][] groups = new int[DurationBuckets.GROUPS][];
     private int[] hit = new int[16];
@@ -160,7 +161,7 @@ abstract sealed class Instrument {
       touch();
     }
 
-    /** Takes over what another JVM's twin saw since the last tick. */
+    /** Merges the samples that its counterpart in another JVM recorded since the last tick. */
     void take(BucketDelta delta) {
       for (int i = 0; i < delta.size(); i++) {
         add(delta.index(i), (int) delta.count(i));

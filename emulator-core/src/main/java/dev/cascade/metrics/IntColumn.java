@@ -26,7 +26,7 @@ final class IntColumn {
     return size;
   }
 
-  /** The place of the last value, all ascending, that is not above a bound; -1 if all are. */
+  /** The index of the last value at or below a bound, or -1; values must be ascending. */
   int lastAtOrBefore(int bound) {
     if (size == 0 || values[size - 1] <= bound) {
       return size - 1;

@@ -13,8 +13,8 @@ import org.HdrHistogram.HistogramLogWriter;
 
 /**
  * Writes {@code latency.hlog}, HdrHistogram's interval log, which its plotters read: nanoseconds,
- * with the series as tag. Encoding an interval costs its range, not what is in it, so that there
- * are at most {@value #INTERVALS} of each series, each at least a second long.
+ * with the series as tag. Encoding time depends on an interval's value range, not its sample count,
+ * so a series has at most {@value #INTERVALS} intervals, each at least a second long.
  */
 public final class LatencyLog {
   /** More would not be seen in a plot; 200 intervals of 100 series take about a second to write. */
@@ -25,7 +25,7 @@ public final class LatencyLog {
   private final SeriesStore store;
   private final HistogramLogWriter log;
 
-  /** The interval that is written now. One for all, as room for its counts is what costs. */
+  /** The interval being written. Reused, because allocating its counts is the main cost. */
   private final Histogram counts = new Histogram(DurationBuckets.SIGNIFICANT_DIGITS);
 
   private LatencyLog(SeriesStore store, HistogramLogWriter log) {
@@ -43,7 +43,7 @@ public final class LatencyLog {
     PrintStream stream = new PrintStream(out, false, StandardCharsets.UTF_8);
     HistogramLogWriter log = new HistogramLogWriter(stream);
     log.outputLogFormatVersion();
-    // As outputStartTime has it, but for the date, which that writes in the machine's time zone.
+    // Like outputStartTime, but without the date, which depends on the machine's time zone.
     log.outputComment("[StartTime: 0.000 (seconds since epoch), start of the run]");
     log.outputComment("[Cascade: virtual time since the start of the run; durations in ns]");
     log.outputLegend();
@@ -54,7 +54,7 @@ public final class LatencyLog {
     }
   }
 
-  /** The stream that failed kept the reason to itself; what it wrote to tells it once more. */
+  /** Recovers the exception that PrintStream swallowed by flushing the underlying stream again. */
   private static IOException reasonOf(OutputStream out) {
     try {
       out.flush();
@@ -110,13 +110,13 @@ public final class LatencyLog {
       log.outputIntervalHistogram(start, start + (double) interval / 1e9, counts, NANOS_PER_MILLI);
     }
 
-    /** A tick belongs to the interval it ends in, or at whose end it ends. */
+    /** The interval in which a change's tick ends; a boundary belongs to the earlier interval. */
     private long numberOf(int place, long interval) {
       return Math.max(0, store.timeNanos(series.tickOf(place)) - 1) / interval;
     }
   }
 
-  /** Whole seconds, as a reader sees only milliseconds. */
+  /** The interval length, in whole seconds because log readers see only milliseconds. */
   private long intervalNanos() {
     long second = Duration.ofSeconds(1).toNanos();
     long run = store.timeNanos(store.ticks() - 1);
@@ -124,7 +124,7 @@ public final class LatencyLog {
     return Math.max(1, seconds) * second;
   }
 
-  /** The log's columns are separated by commas, and its reader by spaces too. */
+  /** The series' tag, without commas or whitespace, which the log reader treats as separators. */
   private static String tag(SeriesKey key) {
     String labels = MetricsCsv.labels(key);
     String text = labels.isEmpty() ? key.name() : key.name() + "{" + labels + "}";

@@ -31,7 +31,7 @@ final class LongColumn {
     return size == 0 ? 0 : values[size - 1];
   }
 
-  /** The place of the last value, all ascending, that is not above a bound; -1 if all are. */
+  /** The index of the last value at or below a bound, or -1; values must be ascending. */
   int lastAtOrBefore(long bound) {
     if (size == 0 || values[size - 1] <= bound) {
       return size - 1;

@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.function.BiFunction;
 
 /**
- * All instruments of one shard, used by its thread alone. It holds what happened since the last
- * tick, and {@link SeriesStore#tick} takes that away.
+ * All instruments of one shard, used by its thread alone. It holds the updates since the last tick,
+ * and {@link SeriesStore#tick} drains them.
  */
 public final class MetricRegistry {
   /** The label that tells one host's gauge from another's. */
@@ -24,12 +24,12 @@ public final class MetricRegistry {
   private final Map<String, Instrument> firstOfName = new HashMap<>();
   private final List<Instrument> touched = new ArrayList<>();
 
-  /** The instruments of one process of a host; {@link HostMetrics#end} them when it stops. */
+  /** The instruments of one process of a host; close them when it stops. */
   public HostMetrics forHost(String host) {
     return new HostMetrics(this, host);
   }
 
-  /** What was touched since the last tick. */
+  /** The instruments updated since the last tick. */
   List<Instrument> touched() {
     return touched;
   }
@@ -99,7 +99,7 @@ public final class MetricRegistry {
     return created;
   }
 
-  /** One name is one kind of thing with one set of label keys. */
+  /** Checks that series of one name have the same kind and label keys. */
   static void checkSameFamily(
       SeriesKey known, MetricInfo.Kind knownKind, SeriesKey key, MetricInfo.Kind kind) {
     if (knownKind != kind || !known.hasKeysOf(key)) {

@@ -66,7 +66,7 @@ public final class MetricsCsv {
     out.append(row).append(field).append(',').append(value).append('\n');
   }
 
-  /** {@code a=x;b=y}: as a rule it needs no quotes. */
+  /** Formats labels as {@code a=x;b=y}, which usually needs no quoting. */
   static String labels(SeriesKey key) {
     StringBuilder text = new StringBuilder();
     for (int i = 0; i < key.labelCount(); i++) {
@@ -75,7 +75,7 @@ public final class MetricsCsv {
     return text.toString();
   }
 
-  /** As RFC 4180 has it. */
+  /** Quotes a field according to RFC 4180. */
   private static String quoted(String text) {
     boolean plain = text.chars().noneMatch(c -> c == ',' || c == '"' || c == '\n' || c == '\r');
     return plain ? text : '"' + text.replace("\"", "\"\"") + '"';

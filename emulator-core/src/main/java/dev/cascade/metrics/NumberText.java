@@ -51,7 +51,7 @@ final class NumberText {
     return decimal(nanos, 9);
   }
 
-  /** A whole number of units that are so many digits behind the point; without zeros at the end. */
+  /** Formats a fixed-point number with {@code digits} decimal places, without trailing zeros. */
   private static String decimal(long units, int digits) {
     long one = (long) SCALES[digits];
     StringBuilder text = new StringBuilder(24);

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * the bounds of OpenTelemetry and five below them, each exact to 0.1 %.
  */
 public final class OpenMetrics {
-  /** OpenTelemetry's bounds for HTTP durations, and five shorter ones for what stays in a rack. */
+  /** OpenTelemetry's bounds for HTTP durations, and five shorter ones for calls within a rack. */
   private static final long[] BOUNDS_MICROS = {
     100,
     250,
@@ -68,8 +68,8 @@ public final class OpenMetrics {
   /**
    * Writes all series.
    *
-   * @param infos what is known about the metrics; others are written without help
-   * @param start the time on the calendar that stands for the start of the run
+   * @param infos metric declarations; undeclared metrics are written without help
+   * @param start the calendar time of the start of the run
    */
   public static void write(
       SeriesStore store, List<MetricInfo> infos, Instant start, Appendable out) {
@@ -130,7 +130,7 @@ public final class OpenMetrics {
           tick -> {
             double value = gauge.lastAt(tick);
             boolean isNumber = !Double.isNaN(value);
-            if (isNumber || lives[0]) { // one NaN ends it, which Prometheus would carry on
+            if (isNumber || lives[0]) { // end with one NaN, or Prometheus keeps the value
               line(sample, NumberText.of(value), tick);
             }
             lives[0] = isNumber;
@@ -164,7 +164,7 @@ public final class OpenMetrics {
         });
   }
 
-  /** How many durations a histogram has had since the start, by the least bound that holds them. */
+  /** A histogram's sample counts since the start, each under the smallest bound that covers it. */
   private static final class RunningCounts {
     /** The last bucket that ends at or below each bound. */
     private static final int[] LAST = new int[BOUNDS_MICROS.length];
@@ -185,7 +185,7 @@ public final class OpenMetrics {
       this.histogram = histogram;
     }
 
-    /** Takes in what came until a tick, which is none before the last one. */
+    /** Adds the samples up to a tick, which must not precede the previous one. */
     void moveTo(int tick) {
       while (changes < histogram.changes() && histogram.tickOf(changes) <= tick) {
         histogram.forEachBucket(changes++, this::add);
@@ -198,7 +198,7 @@ public final class OpenMetrics {
     }
   }
 
-  /** What is written for one series at one tick. */
+  /** Writes one series' sample at a tick. */
   private interface Sample {
     void at(int tick) throws IOException;
   }
@@ -208,7 +208,7 @@ public final class OpenMetrics {
     for (int change = 0; change < series.changes(); change++) {
       int tick = series.tickOf(change);
       if (change == 0) {
-        // What it was before it was first touched: a counter's 0, so that a rate sees it leave.
+        // Also write the tick before the first change: a rate needs the counter's initial 0.
         written = tick - 2;
       }
       fill(written, tick - 1, atLeastEvery, sample);

@@ -1,7 +1,7 @@
 package dev.cascade.metrics;
 
 /**
- * All that a number was within one tick, or may have been.
+ * The range of values that a number had, or may have had, within one tick.
  *
  * @param min its least value
  * @param max its greatest value
@@ -11,10 +11,10 @@ public record Range(double min, double max) {
   public static final Range ANYTHING =
       new Range(Double.NEGATIVE_INFINITY, Double.POSITIVE_INFINITY);
 
-  /** What counters, durations and shares are. */
+  /** The range of counters, durations and ratios. */
   public static final Range NOT_NEGATIVE = new Range(0, Double.POSITIVE_INFINITY);
 
-  /** A number that was the same all the time. */
+  /** A range of a single value. */
   public static Range of(double value) {
     return new Range(value, value);
   }

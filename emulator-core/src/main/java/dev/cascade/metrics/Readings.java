@@ -8,11 +8,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Numbers read from a store, at a tick or over a window that ends with it. What happened before the
- * measured part of the run is left out of every window; null says that there was no data.
+ * Numbers read from a store, at a tick or over a window that ends with it. Every window excludes
+ * the warm-up; null means no data.
  *
- * <p>A window begins at the last tick at or before its start. A counter that nobody has touched is
- * 0, as all that happened was counted; a gauge that nobody has set is no data.
+ * <p>A window begins at the last tick at or before its start. A counter that was never incremented
+ * is 0, since every occurrence is counted; a gauge that was never set has no data.
  */
 public final class Readings {
   /** The window that reaches back to the start of the measured part. */
@@ -27,7 +27,7 @@ public final class Readings {
   private final Map<Window, HistogramWindow> windows = new HashMap<>();
   private final Map<Selector, String> ambiguous = new HashMap<>();
 
-  /** The series that a selector chose when its metric had so many. */
+  /** A selector's cached matches, valid while its metric has {@code familySize} series. */
   private record Matched(int familySize, List<Series> series) {}
 
   private record Window(Selector selector, long nanos) {}
@@ -52,7 +52,7 @@ public final class Readings {
     return measuredFromNanos;
   }
 
-  /** The series that a selector chooses, in their order. */
+  /** The series that a selector matches, sorted. */
   public List<Series> matching(Selector selector) {
     return choose(selector).series();
   }
@@ -93,9 +93,9 @@ public final class Readings {
   }
 
   /**
-   * What a gauge was within a tick.
+   * The range of a gauge within a tick.
    *
-   * @param aggregation how to make one number of several gauges; null if there must be only one
+   * @param aggregation how to combine several gauges; null if only one may match
    */
   public @Nullable Range gauge(Selector selector, int tick, @Nullable Aggregation aggregation) {
     Aggregation.Running min = start(aggregation);
@@ -114,7 +114,7 @@ public final class Readings {
     return first == null ? null : new Range(min.result(), max.result());
   }
 
-  /** What a gauge was at the end of a tick; as {@link #gauge}. */
+  /** The value of a gauge at the end of a tick; as {@link #gauge}. */
   public @Nullable Double gaugeAtEnd(
       Selector selector, int tick, @Nullable Aggregation aggregation) {
     Aggregation.Running running = start(aggregation);
@@ -133,7 +133,7 @@ public final class Readings {
     return (aggregation == null ? Aggregation.SUM : aggregation).start();
   }
 
-  /** Message for a selector of one gauge that chose several; null if it never did. */
+  /** The error message if a single-gauge selector matched several; null if it never did. */
   public @Nullable String ambiguityOf(Selector selector) {
     return ambiguous.get(selector);
   }
@@ -154,8 +154,8 @@ public final class Readings {
   /**
    * How much a counter grew over a window.
    *
-   * @param aggregation how to make one number of several counters; null adds them up, as a counter
-   *     gets a series for each outcome only when that first comes
+   * @param aggregation how to combine several counters; null sums them, since a counter's series
+   *     for an outcome appears only when that outcome first occurs
    */
   public @Nullable Double increase(
       Selector selector, int tick, long windowNanos, @Nullable Aggregation aggregation) {
@@ -183,8 +183,8 @@ public final class Readings {
   }
 
   /**
-   * How much some counters grew, as a part of how much others did; no data if those did not grow.
-   * Each side adds up all its counters.
+   * The increase of {@code part} divided by that of {@code whole}; null if the latter did not grow.
+   * Each side sums all its counters.
    */
   public @Nullable Double ratio(Selector part, Selector whole, int tick, long windowNanos) {
     Double below = increase(whole, tick, windowNanos, Aggregation.SUM);
@@ -192,7 +192,7 @@ public final class Readings {
     return above == null || below == null || below == 0 ? null : above / below;
   }
 
-  /** How many durations all the histograms took over a window. */
+  /** The number of samples in all matching histograms over a window. */
   public @Nullable Double count(Selector selector, int tick, long windowNanos) {
     int start = startOf(tick, windowNanos);
     if (start >= tick) {
@@ -206,7 +206,7 @@ public final class Readings {
     return (double) count;
   }
 
-  /** The mean of all durations that the histograms took over a window, in seconds. */
+  /** The mean of all durations that the histograms recorded over a window, in seconds. */
   public @Nullable Double meanSeconds(Selector selector, int tick, long windowNanos) {
     Double count = count(selector, tick, windowNanos);
     if (count == null || count == 0) {
@@ -222,8 +222,8 @@ public final class Readings {
   }
 
   /**
-   * A quantile of all durations that the histograms took over a window, in seconds: at most 0.1 %
-   * above the exact one.
+   * A quantile of all durations that the histograms recorded over a window, in seconds: at most 0.1
+   * % above the exact one.
    *
    * @param quantile 0 to 1
    */

@@ -10,8 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Carries what the instruments of one shard saw since the last tick to its twin in another JVM,
- * where the numbers of a run are gathered. A series is named once and has a number from then on.
+ * Transfers one shard's metric updates since the last tick to a mirror registry in the JVM that
+ * collects the run's metrics. A series is sent by name once, then by number.
  */
 public final class RegistryWire {
   private static final MetricInfo.Kind[] KINDS = MetricInfo.Kind.values();
@@ -19,7 +19,7 @@ public final class RegistryWire {
   private final MetricRegistry registry;
   private final List<Instrument> numbered = new ArrayList<>();
 
-  /** One end: the registry is read at the one, and written at the other. */
+  /** Creates one end: the sender reads its registry, the receiver writes to its own. */
   public RegistryWire(MetricRegistry registry) {
     this.registry = registry;
   }
@@ -29,7 +29,7 @@ public final class RegistryWire {
     return registry;
   }
 
-  /** Writes what was touched since the last call, and starts a new tick. */
+  /** Writes the instruments updated since the last call, and starts a new tick. */
   public void write(OutBytes out) {
     List<Instrument> touched = registry.touched();
     out.number(touched.size());
@@ -77,7 +77,7 @@ public final class RegistryWire {
     }
   }
 
-  /** Takes in what the other end wrote. */
+  /** Applies the updates that the other end wrote. */
   public void read(InBytes in) {
     for (long count = in.number(); count > 0; count--) {
       int number = (int) in.number();

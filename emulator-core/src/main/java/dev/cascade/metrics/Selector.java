@@ -7,7 +7,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses series, in Prometheus's syntax: {@code name{a="x",b!="y",c=~"re",d!~"re"}}. Regular
+ * Selects series, in Prometheus's syntax: {@code name{a="x",b!="y",c=~"re",d!~"re"}}. Regular
  * expressions are RE2's and must match the whole value; a label that a series lacks is empty.
  */
 public final class Selector {
@@ -29,9 +29,9 @@ public final class Selector {
    * One condition on a label.
    *
    * @param label the label's key
-   * @param operator how it is compared
-   * @param value with what
-   * @param labelOffset where the key stands in the selector's text, from 0
+   * @param operator the comparison
+   * @param value the value or regular expression to compare with
+   * @param labelOffset the key's offset in the selector's text, from 0
    */
   public record Matcher(String label, Operator operator, String value, int labelOffset) {}
 
@@ -51,7 +51,7 @@ public final class Selector {
   /**
    * Reads a selector.
    *
-   * @throws SelectorException if it is none
+   * @throws SelectorException if the text is not a valid selector
    */
   public static Selector parse(String text) {
     return new Parser(text).selector();
@@ -62,7 +62,7 @@ public final class Selector {
     return name;
   }
 
-  /** The same for a metric of another name. */
+  /** Returns this selector with another metric name. */
   public Selector named(String newName) {
     return newName.equals(name) ? this : parse(text.replaceFirst(name, newName));
   }
@@ -72,7 +72,7 @@ public final class Selector {
     return matchers;
   }
 
-  /** Whether it chooses the series of this key. */
+  /** Whether it matches the series with this key. */
   public boolean matches(SeriesKey key) {
     if (!name.equals(key.name())) {
       return false;

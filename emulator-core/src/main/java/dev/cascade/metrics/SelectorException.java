@@ -1,6 +1,6 @@
 package dev.cascade.metrics;
 
-/** A text that is no selector. */
+/** Thrown when a text is not a valid selector. */
 public final class SelectorException extends IllegalArgumentException {
   private final int offset;
 
@@ -9,7 +9,7 @@ public final class SelectorException extends IllegalArgumentException {
     this.offset = offset;
   }
 
-  /** Where in the text, from 0. */
+  /** The error's offset in the text, from 0. */
   public int offset() {
     return offset;
   }

@@ -18,7 +18,7 @@ public abstract sealed class Series permits CounterSeries, GaugeSeries, Histogra
     return key;
   }
 
-  /** What kind of series it is. */
+  /** The metric type. */
   public abstract MetricInfo.Kind kind();
 
   /** How many changes are kept. */
@@ -36,9 +36,9 @@ public abstract sealed class Series permits CounterSeries, GaugeSeries, Histogra
     return ticks.lastAtOrBefore(tick);
   }
 
-  /** Adds what an instrument of one shard saw in this tick. */
+  /** Adds the updates of one shard's instrument in this tick. */
   abstract void gather(Instrument instrument);
 
-  /** Keeps what was gathered, if it is a change. */
+  /** Stores the gathered updates if they change the series. */
   abstract void commit(int tick);
 }

@@ -14,10 +14,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The file {@code series.bin}: everything that a store holds, exactly, so that a finished run can
- * be asked new questions. The other files round (the log to milliseconds and seconds), or leave out
- * what has no place in them (OpenMetrics the least and greatest values, the table the buckets).
- * Numbers take as few bytes as they need: about two for each bucket that was hit.
+ * The file {@code series.bin}: a lossless copy of a store, so that a finished run can be queried.
+ * The other files round (the latency log, to milliseconds and seconds) or omit data (OpenMetrics
+ * the minima and maxima, the CSV the buckets). Numbers have variable length: about two bytes for
+ * each bucket that was hit.
  */
 public final class SeriesFile {
   private static final String MAGIC = "cascade series 1";
@@ -25,14 +25,14 @@ public final class SeriesFile {
   private SeriesFile() {}
 
   /**
-   * What the file holds.
+   * The file's content.
    *
    * @param store all series
-   * @param infos what is known about the metrics
+   * @param infos the metric declarations
    */
   public record Content(SeriesStore store, List<MetricInfo> infos) {}
 
-  /** Writes a store and what is known about its metrics. */
+  /** Writes a store and its metric declarations. */
   public static void write(SeriesStore store, List<MetricInfo> infos, OutputStream out) {
     try {
       DataOutputStream data = new DataOutputStream(new BufferedOutputStream(out));
@@ -127,7 +127,9 @@ public final class SeriesFile {
       put(delta.sumNanos());
     }
 
-    /** A whole number as such, with a last bit of 1; any other as its eight bytes after a 0. */
+    /**
+     * Writes an integer as a zigzag varint with low bit 1; other values as 0 and then eight bytes.
+     */
     private void put(double value) throws IOException {
       long whole = (long) value;
       boolean exact =

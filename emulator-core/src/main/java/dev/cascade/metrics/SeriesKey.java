@@ -26,7 +26,7 @@ public final class SeriesKey implements Comparable<SeriesKey> {
   /**
    * The key of a name and labels.
    *
-   * @param labels keys and values in turn
+   * @param labels alternating keys and values
    */
   public static SeriesKey of(String name, String... labels) {
     if (!NAME.matcher(name).matches()) {
@@ -79,12 +79,12 @@ public final class SeriesKey implements Comparable<SeriesKey> {
     return labels.length / 2;
   }
 
-  /** The key of the label at a place, from 0. */
+  /** The key of the label at an index, from 0. */
   public String labelKey(int place) {
     return labels[2 * place];
   }
 
-  /** The value of the label at a place, from 0. */
+  /** The value of the label at an index, from 0. */
   public String labelValue(int place) {
     return labels[2 * place + 1];
   }

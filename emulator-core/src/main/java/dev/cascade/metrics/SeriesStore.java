@@ -12,11 +12,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The history of all series of a run, over all shards. It is the same however the hosts are spread:
- * longs are added, and a gauge comes from one host. A tick costs what changed in it, and so does
- * the memory.
+ * longs are added, and a gauge comes from one host. Time and memory per tick are proportional to
+ * the changes in it.
  *
- * <p>Tick i covers what happened after tick i - 1, up to and at its own time; tick -1 is the start
- * of the run.
+ * <p>Tick i covers what happened after tick i - 1, up to and including its own time; tick -1 is the
+ * start of the run.
  */
 public final class SeriesStore {
   private final TreeMap<String, TreeMap<SeriesKey, Series>> families = new TreeMap<>();
@@ -24,7 +24,7 @@ public final class SeriesStore {
   private final List<Series> touched = new ArrayList<>();
 
   /**
-   * Takes what all shards saw since the last tick. They must be at rest.
+   * Collects the updates of all shards since the last tick. The shards must be paused.
    *
    * @param timeNanos virtual time, after that of the last tick
    */
@@ -122,9 +122,9 @@ public final class SeriesStore {
   }
 
   /**
-   * What is wrong with the declarations of the metrics that were recorded: a sentence for each that
-   * is missing, or has another kind or other labels. Expressions are checked against declarations,
-   * so that what is recorded otherwise could not be asked for.
+   * Returns one message for each recorded metric that is undeclared, or declared with another kind
+   * or other labels. Expressions are checked against declarations, so they could not query such a
+   * metric.
    */
   public List<String> misdeclared(Collection<MetricInfo> declared) {
     List<String> complaints = new ArrayList<>();

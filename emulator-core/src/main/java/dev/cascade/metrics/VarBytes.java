@@ -2,7 +2,7 @@ package dev.cascade.metrics;
 
 import java.util.Arrays;
 
-/** A growing array of bytes that holds numbers, not negative, seven bits a byte. */
+/** A growing byte array of non-negative varints, seven bits per byte. */
 final class VarBytes {
   private byte[] bytes = new byte[16];
   private int size;

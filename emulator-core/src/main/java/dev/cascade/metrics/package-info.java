@@ -1,4 +1,4 @@
-/** Series on virtual time: instruments, their merged history over a run, and the files of it. */
+/** Series on virtual time: instruments, their merged history over a run, and its file formats. */
 @NullMarked
 package dev.cascade.metrics;
 

@@ -1,14 +1,14 @@
 package dev.cascade.node;
 
 /**
- * What an operator can do to an entry of the topology. It runs in every shard at the same virtual
- * time, so it must decide from its arguments alone.
+ * An operator action on a topology entry. It runs in every shard at the same virtual time, so it
+ * must decide from its arguments alone.
  *
  * @param <C> the model's configuration
  * @param <P> the action's parameters, a record that Jackson reads from the step's own keys
  */
 public interface Action<C, P> {
-  /** The word that a step uses, {@code scale}. */
+  /** The action's name in a step, such as {@code scale}. */
   String name();
 
   /** One sentence for the documentation. */
@@ -20,10 +20,10 @@ public interface Action<C, P> {
   /**
    * Checks the parameters of a step when its scenario is loaded.
    *
-   * @throws IllegalArgumentException if an entry with this configuration cannot do that
+   * @throws IllegalArgumentException if an entry with this configuration cannot perform the action
    */
   default void check(C config, P parameters) {}
 
-  /** Does it. */
+  /** Performs the action. */
   void perform(Operation<C> operation, P parameters);
 }

@@ -9,7 +9,7 @@ import dev.cascade.random.Hash64;
  * value, never a reference, so it means the same in every shard and every JVM.
  */
 public final class Address implements Comparable<Address> {
-  /** Beside letters and digits, what Pekko allows in names and makes. */
+  /** Characters besides letters and digits that Pekko allows or generates in actor names. */
   private static final String IN_NAMES = "_.*$+:@&=,!~';-";
 
   private final String path;
@@ -29,7 +29,7 @@ public final class Address implements Comparable<Address> {
   /**
    * The address of a process on a host.
    *
-   * @throws IllegalArgumentException if the host is not {@code [a-z0-9-]+} or the process is no
+   * @throws IllegalArgumentException if the host is not {@code [a-z0-9-]+} or the process is not a
    *     path
    */
   public static Address of(String host, String process) {
@@ -44,7 +44,7 @@ public final class Address implements Comparable<Address> {
     return new Address(host + "/" + process, host);
   }
 
-  // Not by patterns: addresses are made in every other message.
+  // No regular expressions, for speed: many messages create an address.
 
   private static boolean isHost(String text) {
     int last = text.length() - 1;
@@ -103,7 +103,7 @@ public final class Address implements Comparable<Address> {
     return host;
   }
 
-  /** All that follows the host, {@code pod-311/consul} in {@code node-17/pod-311/consul}. */
+  /** The path after the host, {@code pod-311/consul} in {@code node-17/pod-311/consul}. */
   public String process() {
     return path.substring(host.length() + 1);
   }
@@ -115,13 +115,13 @@ public final class Address implements Comparable<Address> {
   }
 
   /**
-   * A 64-bit hash of the host's name, the same in every JVM; shards and ties are derived from it.
+   * A 64-bit hash of the host's name, the same in every JVM; used to assign shards and break ties.
    */
   public long hostKey() {
     return hostKey;
   }
 
-  /** A 64-bit hash of the whole address, the same in every JVM; processes are found by it. */
+  /** A 64-bit hash of the whole address, the same in every JVM; used to look up processes. */
   public long key() {
     return key;
   }

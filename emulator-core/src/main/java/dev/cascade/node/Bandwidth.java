@@ -54,7 +54,7 @@ public record Bandwidth(double bytesPerSecond) {
     }
   }
 
-  /** Bytes a second, as {@link #parse} reads them. */
+  /** Formats as bytes per second, readable by {@link #parse}. */
   @Override
   @JsonValue
   public String toString() {

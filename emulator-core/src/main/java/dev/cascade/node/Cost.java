@@ -3,7 +3,7 @@ package dev.cascade.node;
 import java.time.Duration;
 
 /**
- * What it takes to handle one message: first CPU, for which the message competes on its host, then
+ * The cost of handling one message: first CPU, for which the message competes on its host, then
  * time in which its thread is occupied without CPU (I/O, a remote call, sleep). The handler runs
  * when both are over.
  *

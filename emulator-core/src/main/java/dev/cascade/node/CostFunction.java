@@ -1,9 +1,9 @@
 package dev.cascade.node;
 
 /**
- * Tells what a message costs; asked once, when its service starts.
+ * Computes the cost of a message; called once, when its service starts.
  *
- * @param <C> what the process understands
+ * @param <C> the process's message type
  */
 @FunctionalInterface
 public interface CostFunction<C> {

@@ -4,17 +4,17 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 
 /**
- * What one entry asks of another at most, worked out from its configuration alone.
+ * The peak load that one entry puts on another, estimated from its configuration alone.
  *
- * @param target the entry that is asked
- * @param path for what
- * @param perSecond requests a second at the peak
- * @param perSecondIfAllFail the same at worst: with all retries, and with caches that are empty
+ * @param target the entry that receives the requests
+ * @param path the requested path
+ * @param perSecond peak requests per second
+ * @param perSecondIfAllFail worst-case requests per second, with all retries and empty caches
  */
 @RecordBuilder
 public record Demand(String target, String path, double perSecond, double perSecondIfAllFail) {
 
-  /** This and another of the same target and path. */
+  /** Adds another demand for the same target and path. */
   public Demand plus(Demand other) {
     return DemandCopy.of(this)
         .perSecond(perSecond + other.perSecond)
@@ -22,17 +22,17 @@ public record Demand(String target, String path, double perSecond, double perSec
         .build();
   }
 
-  /** The same demand once all attempts fail. */
+  /** Returns this demand at its worst-case rate, when all attempts fail. */
   public Demand atWorst() {
     return DemandCopy.of(this).perSecond(perSecondIfAllFail).build();
   }
 
-  /** The same demand where a cache answers unless it is empty. */
+  /** Returns this demand behind a cache: zero normally, unchanged in the worst case. */
   public Demand onlyAtWorst() {
     return DemandCopy.of(this).perSecond(0).build();
   }
 
-  /** Requests a second of them all. */
+  /** The sum of the demands, in requests per second. */
   public static double total(List<Demand> demands) {
     return demands.stream().mapToDouble(Demand::perSecond).sum();
   }

@@ -5,11 +5,11 @@ import java.util.Optional;
 
 /**
  * Files of one lifetime on one host. Values are immutable and shared by all processes of the host,
- * but for {@link Lifetime#CONTAINER}, which belongs to one. Reading and writing take no time by
- * themselves: a process that waits for its disk says so in the cost of the message.
+ * except for {@link Lifetime#CONTAINER}, which belongs to one process. Reading and writing take no
+ * time by themselves: a process that waits for its disk adds the wait to the cost of the message.
  */
 public interface Disk {
-  /** What a file outlives. */
+  /** How long a file survives. */
   enum Lifetime {
     /** The file system of one process: gone when it stops. */
     CONTAINER,
@@ -19,10 +19,10 @@ public interface Disk {
     VOLUME
   }
 
-  /** Writes a file, in place of the one before. */
+  /** Writes a file, replacing any previous content. */
   void write(String file, Object value);
 
-  /** What the file holds. */
+  /** Returns the file's content, or empty if the file does not exist. */
   <T> Optional<T> read(String file, Class<T> type);
 
   /** Removes a file, if there is one. */

@@ -3,11 +3,11 @@ package dev.cascade.node;
 import dev.cascade.random.DurationText;
 import java.time.Duration;
 
-/** What configurations ask of durations. */
+/** Validation of durations in configurations. */
 public final class Durations {
   private Durations() {}
 
-  /** What happens every so often must not happen without end in one instant. */
+  /** Rejects a zero or negative duration; a zero interval would repeat forever in one instant. */
   public static void requirePositive(String key, Duration value) {
     if (value.isNegative() || value.isZero()) {
       throw new IllegalArgumentException(

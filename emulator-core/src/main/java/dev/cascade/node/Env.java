@@ -8,14 +8,14 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The world as one process sees it, given to its behavior when it is made. What crosses hosts goes
- * through here and takes time; children and a local {@code replyTo} are told directly, and time,
- * timers and supervision are Pekko's own.
+ * A process's access to the emulated world, passed to its behavior at creation. Messages between
+ * hosts go through it and take time. Children and a local {@code replyTo} receive messages
+ * directly; time, timers and supervision are Pekko's own.
  *
- * @param <C> what the process understands
+ * @param <C> the process's message type
  */
 public interface Env<C> {
-  /** This process. */
+  /** This process's address. */
   Address self();
 
   /** The host that this process runs on. */
@@ -36,23 +36,23 @@ public interface Env<C> {
    */
   long monotonicNanos();
 
-  /** The process's own stream of random numbers for a purpose; a new purpose shifts no other. */
+  /** The process's random stream for a purpose; adding a purpose does not affect other streams. */
   RandomStream random(String purpose);
 
   /**
-   * Sends a datagram: it may be lost, duplicated, overtaken, or dropped by a full mailbox, and
-   * nobody is told. On the same host it takes the loopback.
+   * Sends a datagram: it may be lost, duplicated, reordered, or dropped by a full mailbox, without
+   * notice. On the same host it takes the loopback.
    */
   void send(Address to, WireMessage message);
 
   /**
-   * Opens a connection, sends one request and waits for its answer. Exactly one outcome comes to
-   * this process's own mailbox; it is never dropped, as there is one for each open request. Of
-   * those a process may have 524,288, as many as systemd lets it have file descriptors; one more is
-   * refused at once, and counted as a drop.
+   * Opens a connection, sends one request and waits for its response. Exactly one outcome per
+   * request arrives in this process's mailbox, and it is never dropped. A process may have 524,288
+   * open requests, systemd's limit on file descriptors; further requests are refused at once and
+   * counted as drops.
    *
-   * @param request makes the message around the connection's {@link ReplyTo}
-   * @param timeout after which the client closes the connection; the server is not told
+   * @param request builds the message from the connection's {@link ReplyTo}
+   * @param timeout time after which the client closes the connection; the server is not notified
    * @param whenDone turns the outcome into a message to this process
    */
   default void request(
@@ -63,7 +63,7 @@ public interface Env<C> {
     request(Purpose.REQUEST, to, request, timeout, whenDone);
   }
 
-  /** The same for a purpose, by which the work ledger tells requests apart. */
+  /** Sends a request with an explicit purpose, by which the work ledger classifies it. */
   void request(
       Purpose purpose,
       Address to,
@@ -72,8 +72,8 @@ public interface Env<C> {
       Function<Outcome, ? extends C> whenDone);
 
   /**
-   * CPU time that the processes of this host have been given since it booted, in nanoseconds: its
-   * kernel's account, whatever they used it for.
+   * Total CPU time used by this host's processes since boot, in nanoseconds, as its kernel would
+   * report it.
    */
   long hostCpuNanos();
 
@@ -84,10 +84,10 @@ public interface Env<C> {
   @Nullable ReplyTo serving();
 
   /**
-   * From here on this turn serves another request, as when a worker that is done with one takes up
-   * the next. It tells the work ledger, and {@code cascade why}; nothing else depends on it.
+   * Attributes the rest of this turn to another request, as when a worker finishes one and starts
+   * the next. Affects only the work ledger and {@code cascade why}.
    *
-   * @param connection of the request; null if what follows serves none
+   * @param connection the request's connection; null if the rest of the turn serves no request
    */
   void serve(@Nullable ReplyTo connection);
 
@@ -97,32 +97,33 @@ public interface Env<C> {
   /** Hands an open connection on to another process, which will answer the client itself. */
   void forward(Address to, WireRequest request);
 
-  /** Closes a connection that was not taken up: its client sees {@link Outcome.Refused}. */
+  /** Closes a connection that was not accepted: its client sees {@link Outcome.Refused}. */
   void refuse(WireRequest request, String reason);
 
   /**
    * Answers a request with a RST, as a kernel does for a connection that is closed already: its
-   * client sees {@link Outcome.Reset}. Counted as a drop, for this reason.
+   * client sees {@link Outcome.Reset}. Counted as a drop with the given reason.
    */
   default void reset(WireRequest request, String reason) {
     refuse(request, reason);
   }
 
   /**
-   * Lets a request fall at a queue inside this process, as a full listen queue does with a SYN: its
-   * client is not told, and its kernel tries again. Counted as a drop, for this reason.
+   * Silently drops a request at a queue inside this process, as a full listen queue drops a SYN:
+   * the client is not notified, and its kernel retransmits. Counted as a drop with the given
+   * reason.
    */
   void discard(WireRequest request, String reason);
 
-  /** Counts a message that a queue inside this process dropped, for this reason. */
+  /** Counts a message that a queue inside this process dropped, with the given reason. */
   void dropped(Object message, String reason);
 
   /**
-   * Blocks the actor whose turn it is, as a call does that waits for something on this host: room
-   * in a queue, a lock. Once its turn is over it takes no message, nor a timer's, until it is let
-   * go.
+   * Blocks the current actor, like a call that waits for a lock or for queue space on this host.
+   * After this turn it handles no messages, including timers, until it is released.
    *
-   * @return lets it go on, in a turn of this host's; nothing happens the second time
+   * @return a callback that releases the actor; call it in a turn on this host; repeated calls have
+   *     no effect
    */
   Runnable block();
 
@@ -132,28 +133,28 @@ public interface Env<C> {
   /** Replaces the cost function given with the spawn by one that knows the actor's state. */
   void costs(CostFunction<? super C> costs);
 
-  /** This host's processes, for those that start and stop others: kubelets, init systems. */
+  /** Process control on this host, for kubelets and init systems that start and stop processes. */
   HostControl control();
 
-  /** The hosts of the run, for those that rent and return machines: scaling groups. */
+  /** The run's fleet, for scaling groups that launch and terminate hosts. */
   Fleet fleet();
 
-  /** What survives a crash. */
+  /** The storage for files of the given lifetime, which determines whether they survive a crash. */
   Disk disk(Disk.Lifetime lifetime);
 
   /**
-   * Time that each access to this host's disk takes longer than its model says, zero unless a fault
-   * slows it. A process that waits for its disk adds it to the cost of the message.
+   * Extra latency of each access to this host's disk; zero unless a fault slows it. A process that
+   * waits for its disk adds it to the cost of the message.
    */
   default Duration diskLatency() {
     return Duration.ZERO;
   }
 
   /**
-   * Records that something worth knowing happened: for the journal, and for properties.
+   * Records an event for the journal and for properties.
    *
-   * @param name as declared by the model
-   * @param fields keys and values in turn
+   * @param name the event name, as declared by the model
+   * @param fields alternating keys and values
    */
   void event(String name, String... fields);
 

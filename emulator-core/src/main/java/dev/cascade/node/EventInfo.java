@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * Documentation of one kind of event.
  *
- * @param name what happened, {@code node-ready}
+ * @param name the event name, such as {@code node-ready}
  * @param fields the keys of its fields
  * @param help one sentence
  */

@@ -7,14 +7,14 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a key of a configuration whose default nobody has measured. Each run tells the guesses that
- * it used, and {@code sensitivity} tells which of them matter. A value that a scenario writes down
- * is its author's, whatever this says.
+ * Marks a configuration key whose default is not measured. Each run reports the guesses that it
+ * used, and {@code sensitivity} shows which of them matter. A value set in a scenario does not
+ * count as a guess.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.RECORD_COMPONENT, ElementType.FIELD, ElementType.PARAMETER})
 public @interface Guess {
-  /** What the default was guessed from, in a few words: {@code a small instance}. */
+  /** The basis of the guess, in a few words: {@code a small instance}. */
   String value();
 }

@@ -3,8 +3,8 @@ package dev.cascade.node;
 /** Starts and stops processes on the caller's own host, as an init system or a kubelet does. */
 public interface HostControl {
   /**
-   * Starts a process beside the caller; it outlives it. If one of that name is still stopping, it
-   * starts when that has stopped.
+   * Starts a sibling process that can outlive the caller. If a process of that name is still
+   * stopping, the new one starts once it has stopped.
    *
    * @return its address, at which it listens from the caller's next turn on
    * @throws IllegalStateException if a process of that name runs
@@ -12,8 +12,8 @@ public interface HostControl {
   <D> Address start(String process, ProcessSpec<D> spec);
 
   /**
-   * Kills a process or one of its children at once, or a start of it that still waits: its state,
-   * its mailbox and its connections are lost, and nothing that its last turn does has an effect.
+   * Kills a process or one of its children at once, or cancels its pending start. Its state,
+   * mailbox and connections are lost, and its last turn has no effect.
    */
   void kill(String process);
 
@@ -27,7 +27,7 @@ public interface HostControl {
 
   /**
    * CPU time that a process of this host and its children have used since it was started, in
-   * nanoseconds: its control group's account. 0 if none of that name runs.
+   * nanoseconds, as its cgroup would report it. 0 if none of that name runs.
    */
   long cpuNanos(String process);
 

@@ -6,9 +6,10 @@ import io.soabase.recordbuilder.core.RecordBuilder;
  * The hardware of a host.
  *
  * @param cores cores that all its processes share
- * @param discipline how they share them
- * @param standingDemandCores cores that programs want all the time which send no messages
- * @param bandwidthBytesPerSecond of the network interface, outgoing; infinite if it is no limit
+ * @param discipline how the processes share the cores
+ * @param standingDemandCores constant background CPU demand, in cores, of programs that send no
+ *     messages
+ * @param bandwidthBytesPerSecond outgoing bandwidth of the network interface; infinite if unlimited
  */
 @RecordBuilder
 public record HostSpec(
@@ -39,22 +40,22 @@ public record HostSpec(
     }
   }
 
-  /** A host with this many cores, processor sharing, nothing else to do and a fast network. */
+  /** A host with this many cores, processor sharing, no background load and unlimited bandwidth. */
   public static HostSpec cores(int cores) {
     return new HostSpec(cores, CpuDiscipline.PROCESSOR_SHARING, 0, Double.POSITIVE_INFINITY);
   }
 
-  /** The same with another discipline. */
+  /** Returns a copy with another discipline. */
   public HostSpec discipline(CpuDiscipline newDiscipline) {
     return HostSpecCopy.of(this).discipline(newDiscipline).build();
   }
 
-  /** The same with a standing demand. */
+  /** Returns a copy with a standing demand. */
   public HostSpec standingDemand(double newCores) {
     return HostSpecCopy.of(this).standingDemandCores(newCores).build();
   }
 
-  /** The same with a slower network interface. */
+  /** Returns a copy with a slower network interface. */
   public HostSpec bandwidth(double bytesPerSecond) {
     return HostSpecCopy.of(this).bandwidthBytesPerSecond(bytesPerSecond).build();
   }

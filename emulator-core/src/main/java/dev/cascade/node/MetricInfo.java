@@ -5,13 +5,13 @@ import java.util.List;
 /**
  * Documentation of one metric, which properties may name.
  *
- * @param name Prometheus's way, with its unit: {@code http_request_duration_seconds}
+ * @param name the Prometheus-style name, with its unit: {@code http_request_duration_seconds}
  * @param kind counter, gauge or histogram
  * @param labels the keys of its labels
  * @param help one sentence
  */
 public record MetricInfo(String name, Kind kind, List<String> labels, String help) {
-  /** What kind of instrument it is. */
+  /** The metric type. */
   public enum Kind {
     COUNTER,
     GAUGE,

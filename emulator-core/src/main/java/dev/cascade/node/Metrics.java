@@ -3,9 +3,9 @@ package dev.cascade.node;
 import java.time.Duration;
 
 /**
- * A process's instruments. Names are Prometheus's ({@code http_requests_total}), labels are keys
- * and values in turn. Counters and histograms of one name and labels add up over all hosts; a gauge
- * has the label {@code host} besides, and belongs to its host.
+ * A process's instruments. Names follow Prometheus conventions ({@code http_requests_total});
+ * labels are alternating keys and values. Counters and histograms with the same name and labels are
+ * summed over all hosts; a gauge is per host and also has the label {@code host}.
  */
 public interface Metrics {
   /** A number that only grows. */
@@ -14,7 +14,7 @@ public interface Metrics {
   /** A number that goes up and down; its least and greatest value in each tick are kept. */
   Gauge gauge(String name, String... labels);
 
-  /** A distribution of durations, kept in seconds with three digits. */
+  /** A distribution of durations, kept in seconds with three significant digits. */
   Histogram histogram(String name, String... labels);
 
   /** A number that only grows. */

@@ -3,19 +3,19 @@ package dev.cascade.node;
 import java.util.List;
 
 /**
- * A kind of thing that scenarios can place: found by {@link java.util.ServiceLoader}, so that a
- * user's own jar adds one.
+ * A component type that scenarios can place. Models are discovered by {@link
+ * java.util.ServiceLoader}, so a user's jar can add one.
  *
  * @param <C> its configuration, a record that Jackson reads and whose constructor checks relations
  */
 public interface Model<C> {
-  /** The word that scenarios use, {@code service}. */
+  /** The model's name in scenarios, such as {@code service}. */
   String name();
 
   /** One sentence for {@code cascade list models}. */
   String summary();
 
-  /** Products that it stands for, in small letters: {@code postgres} for a database. */
+  /** Lower-case names of the products that it models: {@code postgres} for a database. */
   default List<String> products() {
     return List.of();
   }
@@ -30,20 +30,23 @@ public interface Model<C> {
   /** Puts an entry's processes on hosts. Called once for each entry in every shard. */
   void place(Placement<C> placement);
 
-  /** Other entries that this configuration refers to; they must exist, and be of such a model. */
+  /**
+   * Other entries that this configuration refers to; they must exist and have one of the allowed
+   * models.
+   */
   default List<Reference> references(C config) {
     return List.of();
   }
 
-  /** Services that other entries can ask for one by one, by {@code <entry>/<service>}. */
+  /** Services that other entries can address individually, as {@code <entry>/<service>}. */
   default List<String> services(C config) {
     return List.of();
   }
 
   /**
-   * Checks a service that another entry asks for.
+   * Checks a service that another entry refers to.
    *
-   * @throws IllegalArgumentException with the reason if there is none of that name for others
+   * @throws IllegalArgumentException with the reason if the entry exposes no service of that name
    */
   default void checkService(C config, String service) {
     List<String> services = services(config);
@@ -58,10 +61,10 @@ public interface Model<C> {
     }
   }
 
-  /** Tells what is wrong with an entry among the others; called when a scenario is loaded. */
+  /** Validates an entry against the other entries; called when a scenario is loaded. */
   default void check(String entry, C config, Surroundings others) {}
 
-  /** What operators can do to an entry, beside the faults that the engine knows. */
+  /** Operator actions on an entry, in addition to the engine's built-in faults. */
   default List<Action<C, ?>> actions() {
     return List.of();
   }
@@ -85,7 +88,7 @@ public interface Model<C> {
   }
 
   /**
-   * What it answers to those who ask it for paths; called when a scenario is loaded.
+   * The request paths that an entry serves; called when a scenario is loaded.
    *
    * @param entry its name, or that of one of its services, {@code <entry>/<service>}
    */
@@ -94,8 +97,8 @@ public interface Model<C> {
   }
 
   /**
-   * Requests a second that an entry can serve at most, with all its replicas and what stands behind
-   * it; infinite if there is no such bound, or nobody can tell.
+   * Maximum requests per second that an entry can serve, given all its replicas and backends;
+   * infinite if unbounded or unknown.
    *
    * @param entry its name, or that of one of its services, {@code <entry>/<service>}
    */
@@ -104,7 +107,7 @@ public interface Model<C> {
   }
 
   /**
-   * Utilization of each resource of an entry that is asked for so much; empty if nobody can tell.
+   * Utilization of each of an entry's resources under the given load; empty if unknown.
    *
    * @param entry its name, or that of one of its services, {@code <entry>/<service>}
    * @param asked the requests that reach it, by path
@@ -117,22 +120,22 @@ public interface Model<C> {
         : List.of(new Utilization("capacity", Demand.total(asked) / capacity));
   }
 
-  /** Seconds until it answers if nobody has to wait; 0 if nobody can tell. */
+  /** Response time in seconds without queueing; 0 if unknown. */
   default double secondsToAnswer(String entry, C config, String path, Surroundings others) {
     return 0;
   }
 
-  /** What it asks of other entries of its own at most; empty if that is not known before. */
+  /** The peak load that an entry itself generates on others; empty if not known in advance. */
   default List<Demand> demands(C config, int replicas) {
     return List.of();
   }
 
-  /** The same where it depends on other entries. */
+  /** The peak load that an entry itself generates, for models where it depends on other entries. */
   default List<Demand> demands(C config, int replicas, Surroundings others) {
     return demands(config, replicas);
   }
 
-  /** What it asks of others when it is asked for something itself; empty if nothing is known. */
+  /** The downstream load caused by an incoming demand; empty if unknown. */
   default List<Demand> demandsOnBehalf(C config, Demand asked) {
     return List.of();
   }

@@ -4,15 +4,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an entry answers to those who ask it for paths, as far as configurations alone tell.
+ * The request paths that an entry serves, as far as configurations show.
  *
- * @param paths that it answers, none if it does other things; null if nobody can tell before
+ * @param paths the served paths, empty if it serves none; null if not known in advance
  */
 public record Offer(@Nullable List<String> paths) {
-  /** Nobody can tell before. */
+  /** The paths are not known in advance. */
   public static final Offer UNKNOWN = new Offer(null);
 
-  /** It does other things than to answer requests for paths. */
+  /** The entry serves no request paths. */
   public static final Offer NOTHING = new Offer(List.of());
 
   public Offer {

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * An operator's hands while an {@link Action} is performed.
+ * The context and operations available to an {@link Action} while it runs.
  *
  * @param <C> the model's configuration
  */
@@ -17,9 +17,7 @@ public interface Operation<C> {
   /** Its configuration. */
   C config();
 
-  /**
-   * Its hosts that are there now and that the step's target selects, in the order of their names.
-   */
+  /** The entry's current hosts that match the step's target, ordered by name. */
   List<HostInfo> hosts();
 
   /** A stream of random numbers for this step, the same in every shard. */
@@ -29,7 +27,7 @@ public interface Operation<C> {
   void launch(
       String template, String name, String zone, Duration delay, Map<String, String> arguments);
 
-  /** Takes a host away for good after a delay. */
+  /** Removes a host permanently after a delay. */
   void terminate(String name, Duration delay);
 
   /**

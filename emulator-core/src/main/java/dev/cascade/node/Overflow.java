@@ -1,6 +1,8 @@
 package dev.cascade.node;
 
-/** What happens to a message that finds a mailbox full. Every drop is counted, with its reason. */
+/**
+ * The policy for a message that arrives at a full mailbox. Every drop is counted, with its reason.
+ */
 public enum Overflow {
   /**
    * The arriving message is lost; a request is a lost SYN, which its client's kernel sends again.

@@ -4,19 +4,18 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Where a model puts one entry of the scenario's topology: it declares how its hosts boot, and
- * which hosts there are at the start.
+ * Lets a model place one topology entry by declaring its boot templates and initial hosts.
  *
  * @param <C> the model's configuration
  */
 public interface Placement<C> {
-  /** The entry's name, unique in the scenario; host names begin with it by habit. */
+  /** The entry's name, unique in the scenario; host names begin with it by convention. */
   String entry();
 
   /** The entry's configuration. */
   C config();
 
-  /** How many the scenario asks for. */
+  /** The number of replicas that the scenario requests. */
   int replicas();
 
   /** The zones to spread over, in order; holds one empty string where the scenario names none. */
@@ -25,42 +24,42 @@ public interface Placement<C> {
   /** Declares a way to boot a host of this entry. */
   void template(String name, HostSpec spec, Consumer<Boot> boot);
 
-  /** A host that is there from the start. */
+  /** Declares a host that exists from the start. */
   void host(String name, String zone, String template);
 
   /**
-   * Says that the hosts of a template serve others at this process: they are what {@link
-   * Boot#addresses} of this entry tells.
+   * Declares the process at which a template's hosts serve requests; {@link Boot#addresses} returns
+   * these addresses for this entry.
    */
   void serves(String template, String process);
 
   /**
-   * Says the same for one of several services of the entry: others ask for it by {@code
-   * <entry>/<service>}. {@link Model#services} names it, too.
+   * Declares the process for one of the entry's services, which others address as {@code
+   * <entry>/<service>}. {@link Model#services} must list it too.
    */
   default void serves(String template, String service, String process) {}
 
   /**
-   * Says that this process tells where another entry serves while that entry's hosts come and go:
-   * it is what {@link Boot#registry} of the other entry tells.
+   * Declares the process that tracks another entry's addresses as its hosts change; {@link
+   * Boot#registry} returns it for that entry.
    */
   default void registry(String entry, Address registry) {}
 
   /**
-   * Says that processes whose names begin so come and go on the hosts of a template, beside those
-   * that its boot starts: faults may name them.
+   * Declares the name prefix of processes that start and stop on a template's hosts after boot, so
+   * that faults can target them.
    */
   default void starts(String template, String prefix) {}
 
   /**
-   * Says that each host of another entry boots this, too, after its own processes: agents and
-   * sidecars that run beside whatever there is. Hosts that come later do so as well.
+   * Adds a boot step, for agents and sidecars, to every host of another entry, including hosts
+   * launched later. It runs after the host has started its own processes.
    */
   default void beside(String other, Consumer<Boot> boot) {}
 
   /**
-   * Hosts {@code <entry>-1} to {@code <entry>-<replicas>} of one template, dealt over the zones in
-   * turn; enough for most models.
+   * Declares hosts {@code <entry>-1} to {@code <entry>-<replicas>} of one template, assigned to
+   * zones round-robin; enough for most models.
    */
   default void replicas(String template) {
     for (int i = 1; i <= replicas(); i++) {

@@ -8,9 +8,9 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 
-/** Holds a pool's waiting line, and hands work to whoever is idle. */
+/** Holds a pool's queue and dispatches work to idle workers. */
 final class PoolQueue<R> extends AbstractBehavior<PoolQueue.Command> {
-  /** What the queue understands. */
+  /** The queue's messages. */
   sealed interface Command {}
 
   /** New work. */
@@ -19,7 +19,7 @@ final class PoolQueue<R> extends AbstractBehavior<PoolQueue.Command> {
   /** A worker has done its work. */
   record Ready(int worker) implements Command {}
 
-  /** No more work is taken, and the process ends when the last is done. */
+  /** Stops accepting work; the process ends once the remaining work is done. */
   enum Close implements Command {
     INSTANCE
   }
@@ -62,7 +62,7 @@ final class PoolQueue<R> extends AbstractBehavior<PoolQueue.Command> {
             workerEnv -> new PoolWorker<>(workerEnv, service, () -> queue.tell(new Ready(number))));
     return env.spawn(
         "worker-" + (number + 1),
-        // Given work only when idle, and then what it waits for.
+        // A worker receives work only when idle, and then only the results it awaits.
         spec.cost(PoolWorker::cost).mailbox(WorkerPool.MAX_AWAITED, Overflow.DROP_NEWEST));
   }
 
@@ -85,7 +85,7 @@ final class PoolQueue<R> extends AbstractBehavior<PoolQueue.Command> {
       return this;
     }
     int kind = service.kindOf(work);
-    boolean mayStart = !idle.isEmpty() && mayStart(kind); // then nothing that may start waits
+    boolean mayStart = !idle.isEmpty() && mayStart(kind); // if so, no eligible work waits
     if (!mayStart && line.isFull()) {
       overflow(work);
     } else if (!service.admits(work, line.size() + workers.size() - idle.size())) {
@@ -153,7 +153,7 @@ final class PoolQueue<R> extends AbstractBehavior<PoolQueue.Command> {
     meter.busy(kind, busy[kind]);
     meter.waited(kind, waitedNanos);
     if (work instanceof WireRequest request) {
-      env.serve(request.replyTo()); // no longer the one whose worker is free now
+      env.serve(request.replyTo()); // not the request that the worker just finished
     }
     workers.get(worker).tell(new PoolWorker.Take(work, service.cost(work)));
   }

@@ -5,11 +5,11 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 
-/** A pool's listening socket: takes work from the network to the waiting line. */
+/** A pool's listening socket: takes work from the network to the queue. */
 final class PoolSocket<R> extends AbstractBehavior<R> {
   /**
-   * Between two that come in the same instant, as all do that a stopped program finds when it goes
-   * on. A system call takes about so long (a guess); one by one costs nothing.
+   * Delay between two messages that arrive in the same instant, as a backlog does when a paused
+   * program resumes. About one system call (a guess); messages that arrive singly cost nothing.
    */
   private static final Cost ACCEPT = new Cost(0, 1_000);
 

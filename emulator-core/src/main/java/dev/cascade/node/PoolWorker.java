@@ -8,10 +8,10 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 
-/** One worker of a pool: a thread, a process of uWSGI's. */
+/** One worker of a pool, such as a thread or a uWSGI process. */
 final class PoolWorker<R> extends AbstractBehavior<PoolWorker.Command>
     implements WorkerPool.Worker {
-  /** What a worker understands. */
+  /** A worker's messages. */
   sealed interface Command {}
 
   /** Work to do, at a cost that is paid before it is handled. */
@@ -19,10 +19,10 @@ final class PoolWorker<R> extends AbstractBehavior<PoolWorker.Command>
 
   private record Returned(Outcome outcome, Consumer<Outcome> whenDone) implements Command {}
 
-  /** What another actor of the process was waited for. */
+  /** An awaited result from another actor of the process. */
   private record Handed(Runnable whenDone) implements Command {}
 
-  /** What the work turned out to cost besides. */
+  /** An additional cost that arose during the work. */
   private record Spent(Cost cost, Runnable then) implements Command {}
 
   private final Env<Command> env;
@@ -38,7 +38,7 @@ final class PoolWorker<R> extends AbstractBehavior<PoolWorker.Command>
     this.ready = ready;
   }
 
-  /** What a message costs a worker. */
+  /** The cost of a message to a worker. */
   static Cost cost(Command command) {
     if (command instanceof Take take) {
       return take.cost();

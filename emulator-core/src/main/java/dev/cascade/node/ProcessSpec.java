@@ -5,13 +5,14 @@ import java.util.function.ToIntFunction;
 import org.apache.pekko.actor.typed.Behavior;
 
 /**
- * All that is said when a process is started: its behavior, its mailbox and what messages cost it.
+ * The specification of a process: its behavior, mailbox and message costs.
  *
- * @param <C> what the process understands
+ * @param <C> the process's message type
  * @param behavior makes the actor; called again after a crash, so state lives in what it returns
  * @param capacity messages the mailbox holds, the one in service included
- * @param overflow what happens to a message that finds the mailbox full
- * @param cost what a message costs, where the message alone decides; {@link Env#costs} replaces it
+ * @param overflow the policy for a message that arrives at a full mailbox
+ * @param cost the cost of a message, if it depends on the message alone; {@link Env#costs} replaces
+ *     it
  * @param lane the lane of a message: lower lanes are served first, first in first out within one
  * @param cpuLimitCores cores that the process and its children may use together; infinite if none
  */
@@ -23,7 +24,7 @@ public record ProcessSpec<C>(
     ToIntFunction<? super C> lane,
     double cpuLimitCores) {
 
-  /** Messages a mailbox holds unless told otherwise: a guess, large enough not to be met idly. */
+  /** Default mailbox capacity in messages: a guess, large enough not to be reached by accident. */
   public static final int DEFAULT_CAPACITY = 10_000;
 
   /** Lanes are numbered 0 to 7. */
@@ -52,22 +53,22 @@ public record ProcessSpec<C>(
         behavior, DEFAULT_CAPACITY, Overflow.DROP_NEWEST, FREE, ONE_LANE, Double.POSITIVE_INFINITY);
   }
 
-  /** The same with another mailbox. */
+  /** Returns a copy with another mailbox. */
   public ProcessSpec<C> mailbox(int newCapacity, Overflow newOverflow) {
     return new ProcessSpec<>(behavior, newCapacity, newOverflow, cost, lane, cpuLimitCores);
   }
 
-  /** The same with other costs. */
+  /** Returns a copy with other costs. */
   public ProcessSpec<C> cost(CostFunction<? super C> newCost) {
     return new ProcessSpec<>(behavior, capacity, overflow, newCost, lane, cpuLimitCores);
   }
 
-  /** The same with priority lanes. */
+  /** Returns a copy with priority lanes. */
   public ProcessSpec<C> lanes(ToIntFunction<? super C> newLane) {
     return new ProcessSpec<>(behavior, capacity, overflow, cost, newLane, cpuLimitCores);
   }
 
-  /** The same with a CPU limit in cores. */
+  /** Returns a copy with a CPU limit in cores. */
   public ProcessSpec<C> cpuLimit(double cores) {
     return new ProcessSpec<>(behavior, capacity, overflow, cost, lane, cores);
   }

@@ -3,22 +3,22 @@ package dev.cascade.node;
 import java.util.Locale;
 
 /**
- * What a request is for, as far as the work ledger tells apart. Whoever sends a request says so;
- * nothing of it is on the wire, and no server sees it.
+ * The purpose of a request, as classified in the work ledger. The sender sets it; it is not
+ * transmitted, so servers never see it.
  */
 public enum Purpose {
-  /** Somebody wants the answer: a first attempt. */
+  /** A first attempt. */
   REQUEST,
-  /** The same was asked before, and failed. */
+  /** A repeat of a request that failed. */
   RETRY,
-  /** The same is asked already, and has not been answered yet. */
+  /** A duplicate of a request that is still unanswered. */
   HEDGE,
-  /** To see whether the other is well: health checks, probes. */
+  /** A health check or probe. */
   HEALTH_CHECK,
-  /** To keep a connection open for other requests: it ends when the server closes it. */
+  /** Keeps a connection open for other requests: it ends when the server closes it. */
   CONNECTION;
 
-  /** The word that files and people read. */
+  /** The name used in files and output. */
   public String word() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }

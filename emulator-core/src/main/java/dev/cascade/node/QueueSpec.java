@@ -7,7 +7,7 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** The waiting line before a {@link WorkerPool}. */
+/** Settings of the queue in front of a {@link WorkerPool}. */
 @RecordBuilder
 public record QueueSpec(
     @JsonPropertyDescription(
@@ -25,7 +25,7 @@ public record QueueSpec(
             "Waiting time after which a request is turned away when its turn comes. If absent, every request is served, however old.")
         @Nullable Duration expireAfter) {
 
-  /** Who is served next. */
+  /** The order in which waiting work is served. */
   public enum Discipline {
     /** First in, first out. */
     FIFO,
@@ -33,13 +33,13 @@ public record QueueSpec(
     LIFO
   }
 
-  /** What becomes of work that finds the line full. */
+  /** The policy for work that arrives at a full queue. */
   public enum WhenFull {
-    /** It is lost and nobody is told, as a SYN before a full listen queue; its kernel retries. */
+    /** Dropped silently, like a SYN at a full listen queue; the client's kernel retries. */
     DROP,
     /** Its client is refused at once (RST). */
     REFUSE,
-    /** The program takes it up only to say no, as with HTTP's 503. */
+    /** Accepted and answered with an error, such as HTTP 503. */
     REJECT
   }
 
@@ -56,22 +56,22 @@ public record QueueSpec(
     }
   }
 
-  /** First in, first out, of this length; what finds it full is lost. */
+  /** A FIFO queue of this capacity that drops work when full. */
   public static QueueSpec of(int capacity) {
     return new QueueSpec(capacity, Discipline.FIFO, WhenFull.DROP, null);
   }
 
-  /** The same with another discipline. */
+  /** Returns a copy with another discipline. */
   public QueueSpec discipline(Discipline newDiscipline) {
     return QueueSpecCopy.of(this).discipline(newDiscipline).build();
   }
 
-  /** The same with another fate for what finds it full. */
+  /** Returns a copy with another overflow policy. */
   public QueueSpec overflow(WhenFull newOverflow) {
     return QueueSpecCopy.of(this).overflow(newOverflow).build();
   }
 
-  /** The same, turning away what waited too long. */
+  /** Returns a copy that rejects work that has waited at least the given time. */
   public QueueSpec expireAfter(Duration newExpireAfter) {
     return QueueSpecCopy.of(this).expireAfter(newExpireAfter).build();
   }

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  * @param perSecond times a second, not negative
  */
 public record Rate(double perSecond) {
-  /** What a rate looks like, as a regular expression. */
+  /** The regular expression for a rate. */
   public static final String PATTERN = "([0-9]{1,20}(?:\\.[0-9]{1,20})?)/(s|m|min|h)";
 
   private static final double MAX = 1e9;
@@ -36,7 +36,7 @@ public record Rate(double perSecond) {
   /**
    * Reads a rate.
    *
-   * @throws IllegalArgumentException if it is no number followed by /s, /min or /h
+   * @throws IllegalArgumentException if it is not a number followed by /s, /min or /h
    */
   @JsonCreator
   public static Rate parse(String text) {
@@ -60,7 +60,7 @@ public record Rate(double perSecond) {
     };
   }
 
-  /** Times a second, {@code 300/s}; what {@link #parse} reads. */
+  /** Formats as a rate per second, such as {@code 300/s}, readable by {@link #parse}. */
   @Override
   @JsonValue
   public String toString() {

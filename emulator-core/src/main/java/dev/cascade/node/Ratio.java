@@ -12,10 +12,10 @@ import java.util.regex.Pattern;
  * @param value 0 to 1
  */
 public record Ratio(double value) {
-  /** Nothing. */
+  /** A ratio of 0%. */
   public static final Ratio ZERO = new Ratio(0);
 
-  /** What a ratio looks like, as a regular expression. */
+  /** The regular expression for a ratio. */
   public static final String PATTERN = "([0-9]{1,20}(?:\\.[0-9]{1,20})?)(%?)";
 
   private static final Pattern TEXT = Pattern.compile(PATTERN);
@@ -50,7 +50,7 @@ public record Ratio(double value) {
     return new Ratio(number.movePointLeft(2).doubleValue());
   }
 
-  /** In percent, as {@link #parse} reads it. */
+  /** Formats as a percentage, readable by {@link #parse}. */
   @Override
   @JsonValue
   public String toString() {

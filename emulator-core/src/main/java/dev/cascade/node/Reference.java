@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
  * A name in a configuration that stands for another entry of the topology.
  *
  * @param entry the name; {@code cluster/cart} stands for one service of an entry
- * @param models that the entry may have; any if empty
- * @param others names of other things that may stand there instead, which a mistyped one may mean
+ * @param models the models that the entry may have; any if empty
+ * @param others other names valid in this position, used as suggestions for a typo
  */
 @RecordBuilder
 public record Reference(String entry, List<String> models, List<String> others) {
@@ -23,12 +23,12 @@ public record Reference(String entry, List<String> models, List<String> others) 
     this(entry, models, List.of());
   }
 
-  /** The same where other things may stand, too. */
+  /** Returns a copy with other names that are also valid in this position. */
   public Reference or(List<String> newOthers) {
     return ReferenceCopy.of(this).others(newOthers).build();
   }
 
-  /** To an entry of one of these models, or of any if none is named. */
+  /** A reference to an entry of one of these models, or of any if none is named. */
   public static Reference to(String entry, String... models) {
     return new Reference(entry, List.of(models));
   }
@@ -52,7 +52,7 @@ public record Reference(String entry, List<String> models, List<String> others) 
     return entry + OF + service;
   }
 
-  /** Whether an entry of a model may be meant. */
+  /** Whether the referenced entry may have this model. */
   public boolean admits(String model) {
     return models.isEmpty() || models.contains(model);
   }

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * @param bytes not negative
  */
 public record Size(long bytes) {
-  /** What a size looks like, as a regular expression. */
+  /** The regular expression for a size. */
   public static final String PATTERN = "([0-9]{1,20}(?:\\.[0-9]{1,20})?)(B|(?:k|K|M|G|T)i?B?)";
 
   private static final Pattern TEXT = Pattern.compile(PATTERN);
@@ -31,7 +31,7 @@ public record Size(long bytes) {
    * Reads a size. {@code k}, {@code M}, {@code G}, {@code T} are powers of 1000, with an {@code i}
    * powers of 1024; a {@code B} may follow.
    *
-   * @throws IllegalArgumentException if it is no number followed by such a unit
+   * @throws IllegalArgumentException if it is not a number followed by such a unit
    */
   @JsonCreator
   public static Size parse(String text) {

@@ -6,25 +6,25 @@ import java.util.TreeSet;
 
 /** Did you mean: the known word that is nearest to a mistyped one. */
 public final class Suggestion {
-  /** Longer words are no typing mistakes, and comparing them takes time. */
+  /** Longer words are unlikely to be typos, and are slow to compare. */
   private static final int MAX_LENGTH = 64;
 
-  /** So many words can be listed in a message without drowning it. */
+  /** Maximum number of words listed in a message, to keep it readable. */
   private static final int MAX_LISTED = 8;
 
-  /** Shorter ones are part of too many words to mean anything. */
+  /** Minimum length of a substring match; shorter ones match too many words. */
   private static final int SHORTEST_PART = 4;
 
   private Suggestion() {}
 
   /**
-   * The nearest word: with at most one slip for every three letters, and one for two; else one that
-   * the typed word is a part of, or the other way round.
+   * Returns the nearest word within one edit per three letters (one edit for a two-letter word);
+   * otherwise a word that contains the typed word or is contained in it.
    */
   public static Optional<String> nearest(String word, Collection<String> known) {
     int bound = Math.max(1, word.length() / 3);
     String best = null;
-    int bestDistance = Math.min(bound + 1, word.length()); // one letter is like any other
+    int bestDistance = Math.min(bound + 1, word.length()); // never replace the whole word
     String part = null;
     for (String candidate : new TreeSet<>(known)) {
       int distance = distance(word, candidate);
@@ -45,8 +45,7 @@ public final class Suggestion {
   }
 
   /**
-   * The end of an error message: {@code Maybe "interval"?}, else what there is to choose from, else
-   * nothing.
+   * The end of an error message: {@code Maybe "interval"?}, else the list of choices, else nothing.
    */
   public static String maybe(String word, Collection<String> known) {
     Optional<String> nearest = nearest(word, known);

@@ -3,7 +3,7 @@ package dev.cascade.node;
 import java.util.List;
 import java.util.SortedMap;
 
-/** The entries of a scenario, as a model sees them that checks one of its own. */
+/** A model's view of all scenario entries, for validating one of its own. */
 public interface Surroundings {
   /** The configurations of this type, by entry. */
   <T> SortedMap<String, T> configs(Class<T> type);
@@ -12,15 +12,15 @@ public interface Surroundings {
   int replicas(String entry);
 
   /**
-   * What an entry, or one of its services ({@code <entry>/<service>}), answers to those who ask it
-   * for paths; unknown if there is none of that name.
+   * The paths served by an entry or one of its services ({@code <entry>/<service>}); unknown if
+   * there is none of that name.
    */
   Offer offer(String entry);
 
-  /** Requests a second that an entry can serve at most; infinite if nobody can tell. */
+  /** Maximum requests per second that an entry can serve; infinite if unknown. */
   double capacityPerSecond(String entry);
 
-  /** Seconds until an entry answers a request for a path if nobody has to wait; 0 if unknown. */
+  /** An entry's response time for a path in seconds, without queueing; 0 if unknown. */
   default double secondsToAnswer(String entry, String path) {
     return 0;
   }
@@ -29,11 +29,11 @@ public interface Surroundings {
   List<String> offering();
 
   /**
-   * Says what is wrong, as an error of the scenario.
+   * Reports a scenario error.
    *
-   * @param entry that it stands in
+   * @param entry the entry that contains the error
    * @param where a key of its configuration, or a text in it
-   * @param message with the values in brackets, then {@code Maybe …}
+   * @param message the error text, with the values in brackets, then {@code Maybe …}
    */
   void problem(String entry, String where, String message);
 }

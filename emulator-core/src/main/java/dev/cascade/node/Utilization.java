@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How much of a resource an entry needs at the load that it is asked for, worked out from its
+ * The utilization of one of an entry's resources at its offered load, estimated from its
  * configuration alone.
  *
- * @param resource of the entry: its cores, threads or disks
- * @param share of it that is needed: with more than 1 it cannot serve all
+ * @param resource the resource: cores, threads or disks
+ * @param share the fraction needed; above 1 the entry cannot serve all requests
  */
 public record Utilization(String resource, double share) {
 

@@ -9,10 +9,10 @@ import org.jspecify.annotations.Nullable;
 /** Work that waits for a worker, in the order of its arrival. */
 final class WaitingLine<R> {
   /**
-   * Work that waits.
+   * A queued work item.
    *
-   * @param sinceNanos when it came
-   * @param order its number among all that waited
+   * @param sinceNanos its arrival time
+   * @param order its arrival sequence number
    */
   record Waiting<R>(R work, int kind, long sinceNanos, long order) {}
 
@@ -42,7 +42,7 @@ final class WaitingLine<R> {
     size++;
   }
 
-  /** Takes what is next among the kinds that may start; null if none of them waits. */
+  /** Removes the next item among the kinds that may start; null if there is none. */
   @Nullable Waiting<R> take(IntPredicate mayStart) {
     boolean oldestFirst = spec.discipline() == QueueSpec.Discipline.FIFO;
     Waiting<R> best = null;

@@ -1,9 +1,9 @@
 package dev.cascade.node;
 
 /**
- * What may cross the network: a record of immutable values that Jackson can write and read back. In
- * check mode every message across hosts passes through its serialized form, so that sharing in one
- * JVM cannot differ from copying between two.
+ * A message that can cross the network: a record of immutable values that Jackson can write and
+ * read back. In check mode every message across hosts passes through its serialized form, so that
+ * sharing in one JVM cannot differ from copying between two.
  */
 public interface WireMessage {
   /** Bytes on the wire, for links with a bandwidth; less than 64 count as a frame of 64. */
@@ -11,7 +11,7 @@ public interface WireMessage {
     return 0;
   }
 
-  /** What it is about in a word, {@code /price}; empty if its type says it all. */
+  /** A one-word subject, such as {@code /price}; empty if the message type is enough. */
   default String subject() {
     return "";
   }

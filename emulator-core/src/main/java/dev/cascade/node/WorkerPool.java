@@ -12,19 +12,21 @@ import org.jspecify.annotations.Nullable;
  * is an actor, so the pool uses as much of its host's CPU as its workers get in competition with
  * all others there.
  *
- * <p>Three kinds of actors make it: the process itself stands for the listening socket, which goes
- * on taking connections while the program is stopped; its child {@code queue} holds the waiting
- * line and hands work to the queue's children {@code worker-1} to {@code worker-n}.
+ * <p>Three kinds of actors make up a pool: the process itself stands for the listening socket,
+ * which goes on taking connections while the program is stopped; its child {@code queue} holds the
+ * waiting work and hands work to the queue's children {@code worker-1} to {@code worker-n}.
  *
  * @param <R> the work: requests, commands
- * @param workers how many there are
- * @param queue where work waits
- * @param names how its metrics are called
- * @param service makes what the workers do; called in the queue's actor, again after a crash
+ * @param workers the number of workers
+ * @param queue the queue settings
+ * @param names the names of its metrics
+ * @param service creates the workers' logic; called in the queue's actor, again after a crash
  */
 public record WorkerPool<R>(
     int workers, QueueSpec queue, Names names, Function<Env<?>, Service<R>> service) {
-  /** Results that a worker can wait for at once: a bound for its mailbox, far beyond any use. */
+  /**
+   * Maximum results that a worker can await at once; bounds its mailbox, far above practical use.
+   */
   public static final int MAX_AWAITED = 64;
 
   public WorkerPool {
@@ -41,7 +43,7 @@ public record WorkerPool<R>(
   public record Finish() implements WireMessage {}
 
   /**
-   * Work that is measured, and may be limited, together: a path, a kind of command.
+   * A class of work that is measured, and optionally limited, as a unit: a path or a command type.
    *
    * @param name the value of its label in metrics
    * @param limit workers that it may occupy at once, a bulkhead; {@link Integer#MAX_VALUE} if none
@@ -61,63 +63,63 @@ public record WorkerPool<R>(
   }
 
   /**
-   * What the workers do.
+   * The logic that the workers run.
    *
-   * @param <R> the work
+   * @param <R> the work type
    */
   public interface Service<R> {
     /** All kinds of work that there are. */
     List<Kind> kinds();
 
     /**
-     * Reads a message that has arrived, before anything else is asked about it. Called in the
+     * Converts an arriving message to work, before any other callback sees it. Called in the
      * queue's actor.
      *
-     * @return the work in it; null if it needs no worker and was handled, as what opens or closes a
-     *     connection
+     * @return the work; null if the message was handled without a worker, such as one that opens or
+     *     closes a connection
      */
     @SuppressWarnings("unchecked") // a process is sent work of one type
     default @Nullable R accept(Object message) {
       return (R) message;
     }
 
-    /** The place of this work's kind in {@link #kinds}; called in the queue's actor. */
+    /** The index of this work's kind in {@link #kinds}; called in the queue's actor. */
     int kindOf(R work);
 
     /**
-     * Whether nobody waits for this work any more: it is turned away in place of being served.
-     * Called in the queue's actor, as a worker is about to take the work up.
+     * Whether the work's deadline has passed, so that it is rejected instead of served. Called in
+     * the queue's actor just before a worker would start it.
      */
     default boolean isPastDeadline(R work) {
       return false;
     }
 
     /**
-     * Whether this work is let in at all: work that is not is turned away at once. Called in the
-     * queue's actor for work that would find a worker or a place in the line.
+     * Whether to admit this work; if not, it is rejected at once. Called in the queue's actor for
+     * work that would get a worker or a queue slot.
      *
-     * @param inFlight work that waits or is being served, this not included
+     * @param inFlight the number of other items queued or in service
      */
     default boolean admits(R work, int inFlight) {
       return true;
     }
 
-    /** What the work costs; called in the queue's actor, once, as a worker takes it up. */
+    /** The cost of the work; called once, in the queue's actor, when a worker starts it. */
     Cost cost(R work);
 
     /** Does the work after its cost was paid, and answers it; called in the worker's actor. */
     void serve(R work, Worker worker);
 
     /**
-     * Says no to work that finds a line full that rejects, or that has waited too long; called in
-     * the queue's actor.
+     * Rejects work on queue overflow, expiry, a missed deadline or denied admission; called in the
+     * queue's actor.
      */
     void reject(R work, Env<?> env);
   }
 
-  /** One worker as its work sees it. */
+  /** The operations of a worker that are available while it serves work. */
   public interface Worker {
-    /** The worker's own. */
+    /** The worker's own environment. */
     Env<?> env();
 
     /**
@@ -136,23 +138,24 @@ public record WorkerPool<R>(
      * and was handled; it can wait for up to {@link #MAX_AWAITED} at once.
      *
      * @param whenDone handles the result in the worker's actor
-     * @return takes the result, once, in the other actor's turn
+     * @return a callback that the other actor calls once, in its own turn, with the result
      */
     <T> Consumer<T> await(Consumer<T> whenDone);
 
     /**
-     * Spends more on the work, as its first cost was spent: for what was not known before. The
-     * worker is occupied until it was spent and {@code then} has run.
+     * Charges an additional cost that was not known in advance, in the same way as the initial
+     * cost. The worker is occupied until the cost is paid and {@code then} has run.
      */
     void spend(Cost cost, Runnable then);
   }
 
   /**
-   * How a pool's metrics are called: {@code <prefix>_threads_busy} and so on.
+   * The names of a pool's metrics, such as {@code <prefix>_threads_busy}.
    *
-   * @param prefix of every name, {@code service}
+   * @param prefix the prefix of every name, such as {@code service}
    * @param kindLabel the label that tells kinds of work apart, {@code path}
-   * @param labels of every metric, keys and values in turn; a gauge has {@code process} besides
+   * @param labels labels on every metric, as alternating keys and values; gauges also have {@code
+   *     process}
    */
   public record Names(String prefix, String kindLabel, List<String> labels) {
     public Names {
@@ -198,9 +201,9 @@ public record WorkerPool<R>(
    */
   public ProcessSpec<R> spec() {
     ProcessSpec<R> socket = ProcessSpec.of(env -> new PoolSocket<>(env, this));
-    // The socket's mailbox fills only while the program is stopped. What then finds it full meets
-    // the kernel, which cannot say 503. It holds no less than the pool does, so that the pool's
-    // own line is the one that overflows.
+    // The socket's mailbox fills only while the program is paused. Overflow is then handled by the
+    // kernel, which cannot answer 503. The mailbox holds as much as the pool, so that otherwise the
+    // pool's own queue overflows first.
     Overflow overflow =
         queue.overflow() == QueueSpec.WhenFull.REFUSE ? Overflow.REFUSE : Overflow.DROP_NEWEST;
     return socket.mailbox(queue.capacity() + workers, overflow);

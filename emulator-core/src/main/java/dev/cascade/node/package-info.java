@@ -1,5 +1,5 @@
 /**
- * What a model may touch: addresses, hosts, messages on the wire, costs, and one {@code Env} per
+ * The API for models: addresses, hosts, messages on the wire, costs, and one {@code Env} per
  * process.
  */
 @NullMarked

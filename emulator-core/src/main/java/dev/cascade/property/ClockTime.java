@@ -9,8 +9,8 @@ import java.time.format.DateTimeParseException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a post-mortem's clock showed: a time of day, {@code 15:54} or {@code 12:43:08.850}, or a
- * time after the first entry, {@code +5m}.
+ * A timestamp from a post-mortem: a time of day, {@code 15:54} or {@code 12:43:08.850}, or a time
+ * after the first entry, {@code +5m}.
  */
 public final class ClockTime {
   private static final Duration DAY = Duration.ofDays(1);
@@ -28,7 +28,7 @@ public final class ClockTime {
   /**
    * Reads a time.
    *
-   * @throws IllegalArgumentException if it is none
+   * @throws IllegalArgumentException if the text is not a valid time
    */
   @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
   public static ClockTime of(String written) {
@@ -47,11 +47,11 @@ public final class ClockTime {
   }
 
   /**
-   * How long after the first entry this is.
+   * The offset of this time from the first entry.
    *
-   * @param first what the clock showed at the first entry
-   * @param before how long after the first entry the one before this was: a time of day that would
-   *     be earlier is the next day's
+   * @param first the time of the first entry
+   * @param before the offset of the previous entry; an earlier time of day rolls over to the next
+   *     day
    */
   Duration after(ClockTime first, Duration before) {
     if (timeOfDay == null) {
@@ -70,7 +70,7 @@ public final class ClockTime {
     return timeOfDay != null;
   }
 
-  /** As files write it. */
+  /** The time as written in files. */
   @JsonValue
   @Override
   public String toString() {

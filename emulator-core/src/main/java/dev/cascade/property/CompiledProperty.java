@@ -21,7 +21,7 @@ public final class CompiledProperty {
   /**
    * Compiles a property.
    *
-   * @throws ExpressionException with all that is wrong, by the keys of the property
+   * @throws ExpressionException with all errors, each labeled with its key in the property
    */
   public static CompiledProperty of(PropertySpec spec, Vocabulary vocabulary) {
     List<ExpressionException.Problem> problems = new ArrayList<>();
@@ -86,7 +86,7 @@ public final class CompiledProperty {
     return trigger;
   }
 
-  /** All series that its expressions choose. */
+  /** All selectors in its expression and trigger. */
   public List<Selector> selectors() {
     List<Selector> all = new ArrayList<>(expression.selectors());
     if (trigger != null) {
@@ -95,7 +95,7 @@ public final class CompiledProperty {
     return all;
   }
 
-  /** Selectors that must choose one gauge, as nothing says what several are together. */
+  /** Selectors that must match a single gauge, because they have no aggregation. */
   public List<Selector> singles() {
     List<Selector> all = new ArrayList<>(expression.singles());
     if (trigger != null) {
@@ -104,7 +104,7 @@ public final class CompiledProperty {
     return all;
   }
 
-  /** The events that it is about; none if it is about series. */
+  /** The names of the events that it tests; empty unless it tests only events. */
   public List<String> events() {
     return expression.events();
   }

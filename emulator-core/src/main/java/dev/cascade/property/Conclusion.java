@@ -3,19 +3,19 @@ package dev.cascade.property;
 import java.util.Locale;
 
 /**
- * Whether reality was as expected, and why.
+ * Whether a result met its expectation, and why.
  *
  * @param match met, deviated or inconclusive
- * @param reasoning in words, with the numbers
+ * @param reasoning the explanation, with the numbers
  */
 public record Conclusion(Match match, String reasoning) {
-  /** Whether reality was as expected. */
+  /** Whether a result met its expectation. */
   public enum Match {
     MET,
     DEVIATED,
     INCONCLUSIVE;
 
-    /** The word that files use. */
+    /** The name used in files. */
     public String word() {
       return name().toLowerCase(Locale.ROOT);
     }

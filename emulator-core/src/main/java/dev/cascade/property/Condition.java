@@ -59,7 +59,7 @@ public sealed interface Condition {
     }
   }
 
-  /** Two truths are equal, or are not. */
+  /** Equality or inequality of two conditions. */
   record Same(boolean same, Condition left, Condition right) implements Condition {
     @Override
     public Judgement at(TickView moment) {

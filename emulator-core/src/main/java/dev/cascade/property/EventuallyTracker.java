@@ -6,9 +6,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What must become true after each trigger: it must begin at most {@code within} after it, and then
- * be true at each tick until one that is at least {@code holdsFor} later. A trigger is answered at
- * once by what is true already, at the first tick that lies wholly after it.
+ * Tracks a condition that must become true at most {@code within} after each trigger, and then stay
+ * true at each tick until one at least {@code holdsFor} later. A condition that is already true
+ * counts as an immediate response, at the first tick that lies wholly after the trigger.
  */
 final class EventuallyTracker {
   private final long withinNanos;
@@ -24,11 +24,11 @@ final class EventuallyTracker {
   private @Nullable Long slowest;
   private @Nullable String doubt;
 
-  /** One trigger that is not answered yet. */
+  /** A trigger that is not yet satisfied. */
   private static final class Trigger {
     private final long time;
 
-    /** Ticks without data may have answered it. */
+    /** Whether ticks without data may have satisfied it. */
     private boolean perhaps;
 
     Trigger(long time) {
@@ -42,19 +42,19 @@ final class EventuallyTracker {
     this.lastTick = startNanos;
   }
 
-  /** Its trigger came. */
+  /** Records a trigger. */
   void trigger(long timeNanos) {
     triggered = true;
     int last = open.size() - 1;
-    // Between two ticks only the first and the last can matter: the first must begin soonest, the
-    // last be true longest. So a flood of triggers takes no memory.
+    // Between two ticks only the first trigger (earliest deadline) and the last (latest end of
+    // holdsFor) matter, so a flood of triggers takes no extra memory.
     if (last >= 1 && open.get(last).time > lastTick && open.get(last - 1).time > lastTick) {
       open.remove(last);
     }
     open.add(new Trigger(timeNanos));
   }
 
-  /** What it asks for happened, as an event. */
+  /** Records an occurrence of the awaited event. */
   void happened(long timeNanos) {
     open.removeIf(
         trigger -> {
@@ -66,13 +66,13 @@ final class EventuallyTracker {
         });
   }
 
-  /** The next tick, and whether what it asks for was true. */
+  /** Records the condition's value at the next tick. */
   void tick(long timeNanos, Truth truth) {
     trueSince = truth == Truth.TRUE ? since(trueSince, timeNanos) : null;
     notFalseSince = truth == Truth.FALSE ? null : since(notFalseSince, timeNanos);
     for (Iterator<Trigger> triggers = open.iterator(); triggers.hasNext(); ) {
       Trigger trigger = triggers.next();
-      // The tick in which the trigger fell knows what was before it.
+      // Skip the tick that contains the trigger: it includes values from before it.
       if (trigger.time <= lastTick && isDecided(trigger, timeNanos)) {
         triggers.remove();
       }

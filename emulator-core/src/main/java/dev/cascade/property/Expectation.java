@@ -13,16 +13,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is expected of a property: a word, or how often it is violated where chance decides.
- * Reproducing an outage is a success, so {@code violated} may be what is expected.
+ * The expected result of a property: a verdict, or a violation rate if the result depends on
+ * chance. Reproducing an outage is a success, so {@code violated} can be the expected verdict.
  */
 public final class Expectation {
-  /** That it holds: what is expected of properties that no table names. */
+  /** Expects the property to hold; the default for properties that no table lists. */
   public static final Expectation HOLDS = new Expectation(Word.HOLDS, null);
 
   private static final double USUAL_CONFIDENCE = 0.95;
 
-  /** As many runs as anybody would wait for. */
+  /** The largest number of runs worth suggesting. */
   private static final int RUNS_MAX = 100_000;
 
   /** A single verdict, or none in particular. */
@@ -37,7 +37,7 @@ public final class Expectation {
     }
   }
 
-  /** How often, from least to most, and how sure one must be. */
+  /** The expected range of the violation rate, and the required confidence. */
   private record Rate(double least, double most, double confidence) {}
 
   private final @Nullable Word word;
@@ -55,8 +55,8 @@ public final class Expectation {
   }
 
   /**
-   * The same of a property whose trigger is switched off: one that is expected to hold decides
-   * nothing then. A violation that is expected stays missing.
+   * Returns this expectation for a property whose trigger is disabled. An unknown result then meets
+   * {@code holds}; an expected violation remains unmet.
    */
   public Expectation skipped() {
     return new Expectation(word, rate, true);
@@ -67,7 +67,7 @@ public final class Expectation {
     return isSkipped;
   }
 
-  /** {@code holds}, {@code violated}, {@code unknown} or {@code any}. */
+  /** Parses {@code holds}, {@code violated}, {@code unknown} or {@code any}. */
   @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
   public static Expectation of(String written) {
     for (Word word : Word.values()) {
@@ -83,10 +83,10 @@ public final class Expectation {
   }
 
   /**
-   * Violated in a part of the runs.
+   * Expects a violation in a fraction of the runs.
    *
-   * @param violatedIn the least and the greatest part, each 0 to 1
-   * @param confidence how sure one must be; 0.95 if not said
+   * @param violatedIn the minimum and maximum fraction, each 0 to 1
+   * @param confidence the required confidence; 0.95 if absent
    */
   @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
   public static Expectation violatedIn(
@@ -109,7 +109,7 @@ public final class Expectation {
     return new Expectation(null, new Rate(violatedIn.get(0), violatedIn.get(1), sure));
   }
 
-  /** As files write it. */
+  /** The expectation as written in files. */
   @JsonValue
   public Object written() {
     if (rate == null) {
@@ -121,7 +121,10 @@ public final class Expectation {
     return Collections.unmodifiableMap(fields);
   }
 
-  /** Whether one run was as expected. A rate can only be consistent with it, or not. */
+  /**
+   * Compares one run with the expectation. For a rate, only checks that the run is consistent with
+   * it.
+   */
   public Conclusion judge(Result result) {
     if (rate != null) {
       return judgeOne(result, rate);
@@ -161,8 +164,8 @@ public final class Expectation {
   }
 
   /**
-   * Whether many runs were as expected. A word must be true of every run. A rate is met if its
-   * confidence interval lies within what was expected, and deviated from if it lies outside.
+   * Compares many runs with the expectation. An expected verdict must match every run. A rate is
+   * met if its confidence interval lies within the expected range, and deviates if it lies outside.
    */
   public Conclusion judge(List<Result> results) {
     if (results.isEmpty()) {
@@ -203,7 +206,7 @@ public final class Expectation {
             : sentence);
   }
 
-  /** The interval, or its only bound that says anything where all confidence went into one side. */
+  /** Formats the interval, or only its relevant bound if the test is one-sided. */
   private static String bounds(ClopperPearson interval, Rate rate, boolean isOutside) {
     boolean isLeast = rate.least() > 0;
     boolean isMost = rate.most() < 1;
@@ -223,8 +226,8 @@ public final class Expectation {
   }
 
   /**
-   * Unknown runs may have been either. A side on which nothing can be missed needs no confidence,
-   * and leaves it all to the other.
+   * The confidence interval, allowing for either result of unknown runs. If the expected range
+   * reaches 0 or 1, the test is one-sided and uses the whole error probability on one side.
    */
   private static ClopperPearson interval(int violated, int unknown, int runs, Rate rate) {
     boolean twoSided = rate.least() > 0 && rate.most() < 1;
@@ -244,7 +247,7 @@ public final class Expectation {
     return apart ? Match.DEVIATED : Match.INCONCLUSIVE;
   }
 
-  /** How many runs would decide, if they went on as they did. */
+  /** Suggests how many runs would be conclusive at the observed rate. */
   private static String advice(int violated, int unknown, int runs, Rate rate) {
     for (int more = runs + 1; unknown == 0 && more <= RUNS_MAX; more += 1 + more / 20) {
       int hits = (int) Math.round((double) violated / runs * more);
@@ -275,7 +278,7 @@ public final class Expectation {
     return written().hashCode();
   }
 
-  /** In words. */
+  /** The expectation as readable text. */
   @Override
   public String toString() {
     if (rate != null) {

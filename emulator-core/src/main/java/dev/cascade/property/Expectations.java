@@ -9,21 +9,21 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * What is expected of each property in one variant of a scenario. {@code "*"} is for all that are
- * not named; without it they are expected to hold.
+ * The expectation for each property in one variant of a scenario. {@code "*"} covers all unlisted
+ * properties; without it they are expected to hold.
  */
 public final class Expectations {
   private static final String ALL_OTHERS = "*";
 
   private final Map<String, Expectation> byProperty;
 
-  /** A table as files hold it. */
+  /** Creates the table from its form in files. */
   @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
   public Expectations(Map<String, Expectation> byProperty) {
     this.byProperty = Collections.unmodifiableMap(new LinkedHashMap<>(byProperty));
   }
 
-  /** What is expected of a property. */
+  /** The expectation for a property. */
   public Expectation of(String property) {
     Expectation named = byProperty.get(property);
     return named != null ? named : byProperty.getOrDefault(ALL_OTHERS, Expectation.HOLDS);

@@ -11,16 +11,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * A CEL expression over the series and events of a run, compiled once. CEL parses it and checks its
  * types; it is then evaluated here, so that windows without data are unknown rather than errors,
- * and a gauge is all that it was within a tick.
+ * and a gauge covers its whole range within a tick.
  *
  * <p><b>The worst value of a tick.</b> Gauges are evaluated as intervals, from their least to their
  * greatest value in the tick, with interval arithmetic and Kleene's logic on top. For a comparison
- * of one gauge with a constant that is exact: it finds a violation of however short a time. Where
- * several gauges meet ({@code a <= 0.5 * b}, {@code max(gauge(x)) - min(gauge(x))}) their extremes
+ * of one gauge with a constant that is exact: it finds a violation however brief. Where several
+ * gauges are combined ({@code a <= 0.5 * b}, {@code max(gauge(x)) - min(gauge(x))}) their extremes
  * are taken together, though they may have been at different instants of the tick: no violation is
- * missed, but one may be seen that was none; and the same gauge twice ({@code gauge(x) - gauge(x)})
- * is taken for two. Both end at the tick: {@code for} longer than one, or gauges that do not change
- * in it, leave nothing of it. Windows have one value at each tick, and know no worst.
+ * missed, but false positives are possible; and the same gauge twice ({@code gauge(x) - gauge(x)})
+ * is treated as two independent gauges. Both effects are confined to a tick: a {@code for} longer
+ * than one tick filters out isolated cases, and gauges that are constant in the tick cause none.
+ * Windows have one value at each tick, not a range.
  *
  * <p><b>Functions.</b> {@code gauge(sel)}; of counters {@code rate(sel[, window])} per second,
  * {@code increase(sel, window)}, {@code total(sel)}, {@code ratio(part, whole[, window])}; of
@@ -29,21 +30,21 @@ import org.jspecify.annotations.Nullable;
  * count(gauge(sel))}; {@code min max} of two numbers; {@code orElse(x, y)} is y where x has no
  * data; {@code event('name'[, 'field', 'value'])}; {@code seconds()} of virtual time. Without a
  * window it is the whole measured part of the run. {@code ratio}, {@code quantile}, {@code mean}
- * and {@code count} take all the series that a selector chooses together, and so do rates,
- * increases and totals, as their sum; several gauges need an aggregation. All numbers are doubles:
- * {@code 1 / 2} is 0.5.
+ * and {@code count} combine all series that a selector matches, and so do rates, increases and
+ * totals, as their sum; several gauges need an aggregation. All numbers are doubles: {@code 1 / 2}
+ * is 0.5.
  */
 public final class Expression {
   private final String text;
   private final Parsed parsed;
 
   /**
-   * What the compiler found out.
+   * The compiler's output.
    *
-   * @param condition what it means, if it is true or false
-   * @param quantity what it means, if it is a number
-   * @param selectors all that it names
-   * @param singles those that must choose one gauge, as nothing says what several are together
+   * @param condition the expression tree, if it is boolean
+   * @param quantity the expression tree, if it is numeric
+   * @param selectors all selectors in the expression
+   * @param singles selectors that must match a single gauge, because they have no aggregation
    * @param longestWindowNanos 0 if there is no window
    */
   record Parsed(
@@ -61,7 +62,7 @@ public final class Expression {
   /**
    * Compiles an expression that is true or false.
    *
-   * @throws ExpressionException with all that is wrong
+   * @throws ExpressionException with all errors
    */
   public static Expression condition(String text, Vocabulary vocabulary) {
     return new Expression(text, new ExpressionCompiler(text, vocabulary).condition());
@@ -70,7 +71,7 @@ public final class Expression {
   /**
    * Compiles an expression that is a number.
    *
-   * @throws ExpressionException with all that is wrong
+   * @throws ExpressionException with all errors
    */
   public static Expression number(String text, Vocabulary vocabulary) {
     return new Expression(text, new ExpressionCompiler(text, vocabulary).number());
@@ -79,7 +80,7 @@ public final class Expression {
   /**
    * Compiles an expression of either kind, for questions that users ask of a finished run.
    *
-   * @throws ExpressionException with all that is wrong
+   * @throws ExpressionException with all errors
    */
   public static Expression any(String text, Vocabulary vocabulary) {
     return new Expression(text, new ExpressionCompiler(text, vocabulary).any());
@@ -91,15 +92,15 @@ public final class Expression {
   }
 
   /**
-   * What a condition was within a tick.
+   * Evaluates a condition over a tick.
    *
-   * @throws SeveralSeriesException if a selector of one gauge chose several
+   * @throws SeveralSeriesException if a single-gauge selector matched several
    */
   public Judgement judge(Readings readings, int tick) {
     return judge(TickView.during(readings, tick, List.of()));
   }
 
-  /** As {@link #judge}; unknown, too, where a selector of one gauge chose several. */
+  /** As {@link #judge}; unknown, too, where a single-gauge selector matched several. */
   public Judgement judgeOrDoubt(Readings readings, int tick) {
     return judgeOrDoubt(TickView.during(readings, tick, List.of()));
   }
@@ -123,7 +124,7 @@ public final class Expression {
   /**
    * The number at the end of a tick; null where there is no data.
    *
-   * @throws SeveralSeriesException if a selector of one gauge chose several
+   * @throws SeveralSeriesException if a single-gauge selector matched several
    */
   public @Nullable Double measure(Readings readings, int tick) {
     Quantity quantity = parsed.quantity();
@@ -131,13 +132,13 @@ public final class Expression {
       throw new IllegalStateException("The expression (%s) is not a number.".formatted(text));
     }
     Range range = tick < 0 ? null : quantity.at(TickView.endOf(readings, tick));
-    // Both ends are the same, but for a division by what may be 0.
+    // The bounds are equal, except after division by a range that contains 0.
     return range == null || range.min() != range.max() || !Double.isFinite(range.min())
         ? null
         : (Double) range.min();
   }
 
-  /** As {@link #measure}; null, too, where a selector of one gauge chose several. */
+  /** As {@link #measure}; null, too, where a single-gauge selector matched several. */
   public @Nullable Double measureOrNull(Readings readings, int tick) {
     try {
       return measure(readings, tick);
@@ -146,7 +147,7 @@ public final class Expression {
     }
   }
 
-  /** Why it is unknown where a selector of one gauge chose several; null if none did. */
+  /** The error message if a single-gauge selector matched several; null if none did. */
   public @Nullable String ambiguityIn(Readings readings) {
     for (Selector selector : parsed.singles()) {
       String ambiguity = readings.ambiguityOf(selector);
@@ -162,7 +163,7 @@ public final class Expression {
     return parsed.selectors();
   }
 
-  /** Selectors that must choose one gauge, as nothing says what several are together. */
+  /** Selectors that must match a single gauge, because they have no aggregation. */
   public List<Selector> singles() {
     return parsed.singles();
   }
@@ -171,7 +172,7 @@ public final class Expression {
     return parsed.longestWindowNanos();
   }
 
-  /** The condition, which must be one. */
+  /** The condition; the expression must be boolean. */
   public Condition condition() {
     Condition condition = parsed.condition();
     if (condition == null) {
@@ -192,7 +193,7 @@ public final class Expression {
             && isOfEvents(or.right()));
   }
 
-  /** The events whose happening makes it true; none if it is not of events alone. */
+  /** The names of the events that make it true; empty unless it consists only of events. */
   List<String> events() {
     List<String> names = new ArrayList<>();
     if (parsed.condition() != null && isOfEvents()) {
@@ -210,7 +211,7 @@ public final class Expression {
     }
   }
 
-  /** Whether one event makes it true; it must be of events. */
+  /** Whether this event makes it true; the expression must consist only of events. */
   boolean happensWith(Occurrence occurrence) {
     return happensWith(condition(), occurrence);
   }

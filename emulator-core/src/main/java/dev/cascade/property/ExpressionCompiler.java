@@ -28,18 +28,18 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Turns one text into an expression: CEL parses it and checks types, then names, labels and windows
- * are checked against what is declared. What is wrong is collected, and a stand-in goes on, so that
- * all errors come at once.
+ * are checked against the declarations. After an error, compilation continues with a placeholder,
+ * so that all errors are reported together.
  */
 final class ExpressionCompiler {
-  /** Characters; longer than anybody writes, and what CEL and this class take without trouble. */
+  /** Maximum length in characters: beyond practical use, yet safe for CEL and this class. */
   private static final int LENGTH_MAX = 20_000;
 
-  /** Terms in a row, each of which takes stack when it is evaluated; CEL bounds all else. */
+  /** Maximum number of chained terms, each of which uses stack; CEL limits all other nesting. */
   private static final int DEPTH_MAX = 1_000;
 
   /**
-   * Window of {@code success}, for alerts: long enough for a rate, short enough to be told soon.
+   * Window of {@code success}, for alerts: long enough for a rate, short enough to alert quickly.
    */
   private static final long SUCCESS_WINDOW_NANOS = 10_000_000_000L;
 
@@ -260,7 +260,7 @@ final class ExpressionCompiler {
     return both;
   }
 
-  /** The functions that give a number for each series. */
+  /** Compiles a function that yields one number per series. */
   private Quantity ofSeries(CelExpr expr, @Nullable Aggregation aggregation) {
     CelExpr.CelCall call = expr.call();
     List<CelExpr> args = call.args();
@@ -442,7 +442,7 @@ final class ExpressionCompiler {
     problems.add(new ExpressionException.Problem("", line, offset - lineStart + 1, message));
   }
 
-  /** Where an expression starts; CEL knows a call by its opening parenthesis. */
+  /** The start offset of an expression; CEL locates a call by its opening parenthesis. */
   private int offset(CelExpr expr) {
     if (tree == null) {
       return 0;

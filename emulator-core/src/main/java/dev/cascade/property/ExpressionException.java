@@ -3,15 +3,15 @@ package dev.cascade.property;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** An expression, or a property of some, that means nothing; with all that is wrong in it. */
+/** Thrown for an invalid expression or property; lists all its errors. */
 public final class ExpressionException extends IllegalArgumentException {
   /**
-   * One thing that is wrong.
+   * One error.
    *
    * @param field the key of the property that holds the expression, or "" for an expression alone
-   * @param line in the expression, from 1
-   * @param column in that line, from 1
-   * @param message what is wrong, and maybe what to do
+   * @param line the line in the expression, from 1
+   * @param column the column in that line, from 1
+   * @param message the description of the error, possibly with a suggested fix
    */
   public record Problem(String field, int line, int column, String message) {
     Problem in(String newField) {
@@ -32,7 +32,7 @@ public final class ExpressionException extends IllegalArgumentException {
     this.problems = List.copyOf(problems);
   }
 
-  /** All that is wrong, at least one thing. */
+  /** All errors; never empty. */
   public List<Problem> problems() {
     return problems;
   }

@@ -6,7 +6,7 @@ import dev.cascade.property.Condition.Comparison;
 import dev.cascade.property.Condition.Relation;
 import org.jspecify.annotations.Nullable;
 
-/** The worst, or the best, value of the one side of a comparison that is measured. */
+/** Tracks the worst or best value of the measured side of a comparison. */
 final class Extreme {
   private final Quantity measured;
   private final boolean greatest;
@@ -17,7 +17,9 @@ final class Extreme {
     this.greatest = greatest;
   }
 
-  /** Of a condition that compares a measured side with a constant; null for all others. */
+  /**
+   * Returns a tracker if the condition orders a measured value against a constant, otherwise null.
+   */
   static @Nullable Extreme of(Condition condition, boolean worst) {
     if (!(condition instanceof Comparison comparison)
         || comparison.left().isConstant() == comparison.right().isConstant()) {
@@ -38,7 +40,7 @@ final class Extreme {
     try {
       range = measured.at(moment);
     } catch (SeveralSeriesException several) {
-      return; // no number, as where there is no data
+      return; // treated as missing data
     }
     if (range == null) {
       return;

@@ -4,12 +4,12 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a tracker found.
+ * A tracker's result.
  *
  * @param result the verdict
  * @param firstViolationNanos when the first violation began, if there is one
  * @param longestViolationNanos how long the longest lasted, from its first to its last false tick
- * @param slowestResponseNanos the longest time from a trigger until what it asked for began
+ * @param slowestResponseNanos the longest time from a trigger until the condition became true
  * @param reason why it is unknown
  */
 @RecordBuilder

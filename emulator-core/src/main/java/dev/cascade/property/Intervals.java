@@ -3,7 +3,7 @@ package dev.cascade.property;
 import dev.cascade.metrics.Range;
 import org.jspecify.annotations.Nullable;
 
-/** Arithmetic on all that numbers may have been: the result holds whatever is possible. */
+/** Interval arithmetic: each result contains every possible value. */
 final class Intervals {
   private Intervals() {}
 
@@ -24,7 +24,7 @@ final class Intervals {
         Math.min(Math.min(a, b), Math.min(c, d)), Math.max(Math.max(a, b), Math.max(c, d)));
   }
 
-  /** No data where the divisor is 0, anything where it passes through 0. */
+  /** Divides; null if the divisor is exactly 0, unbounded if its range contains 0. */
   static @Nullable Range dividedBy(Range left, Range right) {
     if (right.min() == 0 && right.max() == 0) {
       return null;
@@ -47,7 +47,7 @@ final class Intervals {
     return new Range(Math.max(left.min(), right.min()), Math.max(left.max(), right.max()));
   }
 
-  /** All of both. */
+  /** The smallest range that contains both. */
   static Range hull(Range left, Range right) {
     return new Range(Math.min(left.min(), right.min()), Math.max(left.max(), right.max()));
   }
@@ -73,7 +73,7 @@ final class Intervals {
     return Judgement.MIXED;
   }
 
-  /** Infinity less infinity, or times zero, is anything. */
+  /** Maps NaN bounds (infinity minus infinity, or times zero) to the unbounded range. */
   private static Range known(double min, double max) {
     return Double.isNaN(min) || Double.isNaN(max) ? Range.ANYTHING : new Range(min, max);
   }

@@ -1,8 +1,8 @@
 package dev.cascade.property;
 
 /**
- * What a condition was within one tick. A gauge may have been on both sides of a bound in it: then
- * the condition was false at its worst, and true at its best.
+ * The truth of a condition within one tick. A gauge may have been on both sides of a bound in it:
+ * then the condition was false at its worst, and true at its best.
  *
  * @param worst false if it may have been false at some instant of the tick
  * @param best true if it may have been true at some instant of the tick
@@ -23,7 +23,7 @@ public record Judgement(Truth worst, Truth best) {
     return new Judgement(worst.or(other.worst), best.or(other.best));
   }
 
-  /** It was the one or the other. */
+  /** Combines two alternatives, either of which may apply. */
   Judgement either(Judgement other) {
     return new Judgement(worst.and(other.worst), best.or(other.best));
   }

@@ -6,9 +6,9 @@ import org.apache.commons.statistics.distribution.TDistribution;
 /**
  * A mean and its confidence interval by Student's t, for measurements over seeds.
  *
- * @param mean of all
- * @param low the least mean that is not excluded; equal to the mean for a single measurement
- * @param high the greatest
+ * @param mean the sample mean
+ * @param low the lower bound; equal to the mean for a single measurement
+ * @param high the upper bound
  */
 public record MeanInterval(double mean, double low, double high) {
   /**
@@ -30,7 +30,7 @@ public record MeanInterval(double mean, double low, double high) {
     return new MeanInterval(mean, mean - off, mean + off);
   }
 
-  /** The same, cut to what a share can be. */
+  /** Returns this interval clamped to the range 0 to 1. */
   public MeanInterval ofShares() {
     return new MeanInterval(mean, Math.max(0, low), Math.min(1, high));
   }

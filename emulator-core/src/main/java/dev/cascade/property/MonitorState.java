@@ -1,19 +1,19 @@
 package dev.cascade.property;
 
-/** How a property stands while the run goes on. */
+/** The state of a property during a run. */
 public enum MonitorState {
   /** Nothing is judged yet: warm-up, or a window that is not full. */
   WARMING_UP,
-  /** Its trigger has not come. */
+  /** Its trigger has not fired. */
   WAITING,
-  /** Nothing speaks against it so far. */
+  /** No violation so far. */
   HOLDING,
   /** False, but not yet for long enough; or triggered, and not yet reached. */
   PENDING,
-  /** It has no data to be judged by. */
+  /** There is no data to evaluate. */
   NO_DATA,
-  /** Reached what it had to reach once. */
+  /** A {@code sometimes} condition has been true at least once. */
   REACHED,
-  /** Violated, whatever comes. */
+  /** Violated; this state is final. */
   VIOLATED
 }

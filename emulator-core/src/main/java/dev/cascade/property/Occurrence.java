@@ -7,7 +7,7 @@ import java.util.Map;
  *
  * @param timeNanos virtual time
  * @param name as declared by its model
- * @param fields what it carries
+ * @param fields the event's field values, by key
  * @param host where it happened
  */
 public record Occurrence(long timeNanos, String name, Map<String, String> fields, String host) {}

@@ -3,9 +3,9 @@ package dev.cascade.property;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one probe of the steady state found.
+ * The result of one steady-state probe.
  *
- * @param name the probe's
+ * @param name the probe's name
  * @param result holds, violated or unknown
  * @param measured the measured number where it is compared with a constant; null otherwise
  * @param reason why it is unknown, where that is more than missing data; null otherwise

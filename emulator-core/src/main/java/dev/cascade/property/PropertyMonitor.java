@@ -8,13 +8,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges one property while the run goes on. It sees each event, then the tick that ends with or
- * after it; nothing of the warm-up, and no window that is not yet full: judging begins the longest
- * window of its expressions after the warm-up.
+ * Judges one property while the run goes on. It receives each event, then the tick that contains
+ * it. It ignores the warm-up and incomplete windows: evaluation starts once the longest window of
+ * its expressions has elapsed after the warm-up.
  *
  * <p>{@code never}, {@code sometimes} and {@code eventually} of events, and triggers that are
  * events, are exact to the instant. All else is exact to the tick; a tick in which the warm-up ends
- * or a trigger falls is judged by nobody, as it knows what was before.
+ * or a trigger falls is skipped, because it includes earlier values.
  */
 final class PropertyMonitor {
   private final CompiledProperty property;
@@ -64,7 +64,7 @@ final class PropertyMonitor {
     return property.spec().name();
   }
 
-  /** An event, after all events and ticks before it. */
+  /** Handles an event; call after all earlier events and ticks. */
   void event(Occurrence occurrence) {
     if (occurrence.timeNanos() < startNanos) {
       return;
@@ -72,7 +72,7 @@ final class PropertyMonitor {
     if (ofEvents && property.expression().happensWith(occurrence)) {
       happened(occurrence.timeNanos());
     }
-    // After what it may answer: an event that is both asks for the next one.
+    // Check the trigger last: an event that is both trigger and response must not satisfy itself.
     Expression trigger = property.trigger();
     if (trigger != null && trigger.isOfEvents() && trigger.happensWith(occurrence)) {
       trigger(occurrence.timeNanos());
@@ -102,7 +102,7 @@ final class PropertyMonitor {
     eventually.trigger(timeNanos);
   }
 
-  /** Whether a stretch of time lies after a trigger, and within what was said. */
+  /** Whether a time span lies after a trigger and inside the {@code within} limit, if any. */
   private boolean isAsked(@Nullable Long trigger, long fromNanos, long untilNanos) {
     if (firstTrigger == null || trigger == null) {
       return false;
@@ -113,7 +113,7 @@ final class PropertyMonitor {
         : fromNanos >= trigger && untilNanos <= trigger + within.toNanos();
   }
 
-  /** A tick, after all events up to its end. */
+  /** Handles a tick; call after all events up to its end. */
   void tick(TickView moment, long timeNanos) {
     long fromNanos = lastTickNanos;
     lastTickNanos = timeNanos;
@@ -154,7 +154,7 @@ final class PropertyMonitor {
         : judgement.best().not();
   }
 
-  /** To be reached, an instant will do; to be held, all of the tick counts. */
+  /** Without {@code holdsFor}, one true instant suffices; with it, the whole tick must be true. */
   private Truth reached(TickView moment) {
     Judgement judgement = property.expression().judgeOrDoubt(moment);
     return property.spec().holdsFor() == null ? judgement.best() : judgement.worst();

@@ -8,19 +8,20 @@ import org.jspecify.annotations.Nullable;
 /**
  * The verdict on one property after a run.
  *
- * @param name the property's
+ * @param name the property's name
  * @param result holds, violated or unknown
  * @param firstViolation virtual time at which the first violation began: the first false tick, the
  *     event, or the deadline that was missed; null if there is none, or no time to name
  * @param longestViolation how long the longest stretch of false ticks lasted, from its first to its
  *     last, whether or not it was longer than {@code for}; zero for a single tick
- * @param slowestResponse {@code eventually}: the longest time from a trigger until what it asked
- *     for began; null if that never happened
+ * @param slowestResponse {@code eventually}: the longest time from a trigger until the condition
+ *     became true; null if that never happened
  * @param measured where a measured number is compared with a constant: its worst value; for {@code
- *     eventually} and {@code sometimes} the one nearest to what was asked; null otherwise
- * @param violations the stretches that count, in the order of time; the first of very many
+ *     eventually} and {@code sometimes} the one closest to satisfying the condition; null otherwise
+ * @param violations the periods that count as violations, in time order; only the earliest if there
+ *     are very many
  * @param reason why it is unknown; null if it is not
- * @param notes what the author should know, such as a selector that never chose anything
+ * @param notes hints for the author, such as a selector that never matched
  */
 @RecordBuilder
 public record PropertyResult(
@@ -33,7 +34,7 @@ public record PropertyResult(
     List<Stretch> violations,
     @Nullable String reason,
     List<String> notes) {
-  /** The same, with the reason that its trigger is switched off if it is unknown. */
+  /** If the result is unknown, returns a copy whose reason is that the trigger is disabled. */
   public PropertyResult skipped() {
     return result != Result.UNKNOWN
         ? this

@@ -145,51 +145,51 @@ public record PropertySpec(
     return Objects.requireNonNull(expression);
   }
 
-  /** {@code always} an expression. */
+  /** Creates an {@code always} property. */
   public static PropertySpec always(String name, String expression) {
     return new PropertySpec(
         name, null, expression, null, null, null, null, null, null, null, Severity.ERROR);
   }
 
-  /** {@code never} an expression or event. */
+  /** Creates a {@code never} property for an expression or event. */
   public static PropertySpec never(String name, String expression) {
     return new PropertySpec(
         name, null, null, expression, null, null, null, null, null, null, Severity.ERROR);
   }
 
-  /** {@code eventually} an expression, within a time of the end of the warm-up. */
+  /** Creates an {@code eventually} property whose time limit starts at the end of the warm-up. */
   public static PropertySpec eventually(String name, String expression, Duration within) {
     return new PropertySpec(
         name, null, null, null, expression, null, null, within, null, null, Severity.ERROR);
   }
 
-  /** {@code sometimes} an expression. */
+  /** Creates a {@code sometimes} property. */
   public static PropertySpec sometimes(String name, String expression) {
     return new PropertySpec(
         name, null, null, null, null, expression, null, null, null, null, Severity.ERROR);
   }
 
-  /** The same, after a trigger. */
+  /** Returns a copy with this trigger. */
   public PropertySpec when(String trigger) {
     return PropertySpecCopy.of(this).when(trigger).build();
   }
 
-  /** The same, judged so long after its trigger; see {@link #within()}. */
+  /** Returns a copy with this time limit after each trigger; see {@link #within()}. */
   public PropertySpec within(Duration duration) {
     return PropertySpecCopy.of(this).within(duration).build();
   }
 
-  /** The same, staying true so long. */
+  /** Returns a copy whose expression must stay true for this duration. */
   public PropertySpec holdsFor(Duration duration) {
     return PropertySpecCopy.of(this).holdsFor(duration).build();
   }
 
-  /** The same, with violations that last so long. */
+  /** Returns a copy that counts only violations of at least this duration. */
   public PropertySpec lasting(Duration duration) {
     return PropertySpecCopy.of(this).forDuration(duration).build();
   }
 
-  /** The same, with another severity. */
+  /** Returns a copy with another severity. */
   public PropertySpec withSeverity(Severity other) {
     return PropertySpecCopy.of(this).severity(other).build();
   }

@@ -14,13 +14,13 @@ public final class PropertyWatch {
   /**
    * Watches a run from its start.
    *
-   * @param readings of the run's store, from the end of its warm-up
+   * @param readings the run's metric readings, from the end of its warm-up
    */
   public PropertyWatch(List<CompiledProperty> properties, Readings readings) {
     this(properties, TimelineWatch.ofNothing(readings), readings);
   }
 
-  /** The same beside a timeline, which sees what the properties see. */
+  /** Watches a run and passes the same events and ticks to a timeline. */
   public PropertyWatch(
       List<CompiledProperty> properties, TimelineWatch timeline, Readings readings) {
     this.readings = readings;
@@ -28,7 +28,7 @@ public final class PropertyWatch {
     properties.forEach(property -> monitors.add(new PropertyMonitor(property, readings)));
   }
 
-  /** An event. They come in the order of time, each before the tick that it falls in. */
+  /** Handles an event. Events arrive in time order, each before the tick that contains it. */
   public void onEvent(Occurrence occurrence) {
     sinceLastTick.add(occurrence);
     for (PropertyMonitor monitor : monitors) {
@@ -37,7 +37,7 @@ public final class PropertyWatch {
     timeline.event(occurrence);
   }
 
-  /** The store has a new tick. */
+  /** Evaluates the store's newest tick. */
   public void onTick() {
     int tick = readings.store().ticks() - 1;
     TickView moment = TickView.during(readings, tick, sinceLastTick);
@@ -49,7 +49,7 @@ public final class PropertyWatch {
     timeline.tick(moment, timeNanos);
   }
 
-  /** How the properties stand, in their order. */
+  /** The current state of each property, in order. */
   public List<MonitorState> states() {
     return monitors.stream().map(PropertyMonitor::state).toList();
   }

@@ -19,7 +19,7 @@ public sealed interface Quantity {
   sealed interface Read extends Quantity {
     @Nullable Range from(TickView moment);
 
-    /** All that it can be in any run. */
+    /** The range of values possible in any run. */
     default Range possible() {
       return Range.NOT_NEGATIVE;
     }
@@ -127,7 +127,7 @@ public sealed interface Quantity {
     }
   }
 
-  /** How two numbers make one. */
+  /** A binary arithmetic operation. */
   enum Operation {
     PLUS,
     MINUS,

@@ -12,7 +12,7 @@ public enum Result {
   @JsonProperty("unknown")
   UNKNOWN;
 
-  /** The word that files and people use. */
+  /** The name used in files and output. */
   public String word() {
     return switch (this) {
       case HOLDS -> "holds";

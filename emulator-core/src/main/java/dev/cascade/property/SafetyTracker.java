@@ -5,13 +5,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What must be true at every tick. As in a Prometheus rule, it is violated once it was false at
- * each tick from one to another that is at least {@code for} later; {@code for} of zero is a single
- * tick. Ticks without data may have been false: if they could complete a violation, the verdict is
- * unknown, and gaps shorter than {@code for} spoil nothing.
+ * Tracks a condition that must be true at every tick. As in a Prometheus rule, it is violated once
+ * it was false at each tick from one to another that is at least {@code for} later; {@code for} of
+ * zero is a single tick. Ticks without data may have been false: if they could complete a
+ * violation, the verdict is unknown, and gaps shorter than {@code for} alone do not affect it.
  */
 final class SafetyTracker {
-  /** Violations that are told one by one: more than a page can show. */
+  /** Maximum number of violations reported individually; more than a page can show. */
   private static final int STRETCHES_MAX = 1_000;
 
   private final long forNanos;
@@ -28,7 +28,7 @@ final class SafetyTracker {
     this.forNanos = forNanos;
   }
 
-  /** The next tick, and whether it was true at its worst. */
+  /** Records the condition's worst value in the next tick. */
   void tick(long timeNanos, Truth truth) {
     judged = true;
     if (truth == Truth.TRUE) {
@@ -53,7 +53,7 @@ final class SafetyTracker {
     }
   }
 
-  /** A stretch that counts, or the same one a tick later. */
+  /** Records a violation period, or extends the current one. */
   private void keep(Stretch stretch) {
     int last = violations.size() - 1;
     if (last >= 0 && violations.get(last).from().equals(stretch.from())) {
@@ -63,12 +63,12 @@ final class SafetyTracker {
     }
   }
 
-  /** The stretches that were long enough to count, in the order of time; the first of very many. */
+  /** The periods long enough to count, in time order; only the earliest if there are very many. */
   List<Stretch> violations() {
     return List.copyOf(violations);
   }
 
-  /** What comes next has nothing to do with what was. */
+  /** Ends the current streak of false or unknown ticks. */
   void interrupt() {
     falseSince = null;
     notTrueSince = null;

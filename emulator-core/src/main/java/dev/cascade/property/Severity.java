@@ -2,12 +2,12 @@ package dev.cascade.property;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** What a deviation from the expected verdict means for the run. */
+/** The effect on the run of a deviation from the expected verdict. */
 public enum Severity {
   /** The run fails. */
   @JsonProperty("error")
   ERROR,
-  /** The run is reported, and passes. */
+  /** The deviation is reported, and the run passes. */
   @JsonProperty("warn")
   WARN
 }

@@ -1,12 +1,12 @@
 package dev.cascade.property;
 
-/** What must be true at one tick at least. */
+/** Tracks a condition that must be true in at least one tick. */
 final class SometimesTracker {
   private boolean reached;
   private boolean doubtful;
   private boolean judged;
 
-  /** The next tick, and whether it was true at its best. */
+  /** Records the condition's best value in the next tick. */
   void tick(Truth truth) {
     judged = true;
     reached |= truth == Truth.TRUE;

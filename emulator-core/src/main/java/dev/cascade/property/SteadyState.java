@@ -16,14 +16,14 @@ public record SteadyState(
     @JsonProperty(required = true) @JsonPropertyDescription("Probes that must all be true.")
         List<Probe> probes) {
 
-  /** One thing that must be true. */
+  /** A named condition that must be true. */
   public record Probe(
       @JsonProperty(required = true)
           @JsonPropertyDescription("Name of the probe, unique in the steady state.")
           String name,
       @JsonProperty(required = true) @JsonPropertyDescription("Expression that must be true.")
           String expr) {
-    /** Checks that both are there. */
+    /** Checks that the name and the expression are present. */
     public Probe {
       if (name == null || name.isBlank() || expr == null || expr.isBlank()) {
         throw new IllegalArgumentException(

@@ -14,7 +14,7 @@ public final class SteadyStateCheck {
   /**
    * Compiles all probes.
    *
-   * @throws ExpressionException with all that is wrong, by the names of the probes
+   * @throws ExpressionException with all errors, each labeled with its probe's name
    */
   public SteadyStateCheck(SteadyState steadyState, Vocabulary vocabulary) {
     List<ExpressionException.Problem> problems = new ArrayList<>();
@@ -30,7 +30,7 @@ public final class SteadyStateCheck {
     }
   }
 
-  /** Tests every probe at the newest tick, at its worst in it. */
+  /** Tests every probe against its worst value in the newest tick. */
   public List<ProbeResult> test(Readings readings) {
     TickView moment = TickView.during(readings, readings.store().ticks() - 1, List.of());
     List<ProbeResult> results = new ArrayList<>();

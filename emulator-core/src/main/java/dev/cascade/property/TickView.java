@@ -10,7 +10,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One tick, as expressions see it. Properties share it, so that what several of them ask is read
+ * One tick, as expressions see it. Properties share it, so a value that several of them use is read
  * once.
  */
 public final class TickView {
@@ -28,7 +28,7 @@ public final class TickView {
     this.end = end;
   }
 
-  /** All of a tick, with what happened in it. */
+  /** A view of a whole tick and its events. */
   public static TickView during(Readings readings, int tick, List<Occurrence> occurrences) {
     return new TickView(readings, tick, occurrences, false);
   }
@@ -38,7 +38,9 @@ public final class TickView {
     return new TickView(readings, tick, List.of(), true);
   }
 
-  /** Any moment of any run: each number is all that it could be, each event may have happened. */
+  /**
+   * A view of any possible tick: each number spans its full range, and any event may have happened.
+   */
   public static TickView any() {
     return new TickView(null, 0, List.of(), false);
   }
@@ -65,7 +67,7 @@ public final class TickView {
     return occurrences;
   }
 
-  /** Whether gauges are their last values, not all they were in the tick. */
+  /** Whether gauges yield their last value instead of their range over the tick. */
   boolean atEnd() {
     return end;
   }

@@ -9,8 +9,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A line of a post-mortem's timeline: what its clock showed when something happened, and how that
- * something is seen in a run. The first entry is where the two clocks meet; it is given.
+ * An entry of a post-mortem's timeline: the reported time of an occurrence, and the expression that
+ * detects it in a run. The first entry aligns the two clocks and must be {@code given}.
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record TimelineEntry(
@@ -72,12 +72,12 @@ public record TimelineEntry(
     }
   }
 
-  /** Whether it must follow by itself, and is scored. */
+  /** Whether it must emerge from the emulation, and so is scored. */
   public boolean isEmergent() {
     return emergent != null;
   }
 
-  /** What it looks like in a run. */
+  /** The expression that detects it in a run. */
   public String expression() {
     return Objects.requireNonNull(given != null ? given : emergent);
   }
@@ -85,7 +85,7 @@ public record TimelineEntry(
   /**
    * Its expression, compiled.
    *
-   * @throws ExpressionException if it cannot be
+   * @throws ExpressionException if it does not compile
    */
   public Expression compile(Vocabulary vocabulary) {
     Expression expression = Expression.condition(expression(), vocabulary);

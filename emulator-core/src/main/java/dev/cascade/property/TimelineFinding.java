@@ -4,14 +4,15 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * When an entry of a timeline came in a run, beside when it should have.
+ * The measured and expected time of a timeline entry in a run.
  *
- * @param entry what was looked for
- * @param expected virtual time at which the post-mortem has it; null if the first entry, where the
- *     two clocks meet, never came
- * @param measured virtual time at which it came; null if it did not
- * @param tolerance how far apart they may be
- * @param result whether they are that near; unknown if the run could not show it
+ * @param entry the timeline entry
+ * @param expected virtual time according to the post-mortem; null if the first entry, which aligns
+ *     the clocks, never occurred
+ * @param measured virtual time at which it occurred; null if it did not
+ * @param tolerance the maximum allowed difference
+ * @param result whether the difference is within the tolerance; unknown if the run could not show
+ *     it
  * @param reason why it is violated or unknown; null if it holds
  */
 public record TimelineFinding(

@@ -7,20 +7,20 @@ import java.util.List;
 /**
  * A post-mortem's timeline, in its order.
  *
- * @param entries the first is where the post-mortem's clock and the run's meet
+ * @param entries the entries; the first aligns the post-mortem's clock with the run's
  */
 public record TimelineSpec(List<TimelineEntry> entries) {
-  /** Nothing to compare a run with. */
+  /** The empty timeline. */
   public static final TimelineSpec NONE = new TimelineSpec(List.of());
 
-  /** As wide as the tolerance of facts that a text gives in round minutes may be. */
+  /** The default tolerance is a quarter of an entry's offset, since reports round to minutes. */
   private static final int TOLERANCE_PARTS = 4;
 
   public TimelineSpec {
     entries = List.copyOf(entries);
   }
 
-  /** How long after the first entry the post-mortem has each, in their order. */
+  /** Each entry's offset from the first according to the post-mortem, in order. */
   public List<Duration> sinceFirst() {
     List<Duration> times = new ArrayList<>();
     Duration before = Duration.ZERO;
@@ -32,13 +32,13 @@ public record TimelineSpec(List<TimelineEntry> entries) {
     return List.copyOf(times);
   }
 
-  /** How far off an entry may be that the post-mortem has so long after the first. */
+  /** The tolerance of an entry at the given offset from the first. */
   static Duration tolerance(TimelineEntry entry, Duration sinceFirst) {
     Duration tolerance = entry.tolerance();
     return tolerance == null ? sinceFirst.dividedBy(TOLERANCE_PARTS) : tolerance;
   }
 
-  /** How many entries must follow by themselves. */
+  /** The number of emergent entries. */
   public long emergent() {
     return entries.stream().filter(TimelineEntry::isEmergent).count();
   }

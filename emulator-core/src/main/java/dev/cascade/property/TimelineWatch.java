@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Notes when each entry of a timeline comes: exact to the instant for events, to the tick for all
+ * Records when each timeline entry occurs: exact to the instant for events, to the tick for all
  * else.
  */
 public final class TimelineWatch {
@@ -37,7 +37,7 @@ public final class TimelineWatch {
     }
   }
 
-  /** Watches for nothing. */
+  /** A watch with an empty timeline. */
   static TimelineWatch ofNothing(Readings readings) {
     return new TimelineWatch(TimelineSpec.NONE, new Vocabulary(List.of(), List.of()), readings);
   }
@@ -53,7 +53,7 @@ public final class TimelineWatch {
     lastTickNanos = timeNanos;
   }
 
-  /** What became of each entry, in their order; the run ended with the last tick. */
+  /** The finding for each entry, in order; the run ended with the last tick. */
   public List<TimelineFinding> finish() {
     List<TimelineFinding> findings = new ArrayList<>();
     List<Duration> sinceFirst = timeline.sinceFirst();
@@ -106,7 +106,7 @@ public final class TimelineWatch {
             : "It came too %s.".formatted(measured.compareTo(expected) < 0 ? "early" : "late"));
   }
 
-  /** When one entry came. */
+  /** Tracks when one entry occurs. */
   private static final class Arrival {
     private final TimelineEntry entry;
     private final Expression expression;
@@ -143,7 +143,7 @@ public final class TimelineWatch {
       }
     }
 
-    /** A tick counts if all of it lies after what this entry must follow. */
+    /** A tick counts only if it lies wholly after the entry that this one follows. */
     void tick(TickView moment, long fromNanos, long timeNanos) {
       if (measuredNanos != null
           || expression.isOfEvents()
@@ -153,7 +153,7 @@ public final class TimelineWatch {
         return;
       }
       Judgement judgement = expression.judgeOrDoubt(moment);
-      // To come, an instant will do; to last, all of the tick counts.
+      // Without "for", one true instant suffices; with it, the whole tick must be true.
       Truth now = forNanos == 0 ? judgement.best() : judgement.worst();
       if (now != Truth.TRUE) {
         trueSince = null;

@@ -1,6 +1,6 @@
 package dev.cascade.property;
 
-/** Kleene's three values, in their order: and is the lesser, or is the greater. */
+/** Kleene's three truth values, ordered so that AND is the minimum and OR the maximum. */
 public enum Truth {
   FALSE,
   UNKNOWN,

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * The metrics and events that expressions may name: what the engine and the run's models declare.
  */
 public final class Vocabulary {
-  /** The label of every gauge, and what every event knows beside its fields. */
+  /** The implicit label of every gauge and implicit field of every event. */
   static final String HOST = "host";
 
   private static final String TOTAL = "_total";
@@ -23,7 +23,8 @@ public final class Vocabulary {
   private final TreeMap<String, EventInfo> events = new TreeMap<>();
 
   /**
-   * All that is declared. The same name may be declared again, with the same kind and labels.
+   * Creates a vocabulary from declarations. The same name may be declared again, with the same kind
+   * and labels.
    *
    * @throws IllegalArgumentException if two declarations of a metric differ
    */
@@ -43,7 +44,7 @@ public final class Vocabulary {
     }
   }
 
-  /** These, and those of others whose names are not taken. */
+  /** Returns a copy extended with the declarations whose names are not yet taken. */
   public Vocabulary or(Collection<MetricInfo> moreMetrics, Collection<EventInfo> moreEvents) {
     Vocabulary both = new Vocabulary(metrics.values(), events.values());
     moreMetrics.forEach(info -> both.metrics.putIfAbsent(info.name(), info));
@@ -56,7 +57,7 @@ public final class Vocabulary {
         && new TreeSet<>(one.labels()).equals(new TreeSet<>(other.labels()));
   }
 
-  /** Two models may tell of the same event, each what it knows. */
+  /** Merges the fields of two models' declarations of the same event. */
   private static EventInfo joined(EventInfo one, EventInfo other) {
     TreeSet<String> fields = new TreeSet<>(one.fields());
     fields.addAll(other.fields());
@@ -64,8 +65,8 @@ public final class Vocabulary {
   }
 
   /**
-   * What is declared of a metric; null if nothing is. A counter may have the {@code _total} that
-   * Prometheus adds to its name.
+   * A metric's declaration, or null. A counter may have the {@code _total} that Prometheus adds to
+   * its name.
    */
   public @Nullable MetricInfo metric(String name) {
     MetricInfo info = metrics.get(name);

@@ -1,4 +1,4 @@
-/** What must hold: expressions over series and events, judged over time, and verdicts. */
+/** Properties of a run: expressions over series and events, judged over time, and verdicts. */
 @NullMarked
 package dev.cascade.property;
 

@@ -9,8 +9,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How long something takes. In files a plain duration is a constant; anything else names its {@code
- * distribution}. Samples are nanoseconds, never negative.
+ * A probability distribution of durations. In files a plain duration is a constant; anything else
+ * names its {@code distribution}. Samples are nanoseconds, never negative.
  */
 @JsonTypeInfo(
     use = JsonTypeInfo.Id.NAME,
@@ -32,18 +32,18 @@ public sealed interface DurationDistribution {
   /** The expected duration. */
   Duration mean();
 
-  /** No sample is shorter. */
+  /** A lower bound on samples. */
   default Duration min() {
     return Duration.ZERO;
   }
 
   /**
-   * The longest that a search of schedules lets it take: the longest that there is, or of what has
-   * no end its 99.99 % point.
+   * The longest duration that a schedule search uses: the maximum, or the 99.99th percentile of an
+   * unbounded distribution.
    */
   Duration most();
 
-  /** Always the same. */
+  /** A constant duration. */
   static DurationDistribution constant(Duration value) {
     return new Constant(value);
   }
@@ -87,7 +87,7 @@ public sealed interface DurationDistribution {
     }
   }
 
-  /** Every duration from {@code min} to {@code max} is as likely. */
+  /** Every duration from {@code min} to {@code max} is equally likely. */
   record Uniform(Duration min, Duration max) implements DurationDistribution {
     public Uniform {
       requireNotNegative("min", min);
@@ -167,13 +167,13 @@ public sealed interface DurationDistribution {
     }
   }
 
-  /** One of several, each with its weight. */
+  /** A weighted mixture of distributions. */
   record Mixture(List<Part> parts) implements DurationDistribution {
     /**
      * One part of a mixture.
      *
      * @param weight its share, relative to the other parts' weights
-     * @param of what is drawn when this part is chosen
+     * @param of the distribution sampled when this part is chosen
      */
     public record Part(double weight, DurationDistribution of) {
       public Part {
@@ -240,8 +240,8 @@ public sealed interface DurationDistribution {
 
   /**
    * Measured data: the cumulative buckets of a Prometheus histogram. Within a bucket every duration
-   * is as likely, the first one begins at 0, and what lies beyond the last finite bound counts as
-   * that bound: so does PromQL's histogram_quantile.
+   * is equally likely, the first one begins at 0, and values beyond the last finite bound count as
+   * that bound, as in PromQL's histogram_quantile.
    *
    * @param buckets how many observations were no longer than {@code le}, in the order of {@code le}
    */
@@ -343,8 +343,8 @@ public sealed interface DurationDistribution {
   }
 
   /**
-   * Measured data in a file: an HdrHistogram log, all intervals added up. It is only a form of
-   * writing: as a scenario file is read, a {@link Histogram} takes its place.
+   * Measured data in a file: an HdrHistogram log, all intervals added up. This is file syntax only:
+   * the scenario reader replaces it with a {@link Histogram}.
    */
   record HdrLog(
       @JsonPropertyDescription("HdrHistogram log in the scenario's directory or below it.")

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 
 /** Durations as Go and Prometheus write them: {@code 500ms}, {@code 1m30s}, {@code 50us}. */
 public final class DurationText {
-  /** What a duration looks like, as a regular expression. */
+  /** The regular expression for a duration. */
   public static final String PATTERN = "0|([0-9]+(\\.[0-9]+)?(ns|us|µs|ms|s|m|h|d))+";
 
   private static final Pattern WHOLE = Pattern.compile(PATTERN);
@@ -17,7 +17,7 @@ public final class DurationText {
       Pattern.compile("([0-9]+(?:\\.[0-9]+)?)(ns|us|µs|ms|s|m|h|d)");
   private static final Pattern BARE = Pattern.compile("[0-9]+(\\.[0-9]+)?");
 
-  /** Longest duration that can be read, in characters: hostile files hold longer ones. */
+  /** Maximum length of a duration in characters, as a guard against hostile files. */
   private static final int MAX_LENGTH = 64;
 
   private static final MathContext THREE_DIGITS = new MathContext(3);
@@ -92,7 +92,8 @@ public final class DurationText {
   }
 
   /**
-   * How long something took, for people: three significant figures, {@code 1.05s}, {@code 1m22s}.
+   * Formats an elapsed time for display: to three significant figures, {@code 1.05s}, {@code
+   * 1m22s}.
    */
   public static String brief(Duration duration) {
     if (duration.isNegative()) {
@@ -107,7 +108,7 @@ public final class DurationText {
     return format(Duration.ofNanos(Math.round((double) duration.toNanos() / unit) * unit));
   }
 
-  /** A moment of a run, for people: to the millisecond, {@code 17ms}, {@code 2m3.508s}. */
+  /** Formats a point in a run for display: to the millisecond, {@code 17ms}, {@code 2m3.508s}. */
   public static String instant(Duration time) {
     if (time.isNegative()) {
       return "-" + instant(time.negated());
@@ -123,7 +124,7 @@ public final class DurationText {
   }
 
   /**
-   * A time in a sentence: to the second, {@code 2m4s}; of less than 10 s three significant figures.
+   * Formats a time for prose: to the second, {@code 2m4s}; below 10 s to three significant figures.
    */
   public static String rounded(Duration time) {
     return time.abs().compareTo(Duration.ofSeconds(10)) < 0
@@ -131,7 +132,7 @@ public final class DurationText {
         : format(Duration.ofSeconds(Math.round(time.toMillis() / 1e3)));
   }
 
-  /** In the unit that leaves at least one digit before the point. */
+  /** Formats in the largest unit that leaves at least one digit before the point. */
   private static String decimal(BigDecimal nanos) {
     for (String unit : new String[] {"s", "ms", "us"}) {
       if (nanos.compareTo(BigDecimal.valueOf(unitNanos(unit))) >= 0) {

@@ -9,9 +9,9 @@ import org.apache.commons.rng.sampling.distribution.ZigguratSampler;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A stream of random numbers. Streams are derived by names, so that a new consumer shifts nobody
- * else's numbers. The bits are the JDK's {@code L64X128MixRandom}, whose algorithm is specified;
- * everything made of them is Commons RNG's, as the JDK's own derivations may change.
+ * A stream of random numbers. Streams are derived by name, so a new consumer does not affect other
+ * streams. The bits are the JDK's {@code L64X128MixRandom}, whose algorithm is specified; all
+ * derived values come from Commons RNG, as the JDK's own derivations may change.
  */
 public final class RandomStream implements UniformRandomProvider {
   private static final RandomGeneratorFactory<RandomGenerator> SOURCE =
@@ -44,7 +44,7 @@ public final class RandomStream implements UniformRandomProvider {
     return generator.nextLong();
   }
 
-  /** Whether a thing of this probability, 0 to 1, happens. */
+  /** Returns true with the given probability, 0 to 1. */
   public boolean chance(double probability) {
     return probability > 0 && (probability >= 1 || nextDouble() < probability);
   }
@@ -59,7 +59,7 @@ public final class RandomStream implements UniformRandomProvider {
     return ZigguratSampler.NormalizedGaussian.of(this).sample();
   }
 
-  /** One element of a list that is not empty, each as likely. */
+  /** Picks an element of a non-empty list uniformly at random. */
   public <T> T pick(List<T> list) {
     return list.get(nextInt(list.size()));
   }

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 import org.opentest4j.TestAbortedException;
 
 /**
- * Asserts about an emulation over many seeds, beginning with its own. The emulation itself is not
- * started.
+ * Assertions on an emulation over many seeds, beginning with its own seed. The emulation itself is
+ * not started.
  */
 public final class EmulationAssert extends AbstractAssert<EmulationAssert, Emulation> {
   private static final int RUNS_MAX = 1000;
@@ -29,13 +29,13 @@ public final class EmulationAssert extends AbstractAssert<EmulationAssert, Emula
     super(actual, EmulationAssert.class);
   }
 
-  /** Gives up as inconclusive after so many runs; 1000 if nothing is said. */
+  /** Sets the number of runs after which the test is inconclusive; 1000 by default. */
   public EmulationAssert inAtMost(int runs) {
     runsMax = runs;
     return this;
   }
 
-  /** Begins a sentence about a property, which must be one that runs can decide. */
+  /** Starts a rate assertion on a property, which must not be trivial. */
   public Rate property(String name) {
     actual.scenario().properties().stream()
         .filter(property -> property.name().equals(name))
@@ -51,9 +51,9 @@ public final class EmulationAssert extends AbstractAssert<EmulationAssert, Emula
   }
 
   /**
-   * Begins a sentence about anything that is true of a run or not.
+   * Starts a rate assertion on any predicate over a run.
    *
-   * @param claim what it is, in words: it recovers within 30 s
+   * @param claim the predicate's description, such as "it recovers within 30 s"
    */
   public Rate claim(String claim, Predicate<RunResult> isTrue) {
     return new Rate(
@@ -62,8 +62,8 @@ public final class EmulationAssert extends AbstractAssert<EmulationAssert, Emula
   }
 
   /**
-   * That a second run is the same, down to the bytes of its messages. It is made in the same JVM:
-   * what differs only between JVMs is found by {@code cascade replay}.
+   * Asserts that a second run is identical, down to the bytes of its messages. Both run in the same
+   * JVM; use {@code cascade replay} to find differences between JVMs.
    */
   public EmulationAssert isRepeatable() {
     Scenario scenario = actual.scenario();
@@ -89,7 +89,7 @@ public final class EmulationAssert extends AbstractAssert<EmulationAssert, Emula
     }
   }
 
-  /** How often something holds. */
+  /** An assertion on the fraction of runs in which a property or claim holds. */
   public final class Rate {
     private final String what;
     private final Function<RunResult, Result> judge;
@@ -101,14 +101,14 @@ public final class EmulationAssert extends AbstractAssert<EmulationAssert, Emula
       this.judge = judge;
     }
 
-    /** That it holds in at least this part of all runs, above 0 and below 1. */
+    /** Expects it to hold in at least this fraction of all runs, above 0 and below 1. */
     public Rate holdsInAtLeast(double part) {
       rate = part;
       atLeast = true;
       return this;
     }
 
-    /** That it holds in less than this part of all runs, above 0 and below 1. */
+    /** Expects it to hold in less than this fraction of all runs, above 0 and below 1. */
     public Rate holdsInLessThan(double part) {
       rate = part;
       atLeast = false;
@@ -116,9 +116,9 @@ public final class EmulationAssert extends AbstractAssert<EmulationAssert, Emula
     }
 
     /**
-     * Decides it, with as few runs as it takes.
+     * Evaluates the assertion with as few runs as needed.
      *
-     * @param confidence that the answer is right, whatever it is
+     * @param confidence the required probability that the decision, pass or fail, is correct
      * @throws TestAbortedException if it cannot be decided: neither success nor failure
      */
     public EmulationAssert withConfidence(double confidence) {

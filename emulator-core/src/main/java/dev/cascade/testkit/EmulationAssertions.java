@@ -3,16 +3,16 @@ package dev.cascade.testkit;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.RunResult;
 
-/** Where assertions about emulations begin; to be imported statically beside AssertJ's own. */
+/** Entry points for assertions on emulations; import them statically alongside AssertJ's. */
 public final class EmulationAssertions {
   private EmulationAssertions() {}
 
-  /** Asserts about one run. */
+  /** Starts assertions on one run. */
   public static RunAssert assertThat(RunResult result) {
     return new RunAssert(result);
   }
 
-  /** Asserts about an emulation over many seeds. */
+  /** Starts assertions on an emulation over many seeds. */
   public static EmulationAssert assertThat(Emulation emulation) {
     return new EmulationAssert(emulation);
   }

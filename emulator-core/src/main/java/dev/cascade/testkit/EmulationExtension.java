@@ -78,7 +78,7 @@ final class EmulationExtension implements ParameterResolver, TestExecutionExcept
     return ScenarioSource.file(path);
   }
 
-  /** Assertions of this kit have told where their run is kept; all else is told here. */
+  /** Saves the run and reports its location, unless an assertion of this kit already did. */
   @Override
   public void handleTestExecutionException(ExtensionContext context, Throwable thrown)
       throws Throwable {

@@ -13,12 +13,12 @@ import org.jspecify.annotations.Nullable;
 import org.opentest4j.AssertionFailedError;
 
 /**
- * A run that a test was not content with: it is kept, and the failure says how to repeat it.
+ * The run of a failed test. It is saved, and the failure message says how to repeat it.
  *
- * @param test that made it; null if there is none
+ * @param test the test that made the run; null if there is none
  */
 record FailedRun(RunResult result, @Nullable String test) {
-  /** Names another folder for the runs of failed tests than {@code target/cascade}. */
+  /** System property that overrides {@code target/cascade} as the folder for failed runs. */
   private static final String FOLDER_PROPERTY = "cascade.runs";
 
   /** A run of the test that this thread runs. */
@@ -26,7 +26,7 @@ record FailedRun(RunResult result, @Nullable String test) {
     this(result, RunningTest.name());
   }
 
-  /** A failure that says all that there is to say of its run. */
+  /** A failure whose message already describes its run in full. */
   static final class Failure extends AssertionFailedError {
     private static final long serialVersionUID = 1;
 
@@ -78,7 +78,7 @@ record FailedRun(RunResult result, @Nullable String test) {
     return line.toString();
   }
 
-  /** When an entry of the timeline came, beside when the post-mortem has it. */
+  /** Formats a timeline entry's measured and expected time. */
   private static String line(TimelineVerdict entry) {
     TimelineFinding finding = entry.finding();
     String reason = finding.reason();

@@ -25,7 +25,7 @@ public final class Processes {
   /**
    * The same process on several hosts with one core each, {@code <name>-1/<name>} and on.
    *
-   * @param metrics what it keeps and expressions may name
+   * @param metrics the metrics that the process records, which expressions may use
    */
   public static <C> TopologyEntry<?> process(
       String name, int hosts, ProcessSpec<C> spec, MetricInfo... metrics) {

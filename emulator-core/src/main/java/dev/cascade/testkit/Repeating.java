@@ -15,18 +15,21 @@ import java.util.List;
 import java.util.ServiceConfigurationError;
 import org.jspecify.annotations.Nullable;
 
-/** What repeats a run that a test made: its file where that says all, else the test. */
+/**
+ * Builds the command that repeats a test's run: from its scenario file if that suffices, otherwise
+ * by rerunning the test.
+ */
 final class Repeating {
-  /** Where Cascade's own models are: the command line has them wherever it is called. */
+  /** The package prefix of the built-in models, which the command line always has. */
   private static final String OWN_MODELS = "dev.cascade.models.";
 
   private Repeating() {}
 
   /**
-   * The command. A user's own behaviors are in no file: then it is the test again.
+   * Returns the command. User-defined behaviors are in no file, so for them it reruns the test.
    *
    * @param file where the scenario is kept
-   * @param test that made the run; null if there was none
+   * @param test the test that made the run; null if there was none
    */
   static String command(RunResult result, Path file, @Nullable String test) {
     Scenario scenario = result.scenario();

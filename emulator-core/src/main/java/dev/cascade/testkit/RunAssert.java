@@ -10,7 +10,9 @@ import java.time.Duration;
 import org.assertj.core.api.AbstractAssert;
 import org.jspecify.annotations.Nullable;
 
-/** Asserts about one run. A failure keeps the run, and says where and how to repeat it. */
+/**
+ * Assertions on one run. A failure saves the run, and reports its location and how to repeat it.
+ */
 public final class RunAssert extends AbstractAssert<RunAssert, RunResult> {
   private @Nullable PropertyVerdict named;
 
@@ -18,7 +20,7 @@ public final class RunAssert extends AbstractAssert<RunAssert, RunResult> {
     super(actual, RunAssert.class);
   }
 
-  /** That all is as the scenario expects, and that no property is such that it always would be. */
+  /** Asserts that the run meets the scenario's expectations and that no property is trivial. */
   public RunAssert passes() {
     isNotNull();
     actual.findings().properties().forEach(this::requireTelling);
@@ -29,7 +31,7 @@ public final class RunAssert extends AbstractAssert<RunAssert, RunResult> {
     return this;
   }
 
-  /** That these properties hold. A property that cannot be violated is a failure, too. */
+  /** Asserts that these properties hold. A property that cannot be violated is a failure, too. */
   public RunAssert holds(String... properties) {
     for (String property : properties) {
       is(property, Result.HOLDS);
@@ -37,17 +39,17 @@ public final class RunAssert extends AbstractAssert<RunAssert, RunResult> {
     return this;
   }
 
-  /** That a property is violated. */
+  /** Asserts that a property is violated. */
   public RunAssert violates(String property) {
     return is(property, Result.VIOLATED);
   }
 
-  /** That a property is violated, for the first time between two virtual times. */
+  /** Asserts that a property is violated, for the first time between two virtual times. */
   public RunAssert violates(String property, Duration from, Duration to) {
     return violates(property).between(from, to);
   }
 
-  /** That the property named last is first violated between two virtual times. */
+  /** Asserts that the property named last is first violated between two virtual times. */
   public RunAssert between(Duration from, Duration to) {
     PropertyVerdict property = named();
     Duration first = property.result().firstViolation();
@@ -63,7 +65,7 @@ public final class RunAssert extends AbstractAssert<RunAssert, RunResult> {
     return this;
   }
 
-  /** That no violation of the property named last lasts longer than this. */
+  /** Asserts that no violation of the property named last lasts longer than this. */
   public RunAssert recoversWithin(Duration limit) {
     PropertyVerdict property = named();
     Duration longest = property.result().longestViolation();
@@ -76,7 +78,7 @@ public final class RunAssert extends AbstractAssert<RunAssert, RunResult> {
     return this;
   }
 
-  /** That a measurement lies between two numbers, these included. */
+  /** Asserts that a measurement lies between two numbers, these included. */
   public RunAssert measures(String measurement, double least, double most) {
     isNotNull();
     if (!actual.findings().measurements().containsKey(measurement)) {
@@ -91,7 +93,7 @@ public final class RunAssert extends AbstractAssert<RunAssert, RunResult> {
     return this;
   }
 
-  /** That another run had the same history. */
+  /** Asserts that another run had the same history. */
   public RunAssert hasSameHistoryAs(RunResult other) {
     isNotNull();
     if (actual.options().isRealTime() || other.options().isRealTime()) {
@@ -120,7 +122,7 @@ public final class RunAssert extends AbstractAssert<RunAssert, RunResult> {
     return this;
   }
 
-  /** A test that cannot fail shows nothing. */
+  /** Fails on a trivial property: a test that cannot fail shows nothing. */
   private void requireTelling(PropertyVerdict property) {
     Triviality trivial = Telling.triviality(actual.scenario(), property.spec());
     if (trivial != null) {

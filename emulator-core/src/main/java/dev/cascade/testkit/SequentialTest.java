@@ -4,15 +4,16 @@ import org.apache.commons.numbers.gamma.LogBeta;
 import org.apache.commons.statistics.distribution.BetaDistribution;
 
 /**
- * Decides from one run after the other on which side of a rate the truth lies, with as few runs as
- * it takes: looking after every run does not make it more often wrong than it promises.
+ * A sequential test of whether the true rate is above or below a threshold, using as few runs as
+ * needed. Checking after every run does not raise the error rate above the stated level.
  *
- * <p>For each side it bets against the other: the mean likelihood of what was seen over all rates
- * on this side, as against the rate itself. If the truth is on the other side that ratio exceeds
- * 1/α with a probability of α at most, however long one looks (Ville 1939; Robbins 1970).
+ * <p>For each side it computes a likelihood ratio: the mean likelihood of the observations over all
+ * rates on that side, against their likelihood at the threshold. If the true rate is on the other
+ * side, the ratio exceeds 1/α with probability at most α, however many runs are made (Ville 1939;
+ * Robbins 1970).
  */
 final class SequentialTest {
-  /** What is known so far. */
+  /** The decision so far. */
   enum Side {
     AT_LEAST,
     BELOW,
@@ -28,7 +29,7 @@ final class SequentialTest {
    * A test of a rate.
    *
    * @param rate above 0 and below 1
-   * @param confidence how sure one must be, 0.5 or more and below 1
+   * @param confidence the required confidence, 0.5 or more and below 1
    */
   SequentialTest(double rate, double confidence) {
     if (!(rate > 0 && rate < 1)) {

@@ -7,11 +7,11 @@ import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.Timing;
 import org.jspecify.annotations.Nullable;
 
-/** Whether a property can tell one run from another. */
+/** Detects trivial properties, whose verdict is the same in every run. */
 final class Telling {
   private Telling() {}
 
-  /** Why it cannot; null if it can. */
+  /** Returns why the property is trivial, or null if it is not. */
   static @Nullable Triviality triviality(Scenario scenario, PropertySpec property) {
     Timing timing = scenario.timing();
     return Triviality.of(

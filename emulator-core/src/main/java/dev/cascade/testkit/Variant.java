@@ -8,12 +8,12 @@ import org.jspecify.annotations.Nullable;
  * One way to run a test.
  *
  * @param seed the seed; the test class's if null
- * @param mitigations beside those of the test class
+ * @param mitigations the mitigations added to those of the test class
  */
 record Variant(@Nullable Long seed, List<String> mitigations) {
   static final Variant PLAIN = new Variant(null, List.of());
 
-  /** {@code seed 3, cheap-endpoint}. */
+  /** The display name, such as {@code seed 3, cheap-endpoint}. */
   String displayName() {
     List<String> parts = new ArrayList<>();
     if (seed != null) {
@@ -44,6 +44,6 @@ record Variant(@Nullable Long seed, List<String> mitigations) {
     return seeds;
   }
 
-  /** More than anybody would wait for in a test. */
+  /** Maximum number of seeds in a range; more than is practical in a test. */
   private static final long SEEDS_MAX = 100_000;
 }

@@ -1,4 +1,6 @@
-/** Emulations in JUnit tests: injected, walked through in emulated time, and asserted about. */
+/**
+ * JUnit support: injects emulations, steps them through emulated time and asserts on the results.
+ */
 @NullMarked
 package dev.cascade.testkit;
 

@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
  * The number that a property compares with a constant, in words.
  *
  * @param quantity such as {@code 95th percentile of http request duration}
- * @param demand what it must be, without its number: {@code below}
+ * @param demand the required relation, such as {@code below}
  * @param bound the constant
- * @param unit of both numbers
+ * @param unit the unit of the quantity and the bound
  */
 public record Claim(String quantity, String demand, double bound, Unit unit) {
   /** How to write the numbers. */
@@ -31,7 +31,7 @@ public record Claim(String quantity, String demand, double bound, Unit unit) {
     SHARE,
     SECONDS;
 
-    /** A number of this unit for people: {@code 4.2 %}, {@code 90.7ms}. */
+    /** Formats a value in this unit for display: {@code 4.2 %}, {@code 90.7ms}. */
     public String write(double value) {
       return switch (this) {
         case SHARE -> percent(100 * value) + " %";
@@ -42,7 +42,7 @@ public record Claim(String quantity, String demand, double bound, Unit unit) {
     }
   }
 
-  /** Three figures; above 99, as many as tell it from 100. */
+  /** Three significant figures; above 99, enough to distinguish the value from 100. */
   private static String percent(double percent) {
     double missing = 100 - percent;
     int nines = percent < 99 || missing <= 0 ? 0 : (int) Math.ceil(-Math.log10(missing));
@@ -57,12 +57,15 @@ public record Claim(String quantity, String demand, double bound, Unit unit) {
         .toPlainString();
   }
 
-  /** What the number must be: {@code below 5 %}. */
+  /** The requirement as text, such as {@code below 5 %}. */
   public String demanded() {
     return demand + " " + unit.write(bound);
   }
 
-  /** What a property measures; null if it is not one number that is compared with a constant. */
+  /**
+   * Returns a property's first comparison of a single quantity with a constant; null if it has
+   * none.
+   */
   public static @Nullable Claim of(CompiledProperty property) {
     boolean mustBe = property.spec().mode() != PropertySpec.Mode.NEVER;
     return of(property.expression().condition(), mustBe);

@@ -23,9 +23,9 @@ public final class Measured {
   }
 
   /**
-   * Of a condition that compares a number with a constant; null for all others.
+   * Returns the measured side if the condition compares a number with a constant, otherwise null.
    *
-   * @throws ExpressionException if it is no condition
+   * @throws ExpressionException if the text is not a valid condition
    */
   public static @Nullable Measured of(String condition, Vocabulary vocabulary) {
     Condition parsed = Expression.condition(condition, vocabulary).condition();
@@ -39,9 +39,9 @@ public final class Measured {
   }
 
   /**
-   * All that the number was within a tick; null where there was no data.
+   * The number's range within a tick; null where there was no data.
    *
-   * @throws dev.cascade.metrics.SeveralSeriesException if a selector of one gauge chose several
+   * @throws dev.cascade.metrics.SeveralSeriesException if a single-gauge selector matched several
    */
   public @Nullable Range at(Readings readings, int tick) {
     return quantity.at(TickView.during(readings, tick, List.of()));

@@ -10,16 +10,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Which series a violated property blames, and for what: those whose samples make its expression
- * what it must not be. Of {@code ratio(part, whole) > 0.95} these are the series of the whole that
- * are not in the part, when they rise; the part itself only did less.
+ * Identifies the series that can cause a property's violation, and in which direction. For {@code
+ * ratio(part, whole) > 0.95} these are rising series of the whole that are not in the part; a fall
+ * in the part is only secondary.
  */
 public final class Suspects {
-  /** What a series does when it is to blame; the first that fits counts. */
+  /** The kind of change that makes a series suspect; the first that applies wins. */
   public enum Guilt {
-    /** It counts what is bad: to blame if it rises. */
+    /** The series counts bad outcomes: suspect if it rises. */
     RISE,
-    /** It counts what is good: to blame if it falls, as nothing that is bad was counted. */
+    /** The series counts good outcomes: suspect if it falls and no bad outcomes were counted. */
     FALL,
     /** It is in the expression, and neither way is known to be worse. */
     CHANGE,
@@ -27,7 +27,7 @@ public final class Suspects {
     NONE
   }
 
-  /** Series, and what they are blamed for. */
+  /** A set of series and the kind of change that makes them suspect. */
   private record Suspicion(
       Selector among, List<Selector> except, Guilt guilt, double aboveSeconds) {
     boolean holds(SeriesKey series) {
@@ -45,7 +45,7 @@ public final class Suspects {
     }
   }
 
-  /** Whom a property blames when it is violated. */
+  /** Returns the suspect series for a violation of this property. */
   public static Suspects of(CompiledProperty property) {
     return new Suspects(property);
   }
@@ -55,7 +55,7 @@ public final class Suspects {
     return suspicions.stream().anyMatch(suspicion -> suspicion.holds(series));
   }
 
-  /** What a series is to blame for. */
+  /** The kind of change that makes a series suspect. */
   public Guilt guilt(SeriesKey series) {
     return suspicions.stream()
         .filter(suspicion -> suspicion.holds(series))
@@ -64,7 +64,7 @@ public final class Suspects {
         .orElse(Guilt.NONE);
   }
 
-  /** How long a sample of a histogram must be to be a bad one, in seconds; 0 if any may be. */
+  /** The threshold in seconds above which a histogram sample is bad; 0 if any sample may be. */
   public double badAboveSeconds(SeriesKey series) {
     return suspicions.stream()
         .filter(suspicion -> suspicion.guilt() == Guilt.RISE && suspicion.holds(series))
@@ -77,7 +77,7 @@ public final class Suspects {
     suspicions.add(new Suspicion(series, List.of(), guilt, 0));
   }
 
-  // ---- what makes a condition other than it must be
+  // ---- causes of a violated condition
 
   private void blame(Condition condition, boolean mustBe) {
     if (condition instanceof Condition.Comparison comparison) {
@@ -107,7 +107,7 @@ public final class Suspects {
         };
     if (comparison.relation() == Condition.Relation.EQUAL
         || comparison.relation() == Condition.Relation.NOT_EQUAL) {
-      return; // either way may be the wrong one
+      return; // a change in either direction may violate it
     }
     blame(comparison.left(), leftIsLess, constant(comparison.right()));
     blame(comparison.right(), !leftIsLess, constant(comparison.left()));
@@ -117,7 +117,7 @@ public final class Suspects {
     return quantity instanceof Quantity.Constant constant ? Math.max(0, constant.value()) : 0;
   }
 
-  // ---- what makes a number too high, or else too low
+  // ---- causes of a number that is too high or too low
 
   private void blame(Quantity quantity, boolean tooHigh, double bound) {
     if (quantity instanceof Quantity.Ratio ratio) {
@@ -158,7 +158,7 @@ public final class Suspects {
     blame(both.right(), tooHigh != turnsRight, 0);
   }
 
-  /** Of a share that is too high the part is to blame; of one too low, what is not in it. */
+  /** Blames the part if a ratio is too high, and mainly the rest of the whole if it is too low. */
   private void blame(Selector part, Selector whole, boolean tooHigh) {
     if (tooHigh) {
       add(part, Guilt.RISE);

@@ -15,22 +15,22 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why a property says nothing: whatever happens in a run, its verdict is the same. A property that
- * cannot be violated passes with any system, as a test that cannot fail.
+ * Explains why a property is trivial: its verdict is the same in every run. A property that cannot
+ * be violated passes with any system, like a test that cannot fail.
  *
- * <p>It is found by evaluating its expression once with every number as all that it could be: any
- * number for gauges, none below zero for counters and durations. What follows from relations
- * between numbers, {@code gauge(x) - gauge(x) == 0}, is not found.
+ * <p>It is found by evaluating its expression once with every number spanning its full range: any
+ * number for gauges, none below zero for counters and durations. Triviality that follows from
+ * relations between numbers, {@code gauge(x) - gauge(x) == 0}, is not found.
  *
- * @param result what the verdict always is, unless there is no data
- * @param reason why, a sentence
+ * @param result the constant verdict, unless there is no data
+ * @param reason the explanation, one sentence
  */
 public record Triviality(Result result, String reason) {
   /**
-   * Finds out whether runs can decide about a property.
+   * Checks whether a property's verdict is the same in every run.
    *
    * @param measured how long a run goes on after its warm-up
-   * @return null if they can
+   * @return null if the verdict may depend on the run
    * @throws ExpressionException if the property does not compile
    */
   public static @Nullable Triviality of(
@@ -63,7 +63,7 @@ public record Triviality(Result result, String reason) {
     return expression.judge(TickView.any());
   }
 
-  /** What is wrong with the property of a name. */
+  /** The error message for the named property. */
   public String sentence(String property) {
     return "The property (%s) %s: %s."
         .formatted(

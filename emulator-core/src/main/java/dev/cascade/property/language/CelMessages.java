@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** CEL's messages in the words of those who write scenarios. */
+/** Rewords CEL's error messages for scenario authors. */
 public final class CelMessages {
   private static final Pattern NO_OVERLOAD =
       Pattern.compile(

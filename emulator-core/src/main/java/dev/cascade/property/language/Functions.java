@@ -2,7 +2,7 @@ package dev.cascade.property.language;
 
 import java.util.List;
 
-/** What expressions can call, for people. */
+/** User documentation of the functions that expressions can call. */
 public final class Functions {
   /** The functions, in the order in which one learns them. */
   public static final List<Function> ALL =

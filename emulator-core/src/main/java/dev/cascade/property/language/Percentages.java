@@ -4,11 +4,9 @@ import java.math.BigDecimal;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * Percentages in expressions, {@code 95%}: CEL itself takes the sign for the rest of a division.
- */
+/** Percentages in expressions, {@code 95%}: CEL itself reads the sign as the remainder operator. */
 public final class Percentages {
-  /** Texts in quotes, which stay as they are, or a number and its sign. */
+  /** Matches a quoted string, which stays unchanged, or a number with a percent sign. */
   private static final Pattern PART =
       Pattern.compile(
           "'(?:[^'\\\\]|\\\\.)*'|\"(?:[^\"\\\\]|\\\\.)*\""
@@ -17,7 +15,8 @@ public final class Percentages {
   private Percentages() {}
 
   /**
-   * An expression with numbers instead, as long as before where possible: places of errors stay.
+   * Replaces percentages with numbers, keeping the length where possible to preserve error
+   * positions.
    */
   public static String asNumbers(String expression) {
     StringBuilder text = new StringBuilder();

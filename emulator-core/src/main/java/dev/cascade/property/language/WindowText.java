@@ -12,7 +12,7 @@ public final class WindowText {
 
   private WindowText() {}
 
-  /** A window longer than zero in nanoseconds, or null if the text is none. */
+  /** Parses a positive window length into nanoseconds; null if the text is invalid. */
   public static @Nullable Long nanos(String text) {
     Matcher matcher = PART.matcher(text);
     BigDecimal sum = BigDecimal.ZERO;
