@@ -23,12 +23,12 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.jspecify.annotations.Nullable;
 
-/** The users on one host. */
+/** Generates one host's share of a load. */
 final class Client extends AbstractBehavior<Client.Command> {
   sealed interface Command {}
 
   /**
-   * An operator changes the rate of all hosts together, evenly over a time from now on.
+   * Operator command that ramps the total rate of all hosts linearly, starting now.
    *
    * @param perSecond the new rate
    */
@@ -59,13 +59,13 @@ final class Client extends AbstractBehavior<Client.Command> {
   }
 
   /**
-   * One request of a user's, from its first attempt to the end of its last.
+   * A user request, including all its attempts.
    *
-   * @param number among this host's
-   * @param path its place in the mix
-   * @param key what it asks for of many alike, or none
+   * @param number sequence number on this host
+   * @param path index in the path mix
+   * @param key requested key; negative if none
    * @param user the virtual user, or -1
-   * @param retries made so far
+   * @param retries number of retries so far
    */
   private record Call(long number, int path, long key, int user, long startNanos, int retries) {
     Call again() {
@@ -73,7 +73,7 @@ final class Client extends AbstractBehavior<Client.Command> {
     }
   }
 
-  /** Not one of the virtual users: a request that came at a rate. */
+  /** User number of requests started by a rate or a timer, not by a virtual user. */
   private static final int NOBODY = -1;
 
   private final Env<Command> env;
@@ -91,7 +91,7 @@ final class Client extends AbstractBehavior<Client.Command> {
   private final ClientMeter meter;
   private final Retrier retrier;
   private final long startNanos;
-  private final @Nullable VirtualUsers users; // who come and go
+  private final @Nullable VirtualUsers users; // ramping-vus only
 
   private final @Nullable Ticks ticks;
 
@@ -141,18 +141,18 @@ final class Client extends AbstractBehavior<Client.Command> {
     } else if (ticks != null) {
       awaitTick(ticks);
     } else {
-      // The first of evenly spaced requests comes anywhere in its gap, so that hosts differ.
+      // Evenly spaced requests start at a random phase, so that hosts are not synchronized.
       awaitArrival(
           config.arrivals() == LoadConfig.Arrivals.CONSTANT ? arrivalsRandom.nextDouble() : gap());
     }
   }
 
   /**
-   * The users on one host as a process.
+   * Returns the load generator process of one host.
    *
-   * @param tables of the configuration
-   * @param share of the load that falls to this host
-   * @param upstream whom they ask
+   * @param tables tables precomputed from the configuration
+   * @param share this host's share of the load
+   * @param upstream target of the requests
    */
   static ProcessSpec<Command> spec(
       LoadConfig config, Tables tables, LoadShare share, Upstream upstream) {
@@ -161,8 +161,8 @@ final class Client extends AbstractBehavior<Client.Command> {
             env ->
                 Behaviors.withTimers(
                     timers -> new Client(env, timers, config, tables, share, upstream)));
-    // Room for every timer that can be running, so that no user is lost while the host stands
-    // still: one for each open request, and a few for the host.
+    // The mailbox holds every possible timer message, so a paused host loses no user: one per open
+    // request, plus a few for the host.
     return spec.mailbox(2 * config.maxVus() + 10, Overflow.DROP_NEWEST);
   }
 
@@ -183,11 +183,11 @@ final class Client extends AbstractBehavior<Client.Command> {
 
   private Behavior<Command> onChangeRate(ChangeRate change) {
     if (!config.isOpen()) {
-      return this; // users have no rate
+      return this; // virtual users and timers have no rate
     }
     long now = env.monotonicNanos();
     schedule = RateSchedule.change(schedule, now, change.perSecond(), change.overNanos());
-    // Poisson arrivals have no memory, so drawing anew changes nothing in their law.
+    // Poisson arrivals are memoryless, so redrawing the gap keeps their distribution.
     awaitArrival(gap());
     return this;
   }
@@ -263,13 +263,13 @@ final class Client extends AbstractBehavior<Client.Command> {
     return this;
   }
 
-  // ---- when users come
+  // ---- arrivals
 
   private double gap() {
     return config.arrivals() == LoadConfig.Arrivals.POISSON ? arrivalsRandom.nextExponential() : 1;
   }
 
-  /** Waits until so many requests of this host's share are due. */
+  /** Schedules this host's next arrival; the gap is measured in expected requests. */
   private void awaitArrival(double requests) {
     long now = env.monotonicNanos();
     long due = schedule.dueNanos(now, requests * share.hosts());
@@ -321,7 +321,7 @@ final class Client extends AbstractBehavior<Client.Command> {
     timers.startSingleTimer("user " + user, new Thought(user), Duration.ofNanos(nanos));
   }
 
-  // ---- what becomes of a request
+  // ---- request lifecycle
 
   private void begin(int user) {
     open++;

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** What the users of one host see. */
+/** Client-side metrics of one host. */
 final class ClientMeter {
   static final List<MetricInfo> DOCUMENTATION =
       List.of(

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Users of an entry of the topology. Words and executors are k6's. */
+/** Load on an entry of the topology. Terms and executors follow k6. */
 public record LoadConfig(
     @JsonPropertyDescription(
             "Executor that starts the requests: at a rate, by virtual users or by timers.")
@@ -82,16 +82,16 @@ public record LoadConfig(
     @JsonPropertyDescription(
             "Cron jobs or polling agents that send the requests; for the executor timers.")
         @Nullable Timers timers) {
-  /** Requests open at once on a host, unless told otherwise. */
+  /** Default limit of open requests per host. */
   public static final int DEFAULT_MAX_VUS = 100_000;
 
   /** How requests are started. */
   public enum Executor {
-    /** At a rate, whatever becomes of those before (an open model). */
+    /** At a constant rate, regardless of earlier responses (an open model). */
     CONSTANT_ARRIVAL_RATE,
     /** At a rate that changes in stages. */
     RAMPING_ARRIVAL_RATE,
-    /** By so many users, each of whom waits for the last answer and thinks (a closed model). */
+    /** By a fixed number of users, each awaiting its response, then thinking (a closed model). */
     CONSTANT_VUS,
     /** By users whose number changes in stages. */
     RAMPING_VUS,
@@ -103,18 +103,18 @@ public record LoadConfig(
   public enum Arrivals {
     /** Independently, as those of many users do. */
     POISSON,
-    /** Evenly, as k6 starts them; each host from a phase of its own. */
+    /** Evenly spaced, as in k6; each host has its own phase. */
     CONSTANT
   }
 
-  /** Which address is asked. */
+  /** How the target address of each attempt is chosen. */
   public enum Pick {
     RANDOM,
-    /** In turn, from a random one on. */
+    /** In turn, starting at a random address. */
     ROUND_ROBIN
   }
 
-  /** More than a machine's memory holds. */
+  /** Upper limit of users or timers; more would not fit in a machine's memory. */
   static final int MAX_USERS = 10_000_000;
 
   public LoadConfig {
@@ -127,7 +127,7 @@ public record LoadConfig(
               + " Maybe path: /?");
     }
     if (path != null) {
-      new PathWeight(path, 1); // checks it
+      new PathWeight(path, 1); // validates the path
     }
     Durations.requirePositive("timeout", timeout);
     if (maxVus < 1) {
@@ -174,7 +174,7 @@ public record LoadConfig(
     }
   }
 
-  /** Users whom each change of their target's addresses reaches at once. */
+  /** Creates a load without DNS lookups: it sees address changes of its target at once. */
   public LoadConfig(
       Executor executor,
       String target,
@@ -197,7 +197,7 @@ public record LoadConfig(
         timeout, retries, pick, startVus, keys, null, null);
   }
 
-  /** Users without keys whose number does not change in stages. */
+  /** Creates a load without keys or ramping users. */
   public LoadConfig(
       Executor executor,
       String target,
@@ -218,7 +218,7 @@ public record LoadConfig(
         timeout, retries, pick, null, null);
   }
 
-  /** A key belongs to one executor: that one needs it, and no other has it. */
+  /** Checks that a key is set if and only if the executor that owns it is selected. */
   private static void requireGiven(
       Executor executor, Executor owner, String key, @Nullable Object value) {
     if (executor == owner && value == null) {
@@ -254,7 +254,7 @@ public record LoadConfig(
         Executor.RAMPING_ARRIVAL_RATE, target, path, null, new Rate(startPerSecond), stages, null);
   }
 
-  /** So many users who think between requests, for one path, without retries. */
+  /** A fixed number of users who think between requests, for one path, without retries. */
   public static LoadConfig users(
       String target, String path, int vus, DurationDistribution thinkTime) {
     return of(Executor.CONSTANT_VUS, target, path, null, null, List.of(), vus).thinkTime(thinkTime);
@@ -310,7 +310,7 @@ public record LoadConfig(
         Pick.RANDOM);
   }
 
-  /** The same with another time-out and other retries. */
+  /** Returns a copy with another time-out and other retries. */
   public LoadConfig patience(Duration newTimeout, Retries newRetries) {
     return with(
         parts -> {
@@ -319,12 +319,12 @@ public record LoadConfig(
         });
   }
 
-  /** The same with other arrivals. */
+  /** Returns a copy with other arrivals. */
   public LoadConfig arrivals(Arrivals newArrivals) {
     return with(parts -> parts.arrivals = newArrivals);
   }
 
-  /** The same users at a rate that changes in stages. */
+  /** Returns a copy with a rate that changes in stages. */
   public LoadConfig inStages(Rate newStart, List<Stage> newStages) {
     return with(
         parts -> {
@@ -337,7 +337,7 @@ public record LoadConfig(
         });
   }
 
-  /** The same with a mix of paths. */
+  /** Returns a copy with a mix of paths. */
   public LoadConfig paths(List<PathWeight> newPaths) {
     return with(
         parts -> {
@@ -346,22 +346,22 @@ public record LoadConfig(
         });
   }
 
-  /** The same with another choice of addresses. */
+  /** Returns a copy with another choice of addresses. */
   public LoadConfig pick(Pick newPick) {
     return with(parts -> parts.pick = newPick);
   }
 
-  /** The same with keys. */
+  /** Returns a copy with keys. */
   public LoadConfig keys(KeyDistribution newKeys) {
     return with(parts -> parts.keys = newKeys);
   }
 
-  /** The same, looking their target's name up. */
+  /** Returns a copy that resolves its target through DNS. */
   public LoadConfig dns(Dns newDns) {
     return with(parts -> parts.dns = newDns);
   }
 
-  /** The same with another think time. */
+  /** Returns a copy with another think time. */
   public LoadConfig thinkTime(DurationDistribution newThinkTime) {
     return with(parts -> parts.thinkTime = newThinkTime);
   }
@@ -376,14 +376,14 @@ public record LoadConfig(
     return executor == Executor.CONSTANT_ARRIVAL_RATE || executor == Executor.RAMPING_ARRIVAL_RATE;
   }
 
-  /** Requests a second over time, from now on. */
+  /** Returns the request rate schedule, starting now. */
   RateSchedule schedule(long nowNanos) {
     Rate first = rate == null ? startRate : rate;
     return new RateSchedule(
         nowNanos, first == null ? 0 : first.perSecond(), isOpen() ? stages : List.of());
   }
 
-  /** The highest rate that it has at any time, that of timers on average; 0 for virtual users. */
+  /** Returns the peak request rate; the mean rate for timers, 0 for virtual users. */
   double peakPerSecond() {
     if (timers != null) {
       return timers.perSecond();
@@ -392,7 +392,7 @@ public record LoadConfig(
     return isOpen() ? peak(first == null ? 0 : first.perSecond()) : 0;
   }
 
-  /** The most virtual users that it has at any time; 0 if it has a rate. */
+  /** Returns the peak number of virtual users; 0 for a rate or timers. */
   int peakUsers() {
     if (vus != null) {
       return vus;
@@ -408,14 +408,14 @@ public record LoadConfig(
     return peak;
   }
 
-  /** The same but for what is changed. */
+  /** Returns a copy with the change applied. */
   private LoadConfig with(Consumer<Parts> change) {
     Parts parts = new Parts(this);
     change.accept(parts);
     return parts.build();
   }
 
-  /** All components, to be changed one by one. */
+  /** Mutable copy of the record's components. */
   private static final class Parts {
     private Executor executor;
     private final String target;

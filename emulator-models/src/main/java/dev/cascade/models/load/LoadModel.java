@@ -17,7 +17,7 @@ import dev.cascade.random.DurationText;
 import java.util.List;
 import java.util.Locale;
 
-/** Users on hosts of their own. */
+/** Load generators on dedicated hosts. */
 public final class LoadModel implements Model<LoadConfig> {
   /** The process of each host. */
   public static final String PROCESS = "users";
@@ -126,7 +126,7 @@ public final class LoadModel implements Model<LoadConfig> {
   @Override
   public List<Demand> demands(LoadConfig config, int replicas) {
     if (config.peakPerSecond() == 0) {
-      return List.of(); // users at once ask as fast as they are answered
+      return List.of(); // the rate of virtual users depends on response times
     }
     double attempts = config.retries() == null ? 1 : config.retries().attemptsIfAllFail();
     double peak = config.peakPerSecond(); // the replicas share it

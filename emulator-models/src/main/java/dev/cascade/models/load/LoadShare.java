@@ -1,10 +1,10 @@
 package dev.cascade.models.load;
 
 /**
- * What part of a load falls to one of its hosts.
+ * One host's share of a load.
  *
- * @param host its number, from 0
- * @param hosts how many share the load
+ * @param host host index, from 0
+ * @param hosts number of hosts that share the load
  */
 record LoadShare(int host, int hosts) {
   /** Virtual users on this host. */
@@ -12,7 +12,7 @@ record LoadShare(int host, int hosts) {
     return of(config.vus() == null ? 0 : config.vus());
   }
 
-  /** Part of so many: those that do not divide evenly go to the first hosts. */
+  /** Returns this host's part of a total; the remainder goes to the first hosts. */
   int of(int all) {
     return all / hosts + (host < all % hosts ? 1 : 0);
   }

@@ -13,7 +13,7 @@ final class PathMix {
     this.total = paths.stream().mapToDouble(PathWeight::weight).sum();
   }
 
-  /** The place of one path in the list. */
+  /** Returns the index of a randomly drawn path. */
   int draw(RandomStream random) {
     if (paths.size() == 1) {
       return 0;

@@ -9,7 +9,7 @@ import dev.cascade.node.Operation;
 import dev.cascade.node.Rate;
 import java.time.Duration;
 
-/** More or fewer users come: changes the rate of a load. */
+/** Operator action that changes the rate of a load. */
 final class RateChange implements Action<LoadConfig, RateChange.To> {
   /** The new rate. */
   record To(

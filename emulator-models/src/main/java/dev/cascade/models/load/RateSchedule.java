@@ -5,11 +5,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Requests a second over time: a line from stage to stage, and level after the last. */
+/** Request rate over time: linear within each stage, constant after the last. */
 final class RateSchedule {
   private static final double NANOS = 1e9;
 
-  /** Due never: later than any run. */
+  /** Time of an arrival that never happens; later than any run. */
   static final long NEVER = Long.MAX_VALUE;
 
   private record Segment(double start, double startRate, double end, double endRate) {
@@ -45,7 +45,7 @@ final class RateSchedule {
     segments.add(new Segment(time, rate, Double.POSITIVE_INFINITY, rate));
   }
 
-  /** From a time on the rate goes evenly from what it was to another, and stays there. */
+  /** Returns a schedule that ramps linearly from the current rate to a new one, then holds it. */
   static RateSchedule change(RateSchedule before, long nowNanos, double to, long overNanos) {
     Stage stage = new Stage(new Rate(to), Duration.ofNanos(overNanos));
     return new RateSchedule(nowNanos, before.perSecondAt(nowNanos), List.of(stage));
@@ -57,7 +57,10 @@ final class RateSchedule {
     return segment(time).rateAt(time);
   }
 
-  /** When so many more requests are due, counted from a time; {@link #NEVER} if they never are. */
+  /**
+   * Returns the time at which the rate has added up to the given number of further requests, or
+   * {@link #NEVER}.
+   */
   long dueNanos(long fromNanos, double requests) {
     double time = fromNanos / NANOS;
     double left = requests;

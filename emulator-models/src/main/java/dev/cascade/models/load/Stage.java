@@ -5,8 +5,7 @@ import dev.cascade.node.Rate;
 import java.time.Duration;
 
 /**
- * One stretch of a ramp; the rate, or the number of users, changes evenly from where the one before
- * ended.
+ * One stage of a ramp: the rate or user count changes linearly from the previous stage's target.
  */
 public record Stage(
     @JsonPropertyDescription("Rate, or number of users, at the end of the stage.") Target target,
@@ -17,12 +16,12 @@ public record Stage(
     }
   }
 
-  /** To a rate. */
+  /** Creates a stage that ramps to a rate. */
   public Stage(Rate target, Duration duration) {
     this(new Target(target.perSecond(), true), duration);
   }
 
-  /** To so many users. */
+  /** Returns a stage that ramps to a number of users. */
   public static Stage users(int target, Duration duration) {
     return new Stage(new Target(target, false), duration);
   }

@@ -5,10 +5,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What follows from the configuration alone, and may be large: made once, shared by all hosts.
+ * Possibly large tables derived from the configuration, built once and shared by all hosts.
  *
- * @param keys what requests ask for; null if they do not say
- * @param users when virtual users come and go; null if there are none who do
+ * @param keys sampler of request keys; null if requests have no keys
+ * @param users schedule of virtual user starts and stops; null unless users ramp
  */
 record Tables(@Nullable Keys keys, @Nullable List<UserSchedule.Step> users) {
   static Tables of(LoadConfig config) {

@@ -5,10 +5,10 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import dev.cascade.node.Rate;
 
 /**
- * What a stage leads to: a rate, {@code 300/s}, or a number of users, {@code 50}.
+ * The target of a stage: a rate, {@code 300/s}, or a number of users, {@code 50}.
  *
  * @param level requests a second, or users
- * @param isRate which of them
+ * @param isRate whether the level is a rate
  */
 public record Target(double level, boolean isRate) {
   /** Reads a rate or a whole number. */

@@ -3,7 +3,7 @@ package dev.cascade.models.load;
 import dev.cascade.random.RandomStream;
 import java.util.Arrays;
 
-/** Times at which the timers of a host are due: each again and again after the same interval. */
+/** Firing times of a host's timers, which all repeat at the same interval. */
 final class Ticks {
   private final long[] phases;
   private final long intervalNanos;
@@ -17,8 +17,8 @@ final class Ticks {
   }
 
   /**
-   * Timers that first come anywhere in a time from the start on, which is no longer than their
-   * interval; all together if it is 0.
+   * Creates timers that first fire at random times within the spread, which is at most the
+   * interval. With a spread of 0 they fire together.
    */
   static Ticks of(
       long startNanos, int timers, long intervalNanos, long spreadNanos, RandomStream random) {
@@ -30,12 +30,12 @@ final class Ticks {
     return new Ticks(startNanos, phases, intervalNanos);
   }
 
-  /** Time of the next one; {@link RateSchedule#NEVER} without timers. */
+  /** Returns the next firing time; {@link RateSchedule#NEVER} without timers. */
   long nextNanos() {
     return phases.length == 0 ? RateSchedule.NEVER : roundNanos + phases[next];
   }
 
-  /** Takes all that are due by now, also those that were missed before, and tells their number. */
+  /** Consumes all ticks up to now, including missed ones, and returns their number. */
   int take(long nowNanos) {
     int due = 0;
     while (nextNanos() <= nowNanos) {

@@ -36,7 +36,7 @@ public record Timers(
     return new Timers(count, interval, Duration.ZERO);
   }
 
-  /** The same, spread over a time. */
+  /** Returns a copy whose timers are spread over the given period. */
   public Timers spread(Duration newSpread) {
     return TimersCopy.of(this).spread(newSpread).build();
   }

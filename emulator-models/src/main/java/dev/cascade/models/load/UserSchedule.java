@@ -4,21 +4,21 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * When virtual users come and go: those with the highest numbers last, and first. As k6 has it,
- * there are n when the line from stage to stage has reached n.
+ * Start and stop times of virtual users; the highest-numbered start last and stop first. As in k6,
+ * there are n users once the linear ramp reaches n.
  */
 final class UserSchedule {
   /**
-   * A user comes or goes.
+   * The start or stop of one user.
    *
-   * @param nanos after the start
-   * @param user its number among all hosts' users
+   * @param nanos time since the load started
+   * @param user user number across all hosts
    */
   record Step(long nanos, int user, boolean comes) {}
 
   private UserSchedule() {}
 
-  /** All steps in their order; those of the first users stand at the start. */
+  /** Returns all steps in time order; the initial users start at time 0. */
   static List<Step> steps(int start, List<Stage> stages) {
     List<Step> steps = new ArrayList<>();
     for (int user = 0; user < start; user++) {

@@ -5,13 +5,13 @@ import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Which virtual users one host has: those who are there, and those who finish a request. */
+/** Tracks one host's virtual users, including those finishing their last request. */
 final class VirtualUsers {
   private final ArrayDeque<UserSchedule.Step> steps = new ArrayDeque<>();
   private final BitSet wanted = new BitSet();
   private final BitSet present = new BitSet();
 
-  /** Those that fall to a host: every n-th. */
+  /** Selects this host's users: every n-th user for n hosts. */
   VirtualUsers(List<UserSchedule.Step> all, LoadShare share) {
     for (UserSchedule.Step step : all) {
       if (step.user() % share.hosts() == share.host()) {
@@ -20,16 +20,15 @@ final class VirtualUsers {
     }
   }
 
-  /** The next time that one comes or goes; null if they stay. */
+  /** Returns the next user start or stop; null if none is left. */
   UserSchedule.@Nullable Step next() {
     return steps.peek();
   }
 
   /**
-   * Takes the next step.
+   * Applies the next step.
    *
-   * @return whether its user begins now; not one who goes, and not one who comes back before it has
-   *     finished
+   * @return whether its user starts now; false for a stop, or if the user is still running
    */
   boolean advance() {
     UserSchedule.Step step = steps.remove();
@@ -41,7 +40,7 @@ final class VirtualUsers {
     return true;
   }
 
-  /** Whether a user goes on after a request, or after having thought; if not it is gone. */
+  /** Returns whether a user continues after a request or think time; if not, removes it. */
   boolean goesOn(int user) {
     if (!wanted.get(user)) {
       present.clear(user);
@@ -49,7 +48,7 @@ final class VirtualUsers {
     return wanted.get(user);
   }
 
-  /** Users who are there. */
+  /** Returns the number of running users. */
   int present() {
     return present.cardinality();
   }

@@ -1,6 +1,6 @@
 /**
- * Users: they ask for paths at a rate, or one after the other, and send again what fails. It leaves
- * out sessions, and connections that stay open.
+ * Load generators that send requests at a rate or from virtual users, and retry failures. Sessions
+ * and persistent connections are not modeled.
  */
 @NullMarked
 package dev.cascade.models.load;

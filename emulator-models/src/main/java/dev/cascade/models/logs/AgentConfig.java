@@ -59,12 +59,12 @@ public record AgentConfig(
         @JsonProperty(defaultValue = "60s")
         @JsonPropertyDescription("Timeout of a request to the stream.")
         Duration requestTimeout) {
-  /** What one PutRecords takes, by Kinesis's documentation. */
+  /** Maximum number of records per PutRecords request, from the Kinesis documentation. */
   public static final int MAX_RECORDS = 500;
 
   private static final long MAX_BYTES = 5_000_000;
 
-  /** A record can be no larger. */
+  /** Maximum size of a record. */
   private static final long MAX_RECORD_BYTES = 1_000_000;
 
   public AgentConfig {
@@ -121,19 +121,19 @@ public record AgentConfig(
           Duration.ofSeconds(10),
           Duration.ofSeconds(60));
 
-  /** Lines of a size that one record holds. */
+  /** Returns how many lines of the given size fit in one record. */
   int linesPerRecord(int lineBytes) {
     return aggregationMaxSize == null
         ? 1
         : (int) Math.max(1, aggregationMaxSize.bytes() / lineBytes);
   }
 
-  /** The same with records of up to this size. */
+  /** Returns a copy with records of up to this size. */
   public AgentConfig aggregated(Size newSize) {
     return AgentConfigCopy.of(this).aggregationMaxSize(newSize).build();
   }
 
-  /** The same with a queue of so many batches. */
+  /** Returns a copy with the given queue capacity, in batches. */
   public AgentConfig queue(int newQueue) {
     return AgentConfigCopy.of(this).queue(newQueue).build();
   }

@@ -20,7 +20,7 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 final class Appender extends AbstractBehavior<Appender.Command> {
   sealed interface Command {}
 
-  /** What other processes of the host say. */
+  /** Messages from other processes on the host. */
   sealed interface Wire extends Command, WireMessage {}
 
   /** The agent has read: there is room in the file. */
@@ -31,14 +31,14 @@ final class Appender extends AbstractBehavior<Appender.Command> {
     INSTANCE
   }
 
-  /** So many of the oldest lines are formatted. */
+  /** The given number of oldest lines has been formatted. */
   private record Formatted(int lines) implements Command {}
 
   private enum NormalDue implements Command {
     INSTANCE
   }
 
-  /** Normal lines come in portions that the queue has room for: a third of Logback's. */
+  /** Lines per portion of baseline logging; a third of Logback's queue, so that they fit. */
   private static final double NORMAL_LINES = 85;
 
   private final Env<Command> env;
@@ -52,7 +52,7 @@ final class Appender extends AbstractBehavior<Appender.Command> {
   private final Address agent;
 
   private State state = State.IDLE;
-  private double normalOwed; // parts of a line, until the next time
+  private double normalOwed; // fractional line carried over to the next period
   private double normalPortion;
 
   private enum State {
@@ -124,7 +124,7 @@ final class Appender extends AbstractBehavior<Appender.Command> {
     return this;
   }
 
-  /** Takes up the oldest lines of one kind. */
+  /** Starts formatting the oldest lines of one kind. */
   private void next() {
     if (!queue.take()) {
       state = State.IDLE;
@@ -156,16 +156,18 @@ final class Appender extends AbstractBehavior<Appender.Command> {
       }
     }
     if (in < lines.count()) {
-      state = State.STALLED; // those left are formatted once more: at most one queue's
+      state = State.STALLED; // the rest, at most a full queue, is formatted again
       disk.write(file, LogFile.of(disk, file).waiting(env.self()));
     } else {
       next();
     }
   }
 
-  // ---- what is written whatever happens
+  // ---- baseline logging
 
-  /** No less often than the agent sends what it has: a finer grain changes nothing beyond it. */
+  /**
+   * Starts baseline logging, at least once per agent batch; finer steps change nothing downstream.
+   */
   private void startNormal(double bytesPerSecond) {
     Duration longest = config.agent().batchAge();
     double seconds = NORMAL_LINES * normal.bytes() / bytesPerSecond;
@@ -174,7 +176,7 @@ final class Appender extends AbstractBehavior<Appender.Command> {
             ? longest
             : Duration.ofNanos(Math.max(1_000_000, Math.round(seconds * 1e9)));
     normalPortion = bytesPerSecond * period.toNanos() / 1e9 / normal.bytes();
-    // Hosts are out of step, or all agents would send at once.
+    // A random phase keeps the agents of all hosts from sending at once.
     long phase = (long) (env.random("normal").nextDouble() * period.toNanos());
     timers.startTimerAtFixedRate(
         NormalDue.INSTANCE, NormalDue.INSTANCE, Duration.ofNanos(phase), period);

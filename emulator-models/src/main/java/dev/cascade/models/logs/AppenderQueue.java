@@ -7,23 +7,23 @@ import java.util.ArrayDeque;
 /**
  * The queue of an AsyncAppender, in lines. The appender's thread takes all of them at once, writes
  * them, and comes back (Logback since 1.3.2 and 1.4.2: AsyncAppenderBase's worker drains the
- * queue), so that a process holds up to twice the capacity. Who finds the queue full waits outside,
- * first come first served; that line has a structural bound, what each thread of the process writes
- * in one turn.
+ * queue), so that a process holds up to twice the capacity. Writers that find the queue full block
+ * in FIFO order; the blocked lines are bounded by what each thread of the process writes in one
+ * turn.
  */
 final class AppenderQueue {
   /**
-   * What became of lines.
+   * Counts of offered lines that were not enqueued.
    *
-   * @param discarded dropped because there was little room
-   * @param refused dropped because there was none, and nobody may be blocked
-   * @param waiting that wait outside
+   * @param discarded lines dropped at the discarding threshold
+   * @param refused lines dropped because the queue was full and neverBlock is set
+   * @param waiting lines whose writer must block
    */
   record Offered(int discarded, int refused, int waiting) {
     static final Offered ALL_IN = new Offered(0, 0, 0);
   }
 
-  /** Lines outside, and what to do when they are in. */
+  /** Blocked lines, and the callback to run once they are enqueued. */
   private static final class Put {
     private Lines lines;
     private final Runnable whenIn;
@@ -46,10 +46,10 @@ final class AppenderQueue {
   private long linesOutside;
 
   /**
-   * An empty queue.
+   * Creates an empty queue.
    *
-   * @param capacity lines that it holds
-   * @param discardBelow room for fewer lines than this is left to WARN and ERROR
+   * @param capacity capacity in lines
+   * @param discardBelow free capacity below which only WARN and ERROR lines are accepted
    */
   AppenderQueue(int capacity, int discardBelow, boolean neverBlock) {
     this.capacity = capacity;
@@ -57,17 +57,17 @@ final class AppenderQueue {
     this.neverBlock = neverBlock;
   }
 
-  /** Lines inside. */
+  /** Returns the number of queued lines. */
   int size() {
     return size;
   }
 
-  /** Lines inside, outside, and taken but not written. */
+  /** Returns the number of unwritten lines: queued, blocked or taken by the appender. */
   long held() {
     return size + linesOutside + sizeTaken;
   }
 
-  /** Puts in as many as the rules let in. Those that wait are to be awaited. */
+  /** Enqueues as many lines as allowed. The caller must pass waiting lines to {@code await}. */
   Offered offer(Lines lines) {
     int room = capacity - size;
     if (lines.kind().level().compareTo(Level.WARN) < 0) {
@@ -84,7 +84,7 @@ final class AppenderQueue {
     return neverBlock ? new Offered(0, rest, 0) : new Offered(0, 0, rest);
   }
 
-  /** Lets lines wait outside that were offered. */
+  /** Holds offered lines until the queue has room, then runs the callback. */
   void await(Lines rest, Runnable whenIn) {
     outside.add(new Put(rest, whenIn));
     linesOutside += rest.count();
@@ -98,8 +98,8 @@ final class AppenderQueue {
   }
 
   /**
-   * Takes all lines out, if those taken before are written, and lets in who waits outside; whether
-   * there are lines to write.
+   * Drains the queue and admits blocked lines, unless previously taken lines are still unwritten.
+   * Returns whether there are lines to write.
    */
   boolean take() {
     if (taken.isEmpty()) {
@@ -112,13 +112,13 @@ final class AppenderQueue {
     return !taken.isEmpty();
   }
 
-  /** The oldest lines taken, of one kind and time, up to so many; they stay. There are some. */
+  /** Peeks at up to {@code max} oldest taken lines of one kind and time; some must exist. */
   Lines oldest(int max) {
     Lines first = taken.element();
     return first.count() <= max ? first : first.of(max);
   }
 
-  /** So many of the oldest lines taken, which are all of one kind and time, are written. */
+  /** Marks the {@code count} oldest taken lines, all of one kind and time, as written. */
   void written(int count) {
     Lines first = taken.remove();
     if (count < first.count()) {

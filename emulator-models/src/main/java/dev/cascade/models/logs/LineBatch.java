@@ -23,12 +23,12 @@ final class LineBatch {
     return byKind.isEmpty();
   }
 
-  /** Its lines. */
+  /** Returns the number of lines in the batch. */
   long lines() {
     return byKind.values().stream().mapToLong(Lines::count).sum();
   }
 
-  /** Puts in as many of these lines as there is room for; how many. */
+  /** Adds as many of the lines as fit, and returns their number. */
   int add(Lines lines) {
     LineKind kind = lines.kind();
     int perRecord = config.linesPerRecord(kind.bytes());
@@ -54,7 +54,7 @@ final class LineBatch {
     return (lines + perRecord - 1) / perRecord;
   }
 
-  /** Its records. */
+  /** Returns the lines packed into records. */
   List<Records> records() {
     List<Records> all = new ArrayList<>();
     for (Lines lines : byKind.values()) {

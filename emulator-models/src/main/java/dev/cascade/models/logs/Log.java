@@ -15,15 +15,15 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a process writes its log lines to: {@code Log log = Log.to(env, config);}, then {@code
- * log.warn("cannot_open_session");}. Any actor of the process may write, in its turn; one whose
- * lines find no room is blocked when its turn is over, until they are in.
+ * The logger of a process: {@code Log log = Log.to(env, config);}, then {@code
+ * log.warn("cannot_open_session");}. Any actor of the process may write, in its turn; if the queue
+ * is full, the actor blocks after its turn until its lines are enqueued.
  *
  * <p>Lines go through a queue to the appender's thread, which formats them and writes them to a
  * file; the agent of the host ({@link LogAgent#start}) reads that.
  */
 public final class Log {
-  /** The child of a process that is its appender. */
+  /** Name of the appender's child actor. */
   private static final String CHILD = "log";
 
   private final Env<?> env;
@@ -31,7 +31,7 @@ public final class Log {
   private final @Nullable LogConfig config; // null: lines go nowhere
   private final @Nullable Sink sink;
 
-  /** What there is where lines go somewhere. */
+  /** State that exists only when logging is configured. */
   private record Sink(
       AppenderQueue queue, Runnable noted, LogMeter meter, ActorRef<Appender.Command> appender) {}
 
@@ -47,16 +47,17 @@ public final class Log {
   }
 
   /**
-   * The log of a process whose lines bear the name of its host's entry.
+   * Creates the log of a process, labeled with the name of its host's entry. Call it once per
+   * process.
    *
-   * @param env of the process, or of the actor in it that makes the log, once
-   * @param config null if its lines are to go nowhere, at no cost
+   * @param env environment of the process, or of the actor that creates the log
+   * @param config log settings; null to discard lines at no cost
    */
   public static Log to(Env<?> env, @Nullable LogConfig config) {
     return to(env, env.host().entry(), config);
   }
 
-  /** The same with another name. */
+  /** Creates the log of a process, labeled with the given service name. */
   public static Log to(Env<?> env, String service, @Nullable LogConfig config) {
     if (config == null) {
       return new Log(env, service, null, null);
@@ -65,7 +66,7 @@ public final class Log {
     String file = LogFile.PREFIX + env.self().process();
     LogFile found = disk.read(file, LogFile.class).orElseGet(() -> LogFile.empty(config));
     LogMeter meter = new LogMeter(env.metrics(), service);
-    meter.lostInCrash.add(found.inProcess()); // of the process that was here before
+    meter.lostInCrash.add(found.inProcess()); // unwritten lines of the previous process
     disk.write(file, found.inProcess(0));
     AppenderQueue queue =
         new AppenderQueue(
@@ -78,13 +79,13 @@ public final class Log {
     return new Log(env, service, config, new Sink(queue, noted, meter, appender));
   }
 
-  /** Says how many lines a process has that are not in its file yet. */
+  /** Records how many lines the process has not yet written to its file. */
   static void note(Disk disk, String file, AppenderQueue queue, LogMeter meter) {
     disk.write(file, LogFile.of(disk, file).inProcess(queue.held()));
     meter.queued.set((double) queue.held());
   }
 
-  /** The metrics of logs and agents; a model whose processes write to one has them too. */
+  /** Returns the metrics of logs and agents, which every model that logs must include. */
   public static List<MetricInfo> metrics() {
     return Stream.concat(LogMeter.DOCUMENTATION.stream(), LogAgent.metrics().stream()).toList();
   }
@@ -110,10 +111,10 @@ public final class Log {
   }
 
   /**
-   * Writes equal lines.
+   * Writes identical lines.
    *
-   * @param kind what they say, {@code cannot_open_session}; one logger, for rate limits
-   * @param count of them; they are let in one by one
+   * @param kind message name, such as {@code cannot_open_session}; rate limits apply per kind
+   * @param count number of lines; each is admitted separately
    */
   public void write(Level level, String kind, int count) {
     if (config != null && count > 0) {
@@ -125,7 +126,7 @@ public final class Log {
     }
   }
 
-  /** Writes equal lines of a size of their own, such as stack traces. */
+  /** Writes identical lines with a custom size, such as stack traces. */
   public void write(LineKind kind, int count) {
     Sink to = sink;
     if (to == null || count < 1) {

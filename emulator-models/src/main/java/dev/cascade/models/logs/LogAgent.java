@@ -30,16 +30,16 @@ import org.jspecify.annotations.Nullable;
  * a while. If too many batches wait it reads nothing.
  */
 public final class LogAgent extends AbstractBehavior<LogAgent.Command> {
-  /** Where it runs on each host. */
+  /** Process name of the agent on each host. */
   public static final String PROCESS = "log-agent";
 
-  /** What it understands. */
+  /** Messages that the agent handles. */
   public sealed interface Command {}
 
   /** There are lines in a file that had none. */
   record Written() implements Command, WireMessage {}
 
-  /** So many lines of a file are read. */
+  /** The given number of lines has been read from a file. */
   private record Tailed(String file, int lines) implements Command {}
 
   private enum Due implements Command {
@@ -49,10 +49,10 @@ public final class LogAgent extends AbstractBehavior<LogAgent.Command> {
 
   private record Answered(Outcome outcome) implements Command {}
 
-  /** Lines that it reads at once. */
+  /** Maximum number of lines per read. */
   private static final int PORTION = 500;
 
-  /** A request of which less is taken was too much. */
+  /** Accepted share of a request below which the backoff grows. */
   private static final double HALF = 0.5;
 
   private static final String QUEUE = "log-agent/queue";
@@ -71,9 +71,9 @@ public final class LogAgent extends AbstractBehavior<LogAgent.Command> {
   private String lastFile = "";
   private boolean sending;
   private int failures;
-  private Duration batchAge; // of the batch that is gathered next
+  private Duration batchAge; // age limit of the next batch
 
-  /** What is measured of an agent. */
+  /** Metrics of an agent. */
   private static final class Meter {
     private final Metrics.Counter sent;
     private final Metrics.Counter throttled;
@@ -102,7 +102,7 @@ public final class LogAgent extends AbstractBehavior<LogAgent.Command> {
     this.disk = env.disk(Disk.Lifetime.MACHINE);
     this.meter = new Meter(env.metrics(), env.host().entry());
     this.queue = new PublishQueue(config);
-    // Agents of many hosts are out of step, or all would send at once.
+    // A random phase keeps the agents of all hosts from sending at once.
     this.batchAge =
         Duration.ofNanos((long) (env.random("phase").nextDouble() * config.batchAge().toNanos()));
     disk.read(QUEUE, PublishQueue.Kept.class).ifPresent(queue::restore);
@@ -125,7 +125,7 @@ public final class LogAgent extends AbstractBehavior<LogAgent.Command> {
     }
   }
 
-  /** The agent of a host, for who starts it after the host has booted. */
+  /** Returns the agent process, for callers that start it after the host has booted. */
   public static ProcessSpec<Command> spec(Boot boot, LogConfig config) {
     List<Address> streams = boot.addresses(config.stream());
     if (streams.isEmpty()) {
@@ -187,7 +187,7 @@ public final class LogAgent extends AbstractBehavior<LogAgent.Command> {
     }
   }
 
-  /** The files that have lines have a turn each; null if there are none. */
+  /** Returns the next non-empty file in round-robin order; null if there is none. */
   private @Nullable String nextFile() {
     String first = null;
     for (String file : disk.files()) {
@@ -236,7 +236,7 @@ public final class LogAgent extends AbstractBehavior<LogAgent.Command> {
     }
   }
 
-  /** The batch waits to be sent. */
+  /** Queues the current batch for sending. */
   private void flush() {
     timers.cancel(Due.BATCH);
     queue.flush();
@@ -285,7 +285,7 @@ public final class LogAgent extends AbstractBehavior<LogAgent.Command> {
     return this;
   }
 
-  /** Goes on when a part of the request was taken, 0 to 1. */
+  /** Sends the next request or backs off, given the accepted share of the last one (0 to 1). */
   private void goOn(double taken) {
     if (taken >= 1) {
       failures = 0;
@@ -299,7 +299,10 @@ public final class LogAgent extends AbstractBehavior<LogAgent.Command> {
     tail();
   }
 
-  /** Doubles while less than half of the records is taken, half of it by chance. */
+  /**
+   * Returns the backoff, which doubles while under half of the records are accepted. Jitter
+   * shortens it by up to half.
+   */
   private Duration backoff() {
     double doubled = config.retryBackoff().toNanos() * StrictMath.pow(2, Math.max(0, failures - 1));
     double bound = Math.min((double) config.retryBackoffMax().toNanos(), doubled);

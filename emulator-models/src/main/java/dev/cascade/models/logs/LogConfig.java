@@ -119,12 +119,12 @@ public record LogConfig(
         AgentConfig.DEFAULT);
   }
 
-  /** The same with lines that come whatever happens. */
+  /** Returns a copy with the given bandwidth of baseline INFO lines. */
   public LogConfig normal(Bandwidth newNormal) {
     return LogConfigCopy.of(this).normal(newNormal).build();
   }
 
-  /** The same with other lines. */
+  /** Returns a copy with the given line size, lines per error and CPU time per line. */
   public LogConfig lines(Size newSize, int newErrorLines, Duration newCpu) {
     return LogConfigCopy.of(this)
         .lineSize(newSize)
@@ -133,27 +133,27 @@ public record LogConfig(
         .build();
   }
 
-  /** The same, blocking nobody. */
+  /** Returns a copy that drops lines instead of blocking writers. */
   public LogConfig neverBlocking() {
     return LogConfigCopy.of(this).neverBlock(true).build();
   }
 
-  /** The same with a limit for each kind of line. */
+  /** Returns a copy with a limit for each kind of line. */
   public LogConfig rateLimit(Rate newLimit) {
     return LogConfigCopy.of(this).rateLimit(newLimit).build();
   }
 
-  /** The same with another file between process and agent. */
+  /** Returns a copy with another file between process and agent. */
   public LogConfig file(Size newSize, WhenFull newWhenFull) {
     return LogConfigCopy.of(this).fileSize(newSize).whenFull(newWhenFull).build();
   }
 
-  /** The name in it that stands for another entry. */
+  /** Returns the reference to the stream's topology entry. */
   public Reference reference() {
     return Reference.to(stream, "kinesis");
   }
 
-  /** The same with another agent. */
+  /** Returns a copy with another agent. */
   public LogConfig agent(AgentConfig newAgent) {
     return LogConfigCopy.of(this).agent(newAgent).build();
   }

@@ -9,16 +9,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What lies between a process and its host's agent: a pipe, or files that are rotated. It is a
- * value, of which the disk has the last. Lines of one kind that follow each other within a second
- * are one entry, with the time of the oldest.
+ * The buffer between a process and its host's agent: a pipe or rotated files. It is immutable; the
+ * disk stores the latest value. Consecutive lines of one kind within a second merge into one entry
+ * with the oldest timestamp.
  *
- * @param capacityBytes what it holds
- * @param entries lines that were not read, the oldest first
- * @param count lines in them
- * @param bytes of them
- * @param waiting where to say that there is room again; null if nobody waits for it
- * @param inProcess lines that the process has not written yet; they are lost with it
+ * @param capacityBytes maximum size
+ * @param entries unread lines, oldest first
+ * @param count number of unread lines
+ * @param bytes size of the unread lines
+ * @param waiting writer to notify when there is room again; null if none
+ * @param inProcess lines that the process has not written yet; lost if it crashes
  */
 @RecordBuilder
 record LogFile(
@@ -29,19 +29,19 @@ record LogFile(
     long bytes,
     @Nullable Address waiting,
     long inProcess) {
-  /** The names of all such files on a disk begin so. */
+  /** Name prefix of all log files on a disk. */
   static final String PREFIX = "log/";
 
   private static final long MERGED_NANOS = 1_000_000_000;
 
   private static final int MERGED_LINES = 1 << 30;
 
-  /** Without lines. */
+  /** Returns an empty file. */
   static LogFile empty(LogConfig config) {
     return new LogFile(config.fileSize().bytes(), config.whenFull(), List.of(), 0, 0, null, 0);
   }
 
-  /** The file of this name, which is there. */
+  /** Reads the named file, which must exist. */
   static LogFile of(Disk disk, String name) {
     return disk.read(name, LogFile.class)
         .orElseThrow(() -> new IllegalStateException("The file " + name + " is gone."));
@@ -54,7 +54,7 @@ record LogFile(
         : (int) Math.min(some.count(), (capacityBytes - bytes) / some.kind().bytes());
   }
 
-  /** With these lines, for which there is room. */
+  /** Returns a copy with the lines appended; they must fit. */
   LogFile with(Lines some) {
     List<Lines> all = new ArrayList<>(entries.size() + 1);
     all.addAll(entries);
@@ -72,7 +72,7 @@ record LogFile(
     return holding(all, count + some.count(), bytes + some.bytes());
   }
 
-  /** Without the oldest lines beyond what it holds. */
+  /** Returns a copy trimmed to its capacity by dropping the oldest lines. */
   LogFile rotated() {
     LogFile left = this;
     while (left.bytes > capacityBytes) {
@@ -84,13 +84,13 @@ record LogFile(
     return left;
   }
 
-  /** The oldest lines of one kind, up to so many; there are some. */
+  /** Returns up to {@code max} oldest lines of one kind; the file must not be empty. */
   Lines oldest(int max) {
     Lines first = entries.get(0);
     return first.count() > max ? first.of(max) : first;
   }
 
-  /** Without these, its oldest. */
+  /** Returns a copy without the given lines, which must be the oldest. */
   LogFile without(Lines oldest) {
     Lines first = entries.get(0);
     List<Lines> rest = new ArrayList<>(entries.subList(1, entries.size()));
@@ -104,12 +104,12 @@ record LogFile(
     return LogFileCopy.of(this).entries(some).count(newCount).bytes(newBytes).build();
   }
 
-  /** The same, and this writer wants to know when there is room; nobody if null. */
+  /** Returns a copy with the writer to notify when there is room; null for none. */
   LogFile waiting(@Nullable Address writer) {
     return LogFileCopy.of(this).waiting(writer).build();
   }
 
-  /** The same with so many lines in the process. */
+  /** Returns a copy with the given number of lines still unwritten in the process. */
   LogFile inProcess(long lines) {
     return LogFileCopy.of(this).inProcess(lines).build();
   }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** What is measured of the lines of one process. */
+/** Logging metrics of one process. */
 final class LogMeter {
   static final List<MetricInfo> DOCUMENTATION =
       List.of(

@@ -3,9 +3,9 @@ package dev.cascade.models.logs;
 import dev.cascade.models.records.PutRecords;
 import dev.cascade.random.Hash64;
 
-/** By what an agent's records are dealt to shards. */
+/** How an agent's records are assigned to shards. */
 public enum PartitionKey {
-  /** Each record goes anywhere. */
+  /** Each record goes to a random shard. */
   RANDOM,
   /** All records of a host go to one shard. */
   HOST;

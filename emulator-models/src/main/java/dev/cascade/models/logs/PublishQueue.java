@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Batches that wait to be sent, and the one that is under way: what an agent knows of how far it
- * has got, which survives it. What was under way is sent again then.
+ * An agent's waiting and in-flight batches. They are checkpointed, and the in-flight batch is
+ * resent after a crash.
  */
 final class PublishQueue {
   private final AgentConfig config;
@@ -20,13 +20,10 @@ final class PublishQueue {
     this.gathered = new LineBatch(config);
   }
 
-  /**
-   * What an agent knows of how far it has got, which survives it: all that the stream has not said
-   * it has taken, the oldest first.
-   */
+  /** Checkpoint that survives an agent's crash: all unacknowledged records, oldest first. */
   record Kept(List<List<Records>> batches) {}
 
-  /** That. */
+  /** Returns the current checkpoint. */
   Kept kept() {
     List<List<Records>> all = new ArrayList<>();
     all.add(underWay);
@@ -35,17 +32,17 @@ final class PublishQueue {
     return new Kept(all);
   }
 
-  /** Goes on after a crash: what was under way is sent again. */
+  /** Restores a checkpoint after a crash; records that were in flight are resent. */
   void restore(Kept kept) {
     kept.batches().stream().filter(batch -> !batch.isEmpty()).forEach(this::add);
   }
 
-  /** The batch that is gathered. */
+  /** Returns the batch being filled. */
   LineBatch gathered() {
     return gathered;
   }
 
-  /** It waits to be sent, and another one is gathered. */
+  /** Queues the current batch for sending and starts a new one. */
   void flush() {
     if (!gathered.isEmpty()) {
       add(gathered.records());
@@ -62,7 +59,7 @@ final class PublishQueue {
     return batches.size() >= config.queue();
   }
 
-  /** Records under way. */
+  /** Returns the number of records in flight. */
   int underWay() {
     return underWay.stream().mapToInt(Records::count).sum();
   }
@@ -109,9 +106,9 @@ final class PublishQueue {
   }
 
   /**
-   * The request is over.
+   * Completes the in-flight request.
    *
-   * @param throttled of each of its groups, how many records are to go with the next
+   * @param throttled number of records to resend, per group of the request
    */
   void done(List<Integer> throttled) {
     ArrayDeque<Records> again = new ArrayDeque<>();
@@ -126,7 +123,7 @@ final class PublishQueue {
     }
   }
 
-  /** Nobody knows whether the request that was under way is done: all of it goes with the next. */
+  /** Requeues the whole in-flight request because its outcome is unknown. */
   void undone() {
     done(underWay.stream().map(Records::count).toList());
   }

@@ -1,6 +1,6 @@
 package dev.cascade.models.logs;
 
-/** What a process does that finds the file full through which the agent gets its lines. */
+/** Behavior of a process when its log file or pipe is full. */
 public enum WhenFull {
   /** It waits until the agent has read, as with a pipe. */
   BLOCK,

@@ -1,4 +1,4 @@
-/** How processes write log lines, and what ships them: a bounded appender, and an agent a host. */
+/** Logging and log shipping: a bounded appender per process and an agent per host. */
 @NullMarked
 package dev.cascade.models.logs;
 

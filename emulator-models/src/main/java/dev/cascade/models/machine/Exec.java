@@ -1,16 +1,16 @@
 package dev.cascade.models.machine;
 
-/** What the one who started a program does for it. */
+/** Services that a launcher, such as systemd or docker, provides to a program. */
 public interface Exec {
-  /** Texts of the program; whoever started it has decided how long they live. */
+  /** Returns the program's files; the launcher determines their lifetime. */
   Storage storage();
 
   /**
-   * Writes a line to standard output. That is somebody's pipe, and it may be broken: then the line
-   * is lost, and some programs are killed by it, with SIGPIPE, in this turn.
+   * Writes a line to standard output. If that pipe is broken, the line is lost, and some programs
+   * are killed by SIGPIPE in this turn.
    */
   void log(String line);
 
-  /** Ends the program in this turn, and tells the one who started it; 0 is a success. */
+  /** Ends the program in this turn and reports the exit code to its launcher; 0 is success. */
   void exit(int code);
 }

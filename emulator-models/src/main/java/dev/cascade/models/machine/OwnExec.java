@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * For a program that nobody looks after: its files are on the machine's disk, what it writes goes
- * nowhere, and its end interests nobody.
+ * Environment of an unsupervised program: its files are on the machine's disk, its output is
+ * discarded, and its exit is not reported.
  */
 public final class OwnExec implements Exec, Storage {
   private final Env<WireMessage> env;
 
-  /** For the program of this process. */
+  /** Creates the environment for the given process. */
   public OwnExec(Env<WireMessage> env) {
     this.env = env;
   }

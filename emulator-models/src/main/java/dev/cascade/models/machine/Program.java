@@ -4,14 +4,14 @@ import dev.cascade.node.Env;
 import dev.cascade.node.WireMessage;
 import org.apache.pekko.actor.typed.Behavior;
 
-/** What systemd runs as a unit's main process, or docker as a container's. */
+/** A program that runs as the main process of a systemd unit or a docker container. */
 @FunctionalInterface
 public interface Program {
   /**
-   * Its main function, called at each start; what it must not forget is in {@link Exec#storage}.
+   * The main function, called at each start. Persistent state belongs in {@link Exec#storage}.
    *
-   * @param env of its process
-   * @param exec what the one who started it does for it
+   * @param env environment of the process
+   * @param exec services of the launcher
    */
   Behavior<WireMessage> main(Env<WireMessage> env, Exec exec);
 

@@ -4,14 +4,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Named texts that live as long as a container's file system, a volume, or a machine's disk. A
- * write is there when it returns; what it costs, the program says in its message's cost.
+ * Text files that live as long as a container's file system, a volume, or a machine's disk. Writes
+ * are synchronous; the program includes their cost in its message's cost.
  */
 public interface Storage {
-  /** What a file holds. */
+  /** Returns a file's content, if the file exists. */
   Optional<String> read(String file);
 
-  /** Writes a file, in place of the one before. */
+  /** Creates or overwrites a file. */
   void write(String file, String text);
 
   /** Removes a file, if there is one. */

@@ -3,15 +3,12 @@ package dev.cascade.models.machine;
 import dev.cascade.node.ReplyTo;
 import dev.cascade.node.WireRequest;
 
-/**
- * What programs and people ask of the init system of their machine, over D-Bus or systemctl: at the
- * process {@link #PROCESS} of the same host.
- */
+/** A D-Bus or systemctl request to the init system, sent to {@link #PROCESS} on the same host. */
 public interface UnitCall extends WireRequest {
   /** The process that answers. */
   String PROCESS = "systemd";
 
-  /** The unit that it is about; empty if it is about all. */
+  /** Returns the name of the target unit; empty for all units. */
   String unit();
 
   @Override
@@ -19,13 +16,13 @@ public interface UnitCall extends WireRequest {
     return unit();
   }
 
-  /** Start it, unless it runs; answered at once. */
+  /** Starts a unit unless it is running; answered at once. */
   record StartUnit(String unit, ReplyTo replyTo) implements UnitCall {}
 
-  /** Stop it: it stays inactive, whatever its Restart says; answered at once. */
+  /** Stops a unit, which stays inactive regardless of Restart=; answered at once. */
   record StopUnit(String unit, ReplyTo replyTo) implements UnitCall {}
 
-  /** Which units are loaded, and how are they? */
+  /** Lists the loaded units and their states. */
   record ListUnits(ReplyTo replyTo) implements UnitCall {
     @Override
     public String unit() {

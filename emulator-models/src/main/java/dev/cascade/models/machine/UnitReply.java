@@ -5,9 +5,9 @@ import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** What the init system answers. */
+/** A reply from the init system. */
 public sealed interface UnitReply extends WireMessage {
-  /** The job is queued; whether it succeeds, the unit's state will tell. */
+  /** The job is queued; the unit's state later shows whether it succeeded. */
   record Queued() implements UnitReply {}
 
   /** There is no such unit file. */

@@ -1,6 +1,6 @@
 /**
- * What runs on a machine, whoever runs it: programs, what they may do to the one who started them,
- * and what they ask of the init system. A program knows neither systemd nor docker.
+ * Programs that run on a machine, their interface to their launcher, and their requests to the init
+ * system. A program depends on neither systemd nor docker.
  */
 @NullMarked
 package dev.cascade.models.machine;

@@ -4,13 +4,13 @@ import dev.cascade.node.ReplyTo;
 import dev.cascade.node.WireRequest;
 
 /**
- * Asks for an item: memcached's {@code mg}.
+ * Requests an item: memcached's {@code mg}.
  *
- * @param key of the item
- * @param vivifyNanos if it is not there, who asks first is given the lease to make it, for so long:
- *     flag N; 0 for no leases
- * @param recacheNanos if it expires within that time, who asks first is told to make it anew: flag
- *     R; 0 for nobody
+ * @param key item key
+ * @param vivifyNanos duration of the lease that the first client to miss gets to compute the item
+ *     (flag N); 0 for no leases
+ * @param recacheNanos remaining TTL within which the first client is asked to refresh the item
+ *     (flag R); 0 to disable
  * @param replyTo the connection
  */
 public record CacheGet(long key, long vivifyNanos, long recacheNanos, ReplyTo replyTo)

@@ -3,16 +3,16 @@ package dev.cascade.models.memcache;
 import dev.cascade.node.WireMessage;
 
 /**
- * What a cache knows of an item.
+ * The result of a cache lookup.
  *
- * @param found whether its value is in the answer
- * @param won whether who asked is to make it, and nobody else: flag W
- * @param beaten whether somebody else was told to make it: flag Z
- * @param valueBytes of the value
+ * @param found whether the reply contains the value
+ * @param won whether this client won the exclusive right to compute the item (flag W)
+ * @param beaten whether another client already won that right (flag Z)
+ * @param valueBytes size of the value
  */
 public record CacheItem(boolean found, boolean won, boolean beaten, int valueBytes)
     implements WireMessage {
-  /** It is not there, and nobody was told to make it. */
+  /** A miss without a lease. */
   public static final CacheItem MISS = new CacheItem(false, false, false, 0);
 
   @Override

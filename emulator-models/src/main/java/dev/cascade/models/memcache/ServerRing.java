@@ -7,17 +7,17 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Which of several servers has a key; the words are those of twemproxy. */
+/** Maps keys to cache servers. Terms follow twemproxy. */
 public final class ServerRing {
   /** How keys are spread. */
   public enum Distribution {
-    /** Consistent hashing: without a server only its own keys move. */
+    /** Consistent hashing: removing a server moves only its own keys. */
     KETAMA,
-    /** The key's hash modulo the number of servers: without one nearly all keys move. */
+    /** The key's hash modulo the number of servers: removing one moves nearly all keys. */
     MODULA
   }
 
-  /** Places of each server on the ring: 40 hashes of 4 points each, libketama's. */
+  /** Ring points per server: 40 hashes of 4 points each, as in libketama. */
   private static final int POINTS = 160;
 
   private record Point(long hash, int server) {}
@@ -28,7 +28,7 @@ public final class ServerRing {
   private List<Point> ring = List.of();
   private List<Integer> live = List.of();
 
-  /** All servers in. */
+  /** Creates a ring with no server ejected. */
   public ServerRing(List<Address> servers, Distribution distribution) {
     this.servers = List.copyOf(servers);
     this.distribution = distribution;
@@ -36,7 +36,7 @@ public final class ServerRing {
     rebuild();
   }
 
-  /** Takes a server out, or back in. */
+  /** Ejects or restores a server. */
   public void eject(Address server, boolean ejected) {
     out[servers.indexOf(server)] = ejected;
     rebuild();
@@ -59,7 +59,7 @@ public final class ServerRing {
     live = in;
   }
 
-  /** The server of a key; null if all are out. */
+  /** Returns the server of a key; null if all servers are ejected. */
   public @Nullable Address of(long key) {
     if (live.isEmpty()) {
       return null;

@@ -1,4 +1,4 @@
-/** What caches and their clients say to each other, after memcached's meta commands. */
+/** Messages between caches and their clients, modeled on memcached's meta commands. */
 @NullMarked
 package dev.cascade.models.memcache;
 

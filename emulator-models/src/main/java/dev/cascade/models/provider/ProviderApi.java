@@ -20,7 +20,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
-/** The interface of a provider for one account: it takes moves, and makes them in turn. */
+/** A provider's API for one account: it queues address moves and runs them in order. */
 final class ProviderApi extends AbstractBehavior<WireMessage> {
   static final String PROCESS = "api";
 
@@ -35,10 +35,10 @@ final class ProviderApi extends AbstractBehavior<WireMessage> {
 
   private static final Duration HOUR = Duration.ofHours(1);
 
-  /** How often a route is asked for until it is known, as the interface starts; soon enough. */
+  /** Retry delay of the route queries at startup. */
   private static final Duration ASK_AGAIN = Duration.ofSeconds(1);
 
-  // What it says to itself never crosses the network.
+  // Internal messages; they never cross the network.
 
   private record Told(String vip, Outcome outcome) implements WireMessage {}
 
@@ -114,7 +114,7 @@ final class ProviderApi extends AbstractBehavior<WireMessage> {
     return this;
   }
 
-  /** The status of a move that is answered at once; 0 if it is taken. */
+  /** Returns the status of a move that is answered at once; 0 if the move is queued. */
   private int admit(ProviderCall.MoveVip move) {
     long hourAgo = env.monotonicNanos() - HOUR.toNanos();
     while (!taken.isEmpty() && taken.getFirst() <= hourAgo) {
@@ -127,13 +127,13 @@ final class ProviderApi extends AbstractBehavior<WireMessage> {
       return 409;
     }
     if (Objects.equals(routes.get(move.vip()), move.to())) {
-      return 200; // Hetzner has an error for it, "already routed", which its clients take for done
+      return 200; // Hetzner's "already routed" error, which its clients treat as success
     }
     boolean full = underWay >= config.parallel() && waiting.size() >= config.queue();
     if (taken.size() >= config.quotaPerHour() || full) {
       return 429;
     }
-    // What makes a provider's interface stumble lies behind it, where nobody can look.
+    // The causes of a provider's API errors are not observable, so errors are drawn at random.
     return errors.chance(config.errors().value()) ? 503 : 0;
   }
 
@@ -191,7 +191,7 @@ final class ProviderApi extends AbstractBehavior<WireMessage> {
         .set(waiting.size() + underWay);
   }
 
-  // ---- what its network says at first
+  // ---- initial route discovery
 
   private void ask(String vip) {
     env.request(

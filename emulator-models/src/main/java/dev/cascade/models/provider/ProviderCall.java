@@ -4,13 +4,13 @@ import dev.cascade.node.Address;
 import dev.cascade.node.ReplyTo;
 import dev.cascade.node.WireRequest;
 
-/** What customers ask of a provider. */
+/** A customer's request to a provider. */
 public sealed interface ProviderCall extends WireRequest {
-  /** Where do all virtual addresses lead? */
+  /** Lists the targets of all virtual addresses. */
   record ListRoutes(ReplyTo replyTo) implements ProviderCall {}
 
   /**
-   * Lead this one there; answered when that is done.
+   * Routes a virtual address to a new target; answered when the move completes.
    *
    * @param vip the host that stands for the virtual address
    * @param to the process that is to get its traffic

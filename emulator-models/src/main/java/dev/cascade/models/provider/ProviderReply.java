@@ -6,20 +6,20 @@ import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** What a provider answers. */
+/** A provider's reply. */
 public sealed interface ProviderReply extends WireMessage {
-  /** Where all virtual addresses lead, by name. */
+  /** The targets of all virtual addresses, by name. */
   record Routes(SortedMap<String, Address> routes) implements ProviderReply {
     public Routes {
       routes = Collections.unmodifiableSortedMap(new TreeMap<>(routes));
     }
   }
 
-  /** It leads there now. */
+  /** The address now routes to the requested target. */
   record Moved() implements ProviderReply {}
 
   /**
-   * It was not moved.
+   * The address was not moved.
    *
    * @param status as in HTTP: 404 no such address, 409 it is being moved, 429 too many moves, 503
    *     try again

@@ -5,14 +5,14 @@ import dev.cascade.node.ReplyTo;
 import dev.cascade.node.WireMessage;
 import dev.cascade.node.WireRequest;
 
-/** What the provider's own network is told. */
+/** A request from the provider's API to one of its routers. */
 sealed interface RouterCall extends WireRequest {
-  /** Where does it lead? */
+  /** Queries the current target of the address. */
   record GetRoute(ReplyTo replyTo) implements RouterCall {}
 
-  /** It is to lead there, and swallows what comes in the meantime. */
+  /** Sets a new target; traffic is dropped for the first {@code swallowNanos}. */
   record SetRoute(Address to, long swallowNanos, ReplyTo replyTo) implements RouterCall {}
 
-  /** Where it leads. */
+  /** The current target of the address. */
   record Route(Address to) implements WireMessage {}
 }

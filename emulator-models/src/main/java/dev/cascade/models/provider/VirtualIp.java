@@ -14,7 +14,7 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 
-/** A virtual address on its router: what comes to it goes on to where it leads now. */
+/** The router of a virtual address; it forwards traffic to the current target. */
 final class VirtualIp extends AbstractBehavior<WireMessage> {
   static final String PROCESS = "vip";
 

@@ -1,7 +1,7 @@
 /**
- * A hosting provider's virtual addresses, and the interface by which its customers move them from
- * one of their hosts to another: slow, one after the other, and with limits. It leaves out the
- * routing protocols beneath; a move costs the time that providers say it takes.
+ * A hosting provider's virtual addresses, and the slow, queued, rate-limited API that moves them
+ * between a customer's hosts. Routing protocols are not modeled; a move takes the time that
+ * providers state.
  */
 @NullMarked
 package dev.cascade.models.provider;

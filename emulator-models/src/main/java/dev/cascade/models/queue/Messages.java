@@ -29,14 +29,14 @@ final class Messages {
 
   private static final String FOLDER = "messages/";
 
-  /** How long a message is away that is moved to another queue: a guess. */
+  /** How long a message stays invisible while it moves to another queue: a guess. */
   static final long MOVE_NANOS = 5_000_000_000L;
 
   /**
-   * What a worker gets.
+   * The result of a receive.
    *
-   * @param messages for the worker
-   * @param exhausted messages that have reached the limit of deliveries in place of being received
+   * @param messages messages delivered to the worker
+   * @param exhausted messages withheld because they reached the delivery limit
    */
   record Received(List<QueuedMessage> messages, List<QueuedMessage> exhausted) {}
 
@@ -48,7 +48,7 @@ final class Messages {
   private final TreeSet<QueuedMessage> held = new TreeSet<>(QueuedMessage.BY_TIMEOUT);
   private long numbers;
 
-  /** What the disk has of an earlier life. */
+  /** Restores the messages that an earlier process left on the disk. */
   Messages(QueueConfig config, Disk disk) {
     this.config = config;
     this.disk = disk;
@@ -91,7 +91,7 @@ final class Messages {
   // ---- producers
 
   /**
-   * Takes a message.
+   * Enqueues a message.
    *
    * @param sentNanos when it was sent: earlier than now if another queue had it first
    * @return false if there is no room
@@ -114,7 +114,7 @@ final class Messages {
     return !visible.isEmpty() && held.size() < config.inFlightLimit();
   }
 
-  /** Gives a worker the first visible messages, as many as it takes and as may be in flight. */
+  /** Delivers the first visible messages to a worker, up to {@code max} and the in-flight limit. */
   Received receive(int max, Address worker, long nowNanos) {
     List<QueuedMessage> messages = new ArrayList<>();
     List<QueuedMessage> exhausted = new ArrayList<>();
@@ -129,7 +129,7 @@ final class Messages {
     return new Received(messages, exhausted);
   }
 
-  /** Deletes a message that a worker has done; false if the protocol does not let this receipt. */
+  /** Deletes an acknowledged message; false if the protocol rejects the receipt. */
   boolean delete(QueuedMessage.Id id, int receipt) {
     QueuedMessage message = all.get(id);
     if (message == null || isLeaving(message) || !mayDelete(message, receipt)) {
@@ -155,7 +155,7 @@ final class Messages {
     return !message.isVisible() && message.holder() == null;
   }
 
-  /** Begins the time-out anew; false if the worker no longer has the message. */
+  /** Restarts the visibility timeout; false if the worker no longer has the message. */
   boolean extend(QueuedMessage.Id id, int receipt, long nowNanos) {
     QueuedMessage message = all.get(id);
     if (!isHeld(message, receipt)) {
@@ -166,7 +166,9 @@ final class Messages {
     return true;
   }
 
-  /** A worker has failed: with a connection its message returns at once, else at its time-out. */
+  /**
+   * Handles a failed job: RabbitMQ requeues the message at once, other protocols at its timeout.
+   */
   void fail(QueuedMessage.Id id, int receipt, long nowNanos) {
     QueuedMessage message = all.get(id);
     if (config.protocol() == Protocol.RABBITMQ && isHeld(message, receipt)) {
@@ -174,7 +176,7 @@ final class Messages {
     }
   }
 
-  /** A worker's connection has ended: the messages that it held return with it. */
+  /** Requeues the messages of a worker whose connection ended (RabbitMQ only). */
   void disconnect(Address worker, long nowNanos) {
     if (config.protocol() == Protocol.RABBITMQ) {
       held.stream()
@@ -184,7 +186,7 @@ final class Messages {
     }
   }
 
-  /** To its old place, before those that were sent later; in SQS only for the first few times. */
+  /** Requeues a message at its original position; SQS moves it to the end after a few receives. */
   private void giveBack(QueuedMessage message, long nowNanos) {
     boolean toEnd = config.protocol() == Protocol.SQS && message.receives() >= RECEIVES_BEFORE_END;
     replace(message, message.visibleAt(toEnd ? nowNanos : message.placeNanos()));
@@ -210,7 +212,7 @@ final class Messages {
     return new ArrayList<>(late);
   }
 
-  /** Deletes messages that are too old, held or not; how many there were. */
+  /** Deletes messages past their retention, held or not, and returns their number. */
   int expire(long nowNanos) {
     int expired = 0;
     while (!all.isEmpty() && nowNanos - all.firstKey().sentNanos() >= config.retentionNanos()) {
@@ -220,12 +222,12 @@ final class Messages {
     return expired;
   }
 
-  /** When the next time-out is over; {@link Long#MAX_VALUE} if nobody holds anything. */
+  /** Returns when the next timeout expires; {@link Long#MAX_VALUE} if no message is in flight. */
   long nextTimeoutNanos() {
     return held.isEmpty() ? Long.MAX_VALUE : held.first().untilNanos();
   }
 
-  /** A message has arrived at another queue, or was thrown away. */
+  /** Removes a message that was dead-lettered or dropped. */
   void left(QueuedMessage.Id id) {
     QueuedMessage message = all.get(id);
     if (message != null && isLeaving(message)) {
@@ -233,7 +235,7 @@ final class Messages {
     }
   }
 
-  // ---- numbers
+  // ---- statistics
 
   int visible() {
     return visible.size();

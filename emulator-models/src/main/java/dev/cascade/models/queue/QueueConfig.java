@@ -79,17 +79,17 @@ public record QueueConfig(
     return new QueueConfig(protocol, null, null, null, null, null, 1_000_000);
   }
 
-  /** The same with another time limit for acknowledgements. */
+  /** Returns a copy with another time limit for acknowledgements. */
   public QueueConfig visibilityTimeout(Duration newTimeout) {
     return QueueConfigCopy.of(this).visibilityTimeout(newTimeout).build();
   }
 
-  /** The same with another number of deliveries, after which messages are moved. */
+  /** Returns a copy with another number of deliveries, after which messages are moved. */
   public QueueConfig maxReceives(int newReceives, @Nullable String newQueue) {
     return QueueConfigCopy.of(this).maxReceives(newReceives).deadLetterQueue(newQueue).build();
   }
 
-  /** The same with other bounds. */
+  /** Returns a copy with other bounds. */
   public QueueConfig bounds(
       @Nullable Duration newRetention, @Nullable Integer newInFlight, int newLength) {
     return QueueConfigCopy.of(this)
@@ -121,7 +121,7 @@ public record QueueConfig(
     return limit == null ? Integer.MAX_VALUE : limit;
   }
 
-  /** The time limit for an acknowledgement, for people. */
+  /** Returns the acknowledgement timeout as readable text. */
   String timeoutText() {
     return DurationText.format(Duration.ofNanos(timeoutNanos()));
   }

@@ -4,7 +4,7 @@ import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Metrics;
 import java.util.List;
 
-/** Metrics of one queue, after those that CloudWatch has of SQS. */
+/** Metrics of one queue, modeled on CloudWatch's SQS metrics. */
 final class QueueMeter {
   private static final String LABEL = "queue";
 

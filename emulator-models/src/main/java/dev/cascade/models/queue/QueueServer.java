@@ -21,7 +21,7 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.jspecify.annotations.Nullable;
 
-/** A work queue: one process without CPU costs, as its workers are what bounds it. */
+/** A work queue: one process without CPU costs, as its workers are the bottleneck. */
 final class QueueServer extends AbstractBehavior<WireMessage> {
   /** The path at which producers send messages. */
   static final String PATH = "/";
@@ -47,7 +47,7 @@ final class QueueServer extends AbstractBehavior<WireMessage> {
   /** A worker's latest connection. */
   private record Connection(long session, boolean isOpen) {}
 
-  /** A worker that waits for messages: one request of each. */
+  /** A pending long poll; at most one per worker. */
   private record Poll(long number, Wire.Receive request) {}
 
   private final Env<WireMessage> env;
@@ -57,7 +57,7 @@ final class QueueServer extends AbstractBehavior<WireMessage> {
   private final QueueMeter meter;
 
   private final TreeMap<Address, Connection> connections = new TreeMap<>();
-  private final Map<Address, Poll> waiting = new LinkedHashMap<>(); // the longest first
+  private final Map<Address, Poll> waiting = new LinkedHashMap<>(); // oldest first
   private long polls;
   private long alarmNanos;
 
@@ -184,7 +184,7 @@ final class QueueServer extends AbstractBehavior<WireMessage> {
     return this;
   }
 
-  /** Notices the end of a worker: at once if its process died, else by the missing heartbeat. */
+  /** Detects a lost worker: at once if its process died, otherwise by a missed heartbeat. */
   private void listen(Address worker, long session) {
     env.request(
         Purpose.HEALTH_CHECK,
@@ -209,7 +209,7 @@ final class QueueServer extends AbstractBehavior<WireMessage> {
     return this;
   }
 
-  /** A connection has ended: nobody waits there, and with RabbitMQ its messages return. */
+  /** Cancels the poll of an ended connection and, with RabbitMQ, requeues its messages. */
   private void end(Address worker) {
     waiting.remove(worker);
     timers.cancel(worker);
@@ -229,7 +229,9 @@ final class QueueServer extends AbstractBehavior<WireMessage> {
 
   // ---- deliveries
 
-  /** Follows each change: gives messages to those who wait, and sets the next alarm. */
+  /**
+   * Delivers messages to waiting workers and schedules the next timeout; runs after each change.
+   */
   private void deliver() {
     long now = env.monotonicNanos();
     meter.expired.add(messages.expire(now));

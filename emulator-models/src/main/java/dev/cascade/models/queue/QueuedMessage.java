@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A message of a queue.
  *
- * @param key what its sender asked for of many alike; negative if nothing
- * @param placeNanos its place among those that are visible: when it was sent, or came to the end
+ * @param key key of the producer's request; negative if none
+ * @param placeNanos sort key among visible messages: when it was enqueued or moved to the end
  * @param receives deliveries so far; the number of the latest is its receipt
  * @param untilNanos when it is visible again; {@link #VISIBLE} if it is
  * @param holder the worker that has it; null if it is visible, or on its way to another queue
@@ -26,10 +26,10 @@ record QueuedMessage(
       Comparator.comparingLong(QueuedMessage::untilNanos).thenComparing(QueuedMessage::id);
 
   /**
-   * Names a message.
+   * Identifies a message.
    *
    * @param sentNanos when it was sent, also if another queue had it first
-   * @param number tells those of one instant apart
+   * @param number tie-breaker for messages sent at the same time
    */
   record Id(long sentNanos, long number) implements Comparable<Id> {
     @Override
@@ -51,7 +51,7 @@ record QueuedMessage(
         .build();
   }
 
-  /** Held by nobody while it is moved to another queue. */
+  /** Returns a copy that is invisible and has no holder while it moves to another queue. */
   QueuedMessage leaving(long newUntilNanos) {
     return QueuedMessageCopy.of(this).untilNanos(newUntilNanos).holder(null).build();
   }

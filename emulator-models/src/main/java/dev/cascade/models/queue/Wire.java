@@ -16,9 +16,9 @@ final class Wire {
   /**
    * A worker asks for messages, and waits for them: ReceiveMessage with long polling.
    *
-   * @param session counts the connections of a worker
-   * @param max messages that it takes
-   * @param waitNanos after which it is answered without messages
+   * @param session number of the worker's connection
+   * @param max maximum number of messages
+   * @param waitNanos time until an empty reply
    */
   record Receive(Address worker, long session, int max, long waitNanos, ReplyTo replyTo)
       implements WireRequest {
@@ -32,11 +32,11 @@ final class Wire {
    * One delivery of a message.
    *
    * @param receipt number of this delivery, from 1
-   * @param key that the producer's request had
+   * @param key key of the producer's request
    */
   record Delivery(QueuedMessage.Id id, int receipt, long key) {}
 
-  /** Messages for a worker; none if it has waited in vain. */
+  /** Messages for a worker; empty if the long poll timed out. */
   record Received(List<Delivery> messages) implements WireMessage {
     Received {
       messages = List.copyOf(messages);
@@ -48,10 +48,10 @@ final class Wire {
     }
   }
 
-  /** The queue has closed this connection of the worker; another session is another connection. */
+  /** The queue closed the worker's connection; reconnecting needs a new session number. */
   record ConnectionClosed() implements WireMessage {}
 
-  /** What a worker says of a message that it has. */
+  /** A worker's report on a message that it holds. */
   enum Verdict {
     /** It is done: DeleteMessage, basic.ack. */
     DONE,
@@ -61,7 +61,7 @@ final class Wire {
     EXTEND
   }
 
-  /** A worker acknowledges a message, or does not; answered by {@link Settled}. */
+  /** A worker acknowledges, rejects or extends a message; answered by {@link Settled}. */
   record Settle(QueuedMessage.Id id, int receipt, Verdict verdict, ReplyTo replyTo)
       implements WireRequest {
     @Override
@@ -70,7 +70,7 @@ final class Wire {
     }
   }
 
-  /** The answer says no more than that the queue has read it. */
+  /** Confirms only that the queue received the request. */
   record Settled() implements WireMessage {}
 
   /** A queue asks a worker whether it is there. The answer comes after half of the time-out. */
@@ -91,6 +91,6 @@ final class Wire {
     }
   }
 
-  /** Whether there was room. */
+  /** Reply to a move: whether the dead-letter queue had room. */
   record Moved(boolean taken) implements WireMessage {}
 }

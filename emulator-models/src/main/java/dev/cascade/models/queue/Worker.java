@@ -33,7 +33,7 @@ final class Worker extends AbstractBehavior<WireMessage> {
   /** The longest that SQS lets a ReceiveMessage wait. */
   private static final Duration LONG_POLL = Duration.ofSeconds(20);
 
-  /** Messages of one ReceiveMessage at most. */
+  /** Maximum number of messages per ReceiveMessage. */
   private static final int BATCH = 10;
 
   /** Time limit of a request to the queue, beside the wait of a long poll: a guess. */
@@ -42,7 +42,7 @@ final class Worker extends AbstractBehavior<WireMessage> {
   /** Attempts to acknowledge a message: those of the AWS SDKs' standard mode. */
   private static final int ATTEMPTS = 3;
 
-  /** Until a worker asks a queue again that did not answer: a guess. */
+  /** Delay before polling again after the queue did not answer: a guess. */
   private static final Duration RETRY = Duration.ofSeconds(1);
 
   /** A job has no time limit of its own; this is longer than any run. */
@@ -93,11 +93,11 @@ final class Worker extends AbstractBehavior<WireMessage> {
   }
 
   /**
-   * A worker as a process.
+   * Returns a worker process.
    *
-   * @param name that its metrics have in common with its replicas'
-   * @param queue from which it receives messages
-   * @param upstreams where a target of its calls serves
+   * @param name metric label shared by all replicas
+   * @param queue address of the queue to poll
+   * @param upstreams resolves a call's target to its addresses
    */
   static ProcessSpec<WireMessage> spec(
       String name, WorkerConfig config, Address queue, Function<String, Upstream> upstreams) {

@@ -43,7 +43,7 @@ public record WorkerConfig(
         @JsonProperty(defaultValue = "4")
         @JsonPropertyDescription("Number of CPU cores of each host.")
         int cores) {
-  /** Each has an actor; more than this is a slip of the hand. */
+  /** Sanity limit, as each prefetched message needs an actor. */
   private static final int MAX_PREFETCH = 100_000;
 
   public WorkerConfig {
@@ -70,23 +70,23 @@ public record WorkerConfig(
     }
   }
 
-  /** Workers whose jobs take so long, and ask nobody. */
+  /** Returns workers whose jobs take the given time and make no calls. */
   public static WorkerConfig of(String queue, int threads, DurationDistribution hold) {
     DurationDistribution none = DurationDistribution.constant(Duration.ZERO);
     return new WorkerConfig(queue, threads, null, null, none, hold, List.of(), 4);
   }
 
-  /** The same, holding more messages than it has threads. */
+  /** Returns a copy with the given prefetch limit. */
   public WorkerConfig prefetch(int newPrefetch) {
     return WorkerConfigCopy.of(this).prefetch(newPrefetch).build();
   }
 
-  /** The same, extending the time-out of its messages. */
+  /** Returns a copy that extends the timeout of held messages at this interval. */
   public WorkerConfig heartbeatInterval(Duration newInterval) {
     return WorkerConfigCopy.of(this).heartbeatInterval(newInterval).build();
   }
 
-  /** The same with calls. */
+  /** Returns a copy with calls. */
   public WorkerConfig calls(Call... newCalls) {
     return WorkerConfigCopy.of(this).calls(List.of(newCalls)).build();
   }
@@ -96,7 +96,7 @@ public record WorkerConfig(
     return prefetch == null ? threads : prefetch;
   }
 
-  /** The program that does jobs: a server that the worker alone asks. */
+  /** Returns the configuration of the worker's private server, which runs the jobs. */
   ServerConfig program() {
     Endpoint job =
         new Endpoint("job", Worker.PATH, cpu, hold, null).calls(calls.toArray(Call[]::new));

@@ -13,33 +13,33 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What clients have asked of a member and not been answered yet. The leader answers reads at once
- * and writes when they are committed; others hand calls on to it. While nobody leads, calls are
- * held, and answered with an error when that has lasted too long.
+ * A member's pending client calls. The leader answers reads at once and writes when they are
+ * committed; other members forward calls to it. Without a leader, calls are held until they time
+ * out with an error.
  */
 public final class Calls {
-  /** How a service answers. */
+  /** The service-specific part of call handling. */
   public interface Desk {
-    /** The command that a call asks for; null if the leader answers it from what it has. */
+    /** Returns the log command for a call; null if the leader answers from its local state. */
     @Nullable String command(LeaderCall call);
 
     /** Answers a call without a command. */
     WireMessage read(LeaderCall call);
 
-    /** Says that a call could not be carried out. */
+    /** Returns the error reply for a failed call. */
     WireMessage failed(LeaderCall call, String reason);
 
-    /** A call was answered so, or refused with null. */
+    /** Reports a call's answer, which is null if the call was refused. */
     void answered(LeaderCall call, @Nullable WireMessage answer);
   }
 
-  /** What a member says to itself about a call; to be given to {@link #on}. */
+  /** A member's internal message about a call; pass it to {@link #on}. */
   public sealed interface Notice extends WireMessage {}
 
-  /** What the leader did with a call that was handed on to it. */
+  /** The outcome of a call forwarded to the leader. */
   private record Forwarded(long call, Outcome outcome) implements Notice {}
 
-  /** It may be worth another try, or it is too late for one. */
+  /** Timer that retries a call, or fails it if its deadline has passed. */
   private record TryDue(long call) implements Notice {}
 
   /** Consul tries again after a random part of a sixteenth of the hold (agent/consul/rpc.go). */
@@ -70,9 +70,9 @@ public final class Calls {
   private long lastNumber;
 
   /**
-   * None yet.
+   * Creates an empty set of calls.
    *
-   * @param hold how long a call waits while nobody leads
+   * @param hold how long a call waits for a leader
    * @param capacity calls that may be open; more are refused
    */
   public Calls(
@@ -155,7 +155,7 @@ public final class Calls {
       return;
     }
     call.index = node.nextIndex();
-    byIndex.put(call.index, number); // before: a lone member commits at once
+    byIndex.put(call.index, number); // before proposing: a lone member commits at once
     node.propose(command);
   }
 
@@ -166,7 +166,10 @@ public final class Calls {
     }
   }
 
-  /** What was taken in and is not committed may come to nothing, or may not: nobody knows. */
+  /**
+   * Fails uncommitted writes after a loss of leadership, though they may still commit. Retries held
+   * calls once a leader is known.
+   */
   private void onChanged() {
     if (!node.isReady()) {
       for (long number : List.copyOf(byIndex.values())) {
@@ -179,7 +182,7 @@ public final class Calls {
     }
   }
 
-  /** Takes what this member said to itself. */
+  /** Handles an internal message of this member. */
   public void on(Notice notice) {
     if (notice instanceof Forwarded forwarded) {
       onForwarded(forwarded);

@@ -4,11 +4,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/** Texts in one text: each with its length before it, so that they may hold anything. */
+/** Encodes several strings as one; length prefixes allow any content. */
 public final class Fields {
   private Fields() {}
 
-  /** All of them in one. */
+  /** Encodes the fields as one string. */
   public static String join(List<String> fields) {
     StringBuilder text = new StringBuilder();
     for (String field : fields) {
@@ -17,15 +17,15 @@ public final class Fields {
     return text.toString();
   }
 
-  /** All of them in one. */
+  /** Encodes the fields as one string. */
   public static String join(String... fields) {
     return join(List.of(fields));
   }
 
   /**
-   * What {@link #join} was given.
+   * Decodes a string produced by {@link #join}.
    *
-   * @throws IllegalArgumentException if the text is none of its
+   * @throws IllegalArgumentException if a length prefix is missing or not a number
    */
   public static List<String> split(String text) {
     List<String> fields = new ArrayList<>();

@@ -3,14 +3,16 @@ package dev.cascade.models.raft;
 import dev.cascade.node.ReplyTo;
 import dev.cascade.node.WireRequest;
 
-/** What a client asks of any member, and the leader answers. */
+/** A client request that any member accepts and the leader answers. */
 public interface LeaderCall extends WireRequest {
-  /** Whether another member has handed it on, and will see to it if this one does not lead. */
+  /**
+   * Whether another member forwarded the call, and will retry if the receiver is not the leader.
+   */
   boolean forwarded();
 
-  /** The same over a member's own connection to the leader. */
+  /** Returns a copy to forward over a member's own connection to the leader. */
   LeaderCall forwardedOver(ReplyTo connection);
 
-  /** Whether nothing changes by it, so that it may be asked twice. */
+  /** Whether the call is read-only, and so safe to retry. */
   boolean isRead();
 }

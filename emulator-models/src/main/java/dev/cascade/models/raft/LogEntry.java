@@ -3,7 +3,7 @@ package dev.cascade.models.raft;
 /**
  * One entry of the log.
  *
- * @param term of the leader that took it in
- * @param command for the state machine; empty for the entry with which a leader begins its term
+ * @param term term of the leader that appended it
+ * @param command state machine command; empty for the no-op that begins a leader's term
  */
 public record LogEntry(long term, String command) {}

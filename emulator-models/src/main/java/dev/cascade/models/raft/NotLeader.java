@@ -2,5 +2,5 @@ package dev.cascade.models.raft;
 
 import dev.cascade.node.WireMessage;
 
-/** What a member answers to another that took it for the leader: nothing was done. */
+/** Reply to a forwarded call from a member that is not a ready leader; the call had no effect. */
 record NotLeader() implements WireMessage {}

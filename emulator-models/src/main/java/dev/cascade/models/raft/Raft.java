@@ -29,21 +29,21 @@ import java.util.Arrays;
  * electionTimeouts, drawn anew each time. A follower's wait begins again when it hears its leader
  * or grants a vote, and, if laterTermRestarts, with any later term.
  *
- * <p>It knows neither network nor timers; who has it calls {@link #receive} and, when {@link
+ * <p>This class has no network or timers; its owner calls {@link #receive} and, when {@link
  * #deadlineNanos} has come, {@link #due}.
  */
 final class Raft {
-  /** What a member is in its term. */
+  /** A member's role in its current term. */
   enum Role {
     /** Takes entries from the leader. */
     FOLLOWER,
     /** Asks for votes. */
     CANDIDATE,
-    /** Takes entries in and hands them on. */
+    /** Accepts commands and replicates them. */
     LEADER
   }
 
-  /** What a member needs of the world. */
+  /** A member's interface to the network and the state machine. */
   interface Port {
     /** Sends to a member by its number. */
     void send(int to, RaftMessage message);
@@ -54,10 +54,10 @@ final class Raft {
     /** The state machine's state as a text. */
     String snapshot();
 
-    /** The state machine is to become what a text says. */
+    /** Restores the state machine from a snapshot. */
     void restore(String state);
 
-    /** The role, the term or the known leader is another now. */
+    /** Reports a change of role, term, known leader or readiness. */
     void changed();
   }
 
@@ -80,7 +80,7 @@ final class Raft {
   private long firstOfTerm;
 
   private final boolean[] granted;
-  private final long[] newUntilNanos; // a member that said it knows no others counts so long
+  private final long[] newUntilNanos; // until when each member counts as unconfigured
   private final long[] next;
   private final long[] match;
   private final long[] heardNanos;
@@ -88,10 +88,10 @@ final class Raft {
   private final boolean[] underWay;
 
   /**
-   * A member that starts.
+   * Creates a member.
    *
-   * @param bootstraps whether one without a configuration waits until all members are there and
-   *     have none either; else it takes for granted what it was told
+   * @param bootstraps whether an unconfigured member waits until all members are up and
+   *     unconfigured too; otherwise it trusts the given membership
    */
   Raft(
       RaftTiming timing,
@@ -119,7 +119,7 @@ final class Raft {
     }
   }
 
-  /** Takes up what the disk has kept. */
+  /** Starts from the state persisted on disk. */
   void start(long now) {
     commit = log.snapshotIndex();
     applied = commit;
@@ -144,7 +144,7 @@ final class Raft {
     return leader;
   }
 
-  /** Whether it leads and has all that was committed before. */
+  /** Whether this member leads and has applied all entries of earlier terms. */
   boolean isReady() {
     return role == Role.LEADER && applied >= firstOfTerm;
   }
@@ -167,7 +167,7 @@ final class Raft {
     return soonest;
   }
 
-  /** Some time from now, from once to twice as long as said. */
+  /** Returns a random deadline between one and two times {@code atLeast} from now. */
   private long later(long now, Duration atLeast) {
     long nanos = atLeast.toNanos();
     return now + nanos + random.nextLong(nanos);
@@ -179,7 +179,7 @@ final class Raft {
 
   // ---- time
 
-  /** Does what is due. */
+  /** Handles expired lease, heartbeat and election deadlines. */
   void due(long now) {
     if (role == Role.LEADER) {
       if (now >= leaseEndNanos()) {
@@ -200,7 +200,7 @@ final class Raft {
     }
   }
 
-  /** When the silence of others will have lasted too long; never if one is a majority. */
+  /** Returns when the leader's lease expires; never for a lone member or without quorum checks. */
   private long leaseEndNanos() {
     if (majority() == 1 || !timing.checksQuorum()) {
       return Long.MAX_VALUE;
@@ -340,7 +340,10 @@ final class Raft {
     port.send(request.from(), new RaftMessage.Vote(self, log.term(), grants));
   }
 
-  /** Whoever hears of a leader keeps it: one that was cut off cannot depose it (thesis, §4.2.3). */
+  /**
+   * Whether a live leader is known, which a member that was partitioned must not depose (thesis,
+   * §4.2.3).
+   */
   private boolean hasLiveLeader(long now) {
     return role == Role.LEADER
         || (leader != UNKNOWN && now - leaderHeardNanos < timing.followerTimeout().toNanos());
@@ -398,7 +401,7 @@ final class Raft {
         install.index() > commit
             && install.index() <= log.lastIndex()
             && log.termAt(install.index()) == install.indexTerm();
-    if (holds) { // the leader did not know; what comes after it may have been acknowledged
+    if (holds) { // keep the log: entries after the snapshot may have been acknowledged
       commitTo(install.index());
     } else if (install.index() > commit) {
       log.replace(install.index(), install.indexTerm(), install.state());
@@ -415,7 +418,7 @@ final class Raft {
     follow(term, from, now);
   }
 
-  /** A leader's entries say who the members are. */
+  /** Marks the member as configured, since a leader's entries define the membership. */
   private void joined(long now) {
     if (!log.isConfigured()) {
       log.configure();
@@ -438,7 +441,7 @@ final class Raft {
       next[member] = match[member] + 1;
       commitWhatAMajorityHas(now);
     } else {
-      // It may have had more once: its disk was lost.
+      // The match index can decrease if the follower lost its disk.
       match[member] = Math.min(match[member], appended.last());
       next[member] = Math.max(1, Math.min(next[member] - 1, appended.last() + 1));
     }
@@ -450,7 +453,7 @@ final class Raft {
   // ---- entries
 
   /**
-   * Takes a command in.
+   * Appends a command to the log and replicates it.
    *
    * @throws IllegalStateException if this member is not ready
    */

@@ -5,9 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * All that a member must not forget: its term and vote, whether it knows the members, the last
- * snapshot, the entries after it and some before. It is on the storage before anyone is told of it,
- * and lives as long as that storage.
+ * A member's persistent state: its term and vote, whether it knows the members, the last snapshot,
+ * the entries after it and some before. State is stored before any message reveals it, and lives as
+ * long as the storage.
  */
 final class RaftLog {
   private static final String VOTE = "raft-vote";
@@ -104,12 +104,12 @@ final class RaftLog {
     return termAt(lastIndex());
   }
 
-  /** The entry before the first that is there. */
+  /** Returns the index just before the first retained entry. */
   long baseIndex() {
     return baseIndex;
   }
 
-  /** The term of an entry that is there, or of the one before. */
+  /** Returns the term of a retained entry or of the base index. */
   long termAt(long index) {
     return index == baseIndex ? baseTerm : entry(index).term();
   }
@@ -118,7 +118,7 @@ final class RaftLog {
     return entries.get((int) (index - baseIndex - 1));
   }
 
-  /** At most so many entries, from this one on. */
+  /** Returns up to {@code most} entries, starting at the index. */
   List<LogEntry> from(long index, int most) {
     int first = (int) (index - baseIndex - 1);
     return List.copyOf(entries.subList(first, Math.min(entries.size(), first + most)));
@@ -156,9 +156,9 @@ final class RaftLog {
   }
 
   /**
-   * Keeps the state as it is after an entry, and drops old entries.
+   * Stores a snapshot taken at the index, and drops old entries.
    *
-   * @param trailing how many stay, counted back from that entry
+   * @param trailing number of entries to retain, counted back from the index
    */
   void compact(long index, String state, long trailing) {
     keep(index, termAt(index), state);
@@ -174,7 +174,7 @@ final class RaftLog {
     base(last, lastTerm);
   }
 
-  /** Takes another's snapshot in place of all that is here. */
+  /** Replaces the whole log with the leader's snapshot. */
   void replace(long index, long indexTerm, String state) {
     truncateFrom(baseIndex + 1);
     keep(index, indexTerm, state);

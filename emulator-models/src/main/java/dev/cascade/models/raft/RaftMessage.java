@@ -3,32 +3,32 @@ package dev.cascade.models.raft;
 import dev.cascade.node.WireMessage;
 import java.util.List;
 
-/** What members say to each other; each names its sender by its number among the members. */
+/** A message between Raft members; it identifies its sender by member index. */
 public sealed interface RaftMessage extends WireMessage {
-  /** A frame with the headers of an RPC, without what it carries: a guess. */
+  /** Size of an RPC frame's headers, without payload: a guess. */
   int HEADER_BYTES = 100;
 
   /** The sender's number, 0 for the first member. */
   int from();
 
   /**
-   * Who is there? Said until somebody leads, by a member without a configuration.
+   * Discovery probe that a member repeats while it has no configuration.
    *
-   * @param configured whether the sender knows who the members are, from its own disk
-   * @param isAnswer whether it was asked
+   * @param configured whether the sender has the membership on its disk
+   * @param isAnswer whether this replies to another probe
    */
   record Hello(int from, boolean configured, boolean isAnswer) implements RaftMessage {}
 
-  /** Vote for me. */
+  /** A candidate's request for a vote. */
   record RequestVote(int from, long term, long lastIndex, long lastTerm) implements RaftMessage {}
 
-  /** I do, or I do not. */
+  /** Grants or denies a vote. */
   record Vote(int from, long term, boolean granted) implements RaftMessage {}
 
   /**
-   * These follow the entry before; without entries a heartbeat.
+   * Replicates the entries after {@code prevIndex}; a heartbeat if there are none.
    *
-   * @param commit index up to which all is committed
+   * @param commit the leader's commit index
    */
   record Append(
       int from, long term, long prevIndex, long prevTerm, List<LogEntry> entries, long commit)
@@ -48,17 +48,17 @@ public sealed interface RaftMessage extends WireMessage {
   }
 
   /**
-   * What became of an {@link Append} or {@link Install}.
+   * The reply to an {@link Append} or {@link Install}.
    *
-   * @param matches whether the entry before was there, and the rest is now
-   * @param last the last entry that agrees; if nothing matched, where it may be worth another try
+   * @param matches whether the preceding entry matched and the new data is stored
+   * @param last index of the last matching entry; on a mismatch, a hint where to retry
    */
   record Appended(int from, long term, boolean matches, long last) implements RaftMessage {}
 
   /**
-   * The state up to an entry, for one that lags behind what the log still has.
+   * A snapshot for a follower that needs entries already compacted away.
    *
-   * @param state as the state machine wrote it
+   * @param state the serialized state machine
    */
   record Install(int from, long term, long index, long indexTerm, String state)
       implements RaftMessage {

@@ -12,9 +12,9 @@ import java.util.List;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.jspecify.annotations.Nullable;
 
-/** A member in its process: it sends, keeps time, counts and tells what {@link Raft} decides. */
+/** Runs {@link Raft} in a process, providing its messaging, timer, metrics and events. */
 public final class RaftNode {
-  /** What each member counts. */
+  /** Metrics of each member. */
   public static final List<MetricInfo> METRICS =
       List.of(
           MetricInfo.gauge("raft_leader", "1 while this member leads.", "service"),
@@ -28,7 +28,7 @@ public final class RaftNode {
               "Snapshots restored from the member's own disk at the start, or from a leader.",
               "service"));
 
-  /** What is worth knowing. */
+  /** Events that members record. */
   public static final List<EventInfo> EVENTS =
       List.of(
           new EventInfo(
@@ -41,15 +41,15 @@ public final class RaftNode {
               "A leader stepped down because it heard of a later term, or no longer heard from a"
                   + " majority."));
 
-  /** Its own timer. */
+  /** The member's timer message. */
   public record Due() implements WireMessage {}
 
-  /** Who wants to know what becomes of commands. */
+  /** Observer of applied commands and leadership changes. */
   interface Listener {
     /** A command was carried out. */
     void applied(long index, WireMessage answer);
 
-    /** The leader is another, or has become ready. */
+    /** The role, term, known leader or readiness changed. */
     void changed();
   }
 
@@ -106,13 +106,13 @@ public final class RaftNode {
     listener = newListener;
   }
 
-  /** Takes what another member said. */
+  /** Handles a message from another member. */
   public void receive(RaftMessage message) {
     raft.receive(message, env.monotonicNanos());
     arm();
   }
 
-  /** Does what is due: its timer went off. */
+  /** Handles the expiry of the member's timer. */
   public void due() {
     armedForNanos = NEVER;
     long now = env.monotonicNanos();
@@ -122,7 +122,7 @@ public final class RaftNode {
     arm();
   }
 
-  /** Whether it leads and may answer for all. */
+  /** Whether this member leads and is ready to serve clients. */
   public boolean isReady() {
     return raft.isReady();
   }
@@ -137,13 +137,16 @@ public final class RaftNode {
     return raft.lastIndex() + 1;
   }
 
-  /** Takes a command in, if this member is ready. */
+  /** Proposes a command; this member must be a ready leader. */
   public void propose(String command) {
     raft.propose(command, env.monotonicNanos());
     arm();
   }
 
-  /** A deadline that moved away is looked at when the old one comes: most are heartbeats' echo. */
+  /**
+   * Rearms the timer only for an earlier deadline. Postponed deadlines, mostly caused by
+   * heartbeats, are checked when the old timer fires.
+   */
   private void arm() {
     long deadline = raft.deadlineNanos();
     if (deadline < armedForNanos) {
@@ -159,7 +162,7 @@ public final class RaftNode {
     term.set((double) raft.term());
   }
 
-  /** A line for each new belief, as etcd and Consul write them. */
+  /** Logs each change of role, term or leader, as etcd and Consul do. */
   private void log() {
     String line = "raft: " + raft.role() + ", term " + raft.term() + ", leader " + leader();
     if (!line.equals(lastLine)) {
@@ -176,7 +179,7 @@ public final class RaftNode {
     env.event(event, "service", setup.service(), "term", Long.toString(raft.term()));
   }
 
-  /** What the protocol asks for. */
+  /** Connects the protocol to the process and its state machine. */
   private final class Outside implements Raft.Port {
     @Override
     public void send(int to, RaftMessage message) {

@@ -5,14 +5,14 @@ import dev.cascade.node.HostInfo;
 import java.util.List;
 
 /**
- * What a member is told when it starts.
+ * Startup configuration of a member.
  *
- * @param service whose members they are, as metrics and events name it
- * @param members all of them, this one included, in the same order everywhere; one a host
- * @param timing its clocks
+ * @param service service label in metrics and events
+ * @param members all members, this one included, in the same order everywhere; one per host
+ * @param timing timeouts and limits
  * @param bootstraps whether a member with an empty disk waits until all others are there and have
  *     empty disks too (Consul's {@code bootstrap_expect}); else it stands for election from the
- *     first (etcd's {@code initial-cluster})
+ *     start (etcd's {@code initial-cluster})
  */
 public record RaftSetup(
     String service, List<Address> members, RaftTiming timing, boolean bootstraps) {

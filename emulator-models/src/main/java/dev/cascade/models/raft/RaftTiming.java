@@ -4,23 +4,24 @@ import dev.cascade.random.DurationText;
 import java.time.Duration;
 
 /**
- * The clocks of a member. Waits for a leader and for votes are drawn anew each time, from one to
- * two times what stands here (paper, §5.2).
+ * Timeouts and limits of a member. Waits for a leader and for votes are redrawn each time, from one
+ * to two times the configured value (paper, §5.2).
  *
  * @param heartbeatMin shortest time between two heartbeats to a member
- * @param heartbeatMax longest
- * @param followerTimeout silence of the leader after which a follower stands for election, at least
- * @param electionTimeout a candidate waits so long for votes, at least
- * @param lease a leader that heard nothing of a majority for so long steps down, if it checks that
- * @param commitDelay after which others learn at the latest what was committed
- * @param batch entries in one message
- * @param snapshotEntries entries after which the state is written and the log cut
- * @param laterTermRestarts whether a follower waits anew when it hears of a later term from
- *     somebody who gets no vote and does not lead. In etcd it does (raft.go, becomeFollower); in
- *     hashicorp/raft only a vote that it grants and the leader's messages count (raft.go,
- *     setLastContact), so that a member whose log is too short puts nobody off
+ * @param heartbeatMax longest time between two heartbeats to a member
+ * @param followerTimeout minimum silence of the leader before a follower starts an election
+ * @param electionTimeout minimum time that a candidate waits for votes
+ * @param lease time without contact to a majority before a leader steps down, if checksQuorum is
+ *     set
+ * @param commitDelay maximum delay before the leader announces a commit
+ * @param batch maximum number of entries per message
+ * @param snapshotEntries number of entries between snapshots, which compact the log
+ * @param laterTermRestarts whether a follower restarts its election timer on a later term from a
+ *     member that neither leads nor gets its vote. In etcd it does (raft.go, becomeFollower); in
+ *     hashicorp/raft only granted votes and the leader's messages count (raft.go, setLastContact),
+ *     so a member whose log is too short cannot delay other candidates
  * @param checksQuorum whether a leader that hears no majority steps down, and a follower that hears
- *     its leader ignores who asks for votes
+ *     its leader rejects vote requests
  * @param trailingEntries entries before a snapshot that stay in the log, for followers that are a
  *     little behind
  */
@@ -84,7 +85,7 @@ public record RaftTiming(
     }
   }
 
-  /** Clocks as etcd's: any later term restarts a follower's. */
+  /** Creates etcd-style timing: any later term restarts a follower's election timer. */
   public RaftTiming(
       Duration heartbeatMin,
       Duration heartbeatMax,

@@ -2,19 +2,19 @@ package dev.cascade.models.raft;
 
 import dev.cascade.node.WireMessage;
 
-/** What members hold in common: the same commands in the same order make the same state. */
+/** The replicated state machine: the same commands in the same order produce the same state. */
 public interface StateMachine {
   /**
-   * Carries a committed command out.
+   * Applies a committed command.
    *
-   * @param index of its entry
-   * @return the answer for whoever asked for it, on the member that was asked
+   * @param index index of its log entry
+   * @return the reply to the client, sent only by the member that proposed the command
    */
   WireMessage apply(long index, String command);
 
   /** The whole state as a text. */
   String snapshot();
 
-  /** Becomes what {@link #snapshot} once said. */
+  /** Restores the state from a result of {@link #snapshot}. */
   void restore(String state);
 }

@@ -1,6 +1,6 @@
 package dev.cascade.models.records;
 
-/** How grave a log line is, in SLF4J's words. */
+/** Severity of a log line, named as in SLF4J. */
 public enum Level {
   TRACE,
   DEBUG,

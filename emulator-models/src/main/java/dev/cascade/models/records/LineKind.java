@@ -1,11 +1,11 @@
 package dev.cascade.models.records;
 
 /**
- * Log lines that differ in nothing but their time.
+ * A class of log lines that differ only in their timestamp.
  *
- * @param service that wrote them
- * @param name what they say, {@code cannot_open_session}
- * @param bytes of one line
+ * @param service service that wrote the lines
+ * @param name message name, such as {@code cannot_open_session}
+ * @param bytes size of one line
  */
 public record LineKind(String service, String name, Level level, int bytes) {
   public LineKind {

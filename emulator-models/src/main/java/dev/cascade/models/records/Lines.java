@@ -3,19 +3,19 @@ package dev.cascade.models.records;
 import io.soabase.recordbuilder.core.RecordBuilder;
 
 /**
- * So many equal lines, written at one time.
+ * A group of identical lines written at the same time.
  *
- * @param count of lines
- * @param writtenNanos by the writer's clock
+ * @param count number of lines
+ * @param writtenNanos write time on the writer's clock
  */
 @RecordBuilder
 public record Lines(LineKind kind, int count, long writtenNanos) {
-  /** Bytes of all of them. */
+  /** Returns the total size of the lines. */
   public long bytes() {
     return (long) count * kind.bytes();
   }
 
-  /** So many of them. */
+  /** Returns a copy with the given line count. */
   public Lines of(int some) {
     return LinesCopy.of(this).count(some).build();
   }

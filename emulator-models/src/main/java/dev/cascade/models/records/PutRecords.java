@@ -5,12 +5,12 @@ import dev.cascade.node.WireRequest;
 import java.util.List;
 
 /**
- * A producer has records for a stream, up to 500 of up to 5 MB; answered by {@link PutResult}.
+ * Writes up to 500 records, at most 5 MB in total, to a stream; answered by {@link PutResult}.
  *
  * @param key the hash of their partition key; {@link #RANDOM} if each has one of its own
  */
 public record PutRecords(List<Records> records, long key, ReplyTo replyTo) implements WireRequest {
-  /** Each record goes anywhere. */
+  /** Key that sends each record to a random shard. */
   public static final long RANDOM = 0;
 
   /** Headers, and JSON around the records: a guess. */

@@ -4,10 +4,10 @@ import dev.cascade.node.WireMessage;
 import java.util.List;
 
 /**
- * How a {@link PutRecords} went, record by record: those that found no room in their shard are to
- * be sent again (ProvisionedThroughputExceeded).
+ * The result of a {@link PutRecords}. Records that exceeded their shard's capacity must be resent
+ * (ProvisionedThroughputExceeded).
  *
- * @param throttled of each group of the request, in its order, how many were not taken
+ * @param throttled number of rejected records per group, in request order
  */
 public record PutResult(List<Integer> throttled) implements WireMessage {
   /** A record's shard and number, or its error: a guess. */

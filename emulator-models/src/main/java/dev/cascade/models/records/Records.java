@@ -3,30 +3,30 @@ package dev.cascade.models.records;
 import io.soabase.recordbuilder.core.RecordBuilder;
 
 /**
- * So many equal records.
+ * A group of identical records.
  *
- * @param linesEach lines in one of them
- * @param count of records
+ * @param linesEach lines per record
+ * @param count number of records
  * @param writtenNanos when the oldest of their lines was written, by the writer's clock
  */
 @RecordBuilder
 public record Records(LineKind kind, int linesEach, int count, long writtenNanos) {
-  /** Bytes of one of them. */
+  /** Returns the size of one record. */
   public int bytesEach() {
     return kind.bytes() * linesEach;
   }
 
-  /** Bytes of all of them. */
+  /** Returns the total size of the records. */
   public long bytes() {
     return (long) bytesEach() * count;
   }
 
-  /** Lines in all of them. */
+  /** Returns the total number of lines. */
   public long lines() {
     return (long) linesEach * count;
   }
 
-  /** So many of them. */
+  /** Returns a copy with the given record count. */
   public Records of(int some) {
     return RecordsCopy.of(this).count(some).build();
   }

@@ -1,6 +1,6 @@
 package dev.cascade.models.records;
 
-/** A token bucket: so many a second come in, up to what it holds; it is full at the start. */
+/** A token bucket that starts full and refills at a constant rate up to its capacity. */
 public final class TokenBucket {
   private final double perSecond;
   private final double capacity;
@@ -8,10 +8,10 @@ public final class TokenBucket {
   private long filledNanos;
 
   /**
-   * A full bucket.
+   * Creates a full bucket.
    *
-   * @param perSecond tokens that come in
-   * @param capacity tokens that it holds
+   * @param perSecond refill rate in tokens per second
+   * @param capacity maximum number of tokens
    */
   public TokenBucket(double perSecond, double capacity) {
     this.perSecond = perSecond;
@@ -19,7 +19,7 @@ public final class TokenBucket {
     this.tokens = capacity;
   }
 
-  /** How many of so many things the bucket has the tokens for. */
+  /** Returns how many of the requested items the tokens cover, without taking any. */
   public int has(int things, double tokensEach, long nowNanos) {
     double elapsed = Math.max(0, nowNanos - filledNanos) / 1e9;
     tokens = Math.min(capacity, tokens + elapsed * perSecond);
@@ -27,12 +27,12 @@ public final class TokenBucket {
     return (int) Math.max(0, Math.min(things, tokens / tokensEach));
   }
 
-  /** Takes tokens out; there may be less than that. */
+  /** Removes tokens; the balance may become negative. */
   public void take(double some) {
     tokens -= some;
   }
 
-  /** Takes as many of so many things as it has tokens for, one each. */
+  /** Takes one token per item while tokens last, and returns the number taken. */
   public int takeUpTo(int things, long nowNanos) {
     int taken = has(things, 1, nowNanos);
     take(taken);

@@ -1,4 +1,4 @@
-/** What log agents, streams and their readers say to each other: lines, and records of them. */
+/** Log lines, records and messages shared by log agents, streams and their readers. */
 @NullMarked
 package dev.cascade.models.records;
 

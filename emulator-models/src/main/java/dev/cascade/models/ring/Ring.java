@@ -6,15 +6,15 @@ import java.util.List;
 
 /**
  * A consistent-hash ring. Each instance has the same number of buckets; where a bucket lies is a
- * function of the instance's name and the bucket's number alone, so that nobody has to be told: a
- * topology is a list of names, and all who hold the same list can share one ring. A key belongs to
- * the first bucket clockwise.
+ * function of the instance's name and the bucket's number alone, so positions need not be
+ * exchanged: a topology is a list of names, and all processes with the same list can share one
+ * ring. A key belongs to the first bucket clockwise.
  */
 public final class Ring {
   private final List<String> instances;
   private final int bucketsEach;
   private final long[] positions; // sorted as unsigned numbers
-  private final int[] owners; // places in instances
+  private final int[] owners; // indexes into instances
 
   private Ring(List<String> instances, int bucketsEach, long[] positions, int[] owners) {
     this.instances = instances;
@@ -23,15 +23,15 @@ public final class Ring {
     this.owners = owners;
   }
 
-  /** A ring of these instances, with so many buckets each. */
+  /** Returns a ring with {@code bucketsEach} buckets per instance. */
   public static Ring of(List<String> instances, int bucketsEach) {
     if (bucketsEach < 1) {
       throw new IllegalArgumentException(
           "The buckets (" + bucketsEach + ") of an instance must be at least 1. Maybe 1000?");
     }
     int count = instances.size() * bucketsEach;
-    // A position and its owner in one number each: the lowest bits of a position are given up for
-    // the owner's place, which also settles who comes first where two buckets fall on one point.
+    // Each long packs a position and its owner: the lowest bits hold the owner's index, which also
+    // breaks ties between buckets at the same position.
     int ownerBits = Math.max(1, Integer.SIZE - Integer.numberOfLeadingZeros(instances.size()));
     long ownerMask = (1L << ownerBits) - 1;
     long[] points = new long[count];
@@ -66,7 +66,7 @@ public final class Ring {
     return bucketsEach;
   }
 
-  /** The place in {@link #instances} of the one that has a key; -1 if there is none. */
+  /** Returns the index in {@link #instances} of a key's owner; -1 if the ring is empty. */
   public int ownerOf(long key) {
     if (owners.length == 0) {
       return -1;
@@ -85,7 +85,7 @@ public final class Ring {
     return owners[low % owners.length];
   }
 
-  /** The share of all keys that each instance has, 0 to 1, by its place. */
+  /** Returns each instance's share of the key space, 0 to 1, by instance index. */
   public double[] shares() {
     double[] shares = new double[instances.size()];
     for (int i = 0; i < positions.length; i++) {

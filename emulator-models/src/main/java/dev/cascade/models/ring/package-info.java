@@ -1,4 +1,4 @@
-/** Which of many instances has a key: consistent hashing with many buckets each. */
+/** Maps keys to instances by consistent hashing, with many buckets per instance. */
 @NullMarked
 package dev.cascade.models.ring;
 

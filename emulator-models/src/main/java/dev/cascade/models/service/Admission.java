@@ -15,12 +15,12 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
-/** Lets requests into one server up to a limit, and says no to others at the cost of some CPU. */
+/** Admits requests to a server up to a concurrency limit; rejecting the rest costs some CPU. */
 final class Admission {
-  /** Refusals that wait for CPU; more are lost, and their clients not told: somaxconn. */
+  /** Limit of rejections waiting for CPU (somaxconn); more are dropped without a reply. */
   private static final int REFUSALS = 4096;
 
-  /** A request that was let in: when, and with how many, itself included. */
+  /** A request's admission time and the in-flight count at that time, itself included. */
   private record Admitted(long sinceNanos, int inFlight) {}
 
   private final Env<?> env;
@@ -52,7 +52,7 @@ final class Admission {
         });
   }
 
-  /** Whether a request is let in that finds so many others. */
+  /** Admits a request if the in-flight count is below the limit, and returns whether it did. */
   boolean admits(HttpRequest request, int inFlight) {
     if (inFlight >= limiter.limit()) {
       return false;
@@ -61,7 +61,7 @@ final class Admission {
     return true;
   }
 
-  /** It was answered so. */
+  /** Updates the limit from a completed request's latency and status. */
   void answered(HttpRequest request, HttpResponse response) {
     Admitted was = admitted.remove(request.replyTo());
     if (was != null) {
@@ -73,7 +73,7 @@ final class Admission {
     }
   }
 
-  /** It is not served. */
+  /** Rejects a request with 503. */
   void refuse(HttpRequest request) {
     admitted.remove(request.replyTo());
     refuser.tell(request);

@@ -13,8 +13,8 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The calls that one request makes: a group of parallel ones after the other, until all have
- * succeeded, or one has failed that the server cannot do without. A group is always waited for.
+ * Runs the calls of one request as a sequence of parallel groups, until all are done or a call
+ * without a fallback fails. A started group is always awaited in full.
  */
 final class CallSequence {
   private final List<CallStep> steps;
@@ -29,10 +29,10 @@ final class CallSequence {
   private HttpResponse response = HttpResponse.OK;
 
   /**
-   * The calls of a request.
+   * Creates the call sequence of a request.
    *
-   * @param deadlineNanos when its client stops waiting; negative if nobody says or heeds it
-   * @param key what it asks for of many alike, which its calls ask for, too
+   * @param deadlineNanos the client's deadline; negative if unknown or ignored
+   * @param key the request's key, passed on to its calls
    */
   CallSequence(List<CallStep> steps, long deadlineNanos, long key, WorkerPool.Worker worker) {
     this.steps = steps;
@@ -42,9 +42,9 @@ final class CallSequence {
   }
 
   /**
-   * Makes the calls while it holds a connection of a pool; the answer is 503 if it finds none.
+   * Makes the calls while holding one pooled connection; answers 503 if it gets none.
    *
-   * @param pool its name
+   * @param pool name of the pool
    */
   void runIn(
       String pool, ActorRef<Transactions.Command> transactions, Consumer<HttpResponse> whenDone) {
@@ -72,7 +72,7 @@ final class CallSequence {
     whenDone.accept(response);
   }
 
-  /** Makes the calls, and says at the end what they let the server answer. */
+  /** Makes the calls, then passes the resulting response to the callback. */
   void run(Consumer<HttpResponse> whenDone) {
     while (open == 0 && next < steps.size() && response.succeeded()) {
       do {

@@ -8,20 +8,20 @@ import dev.cascade.random.RandomStream;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /**
- * One call as a server makes it.
+ * A server's runtime state for one configured call.
  *
- * @param client of this call in this server
- * @param random decides which requests make it
- * @param fallbackRandom draws what it costs to do without
+ * @param client actor that makes the call
+ * @param random selects the requests that make the call
+ * @param fallbackRandom samples the fallback cost
  */
 record CallStep(
     Call call, ActorRef<CallClient.Make> client, RandomStream random, RandomStream fallbackRandom) {
-  /** Whether this request makes it. */
+  /** Draws whether the current request makes this call. */
   boolean isDue() {
     return random.chance(call.share().value());
   }
 
-  /** What it costs to do without it this time. */
+  /** Samples the cost of the fallback. */
   Cost fallbackCost() {
     FallbackCost cost = call.fallbackCost();
     return cost == null

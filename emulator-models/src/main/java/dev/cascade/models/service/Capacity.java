@@ -12,9 +12,7 @@ import java.util.function.ToDoubleBiFunction;
 final class Capacity {
   private Capacity() {}
 
-  /**
-   * Requests a second that one server with so many cores can serve, if it is only this endpoint.
-   */
+  /** Returns the requests per second that one server can handle if all go to this endpoint. */
   static double perSecond(Endpoint endpoint, ServerConfig server, double cores) {
     Integer limit = endpoint.maxConcurrency();
     int threads = limit == null ? server.places() : limit;
@@ -23,7 +21,7 @@ final class Capacity {
     return Math.min(threads / occupied, Math.min(cores, server.cpuLimit()) / cpu);
   }
 
-  /** What the requests need of the cores and threads of so many servers. */
+  /** Returns the core and thread utilization that the demand causes across the replicas. */
   static List<Utilization> utilization(
       ServerConfig server,
       List<Demand> asked,
@@ -52,7 +50,7 @@ final class Capacity {
     return resources;
   }
 
-  /** Seconds that a request occupies its thread if its calls find nobody before them. */
+  /** Seconds that a request occupies its thread if its calls do not queue. */
   static double seconds(Endpoint endpoint, ToDoubleBiFunction<String, String> answers) {
     double seconds = endpoint.mean().toNanos() / 1e9;
     double side = 0;
@@ -84,7 +82,7 @@ final class Capacity {
             endpoint.cpu().mean().toNanos() / 1e6);
   }
 
-  /** What is left if a call's target does not answer. */
+  /** Describes the capacity that remains if a call's target does not answer. */
   static String sentence(
       String entry, Endpoint endpoint, Call call, ServiceConfig config, int replicas) {
     Integer limit = endpoint.maxConcurrency();

@@ -9,9 +9,8 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 
 /**
- * How many requests a server has at once, those that wait in its queue included, before it answers
- * with 503. Words, rules and defaults are those of Netflix's concurrency-limits, each sample taken
- * by itself.
+ * Limit of a server's concurrent requests, including queued ones, beyond which it answers 503.
+ * Terms, rules and defaults follow Netflix's concurrency-limits, without sample windows.
  */
 @RecordBuilder
 public record ConcurrencyLimit(
@@ -65,13 +64,16 @@ public record ConcurrencyLimit(
             "CPU time to reject a request. The default is a guess: less than parsing a request and"
                 + " its headers takes.")
         DurationDistribution rejectCpu) {
-  /** How a limit moves. */
+  /** Algorithm that adjusts the limit. */
   public enum Algorithm {
-    /** Not at all. */
+    /** Never changes the limit. */
     FIXED,
-    /** One more for each good request while half of it is used, and a part less for a bad one. */
+    /**
+     * Adds one per good request while at least half the limit is in use; multiplies by the backoff
+     * ratio after a slow or dropped one.
+     */
     AIMD,
-    /** With the ratio of the usual duration to the last one. */
+    /** Follows the ratio of the long-term average latency to the latest one. */
     GRADIENT2
   }
 
@@ -118,7 +120,7 @@ public record ConcurrencyLimit(
         DurationDistribution.constant(Duration.ZERO));
   }
 
-  /** The same with other bounds, and another time-out of aimd. */
+  /** Returns a copy with other bounds, and another time-out of aimd. */
   public ConcurrencyLimit within(int newMin, int newMax, Duration newTimeout) {
     return ConcurrencyLimitCopy.of(this)
         .minLimit(newMin)

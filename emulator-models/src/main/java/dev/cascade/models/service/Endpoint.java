@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** One thing that a server can be asked for. */
+/** A path that a server serves, with its costs and downstream calls. */
 @RecordBuilder
 public record Endpoint(
     @JsonPropertyDescription("Name of the endpoint in the paths of overlays, such as health.")
@@ -49,10 +49,10 @@ public record Endpoint(
                 + " call to its last, like a database transaction; each call has its own"
                 + " connection if absent.")
         @Nullable String transaction) {
-  /** The body of an answer unless told otherwise: a guess. */
+  /** Default size of a response body: a guess. */
   private static final Size BODY = new Size(2_000);
 
-  /** Calls of one endpoint that may stand beside each other. */
+  /** Maximum number of calls per endpoint, all of which may be parallel. */
   private static final int MAX_PARALLEL = WorkerPool.MAX_AWAITED;
 
   public Endpoint {
@@ -87,7 +87,9 @@ public record Endpoint(
     }
   }
 
-  /** A connection that is held serves one request of the calls to its pool after the other. */
+  /**
+   * Checks that a transaction's pool has calls, and that they can share one connection in sequence.
+   */
   private static void requireHeld(String transaction, List<Call> calls) {
     List<Call> held = calls.stream().filter(call -> call.uses(transaction)).toList();
     if (held.isEmpty()) {
@@ -120,7 +122,7 @@ public record Endpoint(
     this(name, path, cpu, hold, maxConcurrency, calls, responseBody, null);
   }
 
-  /** An endpoint that calls nobody, and whose answers have the usual size. */
+  /** Creates an endpoint with no calls and the default response size. */
   public Endpoint(
       String name,
       String path,
@@ -130,12 +132,12 @@ public record Endpoint(
     this(name, path, cpu, hold, maxConcurrency, List.of(), BODY);
   }
 
-  /** The same with calls. */
+  /** Returns a copy with calls. */
   public Endpoint calls(Call... newCalls) {
     return EndpointCopy.of(this).calls(List.of(newCalls)).build();
   }
 
-  /** The same, holding a connection of a pool during all calls. */
+  /** Returns a copy that holds one connection of the named pool during all calls. */
   public Endpoint transaction(String newTransaction) {
     return EndpointCopy.of(this).transaction(newTransaction).build();
   }

@@ -28,7 +28,7 @@ public record Job(
             "Starts runs at whole multiples of the interval on the host's clock, like cron, and"
                 + " not at a random phase.")
         boolean inStep) {
-  /** Each has an actor; more than this is a slip of the hand. */
+  /** Sanity limit, as each concurrent run needs an actor. */
   private static final int MAX_CONCURRENCY = 1000;
 
   public Job {

@@ -16,7 +16,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
-/** Starts the runs of one job. Its threads are made when they are needed first. */
+/** Starts the runs of one job, creating threads on demand. */
 final class JobRunner extends AbstractBehavior<JobRunner.Command> {
   sealed interface Command {}
 

@@ -55,9 +55,9 @@ final class KeepAlive {
   private boolean looking;
 
   /**
-   * No connections yet.
+   * Creates a tracker with no connections.
    *
-   * @param timeout after which an idle connection is closed; null if each request has its own
+   * @param timeout idle time before a connection is closed; null for one connection per request
    */
   KeepAlive(Env<?> env, String service, String process, @Nullable Duration timeout) {
     this.env = env;
@@ -159,7 +159,7 @@ final class KeepAlive {
     Kept connection = open.remove(id);
     idle.remove(id);
     if (connection != null && connection.request != null) {
-      serving.remove(connection.request); // a full queue may have let it fall
+      serving.remove(connection.request); // a full queue may have dropped it
     }
     if (connection != null && connection.accepted) {
       env.reply(id, new Connect.Closed());
@@ -181,7 +181,7 @@ final class KeepAlive {
         });
   }
 
-  /** Closes what was idle for too long; the time until the next is due, 0 if there is none. */
+  /** Closes expired idle connections, and returns the time until the next expiry; 0 if none. */
   private long closeIdle(Env<Look> own) {
     long patience = timeout == null ? 0 : timeout.toNanos();
     Iterator<Kept> longest = idle.values().iterator();

@@ -1,20 +1,20 @@
 package dev.cascade.models.service;
 
-/** How many requests may be under way, and what it learns from each that was. */
+/** A concurrency limit algorithm, updated by each completed request. */
 interface Limiter {
-  /** How many may be. */
+  /** Returns the current limit of in-flight requests. */
   int limit();
 
   /**
-   * A request was answered.
+   * Records a completed request.
    *
-   * @param rttNanos since it came
-   * @param inFlight that were there when it came, itself included
-   * @param dropped whether it failed for want of something
+   * @param rttNanos time since its arrival
+   * @param inFlight requests in flight at its arrival, itself included
+   * @param dropped whether it failed from overload (503 or 504)
    */
   void ended(long rttNanos, int inFlight, boolean dropped);
 
-  /** One of the configuration's algorithm. */
+  /** Returns a limiter with the configured algorithm. */
   static Limiter of(ConcurrencyLimit config) {
     return switch (config.algorithm()) {
       case FIXED -> new Fixed(config.initialLimit());
@@ -23,7 +23,7 @@ interface Limiter {
     };
   }
 
-  /** Learns nothing. */
+  /** A constant limit. */
   record Fixed(int limit) implements Limiter {
     @Override
     public void ended(long rttNanos, int inFlight, boolean dropped) {}
@@ -48,16 +48,18 @@ interface Limiter {
     public void ended(long rttNanos, int inFlight, boolean dropped) {
       if (dropped || rttNanos > config.timeout().toNanos()) {
         limit = (int) (limit * config.backoffRatio().value());
-      } else if (inFlight * 2L >= limit) { // else it is not what holds the load back
+      } else if (inFlight * 2L >= limit) { // otherwise the limit is not the bottleneck
         limit++;
       }
       limit = Math.min(config.maxLimit(), Math.max(config.minLimit(), limit));
     }
   }
 
-  /** Follows the ratio of the usual duration to the last one: Netflix's Gradient2Limit. */
+  /**
+   * Follows the ratio of the long-term average latency to the latest one: Netflix's Gradient2Limit.
+   */
   final class Gradient2 implements Limiter {
-    /** Samples whose plain mean is the usual duration at first; Netflix's. */
+    /** Number of initial samples averaged with a plain mean; Netflix's value. */
     private static final int WARM_UP = 10;
 
     private final ConcurrencyLimit config;
@@ -79,11 +81,11 @@ interface Limiter {
     public void ended(long rttNanos, int inFlight, boolean dropped) {
       double last = Math.max(1, rttNanos);
       average(last);
-      if (usual / last > 2) { // the load is gone, and what was usual then holds no more
+      if (usual / last > 2) { // the load has dropped, so the long-term average is stale
         usual *= 0.95;
       }
       if (inFlight < estimate / 2) {
-        return; // it is not what holds the load back
+        return; // the limit is not the bottleneck
       }
       double gradient = Math.max(0.5, Math.min(1, config.rttTolerance() * usual / last));
       double smoothing = config.smoothing().value();

@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.jspecify.annotations.Nullable;
 
-/** What the threads of a server do with requests. */
+/** Handles HTTP requests on a server's worker threads. */
 public final class Server implements WorkerPool.Service<HttpRequest> {
   private static final String UNKNOWN = "unknown";
 
@@ -39,10 +39,10 @@ public final class Server implements WorkerPool.Service<HttpRequest> {
   private final List<Endpoint> endpoints;
   private final boolean deadlines;
   private final List<HttpResponse> answers = new ArrayList<>();
-  private final Map<String, Integer> kinds = new HashMap<>(); // answers, is never walked
+  private final Map<String, Integer> kinds = new HashMap<>(); // lookups only, never iterated
   private final List<RandomStream> cpuStreams = new ArrayList<>();
   private final List<RandomStream> holdStreams = new ArrayList<>();
-  private final List<List<CallStep>> steps = new ArrayList<>(); // of each endpoint
+  private final List<List<CallStep>> steps = new ArrayList<>(); // per endpoint
   private final Map<String, SharedPool> pools = new TreeMap<>();
   private final Map<String, ActorRef<Transactions.Command>> transactions = new TreeMap<>();
   private final List<Metrics.Counter> requests = new ArrayList<>();
@@ -58,8 +58,8 @@ public final class Server implements WorkerPool.Service<HttpRequest> {
     this.env = env;
     this.endpoints = config.endpoints();
     this.deadlines = config.deadlines();
-    // A stream for each endpoint: what is asked of one does not change what the others draw, so
-    // that runs of one seed can be compared with and without some of the load.
+    // One random stream per endpoint: load on one does not change the draws of the others, so runs
+    // with the same seed can be compared with and without part of the load.
     for (Endpoint endpoint : endpoints) {
       kinds.put(endpoint.path(), kinds.size());
       answers.add(
@@ -92,14 +92,14 @@ public final class Server implements WorkerPool.Service<HttpRequest> {
   }
 
   /**
-   * What a server process is made of.
+   * Settings and dependencies of a server process.
    *
-   * @param service the label that its metrics have in common with its replicas'
-   * @param upstreams where the entries serve that its calls name
-   * @param usage where it is accounted what it uses; null if nobody asks
-   * @param logs how it logs; null if it does not
-   * @param keepAliveTimeout after which it closes an idle connection; null if each request has a
-   *     connection of its own
+   * @param service metric label shared by all replicas
+   * @param upstreams resolves a call's target to its addresses
+   * @param usage thread usage accounting; null if not needed
+   * @param logs log settings; null for no logs
+   * @param keepAliveTimeout idle time before a connection is closed; null for one connection per
+   *     request
    */
   private record Program(
       String service,
@@ -157,10 +157,10 @@ public final class Server implements WorkerPool.Service<HttpRequest> {
   }
 
   /**
-   * A server that calls nobody and writes no logs as a process. A CPU limit set on it holds for all
-   * its threads together.
+   * Returns a server process without calls or logs. A CPU limit set on it holds for all its threads
+   * together.
    *
-   * @param service the label that its metrics have in common with its replicas'
+   * @param service metric label shared by all replicas
    */
   public static ProcessSpec<HttpRequest> spec(String service, ServerConfig config) {
     return spec(
@@ -173,11 +173,11 @@ public final class Server implements WorkerPool.Service<HttpRequest> {
   }
 
   /**
-   * A server as a process, for a pod. A CPU limit set on it holds for all its threads together.
+   * Returns a server process for a pod. A CPU limit set on it covers all its threads together.
    *
-   * @param service the label that its metrics have in common with its replicas'
-   * @param upstreams where a target of its calls serves; asked at each start
-   * @param logs how it logs; null if it does not
+   * @param service metric label shared by all replicas
+   * @param upstreams resolves a call's target to its addresses; called at each start
+   * @param logs log settings; null for no logs
    */
   public static ProcessSpec<HttpRequest> spec(
       String service,
@@ -188,14 +188,14 @@ public final class Server implements WorkerPool.Service<HttpRequest> {
   }
 
   /**
-   * A server as a process, for a host of its own.
+   * Returns a server process for a dedicated host.
    *
-   * @param service the label that its metrics have in common with its replicas'
-   * @param upstreams where an entry serves that a call names; asked at each start
-   * @param usage where it is accounted what it uses; null if nobody asks
-   * @param logs how it logs; null if it does not
-   * @param keepAliveTimeout after which it closes an idle connection; null if each request has a
-   *     connection of its own
+   * @param service metric label shared by all replicas
+   * @param upstreams resolves a call's target to its addresses; called at each start
+   * @param usage thread usage accounting; null if not needed
+   * @param logs log settings; null for no logs
+   * @param keepAliveTimeout idle time before a connection is closed; null for one connection per
+   *     request
    */
   static ProcessSpec<HttpRequest> spec(
       String service,
@@ -214,7 +214,7 @@ public final class Server implements WorkerPool.Service<HttpRequest> {
         .cpuLimit(config.cpuLimit());
   }
 
-  /** The process whose child the queue is that makes the server. */
+  /** Returns the name of the server process, the parent of the given queue actor. */
   private static String process(Env<?> queue) {
     String path = queue.self().process();
     return path.substring(0, path.lastIndexOf('/'));

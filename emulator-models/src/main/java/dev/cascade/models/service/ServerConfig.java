@@ -48,10 +48,10 @@ public record ServerConfig(
         @Nullable ConcurrencyLimit concurrencyLimit,
     @JsonPropertyDescription("Jobs that each server starts by itself, at intervals.")
         List<Job> jobs) {
-  /** Requests under way at once in an asynchronous server unless told otherwise: a guess. */
+  /** Default limit of in-flight requests in an asynchronous server: a guess. */
   static final int DEFAULT_IN_FLIGHT = 1024;
 
-  /** Each has an actor; more than this is a slip of the hand. */
+  /** Sanity limit, as each in-flight request needs an actor. */
   private static final int MAX_IN_FLIGHT = 100_000;
 
   public ServerConfig {
@@ -101,7 +101,7 @@ public record ServerConfig(
     }
   }
 
-  /** A server that heeds no deadlines. */
+  /** Creates a server that ignores deadlines. */
   public ServerConfig(int threads, QueueSpec queue, List<Endpoint> endpoints) {
     this(threads, queue, endpoints, false, Style.THREADS, null, null);
   }
@@ -118,7 +118,9 @@ public record ServerConfig(
     this(threads, queue, endpoints, deadlines, style, maxInFlight, concurrencyLimit, List.of());
   }
 
-  /** Requests that are served at once: as many as threads, or under way in event loops. */
+  /**
+   * Returns the number of requests served at once: the thread count, or the async in-flight limit.
+   */
   int places() {
     return places(threads, style, maxInFlight);
   }
@@ -130,7 +132,7 @@ public record ServerConfig(
     return maxInFlight == null ? Math.max(threads, DEFAULT_IN_FLIGHT) : maxInFlight;
   }
 
-  /** Cores that they can use at once. */
+  /** Returns the CPU limit in cores: one per event loop if async, otherwise infinite. */
   double cpuLimit() {
     return style == Style.THREADS ? Double.POSITIVE_INFINITY : threads;
   }
@@ -140,7 +142,7 @@ public record ServerConfig(
     return endpoints.stream().flatMap(endpoint -> endpoint.calls().stream()).toList();
   }
 
-  /** The entries that its calls ask, and the caches that they ask before. */
+  /** Returns references to the targets and caches of all calls. */
   public List<Reference> references() {
     return Stream.concat(
             calls().stream().map(Call::reference).distinct(),
@@ -153,7 +155,7 @@ public record ServerConfig(
         .toList();
   }
 
-  /** What its calls ask when it is asked for something. */
+  /** Returns the downstream demand caused by the given incoming demand. */
   public List<Demand> demandsOnBehalf(Demand asked) {
     return endpoints.stream()
         .filter(endpoint -> endpoint.path().equals(asked.path()))
@@ -168,8 +170,8 @@ public record ServerConfig(
   }
 
   /**
-   * Requests a second that it can serve with so many cores to itself, if all are for the dearest
-   * endpoint.
+   * Returns the requests per second that one server with the given dedicated cores can handle if
+   * all go to its most expensive endpoint.
    */
   public double capacityPerSecond(double cores) {
     return endpoints.stream()
@@ -179,7 +181,7 @@ public record ServerConfig(
   }
 
   /**
-   * Utilization of so many servers, each with so many cores to itself.
+   * Returns the utilization of the replicas, each with the given dedicated cores.
    *
    * @param answers seconds until a target of its calls answers a request for a path
    */
@@ -188,7 +190,7 @@ public record ServerConfig(
     return Capacity.utilization(this, asked, replicas, cores, answers);
   }
 
-  /** Seconds until it answers if nobody has to wait; 0 for a path that it does not know. */
+  /** Returns the response time in seconds without queueing; 0 for an unknown path. */
   public double secondsToAnswer(String path, ToDoubleBiFunction<String, String> answers) {
     return endpoints.stream()
         .filter(endpoint -> endpoint.path().equals(path))

@@ -61,7 +61,7 @@ public record ServiceConfig(
                 + " connection if absent. Node.js has 5s (65s since 26), gunicorn 2s, Apache 5s,"
                 + " nginx 75s.")
         @Nullable Duration keepAliveTimeout) {
-  /** Cores of a host unless told otherwise: a guess at a small instance. */
+  /** Default number of cores per host: a guess at a small instance. */
   public static final int DEFAULT_CORES = 4;
 
   public ServiceConfig {
@@ -104,7 +104,7 @@ public record ServiceConfig(
         null);
   }
 
-  /** A service that heeds no deadlines. */
+  /** Creates a service that ignores deadlines. */
   public ServiceConfig(
       int threads,
       QueueSpec queue,
@@ -120,32 +120,32 @@ public record ServiceConfig(
         threads, queue, endpoints, DEFAULT_CORES, CpuDiscipline.PROCESSOR_SHARING);
   }
 
-  /** The same, heeding deadlines. */
+  /** Returns a copy that honors deadlines. */
   public ServiceConfig withDeadlines() {
     return ServiceConfigCopy.of(this).deadlines(true).build();
   }
 
-  /** The same as event loops, with so many requests under way at once in one server. */
+  /** Returns a copy that uses event loops, with the given in-flight limit per server. */
   public ServiceConfig async(int newMaxInFlight) {
     return ServiceConfigCopy.of(this).style(Style.ASYNC).maxInFlight(newMaxInFlight).build();
   }
 
-  /** The same with a limit. */
+  /** Returns a copy with a concurrency limit. */
   public ServiceConfig limit(ConcurrencyLimit newLimit) {
     return ServiceConfigCopy.of(this).concurrencyLimit(newLimit).build();
   }
 
-  /** The same, logging. */
+  /** Returns a copy with the given log settings. */
   public ServiceConfig logs(LogConfig newLogs) {
     return ServiceConfigCopy.of(this).logs(newLogs).build();
   }
 
-  /** The same with work that each server begins by itself. */
+  /** Returns a copy with the given background jobs. */
   public ServiceConfig jobs(Job... newJobs) {
     return ServiceConfigCopy.of(this).jobs(List.of(newJobs)).build();
   }
 
-  /** The same with connections that stay open until they were idle for so long. */
+  /** Returns a copy that keeps connections open until the given idle timeout. */
   public ServiceConfig keepAlive(Duration newTimeout) {
     return ServiceConfigCopy.of(this).keepAliveTimeout(newTimeout).build();
   }

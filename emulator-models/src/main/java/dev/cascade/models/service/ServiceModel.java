@@ -28,7 +28,7 @@ public final class ServiceModel implements Model<ServiceConfig> {
   /** The process at which each host serves. */
   public static final String PROCESS = "server";
 
-  /** How each host boots, for those that rent more of them. */
+  /** Name of the host template, for models that launch more hosts. */
   public static final String TEMPLATE = "server";
 
   @Override

@@ -1,14 +1,14 @@
 package dev.cascade.models.service;
 
 /**
- * What a server's runtime accounts of its threads, as gauges of thread pools tell it to whoever
- * reads them there: sums since the host booted. CPU time is the kernel's to account.
+ * Busy time of a server's threads since the host booted, as thread pool gauges report it. The
+ * kernel accounts for CPU time separately.
  */
 final class Usage {
   private final int threads;
   private final int cores;
   private int busy;
-  private long sinceNanos; // busy is the same since then
+  private long sinceNanos; // time of the last update
   private long busyNanos;
 
   Usage(int threads, int cores) {
@@ -16,19 +16,19 @@ final class Usage {
     this.cores = cores;
   }
 
-  /** Another server process: what the one before served is gone. */
+  /** Resets the busy count when a new server process starts. */
   void started(long nowNanos) {
     count(nowNanos);
     busy = 0;
   }
 
-  /** A thread takes a request up. */
+  /** Records that a thread started a request. */
   void taken(long nowNanos) {
     count(nowNanos);
     busy++;
   }
 
-  /** It has answered it. */
+  /** Records that a thread finished a request. */
   void answered(long nowNanos) {
     count(nowNanos);
     busy--;
@@ -39,7 +39,7 @@ final class Usage {
     sinceNanos = nowNanos;
   }
 
-  /** What is told to who asks, with what the host has accounted of CPU time. */
+  /** Returns the current reading, including the host's CPU time. */
   UsageAgent.Reading read(long nowNanos, long cpuNanos) {
     count(nowNanos);
     return new UsageAgent.Reading(nowNanos, busyNanos, cpuNanos, threads, cores);

@@ -16,20 +16,20 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs beside a server that an autoscaler scales: tells it how busy the server is when it asks, and
- * that there is a new server when the host has been started for it. Its own work costs no CPU.
+ * Sidecar of an autoscaled server. It reports usage when the autoscaler polls, and registers the
+ * server if the autoscaler launched the host. It costs no CPU.
  */
 public final class UsageAgent extends AbstractBehavior<WireMessage> {
-  /** Where it runs on each host. */
+  /** Process name of the agent on each host. */
   public static final String PROCESS = "agent";
 
   /** The argument of a host that was started by an autoscaler: the autoscaler's address. */
   public static final String REGISTRY = "registry";
 
-  /** Until it says once more that there is a new server, if nobody heard it: a guess. */
+  /** Timeout and retry delay of a registration: a guess. */
   private static final Duration RETRY = Duration.ofSeconds(5);
 
-  /** A call of a metrics or discovery API, and its answer: a guess. */
+  /** Size of a metrics or discovery API request or reply: a guess. */
   private static final int CALL_BYTES = 500;
 
   /**
@@ -49,8 +49,8 @@ public final class UsageAgent extends AbstractBehavior<WireMessage> {
    * @param atNanos the host's clock
    * @param busyNanos for how long threads were busy, added up
    * @param cpuNanos CPU time that the host's processes used: requests, refusals, fallbacks, caches
-   * @param threads that there are
-   * @param cores that there are
+   * @param threads number of threads
+   * @param cores number of cores
    */
   public record Reading(long atNanos, long busyNanos, long cpuNanos, int threads, int cores)
       implements WireMessage {
@@ -76,7 +76,7 @@ public final class UsageAgent extends AbstractBehavior<WireMessage> {
     }
   }
 
-  /** It is known now. */
+  /** Confirms a registration. */
   public record Registered() implements WireMessage {
     @Override
     public int sizeBytes() {
@@ -116,7 +116,7 @@ public final class UsageAgent extends AbstractBehavior<WireMessage> {
   /**
    * The agent of a server.
    *
-   * @param registry whom to tell that the server is new; null if it is known
+   * @param registry address to register the server with; null if it is already registered
    */
   static ProcessSpec<WireMessage> spec(Usage usage, Address server, @Nullable Address registry) {
     return ProcessSpec.of(

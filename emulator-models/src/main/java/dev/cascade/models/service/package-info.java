@@ -1,7 +1,6 @@
 /**
- * A server that answers HTTP requests: n threads behind one bounded queue, each request for some
- * CPU and some waiting, and then for calls to others. It leaves out connections that stay open, and
- * bodies.
+ * A server that answers HTTP requests with n threads behind one bounded queue. Each request uses
+ * CPU, waits, and then calls other services. Bodies have a size but no content.
  */
 @NullMarked
 package dev.cascade.models.service;

@@ -1,8 +1,8 @@
 package dev.cascade.models.shipper;
 
 /**
- * Lines that a workload has written and its shipper has not delivered. They are worked out from the
- * time, so that lines that only wait cost nothing.
+ * Lines that a workload has written and its shipper has not delivered. Their number is computed
+ * from elapsed time, so waiting lines cost nothing to emulate.
  */
 final class Backlog {
   /** A backlog without a bound: lines stay in their file. */
@@ -18,11 +18,11 @@ final class Backlog {
   private long underWay;
 
   /**
-   * The place in the file up to which all lines are delivered, which survives the shipper.
+   * The delivered offset in the file, which survives a restart of the shipper.
    *
-   * @param sinceNanos from when on lines are counted, on the host's monotonic clock
-   * @param before lines that waited then
-   * @param gone lines delivered or dropped since
+   * @param sinceNanos start of counting, on the host's monotonic clock
+   * @param before lines waiting at that time
+   * @param gone lines delivered or dropped since then
    */
   record Position(long sinceNanos, long before, long gone) {}
 
@@ -30,7 +30,7 @@ final class Backlog {
    * A backlog.
    *
    * @param collectionNanos interval at which lines come, all at once; 0 if they come one by one
-   * @param limit lines that wait at most
+   * @param limit maximum number of waiting lines
    */
   Backlog(double linesPerSecond, long collectionNanos, long limit, Position position) {
     this.linesPerSecond = linesPerSecond;
@@ -59,7 +59,7 @@ final class Backlog {
     return dropped;
   }
 
-  /** Takes up to so many lines to send them, and returns their number. */
+  /** Takes up to {@code most} lines for sending, and returns their number. */
   int take(int most, long now) {
     int taken = (int) Math.min(most, waiting(now));
     underWay += taken;

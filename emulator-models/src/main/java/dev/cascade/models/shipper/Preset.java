@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** Shippers by their documentation: how they buffer, flush and reconnect. */
+/** Documented buffering, flush and reconnect defaults of real shippers. */
 public enum Preset {
   /**
    * A log shipper with Kafka's Java producer: reconnect.backoff.ms and reconnect.backoff.max.ms,
@@ -82,7 +82,7 @@ public enum Preset {
     return collectionInterval;
   }
 
-  /** Lines that wait at most; null if they wait in their file. */
+  /** Returns the buffer capacity in lines; null if lines wait in their file. */
   @Nullable Integer buffer() {
     return buffer;
   }

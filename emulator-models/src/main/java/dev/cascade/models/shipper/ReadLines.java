@@ -9,6 +9,6 @@ import dev.cascade.node.WireRequest;
  * all since the last ones, in one stream.
  */
 public record ReadLines(long lines, ReplyTo replyTo) implements WireRequest {
-  /** The lines. */
+  /** Reply that the requested lines were read. */
   public record Read() implements WireMessage {}
 }

@@ -6,10 +6,10 @@ import java.time.Duration;
  * Waits between attempts to reach a broker. Some clients try a few times in quick succession and
  * only then back off; each such round counts as one failure.
  *
- * @param quickRetries attempts of a round beside its first
- * @param quickWait between the attempts of a round
- * @param initial after the first round; doubles with each further one
- * @param max bound of the doubling
+ * @param quickRetries retries within a round
+ * @param quickWait delay between the attempts of a round
+ * @param initial delay after the first round; doubles with each further one
+ * @param max maximum delay, before jitter
  * @param jitter share of a wait by which it varies at random, up and down, 0 to 1
  */
 record ReconnectBackoff(

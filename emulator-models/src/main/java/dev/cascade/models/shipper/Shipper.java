@@ -33,7 +33,7 @@ final class Shipper extends AbstractBehavior<Shipper.Command> {
 
   private record Connected(Outcome outcome) implements Command {}
 
-  /** The container daemon has read so many lines, or could not. */
+  /** The outcome of a request for lines to the container daemon. */
   private record Fetched(long lines, Outcome outcome) implements Command {}
 
   /** A batch is read and encoded. */
@@ -74,10 +74,10 @@ final class Shipper extends AbstractBehavior<Shipper.Command> {
   private boolean isCatchingUp;
   private boolean isEncoding;
   private boolean isFetching;
-  private long fetched; // lines that the daemon has read and nobody has taken yet
+  private long fetched; // lines read by the daemon but not yet batched
   private int partitions;
-  private List<Integer> leaders = List.of(); // of each partition, where they change
-  private int connection; // its number: answers of an earlier one change nothing but the backlog
+  private List<Integer> leaders = List.of(); // per partition; empty if leaders are fixed
+  private int connection; // sequence number; replies on older ones only update the backlog
   private int inFlight;
   private int failures;
   private long changedNanos; // when it last lost or got a connection
@@ -105,7 +105,7 @@ final class Shipper extends AbstractBehavior<Shipper.Command> {
     this.backlog = backlog();
     this.changedNanos = env.monotonicNanos();
     env.costs(this::cost);
-    // Shippers are out of step, as their workloads were started one by one.
+    // Shippers have random phases, as their workloads were started one by one.
     timers.startSingleTimer(
         Due.CONNECT, Due.CONNECT, part(config.flush(), env.random("phase").nextDouble()));
   }
@@ -113,7 +113,7 @@ final class Shipper extends AbstractBehavior<Shipper.Command> {
   /**
    * A shipper.
    *
-   * @param daemon that reads lines for it; null if it reads them itself
+   * @param daemon container daemon that supplies the lines; null if the shipper reads them itself
    */
   static ProcessSpec<Command> spec(
       String entry, ShipperConfig config, List<Address> brokers, @Nullable Address daemon) {
@@ -239,7 +239,9 @@ final class Shipper extends AbstractBehavior<Shipper.Command> {
     timers.startSingleTimer(Due.CONNECT, Due.CONNECT, backoff.after(failures, jitter.nextDouble()));
   }
 
-  /** Records an event, once for all shippers of the host that it happens to at about this time. */
+  /**
+   * Records an event once per host, even if several shippers are affected at about the same time.
+   */
   private void tell(String event, String... fields) {
     String file = FOLDER + entry + "/" + event;
     long last = disk.read(file, Told.class).map(Told::nanos).orElse(-1L);
@@ -259,7 +261,7 @@ final class Shipper extends AbstractBehavior<Shipper.Command> {
   /** Reads the next batch if it is time for it, else waits for lines. */
   private void read() {
     if (!isConnected || isEncoding || isFetching || inFlight >= config.maxInFlight()) {
-      return; // an answer or a batch under way comes back to this
+      return; // a pending reply or batch calls this again
     }
     long now = env.monotonicNanos();
     meter.dropped.add(backlog.trim(now));
@@ -340,7 +342,7 @@ final class Shipper extends AbstractBehavior<Shipper.Command> {
     return this;
   }
 
-  /** Lines that come between two flushes: with no more than these a shipper has caught up. */
+  /** Returns the lines per flush interval; a backlog up to this size counts as caught up. */
   private double quiet() {
     return config.lines().perSecond() * config.flush().toNanos() / 1e9;
   }

@@ -163,7 +163,7 @@ public record ShipperConfig(
     return flushInterval == null ? preset.flushInterval() : flushInterval;
   }
 
-  /** Lines that wait at most; null if they wait in their file. */
+  /** Returns the buffer capacity in lines; null if lines wait in their file. */
   @Nullable Integer limit() {
     return buffer == null ? preset.buffer() : buffer;
   }

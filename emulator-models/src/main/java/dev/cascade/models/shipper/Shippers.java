@@ -31,15 +31,15 @@ public final class Shippers {
   }
 
   /**
-   * One shipper, for who starts processes on a host that has booted, as a kubelet does: {@code
-   * env.control().start(name, shipper)}.
+   * Returns one shipper, for callers that start processes on a host that has booted, as a kubelet
+   * does: {@code env.control().start(name, shipper)}.
    */
   public ProcessSpec<?> one(Boot boot) {
     return one(boot, null);
   }
 
   /**
-   * The same for a container, whose lines another process keeps.
+   * Returns one shipper for a container, whose lines another process keeps.
    *
    * @param daemon answers {@link ReadLines}; null if the shipper reads files. Shippers with a
    *     buffer collect by themselves

@@ -5,23 +5,23 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * Who has which buckets, as of one version: for each service, in the order of the registered names,
- * a {@link Share}. The buckets themselves are not in it, as their places follow from the names.
+ * One version of the bucket ownership: a {@link Share} per service, in registration order. Bucket
+ * positions are not stored, as they follow from the service names.
  *
- * @param version of all of it
- * @param shares of all services, as {@link Share#encoded}
+ * @param version version of the whole allocation
+ * @param shares each service's share, as {@link Share#encoded}
  */
 public record Allocation(long version, List<Integer> shares) {
   public Allocation {
     shares = List.copyOf(shares);
   }
 
-  /** Nobody has anything. */
+  /** Returns an allocation in which no service owns buckets. */
   static Allocation empty(int services) {
     return new Allocation(0, Collections.nCopies(services, Share.NONE.encoded()));
   }
 
-  /** Everybody has all that is theirs, and has long had it. */
+  /** Returns an allocation in which every service owns its buckets and has finished all stages. */
   static Allocation full(int services, int stages) {
     return new Allocation(
         services, Collections.nCopies(services, new Share(true, stages).encoded()));
@@ -32,7 +32,7 @@ public record Allocation(long version, List<Integer> shares) {
     return Share.decoded(shares.get(service));
   }
 
-  /** The same but for some services, as another version. */
+  /** Returns a copy with the changes applied and the given version. */
   Allocation with(List<Wire.Changed> changes, long newVersion) {
     List<Integer> changed = new ArrayList<>(shares);
     changes.forEach(change -> changed.set(change.service(), change.share()));

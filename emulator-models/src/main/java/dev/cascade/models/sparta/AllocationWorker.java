@@ -10,13 +10,13 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 
-/** A thread that works out new shares from what it was given at its start, which takes long. */
+/** A thread that slowly computes new shares from the allocation as of the job's start. */
 final class AllocationWorker extends AbstractBehavior<AllocationWorker.Job> {
   /**
-   * What to work out.
+   * A computation of new shares.
    *
-   * @param allocation that it starts from
-   * @param changes what comes of it
+   * @param allocation the base allocation
+   * @param changes the resulting shares
    */
   record Job(Allocation allocation, List<Wire.Changed> changes) {
     Job {

@@ -50,24 +50,24 @@ import org.jspecify.annotations.Nullable;
  * other.
  */
 final class Allocator extends AbstractBehavior<WireMessage> {
-  /** What other actors of this process ask; no such message crosses the network. */
+  /** Messages within this process; they never cross the network. */
   private sealed interface Local extends WireMessage {}
 
   /**
-   * A handler has a request.
+   * A client request passed on by a handler.
    *
-   * @param whenDone takes the answer
+   * @param whenDone callback for the answer
    */
   record Asked(Wire.FromClient request, Consumer<WireMessage> whenDone) implements Local {}
 
   /**
    * The version of this instance is older than what the client knows.
    *
-   * @param snapshot what there is
+   * @param snapshot this instance's current allocation
    */
   record Behind(Recovery recovery, Wire.Snapshot snapshot) implements Local {}
 
-  /** Other components take the place of those that run. */
+  /** Replaces the running commit policy or recovery; null keeps the current one. */
   record Replace(@Nullable CommitPolicy commit, @Nullable Recovery recovery) implements Local {}
 
   private record Done(int worker, AllocationWorker.Job job) implements Local {}
@@ -86,10 +86,10 @@ final class Allocator extends AbstractBehavior<WireMessage> {
   private static final String BUILD_FILE = "build";
   private static final String EPOCH_FILE = "epoch";
 
-  /** Versions of an epoch; the epoch stands before them. */
+  /** Number of low bits that count versions within an epoch; the high bits hold the epoch. */
   private static final int EPOCH_SHIFT = 32;
 
-  /** After which a proposal is given up, and made again: a guess. */
+  /** Time after which a proposal is abandoned and retried: a guess. */
   private static final Duration PROPOSAL_TIMEOUT = Duration.ofSeconds(5);
 
   private final Env<WireMessage> env;
@@ -106,7 +106,7 @@ final class Allocator extends AbstractBehavior<WireMessage> {
   private final AllocatorSessions sessions = new AllocatorSessions();
   private final Duty[] duties;
   private final TreeSet<Integer> pending = new TreeSet<>(); // services to be worked on
-  private final List<Asked> waiting = new ArrayList<>(); // a handler each
+  private final List<Asked> waiting = new ArrayList<>(); // each blocks a handler
   private final List<ActorRef<AllocationWorker.Job>> workers = new ArrayList<>();
   private final ArrayDeque<Integer> idle = new ArrayDeque<>();
 
@@ -217,7 +217,10 @@ final class Allocator extends AbstractBehavior<WireMessage> {
     return this;
   }
 
-  /** Tells a client all of the allocation, unless the client knows of a newer one. */
+  /**
+   * Sends a client the full allocation. If the client has a newer one, waits for replication or
+   * applies the recovery policy.
+   */
   private void tell(Asked asked, long known) {
     AllocatorSessions.Session session = sessions.heard(asked.request(), env.nowNanos());
     if (session == null) {
@@ -225,7 +228,7 @@ final class Allocator extends AbstractBehavior<WireMessage> {
     } else if (known <= allocation.version()) {
       asked.whenDone().accept(session.snapshot(allocation));
     } else if (build.commit().centralCommit()) {
-      waiting.add(asked); // it is on its way here
+      waiting.add(asked); // the newer version is still being replicated
     } else if (build.recovery() == Recovery.NONE) {
       asked.whenDone().accept(session.snapshot(allocation));
     } else {
@@ -277,7 +280,7 @@ final class Allocator extends AbstractBehavior<WireMessage> {
   private void startWork() {
     if (build.commit() == CommitPolicy.SINGLE_WRITER) {
       if (idle.size() == workers.size()) {
-        startWork(List.copyOf(pending)); // all that waits at once
+        startWork(List.copyOf(pending)); // all pending services in one job
       }
     } else {
       List.copyOf(pending).forEach(service -> startWork(List.of(service)));
@@ -300,7 +303,7 @@ final class Allocator extends AbstractBehavior<WireMessage> {
     }
   }
 
-  /** No more than there are services, each of which has at most one at work. */
+  /** Spawns a worker; there is at most one per service. */
   private int spawnWorker() {
     int number = workers.size();
     ActorRef<WireMessage> allocator = getContext().getSelf();
@@ -328,9 +331,9 @@ final class Allocator extends AbstractBehavior<WireMessage> {
   }
 
   /**
-   * Makes what was worked out the allocation.
+   * Commits computed changes if the policy allows it.
    *
-   * @return whether it was
+   * @return whether they were committed
    */
   private boolean commit(Allocation base, List<Wire.Changed> changes) {
     CommitPolicy policy = build.commit();
@@ -403,7 +406,7 @@ final class Allocator extends AbstractBehavior<WireMessage> {
     return this;
   }
 
-  // ---- copies
+  // ---- replication
 
   private void install(Allocation next, List<Integer> subjects, String by) {
     Allocation before = allocation;

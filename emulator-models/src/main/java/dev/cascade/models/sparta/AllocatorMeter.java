@@ -7,7 +7,7 @@ import dev.cascade.node.Metrics;
 import java.util.List;
 import java.util.Locale;
 
-/** What an allocator counts, and what it records. */
+/** Metrics and events of an allocator. */
 final class AllocatorMeter {
   static final List<MetricInfo> METRICS =
       List.of(
@@ -57,7 +57,7 @@ final class AllocatorMeter {
               List.of("cluster", "commit", "recovery"),
               "A deploy replaced the commit policy or the recovery of an instance."));
 
-  /** One more of what is going on already is counted, not recorded. */
+  /** Repeats within the quiet period are counted, not recorded as events. */
   private static final long QUIET_NANOS = 60_000_000_000L;
 
   private long recordedNanos = -QUIET_NANOS;
@@ -75,7 +75,7 @@ final class AllocatorMeter {
   private final Metrics.Counter opened;
   private final Metrics.Counter expired;
   private final Metrics.Counter pushed;
-  private long lookedNanos; // at the CPU account
+  private long lookedNanos; // time of the last CPU sample
   private long usedNanos;
 
   AllocatorMeter(Env<?> env, String cluster) {
@@ -146,7 +146,7 @@ final class AllocatorMeter {
     sessions.set(count);
   }
 
-  /** Looks at what the host has accounted since the last look. */
+  /** Samples the host's CPU utilization since the previous sample. */
   void utilization(int cores) {
     long now = env.nowNanos();
     long used = env.hostCpuNanos();

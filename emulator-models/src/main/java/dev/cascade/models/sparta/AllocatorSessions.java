@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The sessions of one instance. A client that gives one up without a word leaves it behind. */
+/** The sessions of one instance. A session abandoned without a close remains until it expires. */
 final class AllocatorSessions {
   /** A session. */
   static final class Session {
@@ -17,7 +17,7 @@ final class AllocatorSessions {
     final Address client;
     private final BitSet subscriptions = new BitSet();
     private long heardNanos;
-    private long told; // the version
+    private long told; // last version sent to the client
     private long changes;
 
     private Session(Wire.Open open, long nowNanos) {
@@ -28,13 +28,13 @@ final class AllocatorSessions {
       open.subscriptions().forEach(subscriptions::set);
     }
 
-    /** All of it. */
+    /** Returns a full snapshot and records its version as sent. */
     Wire.Snapshot snapshot(Allocation allocation) {
       told = allocation.version();
       return new Wire.Snapshot(number, changes, allocation);
     }
 
-    /** What the client wants to know of these changes; null if nothing. */
+    /** Returns the changes that the client subscribes to; null if there are none. */
     Wire.@Nullable Delta delta(Allocation allocation, Set<Integer> changed) {
       List<Wire.Changed> wanted = new ArrayList<>();
       for (int each : changed) {
@@ -65,7 +65,7 @@ final class AllocatorSessions {
     return open.size();
   }
 
-  /** A session for a client; the same again if it has asked twice. */
+  /** Opens a session, or returns the existing one for a repeated request. */
   Session open(Wire.Open request, long nowNanos) {
     return open.computeIfAbsent(
         new Key(request.service(), request.session()), key -> new Session(request, nowNanos));
@@ -75,7 +75,7 @@ final class AllocatorSessions {
     return open.get(new Key(request.service(), request.session()));
   }
 
-  /** The client lives; null if its session is over. */
+  /** Renews and returns a client's session; null if it has ended. */
   @Nullable Session heard(Wire.FromClient request, long nowNanos) {
     Session session = find(request);
     if (session != null) {
@@ -89,7 +89,7 @@ final class AllocatorSessions {
     return open.remove(new Key(request.service(), request.session()));
   }
 
-  /** Ends those whose clients were silent for so long. */
+  /** Removes and returns the sessions whose clients were silent for the TTL. */
   List<Session> expire(long nowNanos, long ttlNanos) {
     List<Session> expired =
         open.values().stream()
@@ -99,7 +99,7 @@ final class AllocatorSessions {
     return expired;
   }
 
-  /** All, in the order of their services. */
+  /** Returns all sessions, ordered by service. */
   List<Session> all() {
     return List.copyOf(open.values());
   }

@@ -1,20 +1,20 @@
 package dev.cascade.models.sparta;
 
-/** How what a worker has worked out becomes the allocation. */
+/** How a worker's result is committed to the allocation. */
 public enum CommitPolicy {
   /**
-   * Whoever commits last is right, at each instance: what was worked out from an older version
-   * takes the place of what has been committed meanwhile, and what a peer sends does so too.
+   * The last commit wins at each instance: a result computed from an older version overwrites newer
+   * commits, and so does an allocation from a peer.
    */
   LAST_WRITER_WINS,
   /**
-   * The first instance commits for all, and only what was worked out from its latest version; what
-   * was not is worked out again. Peers take only newer versions.
+   * Only the first instance commits, and only results computed from its latest version; stale
+   * results are recomputed. Peers accept only newer versions.
    */
   COMPARE_AND_SET,
   /**
-   * The first instance has the only worker, which does all services that wait for it at once.
-   * Versions begin with an epoch, which grows whenever it starts. Peers take only newer versions.
+   * The first instance has the only worker, which handles all pending services in one job. Versions
+   * begin with an epoch, which grows whenever it starts. Peers take only newer versions.
    */
   SINGLE_WRITER;
 
@@ -23,7 +23,7 @@ public enum CommitPolicy {
     return this != LAST_WRITER_WINS;
   }
 
-  /** Whether an allocation from a peer takes the place of what an instance holds. */
+  /** Whether an allocation from a peer replaces the local one. */
   boolean accepts(Allocation held, Allocation received) {
     return this == LAST_WRITER_WINS || received.version() > held.version();
   }
@@ -33,7 +33,7 @@ public enum CommitPolicy {
     return this != COMPARE_AND_SET || latest.version() == base;
   }
 
-  /** The version of what was worked out from a base. */
+  /** Returns the version of a commit computed from the given base. */
   long versionAfter(Allocation latest, long base) {
     return (this == LAST_WRITER_WINS ? base : latest.version()) + 1;
   }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * other parameters stay as they are.
  */
 final class DeployAction implements Action<SpartaConfig, DeployAction.Parameters> {
-  /** The step's own keys. */
+  /** Parameters of the action. */
   record Parameters(
       @JsonPropertyDescription(
               "New policy by which workers commit their results. If absent, the policy does not change.")

@@ -1,19 +1,19 @@
 package dev.cascade.models.sparta;
 
 /**
- * The work on one service, at the instance that does it. One worker at a time is at it: what is
- * noticed meanwhile is worked on when that one is done. The stages of a move follow each other.
+ * Allocation work for one service at its home instance. One worker runs at a time; changes noticed
+ * meanwhile wait until it finishes. The stages of a move run in sequence.
  */
 final class Duty {
   private long session = -1;
   private Wire.Presence presence = Wire.Presence.GONE;
   private long disconnectedNanos;
-  private boolean moved; // the session is another one than that last worked on
+  private boolean moved; // the session changed since work last started
   private boolean running;
   private boolean dirty;
   private long noticed;
 
-  /** The work on a service that has long been done; its client has its first session. */
+  /** Returns the state of a fully allocated service whose client is in its first session. */
   static Duty settled() {
     Duty duty = new Duty();
     duty.session = 0;
@@ -22,9 +22,9 @@ final class Duty {
   }
 
   /**
-   * Takes in what is known of the service's client.
+   * Records the session and presence of the service's client.
    *
-   * @return whether there is something to work on that was not known before
+   * @return whether this creates new work
    */
   boolean notice(long itsSession, Wire.Presence newPresence, long nowNanos) {
     boolean overtaken = itsSession < session;
@@ -41,7 +41,7 @@ final class Duty {
     return true;
   }
 
-  /** The session of a client that lost its connection for so long, which is now over; else -1. */
+  /** Returns the session if its client has been disconnected for the TTL; otherwise -1. */
   long over(long nowNanos, long ttlNanos) {
     return presence == Wire.Presence.DISCONNECTED && nowNanos - disconnectedNanos >= ttlNanos
         ? session
@@ -52,7 +52,7 @@ final class Duty {
     return dirty && !running;
   }
 
-  /** A worker starts, and works out this share. */
+  /** Marks the work as running and returns the share that it will produce. */
   Share start(Share base, int stages) {
     running = true;
     dirty = false;
@@ -83,12 +83,12 @@ final class Duty {
         && committed.stage() < stages;
   }
 
-  /** How often something was noticed; a stage that was planned before the last time is void. */
+  /** Returns the number of changes noticed; each invalidates stages scheduled before it. */
   long noticed() {
     return noticed;
   }
 
-  /** The next stage is to be worked out. */
+  /** Requests another computation, for the next stage or after a failed commit. */
   void again() {
     dirty = true;
   }

@@ -12,7 +12,7 @@ import dev.cascade.node.WorkerPool;
 import java.util.List;
 import org.apache.pekko.actor.typed.ActorRef;
 
-/** What the threads of one instance do that serve clients. */
+/** Handles client requests on an instance's threads. */
 final class Handlers implements WorkerPool.Service<WireRequest> {
   private static final List<WorkerPool.Kind> KINDS =
       List.of(

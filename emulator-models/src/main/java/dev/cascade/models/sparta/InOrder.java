@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.TreeMap;
 
 /**
- * Puts what came over a connection into the order in which it was sent, as TCP does: datagrams of
- * the network below may overtake each other.
+ * Restores the send order of a connection's items, as TCP does, because the network may reorder
+ * datagrams.
  *
- * @param <T> what comes
+ * @param <T> the item type
  */
 public final class InOrder<T> {
-  /** Of early ones; when there are more, what is missing was lost, and is given up. */
+  /** Limit of buffered out-of-order items; beyond it, missing items are skipped as lost. */
   private static final int EARLY_MAX = 64;
 
   private final TreeMap<Long, T> early = new TreeMap<>();
@@ -23,9 +23,9 @@ public final class InOrder<T> {
   }
 
   /**
-   * Takes in one item.
+   * Accepts one item.
    *
-   * @return those whose turn it is now, in order; none if earlier ones are missing
+   * @return the items now deliverable, in order; empty if earlier ones are missing
    */
   public List<T> take(long number, T item) {
     List<T> due = new ArrayList<>();

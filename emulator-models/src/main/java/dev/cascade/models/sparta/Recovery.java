@@ -4,25 +4,25 @@ import dev.cascade.node.Cost;
 import java.time.Duration;
 import java.util.Optional;
 
-/** What a handler does when a client knows of a newer version than its instance. */
+/** A handler's reaction when a client has a newer version than the instance. */
 public enum Recovery {
-  /** It says what it knows, and leaves it to the client. */
+  /** Replies with the older version and lets the client decide. */
   NONE,
-  /** It looks again, and again, until the version is as new; each time it writes a log line. */
+  /** Polls without pause until the instance catches up, logging a line each time. */
   TIGHT_LOOP,
-  /** It looks again after a second, a few times, and writes a log line each time. */
+  /** Retries a few times, one second apart, logging a line each time. */
   RETRY;
 
-  /** What the turns of a loop cost that are emulated as one, so that a run costs less. */
+  /** Number of loop iterations emulated as one step, to make runs cheaper. */
   static final int TURNS_AT_ONCE = 500;
 
-  /** CPU time of a turn: 5,000 a second on a core of its own; a guess. */
+  /** CPU time per iteration, or 5,000 iterations a second on a dedicated core: a guess. */
   private static final Duration TURN = Duration.ofNanos(200_000);
 
   private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
   private static final int RETRIES = 5;
 
-  /** What it costs to look again; empty if it is given up. */
+  /** Returns the cost of the next retry; empty if the handler gives up. */
   Optional<Cost> next(int turn) {
     return switch (this) {
       case NONE -> Optional.empty();
@@ -31,7 +31,7 @@ public enum Recovery {
     };
   }
 
-  /** Log lines of one look. */
+  /** Returns the number of log lines per emulated retry. */
   int lines() {
     return switch (this) {
       case NONE -> 0;

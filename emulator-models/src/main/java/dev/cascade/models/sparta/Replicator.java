@@ -8,16 +8,16 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The connections between an instance and its peers. What was committed is sent some time later, in
- * order, and is taken in in order.
+ * Connections from an instance to its peers. Commits are sent after a delay, and are sent and
+ * applied in order.
  */
 final class Replicator {
   private final SpartaConfig config;
   private final int self;
   private final RandomStream delay;
   private final long connection;
-  private final long[] dueNanos; // of the last one, by peer
-  private final long[] numbers; // of the next one, by peer
+  private final long[] dueNanos; // latest scheduled send time, by peer
+  private final long[] numbers; // next sequence number, by peer
   private final Map<Integer, Inbound> inbound = new TreeMap<>();
 
   private record Inbound(long connection, InOrder<Wire.Replicate> order) {}
@@ -31,19 +31,19 @@ final class Replicator {
     this.numbers = new long[peers];
   }
 
-  /** How long after now a peer is to be sent what has just been committed. */
+  /** Returns the delay before a new commit is sent to a peer. */
   Duration delay(int peer, long nowNanos) {
     long due = nowNanos + config.replicationDelay().sample(delay, config.unit()).toNanos();
     dueNanos[peer] = Math.max(due, dueNanos[peer]);
     return Duration.ofNanos(dueNanos[peer] - nowNanos);
   }
 
-  /** The message for a peer, when its time has come. */
+  /** Builds the next replication message for a peer, at send time. */
   Wire.Replicate message(int peer, Allocation allocation, List<Integer> subjects) {
     return new Wire.Replicate(self, connection, numbers[peer]++, allocation, subjects);
   }
 
-  /** Takes in what a peer sent; those whose turn it is, in order. */
+  /** Accepts a peer's message and returns the messages now deliverable, in order. */
   List<Wire.Replicate> take(Wire.Replicate received) {
     Inbound known = inbound.get(received.from());
     if (known == null || known.connection() < received.connection()) {

@@ -1,10 +1,10 @@
 package dev.cascade.models.sparta;
 
 /**
- * What one service has of the work that is its own.
+ * The allocation state of one service's buckets.
  *
  * @param owned whether its buckets have an owner; requests for buckets without one are dropped
- * @param stage how far the load that was moved has been shaped again, from 0 on
+ * @param stage number of rebalancing stages completed since a move, from 0
  */
 public record Share(boolean owned, int stage) {
   /** Buckets without an owner: a null allocation. */
@@ -16,12 +16,12 @@ public record Share(boolean owned, int stage) {
     }
   }
 
-  /** As a number, for the wire. */
+  /** Encodes the share as a number for the wire. */
   public int encoded() {
     return stage * 2 + (owned ? 1 : 0);
   }
 
-  /** From the wire. */
+  /** Decodes a share from its wire format. */
   public static Share decoded(int encoded) {
     return new Share((encoded & 1) == 1, encoded >> 1);
   }

@@ -5,10 +5,10 @@ import dev.cascade.random.RandomStream;
 import java.time.Duration;
 
 /**
- * A time between two bounds, each as likely, in units of the pace.
+ * A uniformly distributed duration, in multiples of the base time unit.
  *
- * @param min the least
- * @param max the greatest
+ * @param min lower bound
+ * @param max upper bound
  */
 public record Span(
     @JsonPropertyDescription("Minimum, in units.") double min,
@@ -21,7 +21,7 @@ public record Span(
     }
   }
 
-  /** Draws one. */
+  /** Samples a duration. */
   public Duration sample(RandomStream random, Duration unit) {
     return Duration.ofNanos(Math.round((min + (max - min) * random.nextDouble()) * unit.toNanos()));
   }

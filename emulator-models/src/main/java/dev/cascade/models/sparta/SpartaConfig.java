@@ -10,10 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A cluster of allocators. Nothing is published of its inside; the words are those of its
- * post-mortem.
- */
+/** A cluster of allocators. Sparta's internals are unpublished; terms follow its post-mortem. */
 public record SpartaConfig(
     @JsonPropertyDescription(
             "Entries to whose replicas the cluster allocates work. It knows all of them from the start.")
@@ -122,7 +119,7 @@ public record SpartaConfig(
     }
   }
 
-  /** The defaults, at a pace. */
+  /** Returns the defaults with the given base time unit. */
   public static SpartaConfig of(Duration unit, CommitPolicy commit, String... services) {
     return new SpartaConfig(
         List.of(services),
@@ -145,7 +142,7 @@ public record SpartaConfig(
         16);
   }
 
-  /** The time that this many units are. */
+  /** Converts a number of base time units to a duration. */
   Duration units(double count) {
     return Duration.ofNanos(Math.round(count * unit.toNanos()));
   }

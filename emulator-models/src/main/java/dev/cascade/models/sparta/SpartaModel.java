@@ -23,7 +23,7 @@ public final class SpartaModel implements Model<SpartaConfig> {
   /** The process at which each instance serves its clients. */
   public static final String PROCESS = "sparta";
 
-  /** What its handlers share. */
+  /** Path of the allocator actor that an instance's handlers share. */
   static final String ALLOCATOR = PROCESS + "/queue/allocator";
 
   private static final String TEMPLATE = "sparta";

@@ -6,7 +6,7 @@ import dev.cascade.node.WireMessage;
 import dev.cascade.node.WireRequest;
 import java.util.List;
 
-/** What clients and instances say to each other. Services are numbered as they are registered. */
+/** Messages of clients and instances. Services are numbered in registration order. */
 public final class Wire {
   /** Headers of a request or an answer: a guess. */
   private static final int HEADER_BYTES = 100;
@@ -16,7 +16,7 @@ public final class Wire {
 
   private Wire() {}
 
-  /** What a client asks of an instance. */
+  /** A client's request to an instance. */
   public sealed interface FromClient extends WireRequest {
     /** The client's service. */
     int service();
@@ -28,9 +28,9 @@ public final class Wire {
   /**
    * Opens a session.
    *
-   * @param client whom changes are sent to
+   * @param client address that receives changes
    * @param known the version that the client holds; 0 if it holds nothing
-   * @param subscriptions the services whose shares it wants to know of
+   * @param subscriptions the services whose shares it follows
    */
   public record Open(
       int service,
@@ -50,7 +50,7 @@ public final class Wire {
     }
   }
 
-  /** Says that the client lives. */
+  /** Keeps a session alive. */
   public record Ping(int service, long session, ReplyTo replyTo) implements FromClient {}
 
   /**
@@ -70,7 +70,7 @@ public final class Wire {
       implements FromClient {}
 
   /**
-   * All of the allocation.
+   * The full allocation.
    *
    * @param next the number of the first change that follows
    */
@@ -81,17 +81,17 @@ public final class Wire {
     }
   }
 
-  /** The session goes on. */
+  /** Acknowledges a ping or a close. */
   public record Pong(long session) implements WireMessage {}
 
-  /** There is no such session, or no more. */
+  /** The session is unknown or has ended. */
   public record NoSession(long session) implements WireMessage {}
 
   /**
    * Shares that changed, for one session.
    *
-   * @param number of the change in the session, as a connection keeps its order
-   * @param base the version that the session was told before
+   * @param number sequence number within the session, for in-order delivery
+   * @param base the version previously sent to the session
    * @param version the version now
    */
   public record Delta(long session, long number, long base, long version, List<Changed> changes)
@@ -109,17 +109,17 @@ public final class Wire {
   /** The share of a service, {@link Share#encoded}. */
   public record Changed(int service, int share) {}
 
-  /** What instances say to each other. */
+  /** A message between instances. */
   sealed interface BetweenInstances extends WireMessage {}
 
   /**
-   * A service has come or gone; for the instance that does the work on this service.
+   * Reports a change in a service's presence to its home instance.
    *
-   * @param session which session of it
+   * @param session number of the affected session
    */
   record Noticed(int service, long session, Presence presence) implements BetweenInstances {}
 
-  /** What is known of a service's client. */
+  /** Connection state of a service's client. */
   enum Presence {
     /** It has a session. */
     CONNECTED,
@@ -130,12 +130,12 @@ public final class Wire {
   }
 
   /**
-   * What an instance holds now, for its peers.
+   * Replicates an instance's allocation to a peer.
    *
-   * @param from the place of the instance
-   * @param connection to this peer, by the time when it was made
-   * @param number in this connection, from 0
-   * @param subjects the services that were worked on
+   * @param from index of the sender
+   * @param connection identifies the connection by its creation time
+   * @param number sequence number within the connection, from 0
+   * @param subjects the services whose shares were recomputed
    */
   record Replicate(
       int from, long connection, long number, Allocation allocation, List<Integer> subjects)
@@ -156,7 +156,7 @@ public final class Wire {
   /**
    * Asks the first instance to commit.
    *
-   * @param base what the share was worked out from
+   * @param base version from which the changes were computed
    */
   record Propose(long base, List<Changed> changes, ReplyTo replyTo) implements WireRequest {
     Propose {
@@ -165,10 +165,10 @@ public final class Wire {
   }
 
   /**
-   * What became of a proposal.
+   * The result of a proposal.
    *
    * @param committed false if the base was not the latest
-   * @param allocation the latest
+   * @param allocation the latest allocation
    */
   record Decided(boolean committed, Allocation allocation) implements WireMessage {
     @Override

@@ -5,10 +5,10 @@ import dev.cascade.random.RandomStream;
 import java.time.Duration;
 
 /**
- * A lognormal time, in units of the pace.
+ * A lognormal duration, in multiples of the base time unit.
  *
  * @param mean its mean
- * @param sigma the deviation of its logarithm
+ * @param sigma the standard deviation of its logarithm
  */
 public record WorkTime(
     @JsonPropertyDescription("Mean, in units.") double mean,
@@ -23,7 +23,7 @@ public record WorkTime(
     }
   }
 
-  /** Draws one. */
+  /** Samples a duration. */
   Duration sample(RandomStream random, Duration unit) {
     double exponent = sigma * random.nextGaussian() - sigma * sigma / 2;
     return Duration.ofNanos(Math.round(mean * StrictMath.exp(exponent) * unit.toNanos()));

@@ -5,15 +5,15 @@ import dev.cascade.models.sparta.Share;
 import dev.cascade.models.sparta.Wire;
 import java.util.Arrays;
 
-/** What one service knows of the allocation. It is shared by all threads of the service. */
+/** A service's local copy of the allocation, shared by all its threads. */
 final class AllocationView {
-  /** How a change fits what is known. */
+  /** The result of applying an update. */
   enum Fit {
-    /** It was taken in. */
+    /** The update was applied. */
     APPLIED,
-    /** It follows on something that is not known. */
+    /** The update's base differs from the local version. */
     GAP,
-    /** It is of an older version than what is known. */
+    /** The update is older than the local version. */
     OLDER
   }
 
@@ -28,7 +28,7 @@ final class AllocationView {
     this.shares = new int[services];
   }
 
-  /** Who is told of every change; nobody is at first. */
+  /** Sets the listener for all changes; there is none by default. */
   void whenChanged(Runnable listener) {
     whenChanged = listener;
   }
@@ -80,7 +80,7 @@ final class AllocationView {
     return Fit.APPLIED;
   }
 
-  /** Forgets all: the service leaves the ring. */
+  /** Clears the view when the service leaves the ring. */
   void drop() {
     version = 0;
     inRing = false;

@@ -14,17 +14,17 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
- * The calls that a service makes whatever users do. Those that find an owner are not emulated any
- * further; each that finds none is logged, with its stack trace.
+ * The calls that a service makes independently of user requests. Those that find an owner are not
+ * emulated any further; each that finds none is logged, with its stack trace.
  */
 final class BackgroundCalls extends AbstractBehavior<BackgroundCalls.Command> {
-  /** Calls are looked at together, once in this time, so that a run costs less. */
+  /** Calls are batched over this period to make runs cheaper. */
   private static final Duration PERIOD = Duration.ofSeconds(1);
 
   enum Command {
-    /** What the service knows has changed. */
+    /** The service's view of the allocation changed. */
     CHANGED,
-    /** Calls are made. */
+    /** Timer for the next batch of calls. */
     DUE
   }
 
@@ -75,7 +75,7 @@ final class BackgroundCalls extends AbstractBehavior<BackgroundCalls.Command> {
     return callees.stream().filter(callee -> !view.owned(callee)).count();
   }
 
-  /** Nothing needs to be looked at as long as everybody is there: most of the time. */
+  /** Runs the timer only while a callee has no owner, which is rare. */
   private Behavior<Command> onChanged() {
     if (withoutOwner() == 0) {
       timers.cancel(Command.DUE);

@@ -1,9 +1,9 @@
 package dev.cascade.models.spartan;
 
-/** What a client does when its instance holds an older version than the client. */
+/** A client's reaction when its instance holds an older version than the client. */
 public enum OnOlder {
-  /** It leaves the ring, forgets all, and joins again. */
+  /** Leaves the ring, clears its view, and rejoins. */
   EVICT,
-  /** It goes on with what it knows, and asks again later. */
+  /** Keeps its view and resyncs later. */
   KEEP
 }

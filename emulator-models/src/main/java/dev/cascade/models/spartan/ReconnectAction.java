@@ -11,9 +11,9 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Sessions end, and their clients open others: nothing else happens to them. */
+/** Operator action that only ends sessions, so that their clients open new ones. */
 final class ReconnectAction implements Action<SpartanConfig, ReconnectAction.Parameters> {
-  /** The step's own keys. */
+  /** Parameters of the action. */
   record Parameters(
       @JsonPropertyDescription(
               "Host names of the services that lose their sessions. If absent, all services of the target do.")

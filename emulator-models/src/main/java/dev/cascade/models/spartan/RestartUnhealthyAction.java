@@ -11,7 +11,7 @@ import java.time.Duration;
 /** Operators restart those services whose health checks fail, one after the other. */
 final class RestartUnhealthyAction
     implements Action<SpartanConfig, RestartUnhealthyAction.Parameters> {
-  /** The step's own keys. */
+  /** Parameters of the action. */
   record Parameters(
       @JsonPropertyDescription("Number of services that are checked together.")
           @JsonProperty(defaultValue = "1")

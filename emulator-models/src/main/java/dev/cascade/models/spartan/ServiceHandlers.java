@@ -16,11 +16,11 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the threads of a service do: they answer what they have the buckets for, or pass it on to
- * the service that has them. What nobody has is dropped.
+ * Handles requests on a service's threads: serves them if the service owns its buckets, or forwards
+ * them to the owner. Requests without an owner are dropped.
  */
 final class ServiceHandlers implements WorkerPool.Service<HttpRequest> {
-  /** What health checks ask for. */
+  /** Path of health checks. */
   static final String HEALTH = "/health";
 
   private static final List<WorkerPool.Kind> KINDS =
@@ -34,11 +34,11 @@ final class ServiceHandlers implements WorkerPool.Service<HttpRequest> {
   private final Function<String, Metrics.Counter> dropped;
 
   /**
-   * Where requests are passed on to.
+   * Targets of forwarded requests.
    *
-   * @param ring of those instances
-   * @param first the number of the first of them among all services
-   * @param addresses at which they serve, in the ring's order
+   * @param ring hash ring of the targets
+   * @param first index of the first target among all services
+   * @param addresses target addresses, in the ring's instance order
    */
   record Routes(Ring ring, int first, List<Address> addresses) {
     Routes {
@@ -69,10 +69,10 @@ final class ServiceHandlers implements WorkerPool.Service<HttpRequest> {
   }
 
   /**
-   * A service as a process.
+   * Returns a service process.
    *
-   * @param setup makes what its client is told; called again after a crash
-   * @param callees whom it calls, whatever users do
+   * @param setup creates the client's setup; called again after a crash
+   * @param callees targets of background calls
    */
   static ProcessSpec<HttpRequest> spec(
       String entry,

@@ -20,14 +20,14 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The client in one service. It takes in only what is no older than what it knows; if it cannot
- * tell that it is right, it leaves the ring, forgets all, and joins again.
+ * The Sparta client of one service. It applies only updates at least as new as its view. If it
+ * cannot trust its view, it leaves the ring, clears the view, and rejoins.
  */
 final class Spartan extends AbstractBehavior<WireMessage> {
   /** An operator cuts a client's connection; it finds itself another instance. */
   record Reconnect(@Nullable String from, @Nullable String to) implements WireMessage {}
 
-  /** What the client tells itself; no such message crosses the network. */
+  /** The client's internal messages; they never cross the network. */
   private sealed interface Local extends WireMessage {}
 
   private record OpenAnswered(long session, Outcome outcome) implements Local {}
@@ -44,13 +44,13 @@ final class Spartan extends AbstractBehavior<WireMessage> {
     RESYNC
   }
 
-  /** Where the client stands. */
+  /** Session state of the client. */
   private enum State {
     /** It has no session, and will try to open one. */
     WAITING,
-    /** It has asked for one. */
+    /** A session has been requested. */
     OPENING,
-    /** It has one. */
+    /** A session is open. */
     CONNECTED
   }
 
@@ -69,7 +69,7 @@ final class Spartan extends AbstractBehavior<WireMessage> {
   private State state = State.WAITING;
   private long session = -1;
   private int instance;
-  private long heardNanos; // from a session's instance, at last
+  private long heardNanos; // last contact with a session's instance
   private InOrder<Wire.Delta> changes = new InOrder<>(0);
   private boolean resyncing;
   private int evictionsInRow;
@@ -90,7 +90,7 @@ final class Spartan extends AbstractBehavior<WireMessage> {
     this.delay = env.random("delay");
     this.choice = env.random("instance");
     this.heardNanos = env.nowNanos();
-    // Sessions of one name must differ over its restarts; the first hour's are in turn.
+    // Session numbers must differ across restarts. Initial instances are assigned round-robin.
     this.session = env.nowNanos() - 1;
     this.instance = service % instances.size();
     timers.startTimerWithFixedDelay(Due.PING, config.pingInterval());
@@ -98,12 +98,12 @@ final class Spartan extends AbstractBehavior<WireMessage> {
   }
 
   /**
-   * What a client is told when it starts.
+   * Startup parameters of a client.
    *
-   * @param instances of the cluster
-   * @param service its number
-   * @param subscriptions the services that it wants to know of
-   * @param view where it keeps what it knows
+   * @param instances addresses of the cluster's instances
+   * @param service index of the client's service
+   * @param subscriptions services whose shares it follows
+   * @param view its local copy of the allocation
    */
   record Setup(
       List<Address> instances,
@@ -173,7 +173,7 @@ final class Spartan extends AbstractBehavior<WireMessage> {
   private void lose() {
     state = State.WAITING;
     if (view.inRing() && silentNanos() >= config.sessionTimeout().toNanos()) {
-      drop("silence"); // as good as over: somebody else may have been told so
+      drop("silence"); // others may already consider the session expired
     }
     connectAfter(config.reconnect().sample(delay, config.unit()));
   }
@@ -266,7 +266,7 @@ final class Spartan extends AbstractBehavior<WireMessage> {
         outcome -> new Closed());
   }
 
-  // ---- what the client knows
+  // ---- allocation updates
 
   private Behavior<WireMessage> onDelta(Wire.Delta delta) {
     if (state == State.CONNECTED && delta.session() == session) {
@@ -344,7 +344,10 @@ final class Spartan extends AbstractBehavior<WireMessage> {
     connectAfter(rejoinTime());
   }
 
-  /** Doubles while the client leaves the ring again before it has stayed in it for as long. */
+  /**
+   * Returns the rejoin delay. With rejoinMax set, it doubles on each eviction within twice that
+   * time of the previous one.
+   */
   private Duration rejoinTime() {
     Duration time = config.rejoin().sample(delay, config.unit());
     if (config.rejoinMax() == null) {

@@ -111,7 +111,7 @@ public record SpartanConfig(
         @JsonProperty(defaultValue = "2")
         @JsonPropertyDescription("Number of CPU cores of each host.")
         int cores) {
-  /** Lines of one error; what is longer is a mistake. */
+  /** Sanity limit of log lines per error or request. */
   private static final int LINES_MAX = 10_000;
 
   public SpartanConfig {
@@ -150,7 +150,7 @@ public record SpartanConfig(
     }
   }
 
-  /** The defaults, at a pace, for services that call so many others. */
+  /** Returns the defaults with the given base time unit and number of callees per service. */
   public static SpartanConfig of(
       Duration unit, OnOlder onOlder, int calls, String sparta, String... services) {
     return new SpartanConfig(

@@ -6,7 +6,7 @@ import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Metrics;
 import java.util.List;
 
-/** What a client counts, and what it records. */
+/** Metrics and events of a client. */
 final class SpartanMeter {
   static final List<MetricInfo> METRICS =
       List.of(
@@ -49,7 +49,7 @@ final class SpartanMeter {
               List.of("service", "reason"),
               "A service left the ring, for the first time in at least a minute."));
 
-  /** One more of what is going on already is counted, not recorded. */
+  /** Repeats within the quiet period are counted, not recorded as events. */
   private static final long QUIET_NANOS = 60_000_000_000L;
 
   private long olderNanos = -QUIET_NANOS;
@@ -91,7 +91,7 @@ final class SpartanMeter {
     return env.metrics().counter("spartan_sessions_lost_total", "service", entry, "reason", reason);
   }
 
-  /** Of a service that was killed, and can say nothing itself. */
+  /** Zeroes the ring and allocation gauges on behalf of a killed service. */
   static void stopped(Env<?> env) {
     String entry = env.host().entry();
     env.metrics().gauge("spartan_in_ring", "service", entry).set(0);

@@ -32,10 +32,10 @@ public final class SpartanModel implements Model<SpartanConfig> {
   /** The process at which each service serves. */
   public static final String PROCESS = "service";
 
-  /** The client in it. */
+  /** Path of the Sparta client actor within the service. */
   static final String CLIENT = PROCESS + "/queue/spartan";
 
-  /** Stops and starts it. */
+  /** Name of the process that stops and starts the service. */
   static final String SUPERVISOR = "supervisor";
 
   private static final String TEMPLATE = "spartan";
@@ -59,7 +59,7 @@ public final class SpartanModel implements Model<SpartanConfig> {
   public void place(Placement<SpartanConfig> placement) {
     SpartanConfig config = placement.config();
     String entry = placement.entry();
-    Map<List<String>, Ring> rings = new LinkedHashMap<>(); // one of each topology, whoever holds it
+    Map<List<String>, Ring> rings = new LinkedHashMap<>(); // one shared ring per topology
     placement.template(
         TEMPLATE, HostSpec.cores(config.cores()), boot -> boot(boot, entry, config, rings));
     placement.serves(TEMPLATE, PROCESS);
@@ -112,7 +112,7 @@ public final class SpartanModel implements Model<SpartanConfig> {
     return new ServiceHandlers.Routes(ring, all.indexOf(names.get(0)), targets);
   }
 
-  /** Whom a service calls: others, chosen by the hash of both names. */
+  /** Selects the peers that a service calls, by the hash of both names. */
   private static List<Integer> callees(
       List<String> all, List<Address> peers, String self, int count) {
     long name = Hash64.of(self);

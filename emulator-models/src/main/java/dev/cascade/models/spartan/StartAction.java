@@ -10,7 +10,7 @@ import java.time.Duration;
 
 /** Operators start services that were stopped, one after the other. */
 final class StartAction implements Action<SpartanConfig, StartAction.Parameters> {
-  /** The step's own keys. */
+  /** Parameters of the action. */
   record Parameters(
       @JsonPropertyDescription("Number of services that are started together.")
           @JsonProperty(defaultValue = "1")

@@ -8,7 +8,7 @@ import java.time.Duration;
 
 /** Operators stop services. */
 final class StopAction implements Action<SpartanConfig, StopAction.Parameters> {
-  /** No keys of its own. */
+  /** The action has no parameters. */
   record Parameters() {}
 
   @Override

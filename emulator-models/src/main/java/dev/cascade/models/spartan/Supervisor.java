@@ -27,7 +27,7 @@ final class Supervisor extends AbstractBehavior<WireMessage> {
 
   private record Checked(Outcome outcome) implements WireMessage {}
 
-  /** After which a check has failed. */
+  /** Timeout of a health check. */
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   private final Env<WireMessage> env;

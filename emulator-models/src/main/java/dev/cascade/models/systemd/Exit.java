@@ -3,10 +3,10 @@ package dev.cascade.models.systemd;
 /**
  * How a process ended.
  *
- * @param code its exit status; 128 and the number of the signal if a signal ended it, as shells say
+ * @param code its exit status; 128 plus the signal number if a signal ended it, as in shells
  */
 public record Exit(int code) {
-  /** It was done. */
+  /** A successful exit. */
   public static final Exit SUCCESS = new Exit(0);
 
   /** SIGPIPE: it wrote into a broken pipe, and does not handle that. */
@@ -19,7 +19,7 @@ public record Exit(int code) {
   public static final Exit KILL = new Exit(128 + 9);
 
   /**
-   * Whether systemd takes it for an orderly end: success, or one of the signals HUP, INT, TERM and
+   * Whether systemd considers the exit clean: success, or one of the signals HUP, INT, TERM and
    * PIPE (systemd.service(5), SuccessExitStatus=).
    */
   public boolean isClean() {

@@ -10,7 +10,7 @@ public enum FatalWrite {
   /** Go 1.6 and later. */
   FIRST;
 
-  /** How a unit file says it. */
+  /** Returns the equivalent unit file setting. */
   public UnitFile.Language language() {
     return this == TENTH ? UnitFile.Language.GO_BEFORE_1_6 : UnitFile.Language.GO_SINCE_1_6;
   }

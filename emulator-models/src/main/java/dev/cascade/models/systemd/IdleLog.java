@@ -11,9 +11,9 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
-/** The thread of a program that logs now and then, though nobody asks anything of it. */
+/** A thread that logs periodically even while its program is idle. */
 public final class IdleLog extends AbstractBehavior<IdleLog.Due> {
-  /** How much shorter or longer a pause may be than the mean: a guess, as of timers with jitter. */
+  /** Maximum relative deviation of a pause from the mean: a guess at timer jitter. */
   private static final double SPREAD = 0.2;
 
   /** It is time for a line. */
@@ -35,7 +35,7 @@ public final class IdleLog extends AbstractBehavior<IdleLog.Due> {
     schedule();
   }
 
-  /** A thread that logs every so often in the mean. */
+  /** Returns a thread that logs at the given mean interval. */
   public static ProcessSpec<Due> spec(Duration mean, Consumer<String> log) {
     return ProcessSpec.of(
         env -> Behaviors.withTimers(timers -> new IdleLog(env, timers, mean, log)));

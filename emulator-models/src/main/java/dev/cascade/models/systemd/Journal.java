@@ -19,7 +19,7 @@ public final class Journal {
     }
   }
 
-  /** By process: as many as there are names of processes. */
+  /** Connections by process name, so bounded by the number of names. */
   private final TreeMap<String, Connection> connections = new TreeMap<>();
 
   private final Streams streams;
@@ -33,20 +33,20 @@ public final class Journal {
   /**
    * The journal of a machine.
    *
-   * @param streams after which ends of journald they go on
+   * @param streams policy for which journald exits the streams survive
    */
   public Journal(Streams streams) {
     this.streams = streams;
   }
 
-  /** Connects a process that is started now; the one of that name before it has ended. */
+  /** Connects a new process, replacing the connection of its predecessor of the same name. */
   Connection connect(String process) {
     Connection connection = new Connection();
     connections.put(process, connection);
     return connection;
   }
 
-  /** Says why journald will end next; without a word it is a crash. */
+  /** Sets the reason for journald's next exit; the default is a crash. */
   void ending(Streams.End why) {
     end = why;
   }

@@ -16,9 +16,12 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
-/** Takes lines, and has CPU burnt by journals that it stumbles over, until both are gone. */
+/**
+ * Receives log lines. If old journals exist at startup, it wastes CPU until they are deleted and it
+ * is restarted.
+ */
 public final class Journald extends AbstractBehavior<WireMessage> {
-  /** Its unit and its process. */
+  /** Name of journald's unit and process. */
   public static final String PROCESS = "systemd-journald";
 
   /** The file whose presence says that there are old journals. */
@@ -31,7 +34,7 @@ public final class Journald extends AbstractBehavior<WireMessage> {
               "journald_cpu_cores",
               "CPU cores that journald uses while it has old journals open."));
 
-  /** Between two looks at its journals. */
+  /** Interval between scans of old journals. */
   private static final Duration ROUND = Duration.ofSeconds(1);
 
   private enum LookDue implements WireMessage {

@@ -7,7 +7,7 @@ import dev.cascade.node.Guess;
 import dev.cascade.node.Ratio;
 import java.time.Duration;
 
-/** journald. */
+/** Settings of journald. */
 public record JournaldConfig(
     @Guess("a system call and an append")
         @JsonProperty(defaultValue = "25us")

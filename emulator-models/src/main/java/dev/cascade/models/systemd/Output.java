@@ -1,6 +1,6 @@
 package dev.cascade.models.systemd;
 
-/** Where a process's standard output goes, and what becomes of the process if that is gone. */
+/** A process's standard output, and the effect of a broken pipe on the process. */
 final class Output {
   /**
    * Writes into a broken pipe after which the runtime of Go before 1.6 raises SIGPIPE
@@ -9,8 +9,8 @@ final class Output {
   static final int GO_TOLERATES = 10;
 
   /**
-   * Since Go 1.6 the first does it, unless the program has called signal.Notify or signal.Ignore
-   * for SIGPIPE (os/signal, "SIGPIPE").
+   * Since Go 1.6 the first such write raises SIGPIPE, unless the program has called signal.Notify
+   * or signal.Ignore for SIGPIPE (os/signal, "SIGPIPE").
    */
   static final int GO_1_6_TOLERATES = 1;
 
@@ -23,11 +23,11 @@ final class Output {
     this.language = language;
   }
 
-  /** What becomes of a line. */
+  /** The result of writing a line. */
   enum Fate {
     WRITTEN,
     LOST,
-    /** It is lost, and the process with it. */
+    /** The line is lost and SIGPIPE kills the process. */
     KILLS
   }
 

@@ -1,15 +1,15 @@
 package dev.cascade.models.systemd;
 
-/** After which ends a unit is started again: systemd's Restart=. */
+/** A unit's restart policy: systemd's Restart=. */
 public enum Restart {
-  /** After none. */
+  /** Never restarts. */
   NO,
-  /** After one that is not clean; SIGPIPE is clean. */
+  /** Restarts after an unclean exit; SIGPIPE counts as clean. */
   ON_FAILURE,
-  /** After any that nobody asked for. */
+  /** Restarts after any exit except a requested stop. */
   ALWAYS;
 
-  /** Whether it is started again. */
+  /** Whether the unit restarts after this exit. */
   boolean after(Exit exit) {
     return this == ALWAYS || (this == ON_FAILURE && !exit.isClean());
   }

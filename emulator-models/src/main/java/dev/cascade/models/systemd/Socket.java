@@ -12,8 +12,8 @@ import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 
 /**
- * A listening socket that systemd holds: what comes goes on to the unit's process, or waits in the
- * backlog while that is started for it.
+ * A listening socket held by systemd. Connections are forwarded to the unit's process, or wait in
+ * the backlog while it starts.
  */
 final class Socket extends AbstractBehavior<WireMessage> {
   /** Connections that wait: SOMAXCONN, systemd's Backlog=. */

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.node.Durations;
 import java.time.Duration;
 
-/** How often a unit may be started; by whom, does not matter. */
+/** Rate limit of a unit's starts, both manual and automatic. */
 public record StartLimit(
     @JsonProperty(defaultValue = "5")
         @JsonPropertyDescription(
@@ -15,7 +15,7 @@ public record StartLimit(
         @JsonPropertyDescription(
             "Interval in which systemd counts the starts. The default is systemd's DefaultStartLimitInterval.")
         Duration interval) {
-  /** systemd's own. */
+  /** systemd's default limit. */
   public static final StartLimit DEFAULT = new StartLimit(5, Duration.ofSeconds(10));
 
   public StartLimit {

@@ -30,7 +30,7 @@ final class Starts {
     return true;
   }
 
-  /** reset-failed. */
+  /** Clears the start count, as {@code systemctl reset-failed} does. */
   void forget() {
     count = 0;
   }

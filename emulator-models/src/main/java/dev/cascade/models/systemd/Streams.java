@@ -1,8 +1,8 @@
 package dev.cascade.models.systemd;
 
 /**
- * After which ends of journald the standard outputs that it reads go on. The service manager can
- * hold them for the next journald, in the file descriptor store of its unit.
+ * Policy for which journald exits the standard output streams survive. The service manager can hold
+ * them for the next journald, in the file descriptor store of its unit.
  */
 public enum Streams {
   /**
@@ -11,8 +11,8 @@ public enum Streams {
    */
   LOST_ON_RESTART,
   /**
-   * After {@code systemctl restart}; a stop and a start, or a crash, lose them: systemd 219 to 232
-   * (systemd issue 4408). CoreOS had 225 and 229 in 2016.
+   * Streams survive {@code systemctl restart}; a stop and a start, or a crash, lose them: systemd
+   * 219 to 232 (systemd issue 4408). CoreOS had 225 and 229 in 2016.
    */
   KEPT_ON_RESTART,
   /** A crash keeps them as well, a stop and a start does not: systemd 233 and later. */
@@ -20,15 +20,15 @@ public enum Streams {
 
   /** Why journald ends. */
   enum End {
-    /** It is to stop; whoever starts it again does so with another command. */
+    /** A stop command; starting again takes a separate command. */
     STOP,
-    /** It is started again by the same command. */
+    /** A restart command. */
     RESTART,
-    /** Nobody asked for it. */
+    /** An unrequested exit. */
     CRASH
   }
 
-  /** Whether they go on after such an end. */
+  /** Whether the streams survive this kind of exit. */
   boolean survive(End end) {
     return switch (this) {
       case LOST_ON_RESTART -> false;

@@ -3,11 +3,11 @@ package dev.cascade.models.systemd;
 import dev.cascade.models.machine.UnitCall;
 import dev.cascade.node.ReplyTo;
 
-/** What people ask of systemd beside what programs do. */
+/** Additional systemd requests that operators use. */
 public sealed interface Systemctl extends UnitCall {
-  /** Stop it, and start it when it has stopped. */
+  /** Stops a unit, then starts it again. */
   record RestartUnit(String unit, ReplyTo replyTo) implements Systemctl {}
 
-  /** Forget that it has failed, and how often it was started. */
+  /** Clears a unit's failed state and start count. */
   record ResetFailed(String unit, ReplyTo replyTo) implements Systemctl {}
 }

@@ -43,7 +43,7 @@ public final class Systemd extends AbstractBehavior<WireMessage> {
   /** systemd's DefaultTimeoutStopSec; then it sends SIGKILL. */
   static final Duration STOP_TIMEOUT = Duration.ofSeconds(90);
 
-  /** Between two looks for processes that a fault has ended; others tell it at once. */
+  /** Polling interval for processes killed by a fault; other exits are reported at once. */
   private static final Duration LOOK = Duration.ofSeconds(1);
 
   private final Env<WireMessage> env;
@@ -78,9 +78,9 @@ public final class Systemd extends AbstractBehavior<WireMessage> {
   /**
    * An init system as the process {@link UnitCall#PROCESS}.
    *
-   * @param journal that of the machine
-   * @param files all units that the machine has files of
-   * @param enabled those that are started as it boots, in this order
+   * @param journal the machine's journal
+   * @param files all unit files of the machine
+   * @param enabled units started at boot, in this order
    */
   public static ProcessSpec<WireMessage> spec(
       Journal journal, List<UnitFile> files, List<String> enabled) {
@@ -109,7 +109,7 @@ public final class Systemd extends AbstractBehavior<WireMessage> {
     return unit;
   }
 
-  // ---- what it is asked
+  // ---- requests
 
   private Behavior<WireMessage> onUnitCall(UnitCall call) {
     if (call instanceof UnitCall.ListUnits) {
@@ -140,8 +140,8 @@ public final class Systemd extends AbstractBehavior<WireMessage> {
   }
 
   /**
-   * What requires it and runs is restarted with it (systemd.unit(5), Requires=), whether somebody
-   * asked for that or its own Restart= (core/service.c, service_enter_restart).
+   * Restarts a unit and its running dependents (systemd.unit(5), Requires=), whether on request or
+   * through its own Restart= (core/service.c, service_enter_restart).
    */
   private void restart(Unit unit) {
     List<Unit> withIt = new ArrayList<>();
@@ -156,7 +156,7 @@ public final class Systemd extends AbstractBehavior<WireMessage> {
     withIt.forEach(this::start);
   }
 
-  /** All that run and need a unit, directly or through others. */
+  /** Collects the running units that depend on a unit, directly or transitively. */
   private void addThoseAbove(Unit unit, List<Unit> found) {
     for (Unit other : dependents(unit)) {
       if (other.isUp() && !other.waits && !found.contains(other)) {
@@ -170,7 +170,7 @@ public final class Systemd extends AbstractBehavior<WireMessage> {
     Unit unit = unit(activate.unit());
     unit.awaited = true;
     if (unit.is(UnitState.ACTIVE) && !env.control().isRunning(unit.file.process())) {
-      ended(unit, Exit.KILL); // else its end would have been told before whoever noticed it came
+      ended(unit, Exit.KILL); // any other exit would have been reported before this message
     } else if (unit.is(UnitState.ACTIVE)) {
       activated(unit, true);
     } else if (unit.is(UnitState.FAILED)) {
@@ -194,7 +194,7 @@ public final class Systemd extends AbstractBehavior<WireMessage> {
   private void start(Unit unit) {
     switch (unit.state) {
       case ACTIVE, ACTIVATING -> {
-        // It is on its way.
+        // Already started or starting.
       }
       case DEACTIVATING -> unit.startsAgain = true;
       case INACTIVE, FAILED, AUTO_RESTART -> begin(unit);
@@ -211,7 +211,7 @@ public final class Systemd extends AbstractBehavior<WireMessage> {
     }
     unit.life = ++lives;
     unit.step = 0;
-    unit.waits = false; // until all that it requires has been asked for, nobody's news matter
+    unit.waits = false; // ignore dependencies' state changes until all have been started
     become(unit, UnitState.ACTIVATING);
     for (String required : unit.file.needs()) {
       start(unit(required));
@@ -220,7 +220,7 @@ public final class Systemd extends AbstractBehavior<WireMessage> {
     goOn(unit);
   }
 
-  /** Starts the next process of a unit on its way up, when what it requires is up. */
+  /** Starts the next process of an activating unit once its dependencies are active. */
   private void goOn(Unit unit) {
     for (String required : unit.file.needs()) {
       Unit other = unit(required);
@@ -245,7 +245,7 @@ public final class Systemd extends AbstractBehavior<WireMessage> {
     tellThoseWhoWait(unit);
   }
 
-  /** What a unit on its way up requires is there now, or will not come. */
+  /** Notifies waiting dependents that a unit is active or will not start. */
   private void tellThoseWhoWait(Unit unit) {
     for (Unit other : dependents(unit)) {
       if (other.is(UnitState.ACTIVATING) && other.waits) {
@@ -317,7 +317,7 @@ public final class Systemd extends AbstractBehavior<WireMessage> {
     }
   }
 
-  /** Requires= and BindsTo= hand on that somebody stops a unit. */
+  /** Propagates an explicit stop along Requires= and BindsTo=. */
   private void stopDependents(Unit unit) {
     for (Unit dependent : dependents(unit)) {
       if (dependent.isUp() && !dependent.waits) {
@@ -326,7 +326,7 @@ public final class Systemd extends AbstractBehavior<WireMessage> {
     }
   }
 
-  /** Only BindsTo= hands on that a unit has ended by itself; nothing starts these again. */
+  /** Propagates a unit's own exit along BindsTo= only; the stopped units are not restarted. */
   private void stopBound(Unit unit) {
     for (Unit dependent : dependents(unit)) {
       if (dependent.isUp()
@@ -356,7 +356,7 @@ public final class Systemd extends AbstractBehavior<WireMessage> {
     }
   }
 
-  // ---- ends
+  // ---- exits
 
   private Behavior<WireMessage> onEnded(Wire.Ended ended) {
     for (Unit unit : units.values()) {
@@ -378,7 +378,7 @@ public final class Systemd extends AbstractBehavior<WireMessage> {
         stopBound(unit);
       }
       case INACTIVE, FAILED, AUTO_RESTART -> {
-        // It was killed, and this is the news of it.
+        // A late exit notification of a killed process.
       }
     }
   }
@@ -393,7 +393,7 @@ public final class Systemd extends AbstractBehavior<WireMessage> {
     }
   }
 
-  /** What becomes of a unit whose process has ended. */
+  /** Applies the restart policy after a unit's process has exited. */
   private void settle(Unit unit, Exit exit) {
     if (unit.file.restart().after(exit)) {
       become(unit, UnitState.AUTO_RESTART);
@@ -406,7 +406,7 @@ public final class Systemd extends AbstractBehavior<WireMessage> {
       become(unit, UnitState.FAILED);
     }
     if (unit.awaited && !unit.isUp()) {
-      start(unit); // a connection came between its end and now
+      start(unit); // a connection arrived since the exit
     }
   }
 
@@ -414,7 +414,10 @@ public final class Systemd extends AbstractBehavior<WireMessage> {
     return "restart " + unit.file.name();
   }
 
-  /** One that ended by itself has told so: whoever is missing in two looks, never will. */
+  /**
+   * Treats a process missing in two consecutive polls as killed, since a normal exit would have
+   * been reported by then.
+   */
   private Behavior<WireMessage> onLookDue() {
     for (Unit unit : units.values()) {
       boolean runs =

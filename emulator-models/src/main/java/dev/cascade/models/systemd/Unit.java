@@ -8,19 +8,19 @@ final class Unit {
   final Starts starts;
   UnitState state = UnitState.INACTIVE;
 
-  /** The step before the start that runs; as many as there are once all are done. */
+  /** Index of the running ExecStartPre= step; the step count once all are done. */
   int step;
 
-  /** Which of the processes of this unit is meant; each has a number of its own. */
+  /** Unique number of the current start, used to ignore stale exits and timers. */
   long life;
 
-  /** Which of its processes was gone at the last look, without a word; 0 if it was not. */
+  /** The {@code life} whose process was missing at the last poll; 0 if none. */
   long missed;
 
-  /** It waits for what it requires. */
+  /** Whether the unit is waiting for its dependencies. */
   boolean waits;
 
-  /** Somebody wants it started when it has stopped. */
+  /** Whether a start is queued behind the current stop. */
   boolean startsAgain;
 
   /** A connection waits at its socket. */
@@ -35,7 +35,7 @@ final class Unit {
     return state == other;
   }
 
-  /** Whether it is on its way up, or there. */
+  /** Whether the unit is active, activating or waiting to restart. */
   boolean isUp() {
     return state == UnitState.ACTIVE
         || state == UnitState.ACTIVATING

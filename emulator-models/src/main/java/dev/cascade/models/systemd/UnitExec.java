@@ -12,7 +12,7 @@ import dev.cascade.node.WireMessage;
 import java.time.Duration;
 import java.util.Locale;
 
-/** What systemd does for a process of a unit. */
+/** The storage, output and exit handling that systemd provides to a unit's process. */
 final class UnitExec implements Exec {
   private final Env<WireMessage> env;
   private final UnitFile unit;
@@ -34,7 +34,7 @@ final class UnitExec implements Exec {
    * A process of a unit.
    *
    * @param process its name
-   * @param life by which its end is told from that of another of this name
+   * @param life start number that distinguishes processes of the same name
    * @param talks whether it logs its idle lines: the unit's main process
    */
   static ProcessSpec<WireMessage> spec(

@@ -8,24 +8,22 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A unit: what is run, before it and for it, and what becomes of it when it ends.
+ * A unit's definition: its programs, dependencies and restart policy.
  *
- * @param name unique on the machine
- * @param process the name of its main process on its host
- * @param kind units of one kind have one label in metrics and events
- * @param before ExecStartPre=, one after the other
+ * @param name unit name, unique on the machine
+ * @param process name of the main process on its host
+ * @param kind label shared by similar units in metrics and events
+ * @param before ExecStartPre= steps, run in order
  * @param main ExecStart=
  * @param restart Restart=
- * @param restartSec from its end to its next start
- * @param limit of its starts
- * @param requires units that it is started after; when somebody stops or restarts one of them, so
- *     is it, and one that systemd starts again by itself is restarted. One that ends by itself
- *     leaves it alone
- * @param language what its programs make of a broken standard output
- * @param idleLine between two lines that it logs when nothing happens; null if it is quiet
- * @param socket the process that listens for it, and has it started by a connection; null if none
- * @param bindsTo units that it requires, and that take it down with them when they end by
- *     themselves, too
+ * @param restartSec delay between an exit and the automatic restart
+ * @param limit start limit before systemd gives up
+ * @param requires units started before this one. Their explicit stops and all their restarts,
+ *     automatic ones too, propagate to it; a mere exit does not
+ * @param language reaction of its programs to a broken standard output
+ * @param idleLine mean interval between log lines while idle; null for none
+ * @param socket name of the listening process for socket activation; null if none
+ * @param bindsTo required units that also stop this one when they exit by themselves
  */
 @RecordBuilder
 public record UnitFile(
@@ -46,22 +44,22 @@ public record UnitFile(
   public static final Duration RESTART_SEC = Duration.ofMillis(100);
 
   /**
-   * One of ExecStartPre=.
+   * An ExecStartPre= command.
    *
-   * @param name in its process's name
-   * @param mayFail as with a minus before the command
+   * @param name suffix of its process name
+   * @param mayFail whether a failure is ignored, as with a minus before the command
    */
   public record Step(String name, Program program, boolean mayFail) {}
 
-  /** What a program does when it writes into a broken pipe. */
+  /** A program's reaction to writing to a broken pipe. */
   public enum Language {
     /** It goes on: it handles or ignores SIGPIPE, as docker's daemon since 1.12. */
     IGNORES_SIGPIPE,
-    /** A Go program before 1.6: it counts them, and the tenth kills it with SIGPIPE. */
+    /** A Go program before 1.6: the tenth failed write kills it with SIGPIPE. */
     GO_BEFORE_1_6,
     /**
-     * A Go program since 1.6 that does not ask for SIGPIPE: the first kills it (os/signal,
-     * "SIGPIPE"). That systemd ignores the signal for its services makes no difference.
+     * A Go program since 1.6 that does not handle SIGPIPE: the first failed write kills it
+     * (os/signal, "SIGPIPE"). That systemd ignores the signal for its services makes no difference.
      */
     GO_SINCE_1_6
   }
@@ -72,7 +70,7 @@ public record UnitFile(
     bindsTo = List.copyOf(bindsTo);
   }
 
-  /** A unit that binds itself to none. */
+  /** Creates a unit without BindsTo=. */
   public UnitFile(
       String name,
       String process,
@@ -124,7 +122,7 @@ public record UnitFile(
         null);
   }
 
-  /** The same with another rule for starting it again. */
+  /** Returns a copy with the given restart policy. */
   public UnitFile restart(Restart newRestart, Duration newRestartSec, StartLimit newLimit) {
     return UnitFileCopy.of(this)
         .restart(newRestart)
@@ -133,32 +131,32 @@ public record UnitFile(
         .build();
   }
 
-  /** The same, written in a language, and as talkative as that. */
+  /** Returns a copy with the given SIGPIPE behavior and idle logging interval. */
   public UnitFile logs(Language newLanguage, @Nullable Duration newIdleLine) {
     return UnitFileCopy.of(this).language(newLanguage).idleLine(newIdleLine).build();
   }
 
-  /** The same after others. */
+  /** Returns a copy with the given Requires= dependencies. */
   public UnitFile requires(List<String> newRequires) {
     return UnitFileCopy.of(this).requires(newRequires).build();
   }
 
-  /** The same after others, and bound to them. */
+  /** Returns a copy with the given BindsTo= dependencies. */
   public UnitFile bindsTo(List<String> newBindsTo) {
     return UnitFileCopy.of(this).bindsTo(newBindsTo).build();
   }
 
-  /** The same with steps before. */
+  /** Returns a copy with the given ExecStartPre= steps. */
   public UnitFile before(List<Step> newBefore) {
     return UnitFileCopy.of(this).before(newBefore).build();
   }
 
-  /** The same, started by connections to a socket. */
+  /** Returns a copy with socket activation. */
   public UnitFile socket(String newSocket) {
     return UnitFileCopy.of(this).socket(newSocket).build();
   }
 
-  /** The same under another process and kind. */
+  /** Returns a copy with the given process name and kind. */
   public UnitFile process(String newProcess, String newKind) {
     return UnitFileCopy.of(this).process(newProcess).kind(newKind).build();
   }

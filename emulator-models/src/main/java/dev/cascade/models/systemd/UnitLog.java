@@ -10,7 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What systemd's decisions leave behind for people: metrics and events. */
+/** Metrics and events of systemd's units. */
 public final class UnitLog {
   public static final List<MetricInfo> METRICS =
       List.of(

@@ -2,12 +2,12 @@ package dev.cascade.models.systemd;
 
 import dev.cascade.node.WireMessage;
 
-/** What systemd and the processes that it knows say to each other. */
+/** Messages between systemd and the processes that it manages. */
 sealed interface Wire extends WireMessage {
   /**
    * SIGCHLD: a process has ended.
    *
-   * @param life which of those that had that name
+   * @param life start number that distinguishes processes of the same name
    */
   record Ended(String process, long life, Exit exit) implements Wire {}
 
@@ -15,9 +15,9 @@ sealed interface Wire extends WireMessage {
   record Activate(String unit) implements Wire {}
 
   /**
-   * A unit that a socket waits for runs, or will not.
+   * The result of a socket activation.
    *
-   * @param runs false if it was not started, as it has failed
+   * @param runs false if the unit has failed and was not started
    */
   record Activated(boolean runs) implements Wire {}
 }

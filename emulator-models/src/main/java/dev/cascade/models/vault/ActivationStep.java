@@ -22,7 +22,7 @@ enum ActivationStep {
   final ConsulStorage.Operation operation;
   final String key;
 
-  /** Whether a failure casts doubt on the server's keys; after others it gives the lock back. */
+  /** Whether a failure casts doubt on the server's keys; other failures only release the lock. */
   final boolean isAboutKeys;
 
   ActivationStep(ConsulStorage.Operation operation, String key, boolean isAboutKeys) {

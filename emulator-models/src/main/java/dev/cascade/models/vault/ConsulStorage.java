@@ -12,10 +12,10 @@ import java.util.function.Consumer;
 
 /** A server's keys and values in Consul. */
 final class ConsulStorage {
-  /** Before all keys: path in Vault's configuration. */
+  /** Prefix of all keys: {@code path} in Vault's configuration. */
   static final String PREFIX = "vault/";
 
-  /** What is asked of the storage. */
+  /** The type of a storage request. */
   enum Operation {
     GET,
     PUT,
@@ -42,7 +42,8 @@ final class ConsulStorage {
   /**
    * Makes a request.
    *
-   * @param then is told whether it was carried out; that there is no such key is an answer, too
+   * @param then callback that receives whether the request succeeded; a missing key counts as
+   *     success
    */
   void ask(Operation operation, String key, Consumer<Boolean> then) {
     long sinceNanos = env.monotonicNanos();

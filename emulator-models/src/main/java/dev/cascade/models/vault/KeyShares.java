@@ -9,7 +9,7 @@ final class KeyShares {
     this.threshold = threshold;
   }
 
-  /** Adds shares; tells whether there are enough, after which it begins anew. */
+  /** Adds shares and returns whether the threshold is reached, which resets the count. */
   boolean enter(int shares) {
     entered += shares;
     boolean isEnough = entered >= threshold;

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /** People enter key shares at sealed servers: {@code vault operator unseal}. */
 final class UnsealAction implements Action<VaultConfig, UnsealAction.Parameters> {
-  /** The step's own keys. */
+  /** Parameters of the action. */
   record Parameters(
       @JsonPropertyDescription(
               "Number of key shares entered at each server. The default is the keyThreshold.")

@@ -55,7 +55,7 @@ public record VaultConfig(
             "Gossip settings of the Consul agent beside each server, and the cores of its host.")
         GossipConfig gossip)
     implements PoolEntry {
-  /** What a server does that has the lock and cannot read its keys. */
+  /** A server's reaction when it holds the lock but cannot read its keys or leases. */
   public enum OnReloadError {
     /**
      * It seals itself, as wrong keys look the same to it. Releases after 2018 do so, too, except

@@ -6,7 +6,7 @@ import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Metrics;
 import java.util.List;
 
-/** Reports what a server is, and what it answers. */
+/** Metrics and events of a server's state and responses. */
 final class VaultMeter {
   static final List<MetricInfo> METRICS =
       List.of(

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 
 /** Vault servers, each with a Consul agent on its host. */
 public final class VaultModel implements Model<VaultConfig> {
-  /** The word that scenarios use. */
+  /** The model's name in scenarios. */
   public static final String NAME = "vault";
 
   /** The path that answers with a new token. */

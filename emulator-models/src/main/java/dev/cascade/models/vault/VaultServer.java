@@ -71,7 +71,7 @@ final class VaultServer extends AbstractBehavior<WireMessage> {
 
   private static final List<ActivationStep> ACTIVATION = List.of(ActivationStep.values());
 
-  /** A file that tells a restart from the start of the run. */
+  /** Marker file that distinguishes a restart from the first start. */
   private static final String STARTED = "vault-started";
 
   /** A standby's answer to a health check. */
@@ -240,7 +240,7 @@ final class VaultServer extends AbstractBehavior<WireMessage> {
     env.reply(client, response);
   }
 
-  // ---- people
+  // ---- unsealing
 
   private Behavior<WireMessage> onUnseal(Unseal unseal) {
     if (state == State.SEALED && shares.enter(unseal.shares())) {
@@ -299,7 +299,7 @@ final class VaultServer extends AbstractBehavior<WireMessage> {
 
     @Override
     public void lost() {
-      if (isActivating) { // Vault looks only when it is active
+      if (isActivating) { // Vault checks for a lost lock only once it is active
         isLockLost = true;
       } else if (state == State.ACTIVE) { // else it steps down already, after a failed restore
 
@@ -310,8 +310,7 @@ final class VaultServer extends AbstractBehavior<WireMessage> {
     @Override
     public void heldBy(String value) {
       Address holder = Address.parse(value);
-      active =
-          holder.equals(env.self()) ? null : holder; // its own lock of before, not yet released
+      active = holder.equals(env.self()) ? null : holder; // ignore its own stale lock
     }
   }
 
