@@ -3,11 +3,11 @@ package dev.cascade.run;
 import java.util.PriorityQueue;
 
 /**
- * What is to be done at which virtual time; at the same time the steps of the method in their
- * order, then what followed from others in the order in which it came.
+ * Queue of actions ordered by virtual time. At equal times, method steps come first, in method
+ * order, then follow-up actions in insertion order.
  */
 final class Agenda {
-  /** Follows the places of all steps. */
+  /** First sequence number for follow-up actions; higher than any step's position. */
   private static final long FIRST_OF_OTHERS = 1L << 32;
 
   private final PriorityQueue<Item> items = new PriorityQueue<>();
@@ -25,7 +25,7 @@ final class Agenda {
   /**
    * Adds a step.
    *
-   * @param place among all steps of the method
+   * @param place position among all steps of the method
    */
   void addStep(long timeNanos, int place, Runnable deed) {
     items.add(new Item(timeNanos, place, deed));
@@ -35,20 +35,20 @@ final class Agenda {
     items.add(new Item(timeNanos, sequence++, deed));
   }
 
-  /** When the next thing is due; the end of time if there is nothing. */
+  /** Time of the next action; {@code Long.MAX_VALUE} if the queue is empty. */
   long nextTimeNanos() {
     Item next = items.peek();
     return next == null ? Long.MAX_VALUE : next.timeNanos;
   }
 
-  /** Takes the next thing. */
+  /** Removes and returns the next action. */
   Runnable take() {
     Item next = items.remove();
     lastNanos = next.timeNanos;
     return next.deed;
   }
 
-  /** Whether anything that was due at a time was taken. */
+  /** Whether an action scheduled at or after this time has been taken. */
   boolean hasTakenFrom(long timeNanos) {
     return lastNanos >= timeNanos;
   }

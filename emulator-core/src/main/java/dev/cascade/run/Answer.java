@@ -10,15 +10,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * The outcome of a run in two or three sentences, and the facts that they are made of.
  *
- * @param sentences in plain words: who was hurt, what set it off and through what, how it ended
- * @param harm what users felt; null if none was hurt
- * @param violated what a violated property measured, where no user was hurt; null if there is none
- * @param trigger the step of the method before it; null if there was none
- * @param saturated entries that had no room for more work, the first one first
- * @param ended when it was over; null if it was not when the run ended, or nothing happened
- * @param toll what it cost over the whole run, by which runs are compared
+ * @param sentences plain-language summary: user impact, trigger, propagation and recovery
+ * @param harm impact on users; null if there was none
+ * @param violated the first violated property, ignoring those about users if harm is reported; null
+ *     if there is none
+ * @param trigger the last method step before the incident; null if there was none
+ * @param saturated entries that ran out of capacity, earliest first
+ * @param ended end of the incident; null if it outlasted the run or there was none
+ * @param toll total impact over the run, used to compare runs
  * @param untried mitigations of the scenario that were not switched on
- * @param remedies the same run with each of these; empty if nobody asked for it
+ * @param remedies results of the same run with each untried mitigation; empty unless requested
  */
 @RecordBuilder
 public record Answer(
@@ -39,20 +40,20 @@ public record Answer(
   }
 
   /**
-   * What users felt. Between {@code from} and {@code to} some of their requests failed, or took
+   * Impact on users. Between {@code from} and {@code to} some of their requests failed, or took
    * several times as long as before.
    *
-   * @param loads whose requests
+   * @param loads names of the affected loads
    * @param from when it began
    * @param to when it ended, or the run did
-   * @param requests that ended in this time
-   * @param failed of these
-   * @param unanswered of the failed ones, those that nobody answered in time
+   * @param requests number of requests that ended in this period
+   * @param failed number of those requests that failed
+   * @param unanswered number of failed requests that timed out
    * @param failedShareBefore share of the requests before that failed, 0 to 1; null if there were
    *     none
    * @param usualSeconds the 95th percentile of durations before; null if there were none
-   * @param worstSeconds the highest 95th percentile of 10 s within this time
-   * @param lastsToEnd whether the run ended before it did
+   * @param worstSeconds the highest 95th percentile of any 10 s window in this period
+   * @param lastsToEnd whether the impact lasted until the end of the run
    */
   public record Harm(
       List<String> loads,
@@ -79,12 +80,13 @@ public record Answer(
    * A property that was violated.
    *
    * @param property its name
-   * @param claim the number that it compares with a constant; null if there is no such
+   * @param claim the quantity that it compares with a constant; null if there is none
    * @param worst the worst value of this number; null if there is none
-   * @param since when it began: with a deadline, when the time until then did; null if never
+   * @param since start of the incident: the first violation or, with a deadline, the start of the
+   *     waiting period; null if the violation has no time
    * @param from when it was violated first; null if that has no time
-   * @param to when the last one ended; null if it has no time
-   * @param lastsToEnd whether the run ended before it did
+   * @param to end of the last violation; null if it has no time
+   * @param lastsToEnd whether the violation lasted until the end of the run
    */
   public record Violated(
       String property,
@@ -99,29 +101,29 @@ public record Answer(
    * A step of the method.
    *
    * @param step its name
-   * @param at when
-   * @param deed what it did, in words
-   * @param undone when it was taken back; null if it was not
+   * @param at time of the step
+   * @param deed description of its action
+   * @param undone when it was reverted; null if it was not
    */
   public record Trigger(String step, Duration at, String deed, @Nullable Duration undone) {}
 
   /**
-   * An entry without room for more work.
+   * An entry that ran out of capacity.
    *
    * @param entry its name
-   * @param at since when
-   * @param lack what it ran out of, or did instead of work
+   * @param at start of the saturation
+   * @param lack the symptom, such as "ran out of threads" or "restarted"
    */
   public record Saturation(String entry, Duration at, String lack) {}
 
   /**
-   * What a run cost after its warm-up.
+   * Total impact on a run after its warm-up.
    *
-   * @param requests of users that ended
-   * @param failed of these
-   * @param measured how long the run was
-   * @param violated for how much of this time a property was violated; one that came too late is so
-   *     from its deadline on
+   * @param requests number of user requests that ended
+   * @param failed number of those requests that failed
+   * @param measured length of the run without its warm-up
+   * @param violated total time during which a property was violated; a missed deadline counts from
+   *     the deadline on
    */
   public record Toll(long requests, long failed, Duration measured, Duration violated) {
     /** Share of all requests that failed, 0 to 1; null if there were none. */
@@ -139,19 +141,19 @@ public record Answer(
    * The same run with a mitigation.
    *
    * @param mitigation its name
-   * @param toll what the run cost then
-   * @param lasted how long it went on; null if to the end
+   * @param toll total impact with the mitigation
+   * @param lasted duration of the incident; null if it lasted to the end of the run
    */
   public record Remedy(String mitigation, Toll toll, @Nullable Duration lasted) {}
 
-  /** The same with what other runs told, and a sentence about it. */
+  /** Returns a copy with the results of mitigated runs and a sentence about them. */
   public Answer and(String sentence, List<Remedy> tried) {
     List<String> more = new ArrayList<>(sentences);
     more.add(sentence);
     return AnswerCopy.of(this).sentences(more).remedies(tried).build();
   }
 
-  /** How long it lasted; zero if nothing happened, null if it had not ended when the run did. */
+  /** Duration of the incident; zero if there was none, null if it outlasted the run. */
   public @Nullable Duration lasted() {
     Duration from = harm != null ? harm.from() : violated == null ? null : violated.since();
     if (from == null) {
@@ -160,7 +162,7 @@ public record Answer(
     return ended == null ? null : ended.minus(from);
   }
 
-  /** What a run that is over tells. Its series must be there still. */
+  /** Summarizes a finished run. The result must still contain its series. */
   public static Answer of(RunResult result) {
     return new AnswerSearch(result).answer();
   }

@@ -22,7 +22,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the facts that an answer tells. */
+/** Extracts the facts of an answer from a run's result. */
 final class AnswerSearch {
   private final RunResult result;
   private final SeriesStore store;
@@ -79,8 +79,8 @@ final class AnswerSearch {
   }
 
   /**
-   * When the first step came that is neither part of the preparations nor somebody's reaction to
-   * what they saw; without one, the first quarter of the run stands for what is usual.
+   * Time of the first step after the warm-up that is not triggered by a condition. Without such a
+   * step, the first quarter of the measured period serves as the baseline.
    */
   private long firstStepNanos() {
     Set<String> reactions =
@@ -97,7 +97,7 @@ final class AnswerSearch {
         .orElse(warmupNanos + (endNanos() - warmupNanos) / 4);
   }
 
-  /** Whether an entry is a step that struck something. */
+  /** Whether a journal entry is a step that had an effect. */
   static boolean isDeed(JournalEntry entry) {
     return entry.kind() == JournalEntry.Kind.STEP && !entry.fields().containsKey("note");
   }
@@ -139,10 +139,7 @@ final class AnswerSearch {
         : DeedWords.of(step);
   }
 
-  /**
-   * The property that was violated first, and is not about users if they were hurt; null if none
-   * was.
-   */
+  /** The first violated property, optionally ignoring those about users; null if there is none. */
   private @Nullable Violated violated(boolean withoutUsers) {
     return result.findings().properties().stream()
         .filter(verdict -> verdict.result().result() == Result.VIOLATED && verdict.counts())
@@ -207,7 +204,7 @@ final class AnswerSearch {
     return store.ticks() == 0 ? 0 : store.timeNanos(store.ticks() - 1);
   }
 
-  /** What came too late was awaited for a while before it was violated. */
+  /** Start of the incident; for a missed deadline, the start of the waiting period. */
   private static @Nullable Duration since(PropertyVerdict verdict) {
     Duration first = verdict.result().firstViolation();
     Duration within = verdict.spec().within();
@@ -216,7 +213,7 @@ final class AnswerSearch {
         : first.minus(within).isNegative() ? Duration.ZERO : first.minus(within);
   }
 
-  /** What a property measures; null if that is no single number. */
+  /** The quantity that a property measures; null if it is not a single number. */
   private @Nullable Claim claim(PropertyVerdict verdict) {
     return verdict.thresholds().isEmpty()
         ? Claim.of(

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The facts of an answer as plain sentences. */
 final class AnswerWords {
-  /** What happens so soon after a step began when the step came. */
+  /** An incident that starts within this time after a step is attributed to that step. */
   private static final Duration AT_ONCE = Duration.ofSeconds(15);
 
   private static final double FEW_FAILURES = 0.1;
@@ -80,7 +80,7 @@ final class AnswerWords {
         : "All %d properties held.".formatted(properties.size());
   }
 
-  // ---- who was hurt
+  // ---- user impact
 
   private String harm(Harm harm) {
     String who = users.loads().size() == 1 ? "Users" : "Users (" + listed(harm.loads()) + ")";
@@ -123,7 +123,7 @@ final class AnswerWords {
     return seconds == null ? "less" : DurationText.brief(Duration.ofNanos((long) (seconds * 1e9)));
   }
 
-  // ---- what set it off
+  // ---- trigger
 
   private String cause(Duration from) {
     Trigger trigger = facts.trigger();
@@ -179,7 +179,7 @@ final class AnswerWords {
         : "It was over by itself, before the fault had ended.";
   }
 
-  /** The last step after the trigger, up to a time, that may have mended something. */
+  /** The last step after the trigger, up to a time, that may have been a repair. */
   private @Nullable JournalEntry lastRepair(Duration to) {
     Trigger trigger = facts.trigger();
     Harm harm = facts.harm();
@@ -204,7 +204,7 @@ final class AnswerWords {
             step -> step.deed() instanceof MethodStep.Inject inject && !inject.fault().repairs());
   }
 
-  // ---- what was violated
+  // ---- violated property
 
   private String violated(Violated violated) {
     Duration from = violated.from();
@@ -249,7 +249,7 @@ final class AnswerWords {
     return "%s %s: %s.".formatted(broken, when, measured);
   }
 
-  // ---- numbers as people say them
+  // ---- number formatting
 
   /** A share of all, 0 to 1; never rounded to none or all. */
   static String share(double share) {

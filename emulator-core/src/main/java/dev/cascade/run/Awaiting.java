@@ -9,9 +9,9 @@ import org.awaitility.core.ConditionTimeoutException;
 import org.awaitility.core.EvaluatedCondition;
 
 /**
- * Awaitility in emulated time: it asks in the test's own thread, and between two questions the
- * emulation goes on to its next tick instead of the clock on the wall. So nothing is waited for,
- * and the answer is the same on a slow machine.
+ * Runs Awaitility in emulated time. It polls in the test's own thread and, instead of sleeping
+ * between polls, advances the emulation by one tick. The result is therefore the same on a slow
+ * machine.
  */
 final class Awaiting implements ConditionEvaluationListener<Object> {
   private final Emulation emulation;
@@ -37,7 +37,7 @@ final class Awaiting implements ConditionEvaluationListener<Object> {
         .pollInterval((count, previous) -> awaiting.advance());
   }
 
-  /** Lets emulated time pass; none on the wall clock needs to. */
+  /** Advances the emulation by one tick and returns a wall-clock poll interval of zero. */
   private Duration advance() {
     Duration now = emulation.now();
     if (now.compareTo(begun.plus(limit)) >= 0) {

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** What a scenario places where, worked out without booting anything. */
+/** A scenario's hosts and zones, computed without booting anything. */
 public final class Blueprint {
   private final Map<String, HostSpec> specs = new TreeMap<>();
   private final List<HostInfo> hosts = new ArrayList<>();
@@ -43,12 +43,12 @@ public final class Blueprint {
     return entry.zones().isEmpty() ? List.of("") : entry.zones();
   }
 
-  /** The hosts of the first hour, in the order in which they are declared. */
+  /** The initial hosts, in declaration order. */
   public List<HostInfo> hosts() {
     return List.copyOf(hosts);
   }
 
-  /** All zones that have a name, in the order of these. */
+  /** All named zones, sorted by name. */
   public List<String> zones() {
     return zones.stream().filter(zone -> !zone.isEmpty()).toList();
   }

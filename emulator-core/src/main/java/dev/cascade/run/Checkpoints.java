@@ -14,13 +14,14 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * The history of a run step by step, small enough to be kept with every run: at each checkpoint one
- * number for the whole, and half of the chain of each host that did something since the last one.
+ * A run's history as hashes, small enough to store with every run. Each checkpoint has one hash for
+ * the whole system, and 32 bits of the hash chain of each host that was active since the previous
+ * one.
  */
 public final class Checkpoints {
   private static final String MAGIC = "cascade checkpoints 3";
 
-  /** The same, but the hashes of wire bytes are those of another form of messages. */
+  /** Previous format: same layout, but its wire hashes cover another message encoding. */
   private static final String MAGIC_2 = "cascade checkpoints 2";
 
   /** Four bytes each: a run keeps some megabytes at most, however many hosts it has. */
@@ -32,11 +33,11 @@ public final class Checkpoints {
    * @param timeNanos virtual time
    * @param whole a hash of all hosts' histories
    * @param wire a hash of the wire bytes that all hosts were sent; 0 outside of check mode
-   * @param changed half of the chain of each host that did something since the last one; empty if
-   *     there are too many hosts
+   * @param changed low 32 bits of the hash chain of each host active since the previous checkpoint;
+   *     empty if there are too many hosts
    */
   public record Checkpoint(long timeNanos, long whole, long wire, Map<String, Integer> changed) {
-    /** Whether another run was the same up to here, as far as both have looked. */
+    /** Whether another run matches up to here; wire hashes count only if both runs have them. */
     boolean agreesWith(Checkpoint other) {
       return timeNanos == other.timeNanos
           && whole == other.whole
@@ -116,7 +117,7 @@ public final class Checkpoints {
 
   /** Takes checkpoints while a run goes on. */
   static final class Recorder {
-    /** To read the chains of all hosts takes time: so many of them in a whole run. */
+    /** Limit on reads of host hash chains per run, because reading them is slow. */
     private static final long READS_MAX = 5_000_000;
 
     private final List<Checkpoint> checkpoints = new ArrayList<>();
@@ -130,7 +131,7 @@ public final class Checkpoints {
       return tick++ % every == 0;
     }
 
-    /** Takes the histories of all hosts, and of what they were sent, 0 where nobody looked. */
+    /** Records a checkpoint from the hosts' history hashes and wire hashes (0 if not computed). */
     Checkpoint take(long timeNanos, Map<String, Long> histories, Map<String, Long> wireHistories) {
       long wire = 0;
       for (long chain : wireHistories.values()) {

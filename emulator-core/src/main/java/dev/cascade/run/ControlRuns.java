@@ -13,8 +13,8 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The runs that measurements are told less. Equal ones run once; a thread of their own can do them
- * while the run itself goes on.
+ * Control runs, whose measurements are subtracted from those of the main run. Identical controls
+ * run once, optionally on a background thread during the main run.
  */
 final class ControlRuns implements AutoCloseable {
   /** Runs a scenario as a control. */
@@ -22,8 +22,8 @@ final class ControlRuns implements AutoCloseable {
     /**
      * Runs it to its end.
      *
-     * @param unwanted whether nobody waits for the result any more
-     * @param shown whether it is the one whose progress people see
+     * @param unwanted whether the run has been cancelled
+     * @param shown whether its progress is displayed
      */
     RunResult run(Scenario scenario, BooleanSupplier unwanted, BooleanSupplier shown);
   }
@@ -60,7 +60,7 @@ final class ControlRuns implements AutoCloseable {
     return isOwnerWaiting || Thread.currentThread().equals(owner);
   }
 
-  /** Begins them in a thread of their own, beside the run itself. */
+  /** Starts the control runs on a background thread. */
   void startBeside() {
     if (!runs.isEmpty()) {
       Thread thread = new Thread(this::runAll, "cascade-controls");
@@ -70,10 +70,10 @@ final class ControlRuns implements AutoCloseable {
   }
 
   private void runAll() {
-    runs.values().forEach(FutureTask::run); // those that another thread has taken are left to it
+    runs.values().forEach(FutureTask::run); // skips tasks that another thread has started
   }
 
-  /** The measurements of a run that is over, less those of their controls. */
+  /** The measurements of a finished run minus those of their controls. */
   Map<String, @Nullable Double> less(RunResult result) {
     Map<String, @Nullable Double> numbers = new LinkedHashMap<>(result.findings().measurements());
     if (result.end().ending() != Ending.COMPLETED) { // without its control a difference is unknown
@@ -95,7 +95,7 @@ final class ControlRuns implements AutoCloseable {
     return numbers;
   }
 
-  /** Ends those that still go on: whatever became of the run, nobody waits for them. */
+  /** Cancels unfinished control runs, however the main run ended. */
   @Override
   public void close() {
     unwanted = true;

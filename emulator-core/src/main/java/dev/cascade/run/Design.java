@@ -9,10 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What an engine is built from: the same in every JVM that runs a share of a scenario.
+ * The inputs for building an engine; identical in every JVM that runs a share of a scenario.
  *
- * @param settings how to run
- * @param entries what is placed on hosts
+ * @param settings the engine's settings
+ * @param entries the entries to place on hosts
  */
 record Design(EngineSettings settings, List<Entry> entries) {
   /** The design of a scenario. */

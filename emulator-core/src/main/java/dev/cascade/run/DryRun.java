@@ -12,8 +12,8 @@ public final class DryRun {
   /**
    * Does all that a run does before its first event.
    *
-   * @throws UnsupportedScenarioException if the scenario asks for what cannot be emulated
-   * @throws dev.cascade.property.ExpressionException if an expression means nothing
+   * @throws UnsupportedScenarioException if the scenario needs a feature that cannot be emulated
+   * @throws dev.cascade.property.ExpressionException if an expression is invalid
    */
   public static void of(Scenario scenario) {
     Blueprint blueprint = Blueprint.of(scenario);

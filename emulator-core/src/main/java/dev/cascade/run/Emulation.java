@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  * An emulation: a scenario, its seed and its mitigations, ready to be run. The same class serves
  * the command line, tests and, later, the cluster.
  *
- * <p>{@link #run} runs it from start to end. Tests may also {@link #start} it and go through it in
- * pieces: it rests where they stop, and what happens does not depend on where that is.
+ * <p>{@link #run} runs it from start to end. Tests may also {@link #start} it and advance it in
+ * stages; the result does not depend on where they pause.
  */
 public final class Emulation implements AutoCloseable {
   private Scenario scenario;
@@ -58,7 +58,7 @@ public final class Emulation implements AutoCloseable {
   /**
    * An emulation of a scenario that is built in Java.
    *
-   * @throws dev.cascade.scenario.ScenarioException if it refers to what is not there
+   * @throws dev.cascade.scenario.ScenarioException if it has an unresolved reference
    */
   public static Emulation of(ScenarioBuilder scenario) {
     return of(
@@ -67,8 +67,8 @@ public final class Emulation implements AutoCloseable {
   }
 
   /**
-   * An emulation of a file with some mitigations. Measurements that are told less another run's
-   * have that run made too, with the same seed.
+   * An emulation of a file with some mitigations. Measurements reported relative to a control run
+   * cause that run to be executed too, with the same seed.
    */
   public static Emulation of(ScenarioFile file, List<String> mitigations, long seed) {
     Map<String, Scenario> controls = new LinkedHashMap<>();
@@ -76,7 +76,7 @@ public final class Emulation implements AutoCloseable {
     return new Emulation(file.scenario(mitigations).seed(seed), file, controls);
   }
 
-  /** The same of a file whose schedule somebody else chooses; as the file says if null. */
+  /** An emulation of a file with the given message schedule; null keeps the file's schedule. */
   public static Emulation of(
       ScenarioFile file, List<String> mitigations, long seed, @Nullable Schedule schedule) {
     Emulation plain = of(file, mitigations, seed);
@@ -112,13 +112,13 @@ public final class Emulation implements AutoCloseable {
             : of(file, scenario.active(), seed, scenario.timing().schedule()));
   }
 
-  /** What is closed with this one. */
+  /** Gives a variant this emulation's options and JVMs, and registers it to be closed with it. */
   private Emulation variant(Emulation other) {
     variants.add(other);
     return ownJvms > 1 ? other.options(options).jvms(ownJvms) : other.options(options).jvms(jvms);
   }
 
-  /** What is run. */
+  /** The scenario to run. */
   public Scenario scenario() {
     return scenario;
   }
@@ -140,7 +140,7 @@ public final class Emulation implements AutoCloseable {
     return this;
   }
 
-  /** Says how to run it. */
+  /** Sets the run options. */
   public Emulation options(RunOptions newOptions) {
     options = newOptions;
     return this;
@@ -163,19 +163,19 @@ public final class Emulation implements AutoCloseable {
     return this;
   }
 
-  /** Lets somebody hear how it goes. */
+  /** Sets the listener for progress, snapshots and journal entries. */
   public Emulation listener(RunListener newListener) {
     listener = newListener;
     return this;
   }
 
-  /** Ends the run soon, at a moment of rest; any thread may ask for it. */
+  /** Stops the run when the engine next pauses; may be called from any thread. */
   public void stop() {
     stopped = true;
     onStop.run();
   }
 
-  /** Does this when the run is to end early, which may be now; it may be done twice. */
+  /** Sets the stop callback. It runs at once if a stop was already requested, and may run twice. */
   void onStop(Runnable action) {
     onStop = action;
     if (stopped) {
@@ -191,18 +191,18 @@ public final class Emulation implements AutoCloseable {
   /**
    * Runs it.
    *
-   * @throws UnsupportedScenarioException if the scenario asks for what cannot be emulated
+   * @throws UnsupportedScenarioException if the scenario needs a feature that cannot be emulated
    */
   public RunResult run() {
     return start().runToEnd();
   }
 
-  // ---- in pieces
+  // ---- stepwise execution
 
   /**
-   * Sets the world up, at rest before its first event.
+   * Sets up the emulated system and pauses before its first event.
    *
-   * @throws UnsupportedScenarioException if the scenario asks for what cannot be emulated
+   * @throws UnsupportedScenarioException if the scenario needs a feature that cannot be emulated
    */
   public Emulation start() {
     if (run != null) {
@@ -245,12 +245,12 @@ public final class Emulation implements AutoCloseable {
     return Duration.ofNanos(started().nowNanos());
   }
 
-  /** Whether the run has come to its end, whatever that is. */
+  /** Whether the run has ended, for any reason. */
   public boolean isOver() {
     return started().isOver();
   }
 
-  /** Goes on until so much virtual time has passed since the start, or the run is over. */
+  /** Advances to this virtual time since the start, or until the run ends. */
   public Emulation advanceTo(Duration time) {
     Run going = started();
     while (!going.isOver() && going.nowNanos() < time.toNanos()) {
@@ -259,16 +259,16 @@ public final class Emulation implements AutoCloseable {
     return this;
   }
 
-  /** Lets so much virtual time pass, or what is left of the run. */
+  /** Advances by this amount of virtual time, or until the run ends. */
   public Emulation advanceBy(Duration time) {
     return advanceTo(now().plus(time));
   }
 
   /**
-   * Goes on as another scenario that has further steps, none of them due before now: what somebody
-   * does by hand. The rest is what a run of that scenario from its beginning would be.
+   * Switches to a scenario with additional steps, such as interactive ones, none scheduled before
+   * now. The rest of the run matches a run of that scenario from its start.
    *
-   * @return false if such a run would not have come to where this one is; nothing has changed then
+   * @return false, with nothing changed, if such a run would not have reached the current state
    */
   public boolean goOnAs(Scenario next) {
     if (!controls.isEmpty() || !started().goOnAs(next)) {
@@ -278,13 +278,13 @@ public final class Emulation implements AutoCloseable {
     return true;
   }
 
-  /** Goes on to the next tick, where numbers are gathered and properties judged. */
+  /** Advances to the next tick, where metrics are sampled and properties evaluated. */
   public Emulation advanceToTick() {
     return advanceTo(Duration.ofNanos(started().nextTickNanos()));
   }
 
   /**
-   * Goes on until a step of the method was done.
+   * Advances until the named method step has been executed.
    *
    * @throws IllegalArgumentException if there is no such step
    * @throws IllegalStateException if the run is over before
@@ -311,7 +311,7 @@ public final class Emulation implements AutoCloseable {
    * The value of an expression at the last tick, {@code rate('http_requests_total', '10s')}; null
    * where there is no data.
    *
-   * @throws dev.cascade.property.ExpressionException if it means nothing
+   * @throws dev.cascade.property.ExpressionException if the expression is invalid
    */
   public @Nullable Double value(String expression) {
     Readings readings = started().readings();
@@ -319,9 +319,9 @@ public final class Emulation implements AutoCloseable {
         .measure(readings, readings.store().ticks() - 1);
   }
 
-  /** Work so far, by what became of its caller. */
+  /** Work done so far, by the outcome for its caller. */
   public WorkCounts work() {
-    // A run that is over has given up its world, which would have to be run anew to be counted.
+    // A finished run has closed its engine; counting again would require a rerun.
     return result == null ? started().work() : result.recording().work();
   }
 
@@ -333,7 +333,7 @@ public final class Emulation implements AutoCloseable {
   /**
    * The value of a gauge at the last tick, {@code lb_healthy_endpoints{upstream="pricing"}}.
    *
-   * @throws IllegalStateException if nobody has set it yet
+   * @throws IllegalStateException if the gauge has no value yet
    */
   public double gauge(String selector) {
     Double value = value("gauge('" + selector + "')");
@@ -351,12 +351,12 @@ public final class Emulation implements AutoCloseable {
     return value == null ? 0 : value;
   }
 
-  /** What Awaitility can wait for, in emulated time; see {@link Awaiting}. */
+  /** An Awaitility condition factory that waits in emulated time; see {@link Awaiting}. */
   public ConditionFactory await(String alias, Duration emulatedLimit) {
     return Awaiting.within(this, alias, emulatedLimit);
   }
 
-  /** Goes on to the end, whatever that is. Called again it says the same. */
+  /** Runs until the run ends, for any reason. Later calls return the same result. */
   public RunResult runToEnd() {
     if (result == null) {
       Run going = started();
@@ -376,7 +376,7 @@ public final class Emulation implements AutoCloseable {
     return result;
   }
 
-  /** Gives the run up where it is; what was seen so far is the result. */
+  /** Aborts the run and returns the result so far. */
   public RunResult giveUp() {
     started().giveUp();
     return runToEnd();
@@ -389,7 +389,7 @@ public final class Emulation implements AutoCloseable {
     return run;
   }
 
-  /** Gives back what this emulation and those made of it hold. */
+  /** Releases the resources of this emulation and its variants. */
   @Override
   public void close() {
     variants.forEach(Emulation::close);
@@ -413,7 +413,7 @@ public final class Emulation implements AutoCloseable {
     }
   }
 
-  /** The journal is that of the run itself, and so is the progress while that goes on. */
+  /** Forwards only a control run's progress, and only once the main run has finished. */
   private static RunListener progressOf(RunListener listener, BooleanSupplier shown) {
     return new RunListener() {
       @Override

@@ -11,7 +11,7 @@ import dev.cascade.mesh.MeshBrokenException;
 import dev.cascade.mesh.OutBytes;
 import java.util.concurrent.CountDownLatch;
 
-/** Does what coordinators ask of a JVM that was lent to them. */
+/** Executes coordinators' tasks in a worker JVM. */
 public final class EmulationWorker implements Worker {
   private static final int HOST_SHARE = 1;
   private static final int WHOLE_RUNS = 2;
@@ -32,7 +32,7 @@ public final class EmulationWorker implements Worker {
     serve(settings);
   }
 
-  /** Lends this JVM until its thread is interrupted. */
+  /** Serves as a worker until the calling thread is interrupted. */
   public static void serve(ClusterSettings settings) throws InterruptedException {
     Cluster cluster = join(settings);
     try {
@@ -42,7 +42,7 @@ public final class EmulationWorker implements Worker {
     }
   }
 
-  /** Lends this JVM to a cluster. */
+  /** Joins a cluster as a worker. */
   public static Cluster join(ClusterSettings settings) {
     return Cluster.join(settings, JvmIdentity.here(), new EmulationWorker());
   }

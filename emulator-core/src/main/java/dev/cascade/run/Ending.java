@@ -5,30 +5,30 @@ import java.util.Locale;
 
 /** Why a run ended. */
 public enum Ending {
-  /** Its duration was over. */
+  /** It reached its configured duration. */
   COMPLETED,
-  /** The steady state was not met before the method, which therefore was not begun. */
+  /** The steady-state check failed, so the method was not started. */
   STEADY_STATE,
-  /** A property deviated, and that was to be the end. */
+  /** A property deviated from its expected result, and fail-fast was on. */
   FAIL_FAST,
-  /** Its time on the wall clock was over. */
+  /** It reached its wall-clock time limit. */
   TIME_LIMIT,
-  /** Somebody stopped it. */
+  /** It was stopped on request. */
   STOPPED,
   /** A defect of a model, a property or the engine. */
   FAILED;
 
-  /** The word that files use. */
+  /** The name used in files. */
   public String word() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  /** Whether the run saw all that it could see. */
+  /** Whether the run got far enough for a verdict: it completed or failed fast. */
   public boolean isWhole() {
     return this == COMPLETED || this == FAIL_FAST;
   }
 
-  /** The same of the word that files use. */
+  /** Whether this name, as used in files, denotes a run that completed or failed fast. */
   public static boolean isWhole(String word) {
     return Arrays.stream(values()).anyMatch(one -> one.isWhole() && one.word().equals(word));
   }

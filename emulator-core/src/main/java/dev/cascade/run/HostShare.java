@@ -19,7 +19,7 @@ import java.util.List;
  * @param checked whether every message across hosts passes through its serialized form
  */
 record HostShare(Scenario scenario, int shards, boolean checked) {
-  /** For {@link #read} in another JVM. */
+  /** Serializes the task for {@link #read} in another JVM. */
   void write(OutBytes out) {
     out.text(scenario.merged());
     out.number(scenario.timing().seed());

@@ -6,32 +6,32 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Something that a reader of the run wants to know.
+ * One entry in a run's journal.
  *
  * @param timeNanos virtual time since the start
- * @param kind what sort of thing
- * @param name of the step, the event, the property or the probe
- * @param fields more about it, in order
+ * @param kind type of the entry
+ * @param name name of the step, event, property or probe
+ * @param fields details, in order
  */
 public record JournalEntry(long timeNanos, Kind kind, String name, Map<String, String> fields) {
-  /** Sorts of things. */
+  /** Types of journal entries. */
   public enum Kind {
     /** A step of the method was done. */
     STEP,
-    /** What a step did is undone, as its duration is over. */
+    /** A step was reverted because its duration expired. */
     UNDO,
-    /** What an operator waits for has become visible. */
+    /** The condition that an operator waits for became visible. */
     VISIBLE,
     /** A process recorded an event. */
     EVENT,
-    /** A property stands otherwise than before. */
+    /** A property changed its state. */
     PROPERTY,
     /** A probe of the steady state was tested. */
     STEADY_STATE,
     /** The run ended. */
     END;
 
-    /** The word that files use. */
+    /** The name used in files. */
     public String word() {
       return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

@@ -6,16 +6,16 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Numbers as files hold them. {@code Double.toString} wrote other digits before JDK 19 than since;
- * a run's files must be the same bytes in every JVM.
+ * Formats numbers for JSON files. The output of {@code Double.toString} changed in JDK 19, but a
+ * run's files must be byte-identical in every JVM.
  */
 public final class JsonNumbers {
-  /** More digits than any measurement here means. */
+  /** Exceeds the precision of any measurement. */
   private static final MathContext DIGITS = new MathContext(12);
 
   private JsonNumbers() {}
 
-  /** A finite number with 12 digits at most; null for what is none. */
+  /** The value rounded to 12 significant digits; null if it is null or not finite. */
   public static @Nullable BigDecimal of(@Nullable Double value) {
     if (value == null || !Double.isFinite(value)) {
       return null;

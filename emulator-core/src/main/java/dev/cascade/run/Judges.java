@@ -32,7 +32,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Those who judge a run while it goes on: properties, steady state, expectations, measurements. */
+/** Evaluates a run's properties, steady state, expectations and measurements as it progresses. */
 final class Judges {
   private final Scenario scenario;
   private final Readings readings;
@@ -93,7 +93,7 @@ final class Judges {
     return state.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  /** How the properties stand, in their order. */
+  /** The current state of each property, in scenario order. */
   Map<String, MonitorState> states() {
     Map<String, MonitorState> byName = new LinkedHashMap<>();
     for (int i = 0; i < states.size(); i++) {
@@ -102,7 +102,7 @@ final class Judges {
     return byName;
   }
 
-  /** Whether a property already deviates from what is expected, whatever comes. */
+  /** Whether a property has already deviated irreversibly from its expected result. */
   boolean hasFailed() {
     for (int i = 0; i < states.size(); i++) {
       PropertySpec spec = scenario.properties().get(i);
@@ -121,7 +121,7 @@ final class Judges {
     return before.isEmpty() || SteadyStateCheck.of(before) == Result.HOLDS;
   }
 
-  /** Goes on without a steady state, and without what its test before the method showed. */
+  /** Disables the steady-state check and discards its initial results. */
   void forgetSteadyState() {
     steadyState = null;
     before = List.of();
@@ -155,7 +155,7 @@ final class Judges {
     return results;
   }
 
-  /** The verdicts; the run ended with the last tick, for this reason. */
+  /** Computes the verdicts of a run that ended at the last tick for the given reason. */
   RunResult.Findings findings(Ending ending) {
     List<PropertyVerdict> verdicts = new ArrayList<>();
     List<PropertyResult> results = watch.finish();
@@ -196,7 +196,7 @@ final class Judges {
     return new TimelineVerdict(finding, expected, expected.judge(finding.result()), isScored);
   }
 
-  /** Of all that decides over the run, whether it was as expected. */
+  /** The match with expectations of each property and timeline entry that affects the verdict. */
   private static List<Match> matches(
       List<PropertyVerdict> properties, List<TimelineVerdict> entries) {
     return Stream.concat(
@@ -237,7 +237,7 @@ final class Judges {
     return open || !ending.isWhole() ? Verdict.INCONCLUSIVE : Verdict.PASS;
   }
 
-  /** A time for people. */
+  /** Formats a time for display. */
   static String time(long nanos) {
     return DurationText.format(Duration.ofNanos(nanos));
   }

@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What must be the same in all JVMs of a run, as its result is a function of scenario, seed and
- * version: the code of Cascade and of all models, and the Java that runs it.
+ * Fingerprint of Cascade's code, the models' code and the Java runtime. It must match in all JVMs
+ * of a run, because the result is a function of scenario, seed and version.
  */
 final class JvmIdentity {
   private JvmIdentity() {}
@@ -36,7 +36,7 @@ final class JvmIdentity {
     return identity;
   }
 
-  /** The places that models come from, each with a hash of its code. */
+  /** A code hash for each jar or directory that provides models. */
   private static String models() {
     Map<String, String> places = new TreeMap<>();
     for (Model<?> model : ServiceLoader.load(Model.class)) {

@@ -29,7 +29,7 @@ public final class Jvms implements AutoCloseable {
   private final int others;
   private final List<AutoCloseable> owned = new ArrayList<>();
 
-  /** Other JVMs that are found in this way. */
+  /** Uses the given functions to count workers and to assemble them into a mesh. */
   Jvms(IntSupplier workers, BiFunction<Integer, byte[], Mesh> assemble, int others) {
     this.workers = workers;
     this.assemble = assemble;
@@ -47,7 +47,7 @@ public final class Jvms implements AutoCloseable {
   }
 
   /**
-   * The same with a command of one's own, which runs {@link EmulationWorker#main}.
+   * Starts JVMs with a custom command, which must run {@link EmulationWorker#main}.
    *
    * @param errors receives the lines that they write to stderr
    */
@@ -86,10 +86,10 @@ public final class Jvms implements AutoCloseable {
   }
 
   /**
-   * Joins a cluster of JVMs that lend themselves, see {@code ./cascade node}.
+   * Joins a cluster of worker JVMs, see {@code ./cascade node}.
    *
-   * @param atLeast waits for so many of them
-   * @throws ClusterException if they do not come, or differ from this JVM
+   * @param atLeast number of workers to wait for
+   * @throws ClusterException if too few join in time, or they differ from this JVM
    */
   public static Jvms join(ClusterSettings settings, int atLeast, Duration atMost) {
     Cluster cluster = Cluster.join(settings, JvmIdentity.here(), null);
@@ -105,7 +105,7 @@ public final class Jvms implements AutoCloseable {
     return jvms;
   }
 
-  /** Threads of this JVM that stand for others: all is as it would be, but for the wire. */
+  /** Uses threads of this JVM in place of other JVMs; only the transport differs. */
   public static Jvms threads(int others) {
     return new Jvms(() -> others, Jvms::standIns, others);
   }
@@ -124,7 +124,7 @@ public final class Jvms implements AutoCloseable {
     try {
       new EmulationWorker().work(task, member);
     } catch (RuntimeException | Error failed) {
-      member.close(); // as a cluster does, so that nobody waits for it
+      member.close(); // as a cluster does, so that its peers stop waiting
       throw failed;
     }
   }
@@ -146,7 +146,7 @@ public final class Jvms implements AutoCloseable {
     return assemble.apply(1, task);
   }
 
-  /** Lets them take a share of a scenario's hosts. */
+  /** A workforce in which these JVMs each run a share of a scenario's hosts. */
   Workforce share(Scenario scenario, RunOptions options) {
     byte[] task =
         EmulationWorker.task(new HostShare(scenario, options.shards(), options.checked()));

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /** The metrics and events of a scenario: those of its models, of the engine, and its own steps. */
 public final class MetricVocabulary {
-  /** What the engine itself counts. */
+  /** The engine's built-in metrics. */
   public static final List<MetricInfo> ENGINE_METRICS =
       List.of(
           MetricInfo.counter(
@@ -36,12 +36,12 @@ public final class MetricVocabulary {
     return List.copyOf(metrics.values());
   }
 
-  /** What expressions may name. */
+  /** The metrics and events that expressions may refer to. */
   public static Vocabulary vocabulary(Scenario scenario) {
     return ModelCatalog.of(List.of()).withBuiltIns(ENGINE_METRICS, List.of()).vocabulary(scenario);
   }
 
-  /** The steps of the method, and those that put things right again. */
+  /** The steps of the method, followed by the rollbacks. */
   static List<MethodStep> steps(Scenario scenario) {
     return Stream.concat(scenario.method().stream(), scenario.rollbacks().stream()).toList();
   }

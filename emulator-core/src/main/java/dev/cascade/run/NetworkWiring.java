@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 
-/** Draws the engine's network from what the scenario says of links. */
+/** Builds the engine's network plan from the scenario's network settings and link rules. */
 final class NetworkWiring {
   private final Scenario scenario;
   private final Blueprint blueprint;

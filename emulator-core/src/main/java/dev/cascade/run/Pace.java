@@ -39,7 +39,7 @@ public record Pace(double factor) {
     return new Pace(Double.parseDouble(factor.group(1)));
   }
 
-  /** Whether nothing holds it back. */
+  /** Whether the pace is unlimited. */
   public boolean isMax() {
     return Double.isInfinite(factor);
   }

@@ -10,11 +10,11 @@ import java.util.Map;
  *
  * @param time virtual time since the start
  * @param duration virtual time at which it will end
- * @param events what the engine has done so far: a measure of work
- * @param hosts hosts that are there
- * @param properties how each property stands, in their order
- * @param control whether this is a run that others are compared with
- * @param eventsOfJvms what each JVM has done of it, this one first
+ * @param events number of engine events so far, a measure of work
+ * @param hosts current number of hosts
+ * @param properties state of each property, in scenario order
+ * @param control whether this is a control run
+ * @param eventsOfJvms event count of each JVM, this one first
  */
 public record Progress(
     Duration time,
@@ -28,7 +28,7 @@ public record Progress(
     eventsOfJvms = List.copyOf(eventsOfJvms);
   }
 
-  /** Of a run in one JVM. */
+  /** Progress of a run in a single JVM. */
   public Progress(
       Duration time,
       Duration duration,

@@ -9,13 +9,13 @@ import dev.cascade.property.Severity;
 import java.util.List;
 
 /**
- * What became of a property, and what was expected.
+ * A property's actual and expected result.
  *
  * @param spec the property as its author wrote it
- * @param result what was found
- * @param expected what the scenario expects of it in this variant
+ * @param result the actual result
+ * @param expected the expected result in this scenario variant
  * @param conclusion whether the two agree, as far as one run can tell
- * @param thresholds what its thresholds measured, if it is made of some
+ * @param thresholds results of its thresholds, if it has any
  */
 public record PropertyVerdict(
     PropertySpec spec,
@@ -37,12 +37,12 @@ public record PropertyVerdict(
     return expected.isSkipped() && result.result() == Result.UNKNOWN;
   }
 
-  /** The result in a word for people: that of {@link Result}, or skipped. */
+  /** The result for display: the name of the {@link Result}, or "skipped". */
   public String word() {
     return isSkipped() ? "skipped" : result.result().word();
   }
 
-  /** Whether this decides over the run: warnings do not. */
+  /** Whether this property affects the run's verdict; warnings do not. */
   public boolean counts() {
     return spec.severity() != Severity.WARN;
   }

@@ -14,16 +14,16 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Repeats a run and finds where it parts from what was recorded: first the tick, by its
- * checkpoints, then, with the logs of two JVMs of that tick, the event. Runs of one JVM often agree
- * in what differs between two, such as identity hashes; so each part belongs in a JVM of its own.
+ * Repeats a run and finds where it diverges from the recording: first the tick, from the
+ * checkpoints, then the event, from two JVMs' logs of that tick. Run each phase in its own JVM,
+ * because values that differ between JVMs, such as identity hashes, often agree within one.
  */
 public final class Replay {
   private final Scenario scenario;
   private final RunOptions options;
   private final RunListener listener;
 
-  /** Of a scenario, with its seed. */
+  /** Creates a replay of a scenario with its seed. */
   public Replay(Scenario scenario, RunOptions options, RunListener listener) {
     this.scenario = scenario;
     this.options = options;
@@ -35,7 +35,7 @@ public final class Replay {
    *
    * @param fromNanos where it begins
    * @param toNanos where it ends
-   * @param hosts whose histories differ; empty if that was not recorded
+   * @param hosts hosts with differing histories; empty if that was not recorded
    */
   public record Parting(long fromNanos, long toNanos, List<String> hosts) {
     public Parting {
@@ -44,11 +44,11 @@ public final class Replay {
   }
 
   /**
-   * What a repeated run showed.
+   * The result of comparing a replay with the recording.
    *
-   * @param parting where it parts from the record; null if nowhere
+   * @param parting the tick in which it diverges; null if it does not
    * @param checkpoints how many were compared
-   * @param failure what ended it before it had reached all of them, if something did
+   * @param failure the failure that ended the replay before the last checkpoint, if any
    */
   public record Comparison(
       @Nullable Parting parting, int checkpoints, @Nullable RunFailure failure) {}
@@ -63,7 +63,7 @@ public final class Replay {
         comparer.parting == null && comparer.next != null ? result.end().failure() : null);
   }
 
-  /** Repeats the run up to the end of a tick and tells every message that was handled in it. */
+  /** Repeats the run up to the end of a tick and returns every message handled in that tick. */
   public List<HandledMessage> log(long fromNanos, long toNanos) {
     Logger logger = new Logger(fromNanos, toNanos);
     run(logger);
@@ -77,15 +77,15 @@ public final class Replay {
   }
 
   /**
-   * Where two logs part.
+   * The point at which two logs diverge.
    *
-   * @param index the place in both
-   * @param here the message in the one; null if it has ended
-   * @param there the message in the other; null if it has ended
+   * @param index position in both logs
+   * @param here the message in the first log; null if that log has ended
+   * @param there the message in the second log; null if that log has ended
    */
   public record Difference(
       int index, @Nullable HandledMessage here, @Nullable HandledMessage there) {
-    /** The earlier of the two: what one run did and the other did not, or not then. */
+    /** The earlier of the two messages, which the other run did not handle at that point. */
     public HandledMessage first() {
       if (here == null || there == null) {
         return here == null ? Objects.requireNonNull(there) : here;

@@ -6,11 +6,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The requests that a run writes down: so many of each stretch of time that all of it is shown, and
- * the others are counted.
+ * Samples the requests that a run records. Each tick has a quota, so the sample covers the whole
+ * run; other requests are only counted.
  */
 final class Requests {
-  /** All together; about 4 MB. */
+  /** Maximum number of requests recorded per run; about 4 MB. */
   static final int MAX = 20_000;
 
   private final Engine engine;
@@ -19,14 +19,14 @@ final class Requests {
   private long leftOut;
   private long ticksDone;
 
-  /** Of a run with so many ticks. */
+  /** Creates the sampler for a run with the given number of ticks. */
   Requests(Engine engine, long ticks) {
     this.engine = engine;
     this.ticks = Math.max(1, ticks);
     makeRoom();
   }
 
-  /** All shards rest at a tick. What one tick leaves of its room is the next one's. */
+  /** Collects a tick's requests while all shards are paused. Unused quota carries over. */
   void tick() {
     leftOut += engine.takeRequests(kept);
     ticksDone++;
@@ -38,7 +38,7 @@ final class Requests {
     engine.keepRequests((int) (upToNow - kept.size()));
   }
 
-  /** What was written down. */
+  /** The recorded requests and the number omitted. */
   RunResult.Requests result() {
     return new RunResult.Requests(kept, leftOut);
   }

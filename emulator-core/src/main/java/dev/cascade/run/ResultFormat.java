@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Converts the result of a run to bytes and back, for JVMs of the same version. The scenario and
- * the options stay out, as the reader has them. What is read makes the same run folder.
+ * options are omitted because the reader has them. The decoded result produces the same run folder.
  */
 public final class ResultFormat {
   // The names of hosts and processes come again and again: each is written once.
@@ -47,7 +47,7 @@ public final class ResultFormat {
 
   private ResultFormat() {}
 
-  // ---- what is written: a RunResult without what its scenario tells
+  // ---- serialized form: a RunResult without the data that its scenario provides
 
   private record Content(
       String scenario,

@@ -23,20 +23,23 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One execution of a scenario. It lets the engine run from tick to tick and from step to step; at
- * each, all shards rest, numbers are gathered and judged, and faults and operators act.
+ * One execution of a scenario. The engine runs to the next tick or step and pauses all shards; then
+ * metrics are sampled and evaluated, and faults and operator actions are applied.
  */
 public final class Run implements AutoCloseable {
   /** A paced run moves this often on the wall clock: often enough to look smooth. */
   private static final long PACED_SLICE_NANOS = 50_000_000;
 
   /**
-   * A run in real time looks this often whether to end: soon after Ctrl-C, yet seldom enough that
-   * its threads mostly run without waiting for each other.
+   * How often a real-time run checks whether to stop: often enough to react to Ctrl-C, seldom
+   * enough that its threads rarely wait for each other.
    */
   private static final long REAL_SLICE_NANOS = 200_000_000;
 
-  /** Who is killed loses at most so much; to write it takes some hundredths of that. */
+  /**
+   * Wall time between snapshots, the most that a killed run loses; writing takes a few percent of
+   * it.
+   */
   private static final long SNAPSHOT_EVERY_NANOS = 10_000_000_000L;
 
   /** The part of a run after which the shards' work is compared: one twentieth. */
@@ -72,20 +75,20 @@ public final class Run implements AutoCloseable {
   private @Nullable Ending ending;
   private @Nullable RunFailure failure;
 
-  /** Looks on while a run goes on, and may end it: for replays. */
+  /** Observes a run and may stop it; used for replays. */
   public interface Witness {
-    /** Sees nothing. */
+    /** Ignores the run. */
     Witness NONE = (engine, timeNanos) -> true;
 
-    /** The world is there and rests before its first event. */
+    /** Called after setup, before the first event. */
     default void onStart(Engine engine) {}
 
-    /** Looks over the shoulders of a host's instruments. */
+    /** Wraps each host's metrics to observe their updates. */
     default Function<String, Metrics> watching(Function<String, Metrics> metrics) {
       return metrics;
     }
 
-    /** All shards rest at a tick; whether the run may go on. */
+    /** Called at each tick while all shards are paused; returns whether to continue. */
     boolean onTick(Engine engine, long timeNanos);
   }
 
@@ -100,9 +103,9 @@ public final class Run implements AutoCloseable {
   }
 
   /**
-   * The same with other JVMs.
+   * Creates a run that may be spread over several JVMs.
    *
-   * @param workforce they take a share of the hosts; null if there are none
+   * @param workforce other JVMs that take a share of the hosts; null if there are none
    */
   Run(
       Scenario scenario,
@@ -139,7 +142,7 @@ public final class Run implements AutoCloseable {
     this.method = new Method(scenario, engine, blueprint, journal, this::onStep, readings);
   }
 
-  /** Runs to the end, whatever that is. */
+  /** Runs until the run ends, for any reason. */
   public RunResult execute() {
     start();
     while (!isOver()) {
@@ -148,20 +151,20 @@ public final class Run implements AutoCloseable {
     return result();
   }
 
-  /** Sets the world up; the first thing to call. */
+  /** Prepares the run; must be called first. */
   void start() {
     failure = engine.failure();
     witness.onStart(engine);
   }
 
-  /** Whether it has come to its end, whatever that is. */
+  /** Whether the run has ended, for any reason. */
   boolean isOver() {
     return failure != null || ending != null;
   }
 
   /**
-   * Goes on to the next tick or step, but no further than a time. Where a run is made to rest
-   * changes nothing of what happens in it.
+   * Advances to the next tick or step, but not past the given time. Pauses do not affect the run's
+   * result.
    */
   void advanceTo(long timeNanos) {
     advance(
@@ -180,7 +183,7 @@ public final class Run implements AutoCloseable {
     return engine.nowNanos();
   }
 
-  /** When it looks at its numbers next, in nanoseconds since the start. */
+  /** Time of the next tick, in nanoseconds since the start. */
   long nextTickNanos() {
     return Math.min(endNanos, lastTickNanos + samplingNanos);
   }
@@ -195,15 +198,15 @@ public final class Run implements AutoCloseable {
     stepsDone.add(step.name());
   }
 
-  /** All numbers up to the last tick. */
+  /** All metric readings up to the last tick. */
   Readings readings() {
     return readings;
   }
 
   /**
-   * Goes on as another scenario that has further steps, none of them due before now.
+   * Switches to a scenario with additional steps, none scheduled before now.
    *
-   * @return false if a run of that scenario would not have come to where this one is
+   * @return false if a run of that scenario would not have reached the current state
    */
   boolean goOnAs(Scenario next) {
     if (isOver()
@@ -219,19 +222,19 @@ public final class Run implements AutoCloseable {
     return true;
   }
 
-  /** For whom work was done so far. */
+  /** Work done so far, by cause and outcome. */
   WorkCounts work() {
     return engine.work();
   }
 
-  /** Gives it up where it is. */
+  /** Aborts the run at its current time. */
   void giveUp() {
     if (!isOver()) {
       ending = Ending.STOPPED;
     }
   }
 
-  /** Lets the world run to a time, at the pace that was asked for. */
+  /** Runs the engine to the given time at the requested pace. */
   private void advance(long timeNanos) {
     Pace pace = options.pace();
     while (engine.nowNanos() < timeNanos && failure == null && ending == null) {
@@ -307,7 +310,7 @@ public final class Run implements AutoCloseable {
     }
   }
 
-  /** What processes recorded and steps did since the last tick, in the order of time. */
+  /** Process events and executed steps since the last tick, in time order. */
   private List<Occurrence> occurrences() {
     List<Occurrence> all = new ArrayList<>(stepsSinceTick);
     stepsSinceTick.clear();
@@ -320,7 +323,7 @@ public final class Run implements AutoCloseable {
     return all;
   }
 
-  /** Faults and operators do what is due. */
+  /** Executes the faults and operator actions scheduled up to now. */
   private void act(long now) {
     while (failure == null && ending == null && method.nextTimeNanos() <= now) {
       if (!begun) {
@@ -335,7 +338,7 @@ public final class Run implements AutoCloseable {
     }
   }
 
-  /** What it was and what it showed; to be called once, when it is over. */
+  /** Builds the result; call it once, after the run has ended. */
   RunResult result() {
     long now = engine.nowNanos();
     MessageCounts messages = engine.messages();

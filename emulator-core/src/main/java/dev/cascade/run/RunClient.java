@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import org.jspecify.annotations.Nullable;
 
-/** Lets one other JVM, whose {@link RunServer} answers, do runs for this one. */
+/** Delegates runs to the {@link RunServer} of one other JVM. */
 final class RunClient implements AutoCloseable {
   private final Mesh mesh;
   private final int threads;
@@ -112,7 +112,7 @@ final class RunClient implements AutoCloseable {
     }
   }
 
-  /** Hands out results until the mesh ends; returns why it did. */
+  /** Delivers results to waiting callers until the mesh closes; returns the reason it closed. */
   String listen() {
     try {
       while (true) {
@@ -136,9 +136,9 @@ final class RunClient implements AutoCloseable {
   }
 
   /**
-   * Tells all who wait for a run that there will be no result.
+   * Fails all pending runs.
    *
-   * @param isLost whether they may repeat it elsewhere
+   * @param isLost whether the JVM was lost, in which case callers may retry elsewhere
    */
   void end(boolean isLost) {
     RuntimeException why =

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What happened, in the order in which it became known. */
+/** Collects a run's journal entries in the order in which they are reported. */
 final class RunJournal {
   /** Events that are kept whatever their names; after them, only rare ones are. */
   static final int EVENTS_MAX = 50_000;
@@ -27,7 +27,7 @@ final class RunJournal {
     this.listener = listener;
   }
 
-  /** Notes something, with keys and values in turn. */
+  /** Adds an entry; the fields are alternating keys and values. */
   void note(long timeNanos, JournalEntry.Kind kind, String name, String... fields) {
     Map<String, String> map = new LinkedHashMap<>();
     for (int i = 0; i < fields.length; i += 2) {

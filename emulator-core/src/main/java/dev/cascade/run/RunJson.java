@@ -42,7 +42,7 @@ public final class RunJson {
   private RunJson() {}
 
   /**
-   * What {@code run -o json} prints.
+   * The summary that {@code run -o json} prints.
    *
    * @param folder where the run is kept, or null
    */
@@ -66,7 +66,7 @@ public final class RunJson {
     return json;
   }
 
-  /** The same with the run's answer, right after its verdict. */
+  /** The summary with the run's answer inserted after the header fields. */
   public static ObjectNode summary(RunResult result, Answer answer, @Nullable String folder) {
     ObjectNode json = NODES.objectNode();
     head(json, result);
@@ -75,7 +75,9 @@ public final class RunJson {
     return json;
   }
 
-  /** What {@code results.json} holds: nothing that differs between two runs of the same. */
+  /**
+   * The content of {@code results.json}; it omits values that differ between repetitions of a run.
+   */
   public static ObjectNode results(RunResult result, Answer answer) {
     ObjectNode json = NODES.objectNode();
     head(json, result);
@@ -116,12 +118,12 @@ public final class RunJson {
     json.put("timeMode", timeMode(result));
   }
 
-  /** The trace hash that a second run has too; null in real time, where there is none. */
+  /** The reproducible trace hash; null in real time, where runs are not reproducible. */
   public static @Nullable String repeatableHash(RunResult result) {
     return result.options().isRealTime() ? null : result.recording().traceHash();
   }
 
-  /** The word of {@code --time}: virtual or real. */
+  /** The value of {@code --time}: virtual or real. */
   public static String timeMode(RunResult result) {
     return result.options().clock().name().toLowerCase(Locale.ROOT);
   }
@@ -138,7 +140,7 @@ public final class RunJson {
     }
   }
 
-  /** How several JVMs shared a run; nothing where one ran all. */
+  /** Adds how several JVMs shared the run; adds nothing for a single JVM. */
   public static void teamwork(ObjectNode json, RunResult result) {
     Teamwork teamwork = result.recording().teamwork();
     if (teamwork == null) {
@@ -170,7 +172,7 @@ public final class RunJson {
     return BigDecimal.valueOf(wallNanos / 1_000_000, 3);
   }
 
-  /** Milliseconds are as fine as a wall clock means anything. */
+  /** Wall time in seconds, truncated to milliseconds because finer digits are noise. */
   public static BigDecimal wallSeconds(RunResult result) {
     return BigDecimal.valueOf(result.end().wallTime().toMillis(), 3);
   }
@@ -266,7 +268,7 @@ public final class RunJson {
     return json;
   }
 
-  /** What must hold, by the keys of the scenario file. */
+  /** The property's definition, with the keys of the scenario file. */
   private static ObjectNode rule(PropertyVerdict property) {
     ObjectNode json = NODES.objectNode();
     if (!property.thresholds().isEmpty()) {
@@ -350,7 +352,7 @@ public final class RunJson {
     return json;
   }
 
-  /** A model may call its fields what it likes. */
+  /** Renames a model's field if it collides with a reserved key. */
   private static String clearOf(String key) {
     return key.equals("time") || key.equals("kind") || key.equals("name") ? key + "_" : key;
   }

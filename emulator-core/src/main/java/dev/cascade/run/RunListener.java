@@ -1,8 +1,8 @@
 package dev.cascade.run;
 
-/** Hears of a run while it goes on; called by the thread that runs it, while the world rests. */
+/** Receives updates during a run; called on the run's thread while the engine is paused. */
 public interface RunListener {
-  /** Hears nothing. */
+  /** Ignores all updates. */
   RunListener NONE = new RunListener() {};
 
   /** A tick has passed. */
@@ -11,6 +11,6 @@ public interface RunListener {
   /** Several seconds have passed on the wall clock since the last snapshot. */
   default void onSnapshot(Snapshot snapshot) {}
 
-  /** Something happened that a reader of the run wants to know. */
+  /** An entry was added to the journal. */
   default void onJournal(JournalEntry entry) {}
 }

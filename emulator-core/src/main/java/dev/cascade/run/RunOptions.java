@@ -12,10 +12,10 @@ import org.jspecify.annotations.Nullable;
  * @param shards threads that share the hosts
  * @param checked whether every message across hosts passes through its serialized form
  * @param pace how fast virtual time may pass
- * @param timeLimit after so much time on the wall clock the run is given up; never if null
+ * @param timeLimit wall-clock time after which the run is aborted; null for no limit
  * @param failFast whether the run ends with the first property that deviates from what was expected
  * @param clock virtual time, or the wall clock with concurrency decided by the machine
- * @param shardsMax the run may go on with so many shards where that is faster
+ * @param shardsMax maximum number of shards that the run may switch to if that is faster
  */
 @RecordBuilder
 public record RunOptions(
@@ -44,7 +44,7 @@ public record RunOptions(
     }
   }
 
-  /** In virtual time. */
+  /** Creates options for a run in virtual time. */
   public RunOptions(
       int shards, boolean checked, Pace pace, @Nullable Duration timeLimit, boolean failFast) {
     this(shards, checked, pace, timeLimit, failFast, Clock.VIRTUAL, shards);
@@ -82,9 +82,9 @@ public record RunOptions(
   }
 
   /**
-   * The same by the wall clock, with as many shards as the machine has cores; call {@link
-   * #shards(int)} afterwards for another number. The machine decides the order of concurrent
-   * events, so such a run cannot be repeated exactly.
+   * Returns a copy that runs in real time with one shard per core; call {@link #shards(int)}
+   * afterwards for another number. The machine decides the order of concurrent events, so such a
+   * run cannot be repeated exactly.
    */
   public RunOptions realTime() {
     int cores = Runtime.getRuntime().availableProcessors();

@@ -18,11 +18,13 @@ import org.jspecify.annotations.Nullable;
  * Runs many emulations at once in this JVM and, if there are any, in others. Each run is done by
  * one JVM as a whole, and where it is done does not change its result.
  *
- * <p>Each JVM does as many runs at once as it has cores for them. A run whose JVM is lost is
- * repeated in another, at last in this one.
+ * <p>Each JVM does as many runs at once as it has cores for. A run whose JVM is lost is retried in
+ * another, and as a last resort in this one.
  */
 public final class RunPool implements AutoCloseable {
-  /** Other JVMs to which a run is given before this one does it: it may be what ends them. */
+  /**
+   * JVMs that a run may lose before it is executed locally: the run itself may be crashing them.
+   */
   private static final int LOSSES_MAX = 2;
 
   /** Pauses between two searches for idle JVMs, which double until one is found. */
@@ -40,7 +42,7 @@ public final class RunPool implements AutoCloseable {
   private final List<RunClient> clients = new ArrayList<>();
   private boolean isClosed;
 
-  /** Hears of what delays runs but does not change their results. */
+  /** Receives notice of problems that delay runs but do not change their results. */
   public interface Listener {
     /** Ignores everything. */
     Listener NONE = new Listener() {};
@@ -81,7 +83,7 @@ public final class RunPool implements AutoCloseable {
   /**
    * A pool for runs with these options.
    *
-   * @param jvms do runs, too, as soon as they are idle, and are closed with the pool; null for this
+   * @param jvms other JVMs, used as soon as they are idle and closed with the pool; null for this
    *     JVM only
    */
   public static RunPool of(RunOptions options, @Nullable Jvms jvms, Listener listener) {
@@ -195,7 +197,7 @@ public final class RunPool implements AutoCloseable {
     }
   }
 
-  /** Waits for a free thread here or elsewhere; null if it is one here. */
+  /** Waits for a free thread and returns its JVM's client; null for a local thread. */
   private synchronized @Nullable RunClient take(boolean mustBeHere) {
     while (true) {
       if (freeHere > 0) {
@@ -231,7 +233,7 @@ public final class RunPool implements AutoCloseable {
     thread.start();
   }
 
-  /** Looks for idle JVMs until closed: more may join, and those of others may become free. */
+  /** Polls for idle JVMs until closed: more may join, and busy ones may become free. */
   private void hire(Jvms from, byte[] task) {
     long pauseMillis = PAUSE_MILLIS_MIN;
     while (true) {
@@ -249,7 +251,7 @@ public final class RunPool implements AutoCloseable {
     }
   }
 
-  /** Whether a JVM was found, and does runs from now on. */
+  /** Adds the mesh's worker JVM to the pool; returns whether one was added. */
   private boolean begin(Mesh mesh) {
     if (mesh.size() == 1) {
       mesh.close();

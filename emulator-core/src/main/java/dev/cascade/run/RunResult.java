@@ -20,13 +20,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a run was and what it showed.
+ * The inputs and results of a run.
  *
- * @param scenario what was run, with its seed and mitigations
+ * @param scenario the scenario, with its seed and mitigations
  * @param options how it was run
  * @param end why and when it ended
- * @param findings what was judged and measured
- * @param recording what was written down while it ran
+ * @param findings verdicts and measurements
+ * @param recording data recorded during the run
  */
 @RecordBuilder
 public record RunResult(
@@ -35,7 +35,7 @@ public record RunResult(
   /**
    * How a run ended.
    *
-   * @param ending why
+   * @param ending the reason
    * @param virtualTime virtual time that it reached
    * @param wallTime how long that took on the wall clock
    * @param failure the defect that ended it, if one did
@@ -44,7 +44,7 @@ public record RunResult(
       Ending ending, Duration virtualTime, Duration wallTime, @Nullable RunFailure failure) {}
 
   /**
-   * What was judged and measured.
+   * A run's verdicts and measurements.
    *
    * @param verdict whether all was as expected
    * @param properties each property, in the order of the scenario
@@ -52,7 +52,8 @@ public record RunResult(
    * @param steadyBefore the steady state before the method; empty if it was not tested
    * @param steadyAfter the steady state at the end; empty if it was not tested
    * @param measurements numbers by name, in base units; null where nothing was measured
-   * @param unmeasured why there is no number, by name, where that is more than missing data
+   * @param unmeasured reasons for missing measurements, by name, unless the reason is just missing
+   *     data
    */
   public record Findings(
       Verdict verdict,
@@ -62,7 +63,7 @@ public record RunResult(
       List<ProbeResult> steadyAfter,
       Map<String, @Nullable Double> measurements,
       Map<String, String> unmeasured) {
-    /** Findings whose measurements need no reasons. */
+    /** Creates findings without reasons for missing measurements. */
     public Findings(
         Verdict verdict,
         List<PropertyVerdict> properties,
@@ -84,19 +85,19 @@ public record RunResult(
   }
 
   /**
-   * What was written down.
+   * Data recorded during a run.
    *
-   * @param traceHash the history of all hosts, as 16 hexadecimal digits; in real time another run
-   *     of the same has another one
-   * @param events what the engine did: a measure of work, not part of the result
-   * @param messages what became of every message
-   * @param work whom it served
+   * @param traceHash hash of all hosts' histories, as 16 hexadecimal digits; not reproducible in
+   *     real time
+   * @param events number of engine events: a measure of work, not part of the result
+   * @param messages message counts by outcome
+   * @param work work done, by cause and outcome
    * @param series all metrics
-   * @param metrics what is known of them
-   * @param journal what happened
-   * @param requests as many as were written down
-   * @param checkpoints the history step by step
-   * @param schedule what there was to choose; null if nobody looked
+   * @param metrics metadata of the metrics
+   * @param journal the journal entries
+   * @param requests the sampled requests
+   * @param checkpoints history hashes for replay
+   * @param schedule counts of scheduling choices; null if they were not tracked
    * @param lag how far the run fell behind the wall clock; null in virtual time
    * @param teamwork how several JVMs shared the run; null if there was only one
    */
@@ -122,7 +123,7 @@ public record RunResult(
   /**
    * Requests, from the client's opening of a connection to its end.
    *
-   * @param kept in the order of their ends
+   * @param kept the recorded requests, ordered by end time
    * @param leftOut how many more there were
    */
   public record Requests(List<RequestSpan> kept, long leftOut) {
@@ -145,7 +146,7 @@ public record RunResult(
     return RunResultCopy.of(this).findings(others).build();
   }
 
-  /** The same without series, journal, requests and checkpoints: what fills a memory. */
+  /** Returns a copy without the memory-heavy parts: series, journal, requests and checkpoints. */
   public RunResult brief() {
     Recording counts =
         new Recording(
@@ -164,12 +165,12 @@ public record RunResult(
     return RunResultCopy.of(this).recording(counts).build();
   }
 
-  /** Whether reality was as expected. */
+  /** Whether the run matched its expectations. */
   public Verdict verdict() {
     return findings.verdict();
   }
 
-  /** The property of a name. */
+  /** The verdict of the named property. */
   public PropertyVerdict property(String name) {
     return findings.properties().stream()
         .filter(property -> property.name().equals(name))

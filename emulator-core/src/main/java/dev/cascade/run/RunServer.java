@@ -40,7 +40,7 @@ final class RunServer {
   private final Map<Long, Order> orders = new TreeMap<>();
 
   /**
-   * What a worker must know before the first run.
+   * Settings that a worker needs before its first run.
    *
    * @param shards threads of each run
    * @param sharing number of JVMs that share the cores of its machine
@@ -154,7 +154,7 @@ final class RunServer {
     try {
       mesh.send(0, answer);
     } catch (MeshBrokenException over) {
-      // nobody waits for the result any more
+      // the coordinator no longer waits for the result
     }
   }
 

@@ -15,14 +15,14 @@ import org.jspecify.annotations.Nullable;
  * An emulation as a value, from which an {@link EmulationFactory} builds it again in another JVM of
  * the same version.
  *
- * @param name the scenario's
+ * @param name the scenario's name
  * @param text the scenario file as YAML, measured data included
  * @param isMerged whether the mitigations are merged into the text already
- * @param mitigations those that are active
+ * @param mitigations the active mitigations
  * @param seed the seed of the run
  * @param schedule how the run's schedule is explored; null if it is not
  * @param options how to run it
- * @param hash of the scenario, to check that the other JVM builds the same one
+ * @param hash the scenario's hash, to check that the other JVM builds the same one
  * @param isBrief whether the result leaves out the recording
  */
 public record RunTask(

@@ -19,28 +19,32 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out which entries had no room for more work, by the metrics that every pool of workers
- * keeps and by those of pools of connections: work that waits for three ticks on end, more than
- * ever did before.
+ * Finds saturated entries from the metrics of worker pools and connection pools: a backlog that
+ * exceeds its earlier maximum for three consecutive ticks.
  */
 final class SaturationSearch {
   /** Ticks for which work must wait: a burst is over sooner. */
   private static final int TICKS_MIN = 3;
 
-  /** Share of busy threads: between two requests one is free for the time of a message. */
+  /**
+   * Busy share at which a pool counts as full: between requests a thread idles for one message's
+   * latency.
+   */
   private static final double FULL = 0.9;
 
-  /** Entries that saturate later than this after the harm began suffer from it. */
+  /** Saturation later than this after the harm began is an effect, not a cause. */
   private static final Duration AFTER_MAX = Duration.ofSeconds(30);
 
-  /** Enough to tell the end of a chain of calls from its middle. */
+  /**
+   * Limit on counted dependencies; enough to distinguish the end of a call chain from its middle.
+   */
   private static final int AWAITED_MAX = 1_000;
 
   private static final String SIZE = "_threads";
   private static final String BUSY = "_threads_busy";
   private static final String NO_THREADS = "ran out of threads";
 
-  /** What a metric says of its entry if it rises. */
+  /** A metric name suffix and the symptom that a rise of the metric indicates. */
   private record Sign(String nameEnd, String lack) {}
 
   private static final List<Sign> SIGNS =
@@ -64,7 +68,7 @@ final class SaturationSearch {
   /**
    * The entries in the order in which they saturated.
    *
-   * @param since the trigger: what was so before is usual
+   * @param since time of the trigger; earlier values are the baseline
    * @param harmed when the harm began
    */
   List<Saturation> find(Duration since, Duration harmed) {
@@ -85,7 +89,7 @@ final class SaturationSearch {
       }
     }
     List<Saturation> found = new ArrayList<>(byEntry.values());
-    // Within a tick those come first that others wait for.
+    // Within a tick, callees come before their callers.
     Map<String, Set<String>> calls = calls();
     Map<String, Integer> awaited = new TreeMap<>();
     byEntry.keySet().forEach(entry -> awaited.put(entry, awaited(entry, calls)));
@@ -95,7 +99,7 @@ final class SaturationSearch {
     return found;
   }
 
-  /** Who asks whom, as far as metrics of calls tell. */
+  /** The call graph, derived from the labels of call metrics. */
   private Map<String, Set<String>> calls() {
     Map<String, Set<String>> calls = new TreeMap<>();
     for (Series series : store.series()) {
@@ -108,7 +112,7 @@ final class SaturationSearch {
     return calls;
   }
 
-  /** How many others an entry waits for, directly or not; of very many, some. */
+  /** Number of an entry's direct and transitive dependencies; the search is bounded. */
   private static int awaited(String entry, Map<String, Set<String>> calls) {
     Set<String> seen = new TreeSet<>();
     ArrayDeque<String> next = new ArrayDeque<>(List.of(entry));
@@ -127,7 +131,7 @@ final class SaturationSearch {
     byEntry.merge(entry, found, (one, other) -> other.at().compareTo(one.at()) < 0 ? other : one);
   }
 
-  /** Workers of one process: as many gauges tell how many are busy as there are kinds of work. */
+  /** The worker pool of one process, with one busy gauge for each kind of work. */
   private final class Pool {
     private final String entry;
     private final GaugeSeries size;
@@ -142,7 +146,10 @@ final class SaturationSearch {
       return entry;
     }
 
-    /** The first tick of those on end in which all work; -1 if there are none, or it is usual. */
+    /**
+     * First tick of a period in which the pool was full; -1 if there is none, or the baseline has
+     * one too.
+     */
     int busySince(int from, int to) {
       if (busy.stream().allMatch(gauge -> gauge.changes() < 2) || since(first, from) >= 0) {
         return -1;
@@ -201,7 +208,7 @@ final class SaturationSearch {
         .orElse(null);
   }
 
-  /** The first tick of the stretch in which it had no room; -1 if it always had. */
+  /** First tick at which the series shows saturation; -1 if it never does. */
   private int tick(Series series, int from, int to) {
     if (series instanceof CounterSeries counter) {
       int change = counter.changeAt(from) + 1;
@@ -228,7 +235,7 @@ final class SaturationSearch {
     return -1;
   }
 
-  /** Metrics name first whose they are. */
+  /** The entry that owns a series, by convention the metric's first label. */
   private String entry(Series series) {
     MetricInfo info = infos.get(series.key().name());
     String label =

@@ -7,16 +7,16 @@ package dev.cascade.run;
  */
 final class ShardChoice {
   /**
-   * Shards meet after each window and wait for the slowest. With so many gossiping hosts two are
-   * some 1.5 times as fast as one, see docs/performance.md; less does not pay for the repeated
-   * part.
+   * Minimum events per window for sharding. Shards synchronize after each window and wait for the
+   * slowest. At this load of gossiping hosts two shards are about 1.5 times as fast as one, see
+   * docs/performance.md; a smaller gain does not pay for the repeated part.
    */
   static final long EVENTS_IN_WINDOW_MIN = 200;
 
-  /** Time on the wall clock after which a run is looked at: its code is compiled by then. */
+  /** Wall time before the decision; the JIT has compiled the run's code by then. */
   static final long LOOK_AFTER_NANOS = 1_500_000_000;
 
-  /** What is left must be so many times what is repeated. */
+  /** Minimum ratio of the remaining virtual time to the time that must be repeated. */
   static final int LEFT_MIN = 4;
 
   private final int shardsMax;
@@ -26,7 +26,7 @@ final class ShardChoice {
   /**
    * A choice between one shard and several.
    *
-   * @param shardsMax as many at most; with 1 there is nothing to choose
+   * @param shardsMax maximum number of shards; with 1 there is nothing to choose
    * @param windowNanos the smallest latency between two hosts
    */
   ShardChoice(int shardsMax, long windowNanos) {
@@ -36,9 +36,9 @@ final class ShardChoice {
   }
 
   /**
-   * The number of shards to go on with: 1 unless more pay now. Asked at each tick.
+   * The number of shards to continue with: 1 unless more would pay off now. Called at each tick.
    *
-   * @param events taken so far
+   * @param events number of events processed so far
    * @param nowNanos virtual time
    * @param endNanos virtual time at which the run ends
    * @param wallNanos time on the wall clock so far

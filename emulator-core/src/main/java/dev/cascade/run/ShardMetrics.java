@@ -14,14 +14,14 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
- * A registry for each shard of a run. Those of other JVMs have a twin here, which takes in what
- * they measured at each tick.
+ * A metric registry for each shard of a run. Shards in other JVMs have a local mirror, which
+ * receives their measurements at each tick.
  */
 final class ShardMetrics implements Instruments {
   private final UnaryOperator<Function<String, Metrics>> watching;
   private final Map<Integer, RegistryWire> shards = new TreeMap<>();
 
-  /** Lets somebody look over the shoulders of all instruments. */
+  /** Creates the registries with a wrapper that can observe all metric updates. */
   ShardMetrics(UnaryOperator<Function<String, Metrics>> watching) {
     this.watching = watching;
   }

@@ -2,9 +2,9 @@ package dev.cascade.run;
 
 import java.util.regex.Pattern;
 
-/** Words as a shell takes them. */
+/** Quotes arguments for a shell. */
 public final class Shell {
-  /** What no shell reads anything into; a comment begins with #, but not within a word. */
+  /** Words that need no quotes; # starts a comment only at the beginning of a word. */
   private static final Pattern PLAIN =
       Pattern.compile("[A-Za-z0-9_@%+=:,./-][A-Za-z0-9_@%+=:,./#-]*");
 

@@ -19,7 +19,7 @@ import java.util.Map;
 final class SkippedProperties {
   private SkippedProperties() {}
 
-  /** What is expected of the properties of a scenario, those included that are skipped. */
+  /** The expected results of a scenario's properties, with skipped ones marked. */
   static Expectations expectations(Scenario scenario) {
     Expectations written = scenario.expected();
     if (scenario.stepsSwitchedOff().isEmpty()) {

@@ -16,13 +16,13 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * What a run has measured so far. It is written into the run's unfinished folder now and then: if
- * the process is killed, this much is left, and {@code query} can read it.
+ * A run's measurements so far. They are written periodically to the run's unfinished folder, so
+ * that {@code query} can read them if the process is killed.
  *
  * @param timeNanos virtual time
- * @param series all numbers up to there
- * @param metrics what is known of them
- * @param journal what happened up to there
+ * @param series all series up to that time
+ * @param metrics metadata of the metrics
+ * @param journal the journal entries up to that time
  */
 public record Snapshot(
     long timeNanos, SeriesStore series, List<MetricInfo> metrics, List<JournalEntry> journal) {
@@ -53,7 +53,7 @@ public record Snapshot(
     void write(OutputStream out) throws IOException;
   }
 
-  /** A file is whole at any moment: the process may be killed while the next one is written. */
+  /** Replaces a file atomically, because the process may be killed while writing. */
   private static void replace(Path folder, String name, Content content) throws IOException {
     Path next = folder.resolve(name + ".next");
     try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(next))) {

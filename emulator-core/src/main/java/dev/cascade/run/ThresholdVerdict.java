@@ -5,10 +5,10 @@ import dev.cascade.scenario.Limit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What became of one threshold.
+ * The result of one threshold.
  *
  * @param limit the threshold
- * @param result what was found; unknown if nothing was measured
+ * @param result whether it held; unknown if nothing was measured
  * @param measured the number at the end of the run, in base units; null where there is none
  */
 public record ThresholdVerdict(Limit limit, Result result, @Nullable Double measured) {}

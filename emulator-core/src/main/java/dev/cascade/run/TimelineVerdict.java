@@ -5,13 +5,13 @@ import dev.cascade.property.Expectation;
 import dev.cascade.property.TimelineFinding;
 
 /**
- * What became of an entry of the timeline, and what was expected.
+ * A timeline entry's actual and expected result.
  *
- * @param finding when it came, beside when the post-mortem has it
- * @param expected that it holds, if the scenario says nothing else
+ * @param finding its measured time, compared with the post-mortem's
+ * @param expected the expected result; by default, that it holds
  * @param conclusion whether the two agree, as far as one run can tell
- * @param isScored whether it decides over the run: what is given does not, and with a mitigation
- *     history is meant to be another
+ * @param isScored whether it affects the run's verdict; false for given entries and for mitigated
+ *     runs, whose timeline is meant to differ
  */
 public record TimelineVerdict(
     TimelineFinding finding, Expectation expected, Conclusion conclusion, boolean isScored) {

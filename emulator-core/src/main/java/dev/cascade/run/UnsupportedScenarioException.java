@@ -1,6 +1,6 @@
 package dev.cascade.run;
 
-/** A scenario asks for what this version cannot emulate. */
+/** Thrown if a scenario needs a feature that this version cannot emulate. */
 public final class UnsupportedScenarioException extends RuntimeException {
   public UnsupportedScenarioException(String message) {
     super(message);

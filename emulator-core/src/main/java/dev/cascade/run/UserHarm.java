@@ -17,9 +17,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out what users felt, by the counters that loads keep. The measured part of the run is cut
- * into windows of 10 s; in a bad one more requests fail than before the first fault, or they take
- * several times as long.
+ * Determines the impact on users from the loads' metrics. The measured part of the run is split
+ * into 10 s windows; a window is bad if more requests fail than before the first fault, or they
+ * take several times as long.
  */
 final class UserHarm {
   /** A counter of users' requests, and its labels for the user and the outcome. */
@@ -30,29 +30,29 @@ final class UserHarm {
           new Counted("http_client_requests_total", "load", "outcome", "success"),
           new Counted("sender_points_total", "sender", "result", "ok"));
 
-  /** The result of a datagram: nobody learns whether it arrived. */
+  /** The outcome of a datagram, whose delivery is never confirmed. */
   private static final String UNKNOWN = "sent";
 
   private static final String DURATION = "http_client_request_duration_seconds";
 
   private static final long WINDOW_NANOS = 10_000_000_000L;
 
-  /** Windows at most: a run of days has longer ones. */
+  /** Maximum number of windows; a run of days uses longer windows. */
   private static final int WINDOWS_MAX = 2_000;
 
-  /** More failures than this, above what is usual, are an outage: the third nine. */
+  /** Failure share above the baseline that counts as an outage: one percentage point. */
   private static final double SHARE_MIN = 0.01;
 
   /** How many times as long as usual requests must take for users to notice. */
   private static final double SLOWER_MIN = 3;
 
-  /** And by how much at least: the tenth of a second that is still felt as at once. */
+  /** Minimum absolute slowdown: users still perceive a tenth of a second as instant. */
   private static final double SLOWER_SECONDS_MIN = 0.1;
 
   private static final double MEDIAN = 0.5;
   private static final double QUANTILE = 0.95;
 
-  /** Windows on end in which 1 request in 20 must be slow. */
+  /** Consecutive windows in which the 95th percentile must be slow. */
   private static final int WINDOWS_MIN = 3;
 
   private final SeriesStore store;
@@ -61,7 +61,7 @@ final class UserHarm {
   private final int quietUntil;
   private final int width;
 
-  /** Whether a property is about what users felt, which is told as harm. */
+  /** Whether a property measures user impact, which is already reported as harm. */
   static boolean isMeasuredBy(String expression) {
     return expression.contains("http_client_request")
         || expression.contains("success(")
@@ -71,8 +71,8 @@ final class UserHarm {
   /**
    * Counters of some loads.
    *
-   * @param failures those of them that count what did not succeed
-   * @param timeOuts those that count what nobody answered
+   * @param failures the counters of failed requests
+   * @param timeOuts the counters of timed-out requests
    */
   private record Counters(
       List<String> loads,
@@ -97,10 +97,10 @@ final class UserHarm {
   }
 
   /**
-   * Looks at a run.
+   * Creates the analysis of a run's series.
    *
-   * @param warmupNanos what is left out
-   * @param disturbedNanos when the first fault came; before it all is as usual
+   * @param warmupNanos length of the warm-up, which is ignored
+   * @param disturbedNanos time of the first fault; the period before it is the baseline
    */
   UserHarm(SeriesStore store, long warmupNanos, long disturbedNanos) {
     this.store = store;
@@ -117,18 +117,18 @@ final class UserHarm {
     return counters(callers()).ended(first, store.ticks() - 1);
   }
 
-  /** Those of them that failed. */
+  /** Requests that failed in the measured part. */
   long failed() {
     return counters(callers()).failed(first, store.ticks() - 1);
   }
 
-  /** Loads that ask over HTTP; where there are none, those that send measurements, many at once. */
+  /** The HTTP loads or, if there are none, the loads that send batches of data points. */
   private Set<String> callers() {
     Set<String> callers = loads(ENDED.subList(0, 1));
     return callers.isEmpty() ? loads() : callers;
   }
 
-  /** The names of all loads that asked for something. */
+  /** The names of all loads that have request counters. */
   Set<String> loads() {
     return loads(ENDED);
   }
@@ -170,7 +170,7 @@ final class UserHarm {
     return chosen;
   }
 
-  /** What they felt; null if nobody was hurt. */
+  /** The impact on users; null if there was none. */
   @Nullable Harm find() {
     Map<String, boolean[]> hurt = new TreeMap<>();
     for (String load : loads()) {
@@ -235,8 +235,8 @@ final class UserHarm {
   }
 
   /**
-   * Windows in which most requests were slow, or 1 in 20 for a while: of few requests, the slowest
-   * are slow by chance now and then.
+   * Windows with a slow median, or with a sustained slow 95th percentile: with few requests, a
+   * single window's tail can be slow by chance.
    */
   private boolean[] slowWindows(String load) {
     boolean[] most = slowWindows(load, MEDIAN);
@@ -315,7 +315,7 @@ final class UserHarm {
   }
 
   private Harm harm(Counters counters, int firstWindow, int lastWindow) {
-    // A window is bad as a whole: the edges are the ticks in which requests failed or were slow.
+    // Refine the window boundaries to the ticks in which requests failed or were slow.
     List<TickCheck> checks = counters.loads().stream().map(TickCheck::new).toList();
     int after = startOf(firstWindow);
     while (after + 1 < endOf(firstWindow) && !isBad(checks, after + 1)) {
@@ -360,7 +360,7 @@ final class UserHarm {
     return checks.stream().anyMatch(check -> check.isBad(tick));
   }
 
-  /** Whether requests of a load failed, or took too long, in a single tick. */
+  /** Checks whether requests of a load failed, or took too long, in a single tick. */
   private final class TickCheck {
     private final Counters counters;
     private final Selector durations;
@@ -386,7 +386,7 @@ final class UserHarm {
     }
   }
 
-  /** Failures that are few in every window are told as well. */
+  /** Reports failures that are too sparse to make any window bad. */
   private @Nullable Harm strayFailures() {
     int end = store.ticks() - 1;
     Set<String> hurt = loads();

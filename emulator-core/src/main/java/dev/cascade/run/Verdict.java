@@ -4,14 +4,14 @@ import java.util.Locale;
 
 /** Whether a run was as expected. */
 public enum Verdict {
-  /** Reality matches what the scenario expects, an outage included. */
+  /** The run matches the scenario's expectations, which may include an outage. */
   PASS,
-  /** Something deviates. */
+  /** A property or timeline entry deviates from its expected result. */
   FAIL,
   /** It could not be judged. */
   INCONCLUSIVE;
 
-  /** The word that files and people use. */
+  /** The name used in files and output. */
   public String word() {
     return name().toLowerCase(Locale.ROOT);
   }

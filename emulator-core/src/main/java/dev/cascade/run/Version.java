@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 public final class Version {
   private Version() {}
 
-  /** As its jar says; {@code development} where there is none. */
+  /** The version from the jar's manifest; {@code development} if there is none. */
   public static String of() {
     @Nullable String version = Version.class.getPackage().getImplementationVersion();
     return version == null ? "development" : version;

@@ -5,8 +5,8 @@ import java.time.Instant;
 import java.util.function.LongSupplier;
 
 /**
- * The wall clock since it was made. It holds a run to its pace, ends it at its time limit and tells
- * how long it took; what happens in the run never depends on it.
+ * Measures wall time since its creation. Used to pace a run, enforce its time limit and report its
+ * duration; the run's events never depend on it.
  */
 public final class WallClock {
   private static final long NANOS_PER_MILLI = 1_000_000;
@@ -20,14 +20,14 @@ public final class WallClock {
     void forNanos(long nanos) throws InterruptedException;
   }
 
-  /** The machine's. */
+  /** Uses the system clock. */
   WallClock() {
     this(
         System::nanoTime,
         nanos -> Thread.sleep(nanos / NANOS_PER_MILLI, (int) (nanos % NANOS_PER_MILLI)));
   }
 
-  /** One that tells these nanoseconds, since any time, and lets them pass so. */
+  /** Uses the given nanosecond source, with any origin, and sleep function. */
   WallClock(LongSupplier nanoTime, Sleep sleep) {
     this.nanoTime = nanoTime;
     this.sleep = sleep;
@@ -49,7 +49,7 @@ public final class WallClock {
     return Duration.ofNanos(elapsedNanos());
   }
 
-  /** Waits until so long after the start. */
+  /** Sleeps until the given time since the start. */
   void await(long sinceStartNanos) {
     long left = sinceStartNanos - elapsedNanos();
     if (left <= 0) {
@@ -58,7 +58,7 @@ public final class WallClock {
     try {
       sleep.forNanos(left);
     } catch (InterruptedException stopped) {
-      Thread.currentThread().interrupt(); // whoever interrupts a run also tells it to stop
+      Thread.currentThread().interrupt(); // the interrupting thread also stops the run
     }
   }
 }

@@ -12,23 +12,23 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 
-/** Lets a host boot without starting anything, to learn whether it can, and its processes. */
+/** Dry-runs a host's boot to check that it succeeds and to list its processes. */
 final class BootSketch implements Boot {
   private final HostInfo host;
   private final Function<String, List<Address>> addresses;
   private final SortedSet<String> processes = new TreeSet<>();
 
   /**
-   * A boot.
+   * Creates a dry-run boot of a host.
    *
-   * @param addresses at which each entry serves
+   * @param addresses returns the addresses at which an entry serves
    */
   BootSketch(HostInfo host, Function<String, List<Address>> addresses) {
     this.host = host;
     this.addresses = addresses;
   }
 
-  /** What was started. */
+  /** Names of the processes that the boot would start. */
   SortedSet<String> processes() {
     return Collections.unmodifiableSortedSet(processes);
   }

@@ -79,7 +79,7 @@ final class Experiments {
         .toList();
   }
 
-  /** Reports a name that is none of them. */
+  /** Reports an error if no experiment has this name. */
   void check(String name, Problems problems) {
     if (!forms.containsKey(name)) {
       problems.error(
@@ -101,7 +101,9 @@ final class Experiments {
             withSteps(null).without(List.of(Section.EXPERIMENTS.key)));
   }
 
-  /** One of them as a file: its changes made, and its expectations those of the base. */
+  /**
+   * An experiment as a scenario file, with its changes applied and its expectations as the base's.
+   */
   Mapping file(String name, Problems problems) {
     Mapping item = items.getOrDefault(name, Tree.emptyMapping(document.location()));
     Mapping own =
@@ -140,8 +142,8 @@ final class Experiments {
   }
 
   /**
-   * The spec whose method has the steps of one experiment. Those of the others are there, too, but
-   * switched off: properties that wait for them may go on to name them.
+   * The spec with one experiment's steps in its method. The other experiments' steps are included
+   * but disabled, so that properties can still refer to them.
    */
   private Mapping withSteps(@Nullable String active) {
     Tree method = spec.get(Section.METHOD.key);

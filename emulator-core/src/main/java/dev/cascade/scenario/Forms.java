@@ -102,7 +102,7 @@ public final class Forms {
     }
   }
 
-  /** What the step {@code configure} needs. */
+  /** The parameters of a {@code configure} step. */
   public record Configure(
       @JsonPropertyDescription(
               "Topology entry, load or host to configure; zones and mode choose among the hosts.")

@@ -23,9 +23,9 @@ import org.jspecify.annotations.Nullable;
  * A default that is a guess and that a scenario leaves as it is.
  *
  * @param path as {@code --set} takes it: {@code topology.shop.cores}
- * @param value as a file would say it, with its unit: {@code 50ms}, {@code 4}
- * @param unit what the value is, in a word: time, rate, size, ratio, count, number or switch
- * @param note what it was guessed from
+ * @param value the value in file syntax, with its unit: {@code 50ms}, {@code 4}
+ * @param unit the kind of value: time, rate, size, ratio, count, number or switch
+ * @param note the basis of the guess
  */
 public record GuessedValue(String path, String value, String unit, String note) {
   static final String TIME = "time";
@@ -34,7 +34,7 @@ public record GuessedValue(String path, String value, String unit, String note) 
   static final String RATIO = "ratio";
   static final String NUMBER = "number";
 
-  /** A whole number: half of 1 is none. */
+  /** An integer; 1 cannot be halved. */
   static final String COUNT = "count";
 
   static final String SWITCH = "switch";
@@ -45,7 +45,7 @@ public record GuessedValue(String path, String value, String unit, String note) 
 
   private static final BigDecimal HUNDRED = BigDecimal.valueOf(100);
 
-  /** What values of a type are. */
+  /** The unit name for values of a type. */
   static String unitOf(Class<?> type) {
     if (type == Duration.class || type == DurationDistribution.class || type == Link.class) {
       return TIME;
@@ -61,7 +61,7 @@ public record GuessedValue(String path, String value, String unit, String note) 
     return Scalars.isWhole(type) ? COUNT : NUMBER;
   }
 
-  /** A value that somebody chose, told by its look; null if it is none that could be scaled. */
+  /** A user-supplied value, with its unit inferred from its syntax; null if it cannot be scaled. */
   public static @Nullable GuessedValue own(String path, String value) {
     for (String unit : List.of(COUNT, NUMBER, TIME, RATE, SIZE, RATIO, SWITCH)) {
       GuessedValue own = new GuessedValue(path, value, unit, "yours");
@@ -78,7 +78,7 @@ public record GuessedValue(String path, String value, String unit, String note) 
     return null;
   }
 
-  /** What it might be as well, by what it is then: {@code half}, {@code double}, {@code other}. */
+  /** Alternative values to try, keyed by {@code half}, {@code double} or {@code other}. */
   public Map<String, String> alternatives() {
     Map<String, String> alternatives = new LinkedHashMap<>();
     if (unit.equals(SWITCH)) {
@@ -90,7 +90,7 @@ public record GuessedValue(String path, String value, String unit, String note) 
     return alternatives;
   }
 
-  /** So many times the value; empty where that is no other value, or none that can be. */
+  /** The value multiplied by a factor; empty if the result is unchanged or invalid. */
   private Optional<String> times(BigDecimal factor) {
     try {
       String scaled = value.startsWith("{") ? mapping(factor) : scalar(value, factor);
@@ -100,7 +100,7 @@ public record GuessedValue(String path, String value, String unit, String note) 
     }
   }
 
-  /** Each part of a distribution or a link that is a time. */
+  /** Scales each duration in a distribution or link. */
   private String mapping(BigDecimal factor) {
     return PART.matcher(value)
         .replaceAll(part -> Matcher.quoteReplacement(scalar(part.group(), factor)));

@@ -19,15 +19,14 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the defaults of a scenario that are guesses: keys that are marked so, of models that stand
- * in its topology, which neither the file nor a mitigation or setting says. A value that is written
- * down is its author's. So is the whole of a record where any of it is written and the record as a
- * whole is the guess.
+ * Finds the guessed defaults that a scenario uses: keys of its models that are marked as guesses
+ * and that no file, mitigation or override sets. An explicit value is not a guess. If a whole
+ * record is marked as a guess, setting any part of it makes all of it explicit.
  */
 final class Guesses {
   private static final Pattern REFERENCE = Pattern.compile("\\$\\(([^()\\s]+)\\)");
 
-  /** References lead to references, but not for ever: circles were told when the file was read. */
+  /** Limit on chained references; cycles were reported when the file was read. */
   private static final int MAX_DEPTH = 50;
 
   private final Scenario scenario;
@@ -40,7 +39,7 @@ final class Guesses {
   }
 
   /**
-   * In the order of the file; none of a scenario that was built in Java, whose values are given.
+   * The guesses in file order; empty for a scenario built in Java, whose values are all explicit.
    */
   static List<GuessedValue> of(Scenario scenario) {
     Tree tree =
@@ -71,7 +70,7 @@ final class Guesses {
     }
   }
 
-  /** An operator who acts on what is seen takes a time, which is a guess unless it is said. */
+  /** Adds the operator's reaction time for each conditional step that does not set it. */
   private void method() {
     for (Section section : List.of(Section.METHOD, Section.ROLLBACKS)) {
       if (spec.get(section.key) instanceof Sequence steps) {
@@ -103,7 +102,7 @@ final class Guesses {
             String.valueOf(key.guess())));
   }
 
-  /** A value that stands somewhere, where it really stands: references are followed. */
+  /** A value and the path of its definition, after following references. */
   private record Place(@Nullable Tree tree, String path) {}
 
   private Place place(@Nullable Tree tree, String path) {
@@ -124,7 +123,7 @@ final class Guesses {
   private void record(@Nullable Tree given, String givenPath, Class<?> type) {
     Place place = place(given, givenPath);
     if (place.tree() != null && !(place.tree() instanceof Mapping)) {
-      return; // written in a shorter form, and so altogether
+      return; // the short form sets the whole record
     }
     Mapping mapping = (Mapping) place.tree();
     for (RecordKey key : RecordShape.of(type).keys()) {

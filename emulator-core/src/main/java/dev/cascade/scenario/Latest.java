@@ -4,11 +4,11 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Function;
 
-/** Keeps the values that were used last; any thread may ask for one. */
+/** A thread-safe cache of the most recently used values. */
 public final class Latest<K, V> {
   private final Map<K, V> values;
 
-  /** Keeps at most so many values. */
+  /** Creates a cache with the given capacity. */
   public Latest(int most) {
     this.values =
         new LinkedHashMap<>(16, 0.75f, true) {
@@ -21,7 +21,7 @@ public final class Latest<K, V> {
         };
   }
 
-  /** The value of a key; created if it is not kept. What {@code create} throws is not kept. */
+  /** The value of a key, created on a cache miss. Exceptions from {@code create} are not cached. */
   public synchronized V get(K key, Function<? super K, ? extends V> create) {
     V present = values.get(key);
     if (present == null) {

@@ -5,10 +5,10 @@ package dev.cascade.scenario;
  *
  * @param text as its author wrote it, {@code p(95)<500ms}
  * @param aggregation the part of it before the comparison, {@code p(95)}
- * @param number the expression of what is measured
+ * @param number the expression to measure
  * @param relation how it is compared, {@code <}
- * @param bound with what, in base units
- * @param measure what kind of number that is
+ * @param bound the value to compare with, in base units
+ * @param measure the kind of quantity
  */
 public record Limit(
     String text,
@@ -17,14 +17,14 @@ public record Limit(
     String relation,
     String bound,
     Measure measure) {
-  /** What a number is of, for those who print it. */
+  /** The kind of quantity, used for formatting. */
   public enum Measure {
     SECONDS,
     SHARE,
     NUMBER
   }
 
-  /** What must be true at the end of the run. */
+  /** The condition that must hold at the end of the run. */
   public String condition() {
     return "%s %s %s".formatted(number, relation, bound);
   }

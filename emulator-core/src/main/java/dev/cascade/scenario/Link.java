@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** What lies between two hosts, one way. */
+/** The one-way network characteristics between two hosts. */
 public record Link(
     @JsonPropertyDescription("One-way latency of a message.") DurationDistribution latency,
     @JsonPropertyDescription(
@@ -30,12 +30,12 @@ public record Link(
         @Nullable Bandwidth bandwidth) {
 
   /**
-   * The link if the scenario says nothing: a guess at two machines in one region of a cloud,
-   * between the 0.1 ms of neighbours and the 1 to 2 ms of distant zones.
+   * The default link: a guess for two machines in one cloud region, between the 0.1 ms of
+   * neighbours and the 1 to 2 ms of distant zones.
    */
   public static final Link DEFAULT = of(Duration.ofNanos(500_000), Duration.ofNanos(100_000));
 
-  /** Checks that time passes on the way: shards and causality rest on it. */
+  /** Checks that the minimum latency is positive; sharding and causality depend on it. */
   public Link {
     if (latencyMin == null) {
       latencyMin = latency.min().minus(jitter);
@@ -67,7 +67,7 @@ public record Link(
         DurationDistribution.constant(latency), null, jitter, Ratio.ZERO, Ratio.ZERO, null);
   }
 
-  /** No message takes less. */
+  /** The minimum latency of any message. */
   @Override
   public Duration latencyMin() {
     return Objects.requireNonNull(latencyMin);

@@ -24,12 +24,12 @@ public record Location(String source, int line, int column, @Nullable Location u
     return new Location(source, 0, 0, null);
   }
 
-  /** The same place, seen from where its value is used. */
+  /** Returns a copy that also records where the value is used. */
   public Location usedAt(Location use) {
     return LocationCopy.of(this).usedAt(use).build();
   }
 
-  /** So many characters further on the same line. */
+  /** The location the given number of characters further along the line. */
   public Location plus(int characters) {
     return LocationCopy.of(this).column(column + characters).build();
   }

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** What a scenario is called and about; no run depends on it. */
+/** A scenario's name and description; they do not affect runs. */
 public record Metadata(
     @JsonPropertyDescription("Name of the scenario and of its run folder.") String name,
     @JsonPropertyDescription("Title of the scenario, in one line.") @Nullable String title,
@@ -26,7 +26,7 @@ public record Metadata(
     labels = Collections.unmodifiableMap(new TreeMap<>(labels));
   }
 
-  /** A name alone. */
+  /** Metadata with only a name. */
   static Metadata of(String name) {
     return new Metadata(name, null, new TreeMap<>(), null);
   }

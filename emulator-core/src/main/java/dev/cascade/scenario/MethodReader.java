@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Reads steps: a fault, or an action of the model that the target is an entry of. */
+/** Reads method steps: faults, and actions of the target entry's model. */
 final class MethodReader {
   private static final List<String> STEP_KEYS = RecordShape.of(Forms.Step.class).names();
   private static final Map<String, Class<?>> FAULTS =
@@ -60,7 +60,7 @@ final class MethodReader {
     }
   }
 
-  /** The names of those that were read and are not enabled. */
+  /** The names of the disabled steps read so far. */
   List<String> switchedOff() {
     return switchedOff;
   }
@@ -130,7 +130,7 @@ final class MethodReader {
         .map(parameters -> new MethodStep.Operate<>(target, action, parameters));
   }
 
-  /** An action that belongs to no model, as far as can be told. */
+  /** Reports an unknown action, unless its target is an entry that could not be read. */
   private Optional<Deed> unknown(Mapping item, String action, @Nullable String entry) {
     if (entry == null || !topology.unread().names().contains(entry)) {
       String why =

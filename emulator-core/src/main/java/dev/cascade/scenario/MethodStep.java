@@ -7,21 +7,21 @@ import dev.cascade.random.DurationText;
 import java.time.Duration;
 
 /**
- * One step of the method: when something is done, and what. That it was done is an event of the
- * step's name.
+ * One step of the method: an action and its trigger. Executing it records an event with the step's
+ * name.
  *
  * @param name unique in the scenario
- * @param trigger when
- * @param deed what
+ * @param trigger when the step runs
+ * @param deed the action
  */
 public record MethodStep(String name, Trigger trigger, Deed deed) {
   /**
-   * What an operator takes to act on what has become visible, unless a step says otherwise: a
-   * guess, somebody who is at the screen already and knows what to do.
+   * Default operator reaction time after a condition becomes visible. A guess for a person who is
+   * already at the screen and knows what to do.
    */
   public static final Duration HUMAN_DELAY = Duration.ofMinutes(2);
 
-  /** Whether another step says the same; actions may be other objects. */
+  /** Whether another step has the same definition, even if its action is a different object. */
   public boolean isSameAs(MethodStep other) {
     return name.equals(other.name) && Rendering.step(this).equals(Rendering.step(other));
   }
@@ -51,24 +51,24 @@ public record MethodStep(String name, Trigger trigger, Deed deed) {
     }
   }
 
-  /** What a step does. */
+  /** A step's action. */
   public sealed interface Deed {}
 
   /**
    * Injects a fault.
    *
-   * @param fault which
+   * @param fault the fault to inject
    */
   public record Inject(Fault fault) implements Deed {}
 
   /**
-   * Performs what a model offers to its operators.
+   * Performs a model's operator action.
    *
    * @param <C> the model's configuration
    * @param <P> the action's parameters
    * @param target the entry, and which of its hosts
-   * @param action what is done
-   * @param parameters how
+   * @param action the action to perform
+   * @param parameters the action's arguments
    */
   public record Operate<C, P>(Target target, Action<C, P> action, P parameters) implements Deed {}
 
@@ -79,7 +79,7 @@ public record MethodStep(String name, Trigger trigger, Deed deed) {
    * @param entry the entry with the new configuration
    */
   public record Configure(Target target, TopologyEntry<?> entry) implements Deed {
-    /** What files call it. */
+    /** The action's name in scenario files. */
     public static final String ACTION = "configure";
   }
 }

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name unique in the scenario
  * @param description one sentence
- * @param paths what it sets, as in {@code --set}
+ * @param paths the paths that it sets, as in {@code --set}
  * @param combine mitigations that it switches on before it sets anything itself
  */
 public record Mitigation(

@@ -40,7 +40,7 @@ public final class ModelCatalog {
   }
 
   /**
-   * These models.
+   * A catalog of the given models.
    *
    * @throws IllegalArgumentException if two have one name
    */
@@ -62,7 +62,7 @@ public final class ModelCatalog {
     return new ModelCatalog(byName, List.of(), List.of());
   }
 
-  /** The model of a name. */
+  /** Finds a model by name. */
   public Optional<Model<?>> find(String name) {
     return Optional.ofNullable(models.get(name));
   }
@@ -72,7 +72,7 @@ public final class ModelCatalog {
     return models.keySet();
   }
 
-  /** The end of a message about an unknown model: the one of that product, or of a similar name. */
+  /** A hint for an unknown model name: the model that emulates that product, or a similar name. */
   String maybe(String name) {
     String product = name.toLowerCase(Locale.ROOT);
     return models.values().stream()
@@ -97,14 +97,14 @@ public final class ModelCatalog {
     return List.copyOf(byName.values());
   }
 
-  /** The same models, and what the engine measures and records whatever models there are. */
+  /** Returns a copy with the engine's built-in metrics and events. */
   public ModelCatalog withBuiltIns(List<MetricInfo> newMetrics, List<EventInfo> newEvents) {
     return new ModelCatalog(models, newMetrics, newEvents);
   }
 
   /**
-   * What the expressions of a scenario may name: what the engine and its models declare, and its
-   * steps, each of which is an event of its name.
+   * The names that a scenario's expressions may use: metrics and events of the engine and its
+   * models, and one event per step.
    *
    * @throws IllegalArgumentException if two of its models declare a metric differently
    */
@@ -118,7 +118,7 @@ public final class ModelCatalog {
     return vocabulary(used, steps);
   }
 
-  /** What is known already, and what else any model declares. */
+  /** Extends a vocabulary with the metrics and events of all models. */
   Vocabulary widened(Vocabulary words) {
     Vocabulary wider = words;
     for (Model<?> model : models.values()) {
@@ -127,7 +127,7 @@ public final class ModelCatalog {
     return wider;
   }
 
-  /** What these models and the engine declare, and an event for each step. */
+  /** The metrics and events of these models and the engine, plus one event per step. */
   Vocabulary vocabulary(Collection<? extends Model<?>> used, Collection<String> steps) {
     List<MetricInfo> allMetrics = new ArrayList<>(metrics);
     List<EventInfo> allEvents = new ArrayList<>(events);

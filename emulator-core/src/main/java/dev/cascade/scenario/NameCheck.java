@@ -5,9 +5,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rule for names that people give to properties, steps, mitigations and the like: any text
- * without control characters. What writes them into a folder's name or a file escapes what its
- * format needs.
+ * Validates user-chosen names of properties, steps, mitigations and the like: any text without
+ * control characters. Code that writes a name to a folder name or file escapes it for that format.
  */
 final class NameCheck {
   private NameCheck() {}

@@ -14,24 +14,27 @@ final class Neighbours implements Surroundings {
   private final SortedMap<String, TopologyEntry<?>> entries;
   private final Complaints complaints;
 
-  /** Who is being asked now: entries may lead to each other in a circle, which leads nowhere. */
+  /** Queries in progress, to break cycles between entries. */
   private final TreeSet<String> asking = new TreeSet<>();
 
-  /** Calls that are followed one into another: more would fill the stack. */
+  /** Limit on nested calls, to avoid a stack overflow. */
   private static final int MAX_DEPTH = 100;
 
-  /** How long requests take, by entry and path; entries that call each other would ask for ever. */
+  /**
+   * Cached request durations by entry and path; without it, mutual calls would take too long to
+   * estimate.
+   */
   private final TreeMap<String, Double> seconds = new TreeMap<>();
 
-  /** Who hears what is wrong with an entry, and where in it. */
+  /** Receives an entry's problems and their locations. */
   interface Complaints {
     void hear(String entry, String where, String message);
   }
 
   /**
-   * Shows entries.
+   * Creates a view of the entries.
    *
-   * @param entries by name; they are not copied, as there may be thousands, each of which looks
+   * @param entries entries by name; not copied, since each of thousands may need its own view
    */
   Neighbours(SortedMap<String, TopologyEntry<?>> entries, Complaints complaints) {
     this.entries = entries;
@@ -130,7 +133,7 @@ final class Neighbours implements Surroundings {
         .toList();
   }
 
-  /** The names by which others can ask an entry: its own, and those of its services. */
+  /** The names by which an entry can be called: its own, and those of its services. */
   static <C> List<String> names(TopologyEntry<C> entry) {
     List<String> names = new ArrayList<>();
     names.add(entry.name());

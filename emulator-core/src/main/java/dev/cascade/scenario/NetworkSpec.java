@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
-/** The network where no link is named. Its defaults are guesses at one region of a cloud. */
+/**
+ * Network settings that apply where no link rule does. The defaults are guesses for one cloud
+ * region.
+ */
 public record NetworkSpec(
     @Guess("two machines in one region of a cloud")
         @JsonProperty(value = "default", defaultValue = "{latency: 500us, jitter: 100us}")
@@ -29,9 +32,9 @@ public record NetworkSpec(
         List<Duration> synRetransmits) {
 
   /**
-   * What holds if a scenario says nothing. Since 6.5 Linux waits the initial retransmission timeout
-   * of 1 s (RFC 6298) five times before it doubles it, and sends a SYN again ten times at most:
-   * tcp_syn_linear_timeouts, 4, and tcp_syn_retries, 6 (net/ipv4/tcp_timer.c).
+   * The default network. Since 6.5 Linux waits the initial retransmission timeout of 1 s (RFC 6298)
+   * five times before it doubles it, and resends a SYN at most ten times: tcp_syn_linear_timeouts,
+   * 4, and tcp_syn_retries, 6 (net/ipv4/tcp_timer.c).
    */
   public static final NetworkSpec DEFAULT =
       new NetworkSpec(

@@ -14,9 +14,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Puts new values into a document by path: {@code topology.edge.healthCheck.interval}. List items
- * go by their name or, where they have none, by their target, path or place from 0; an entry of the
- * topology leads through to its {@code config}.
+ * Sets values in a document by path: {@code topology.edge.healthCheck.interval}. List items are
+ * addressed by name or, without one, by target, path or zero-based index. Paths into a topology
+ * entry may omit {@code config}.
  */
 public final class Overlay {
   private static final String SPEC = "spec";
@@ -28,7 +28,7 @@ public final class Overlay {
     this.problems = problems;
   }
 
-  /** The document with a value replaced; unchanged, and a problem told, if the path is wrong. */
+  /** The document with a value replaced. An invalid path is reported and changes nothing. */
   public Mapping set(Mapping document, String path, Tree value, Location at) {
     return (Mapping) new Step(path, value, at, false).from(document);
   }
@@ -43,7 +43,7 @@ public final class Overlay {
     return merged;
   }
 
-  /** One value on its way down its path. */
+  /** Applies one value by descending its path. */
   private final class Step {
     private final String path;
     private final List<String> segments;
@@ -139,7 +139,7 @@ public final class Overlay {
       return mapping.with(key, at, isLast ? value : into(Tree.emptyMapping(at), depth + 1));
     }
 
-    /** The nearest word; else all of them, for nobody knows by heart what a file has. */
+    /** Suggests the closest name, or lists all names if none is close. */
     private static String among(String word, Set<String> known) {
       String maybe = Suggestion.maybe(word, known);
       return maybe.isEmpty() ? " It has: " + String.join(", ", known) + "." : maybe;

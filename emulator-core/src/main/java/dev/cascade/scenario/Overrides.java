@@ -3,16 +3,16 @@ package dev.cascade.scenario;
 import java.util.List;
 
 /**
- * What the user changes about a scenario file before it is read. The values files come first, in
- * order, then the settings; mitigations lie over the result, as they are lessons for the scenario
- * that was set up.
+ * The user's changes to a scenario file, applied before it is interpreted: first the values files,
+ * in order, then the settings. Mitigations are applied last, since they are fixes for the scenario
+ * as configured.
  *
- * @param values files that are merged into the spec: mappings key by key, list items by their name,
- *     all else (and what names its {@code distribution}) is replaced
+ * @param values files that are merged into the spec: mappings key by key, list items by name; other
+ *     values, and mappings with a {@code distribution} key, are replaced
  * @param settings {@code path=value}, the value in YAML
  */
 public record Overrides(List<ScenarioSource> values, List<String> settings) {
-  /** The file as it is. */
+  /** No overrides. */
   public static final Overrides NONE = new Overrides(List.of(), List.of());
 
   public Overrides {
@@ -20,7 +20,7 @@ public record Overrides(List<ScenarioSource> values, List<String> settings) {
     settings = List.copyOf(settings);
   }
 
-  /** Settings alone. */
+  /** Overrides without values files. */
   public static Overrides set(String... settings) {
     return new Overrides(List.of(), List.of(settings));
   }

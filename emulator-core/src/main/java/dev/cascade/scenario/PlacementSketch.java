@@ -49,8 +49,8 @@ public final class PlacementSketch<C> implements Placement<C> {
   }
 
   /**
-   * Whether an entry has the same hosts with another configuration, so that this can replace the
-   * first one while they run. One that cannot be placed is told elsewhere.
+   * Whether an entry keeps the same hosts with another configuration, which can then be applied at
+   * run time. Placement errors are reported elsewhere.
    */
   static boolean hasSameHosts(TopologyEntry<?> entry, TopologyEntry<?> configured) {
     try {
@@ -60,7 +60,7 @@ public final class PlacementSketch<C> implements Placement<C> {
     }
   }
 
-  /** The hosts of the first hour, in the order in which they are declared. */
+  /** The initial hosts, in declaration order. */
   public List<HostInfo> hosts() {
     return List.copyOf(hosts);
   }
@@ -73,7 +73,7 @@ public final class PlacementSketch<C> implements Placement<C> {
   /**
    * Where the entry serves others, in the order of its hosts' names.
    *
-   * @param service of the entry; null for the entry itself
+   * @param service one of the entry's services; null for the entry itself
    */
   List<Address> addresses(@Nullable String service) {
     SortedMap<String, String> processes =
@@ -85,7 +85,7 @@ public final class PlacementSketch<C> implements Placement<C> {
         .toList();
   }
 
-  /** What the names of processes begin with that come and go. */
+  /** Name prefixes of processes that are started after boot. */
   List<String> startedLater() {
     return List.copyOf(startedLater);
   }
@@ -124,7 +124,7 @@ public final class PlacementSketch<C> implements Placement<C> {
   }
 
   /**
-   * Boots what this entry has on a host of another, without starting anything.
+   * Dry-runs the boot of this entry's processes on another entry's host.
    *
    * @return the processes that it starts
    */

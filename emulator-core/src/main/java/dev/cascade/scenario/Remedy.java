@@ -18,10 +18,10 @@ import java.util.TreeSet;
 
 /**
  * A mitigation as steps that operators can take while the system runs. Entries whose configuration
- * it changes start again with the new one ({@code configure}); steps that it adds are done then.
+ * it changes restart with the new one ({@code configure}), and the steps that it adds are executed.
  *
- * <p>Whatever else a mitigation changes has to be there from the start: other hosts, another
- * network, or a trigger that does not come.
+ * <p>Other changes must be in place from the start: different hosts, a different network, or a
+ * removed trigger.
  */
 public final class Remedy {
   private static final Location HERE = Location.of("the remedy");
@@ -46,7 +46,7 @@ public final class Remedy {
   }
 
   /**
-   * What a mitigation changes about a scenario.
+   * Derives a remedy from the differences that a mitigation makes to a scenario.
    *
    * @param base the run to which it is applied
    * @param without that run, or one with the same system
@@ -77,12 +77,12 @@ public final class Remedy {
     return one.network().equals(other.network()) && one.links().equals(other.links());
   }
 
-  /** No remedy at all: to compare others with. */
+  /** An empty remedy, as a baseline for comparisons. */
   public static Remedy nothing() {
     return new Remedy("no remedy", List.of(), List.of(), new TreeSet<>(), List.of());
   }
 
-  /** The same entries start again without a change: what a restart does by itself. */
+  /** A remedy that restarts the same entries unchanged, to isolate the effect of the restart. */
   public Remedy restartOnly() {
     String word = "restart of " + String.join(", ", configured);
     List<Mapping> restarts =
@@ -101,12 +101,12 @@ public final class Remedy {
     return obstacles;
   }
 
-  /** The entries that start again for it. */
+  /** The entries that it restarts. */
   public List<String> restarted() {
     return List.copyOf(configured);
   }
 
-  /** The steps of the method, begun at a time. */
+  /** The remedy as method steps that start at the given time. */
   List<Mapping> at(Duration time) {
     List<Mapping> timed = new ArrayList<>();
     for (int i = 0; i < steps.size(); i++) {
@@ -125,7 +125,7 @@ public final class Remedy {
         .with("set", HERE, settings);
   }
 
-  /** Collects what differs. */
+  /** Collects the differences between two scenarios. */
   private static final class Differences {
     private final String name;
     private final Scenario base;
@@ -203,7 +203,7 @@ public final class Remedy {
           && configure.entry().name().equals(entry);
     }
 
-    /** What the mitigation takes away has to be said: else it would stay. */
+    /** Sets keys that the mitigation removes to null; otherwise they would keep their values. */
     private static Tree withNulls(Tree old, Tree settings) {
       if (!(old instanceof Mapping before && settings instanceof Mapping after)) {
         return settings;
@@ -217,7 +217,7 @@ public final class Remedy {
       return all;
     }
 
-    /** Users who start again begin their ramp again, and forget a change of their rate. */
+    /** Whether a load's rate varies; a restart would repeat its ramp and lose rate changes. */
     private boolean hasChangingRate(TopologyEntry<?> entry, Tree config) {
       if (!entry.model().name().equals(TopologyReader.LOAD_MODEL)) {
         return false;
@@ -241,7 +241,7 @@ public final class Remedy {
           (step, deed) -> {
             MethodStep other = after.get(step);
             if (configured.stream().anyMatch(entry -> configures(deed, entry))) {
-              return; // its whole configuration differs, and why it cannot be applied is said
+              return; // its whole configuration differs; the obstacle is already reported
             }
             if (other == null || !Rendering.step(deed).equals(Rendering.step(other))) {
               obstacles.add("it changes the step (%s)".formatted(step));
@@ -257,7 +257,7 @@ public final class Remedy {
       }
     }
 
-    /** An operator who waits for something acts at once when the remedy is applied. */
+    /** A step's time; conditional steps run as soon as the remedy is applied. */
     private static Duration time(MethodStep step) {
       return step.trigger() instanceof At at ? at.time() : Duration.ZERO;
     }

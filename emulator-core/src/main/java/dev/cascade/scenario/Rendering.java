@@ -27,7 +27,7 @@ final class Rendering {
     return RecordWriter.mapping(document);
   }
 
-  /** All that a run and its judgement depend on, and no name that somebody may choose at will. */
+  /** The parts that determine a run and its verdicts, without freely chosen names. */
   static Mapping essence(Scenario scenario) {
     Mapping spec = spec(scenario).without(List.of(Section.EXPECT.key, Section.TIMELINE.key));
     List<Mapping> properties = records(scenario.properties());
@@ -46,7 +46,7 @@ final class Rendering {
         mappings.stream().map(m -> m.without(List.of("name", "description"))).toList());
   }
 
-  /** All but the steps of the method, and what only judges a run as a whole. */
+  /** The spec without steps, steady state, timeline and expectations. */
   static Mapping withoutSteps(Scenario scenario) {
     return spec(scenario)
         .without(

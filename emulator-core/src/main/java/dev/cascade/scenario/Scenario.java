@@ -17,24 +17,25 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is emulated: everything that a run depends on, and what it is judged by. Read from a file by
- * {@link ScenarioReader}, or built in Java by {@link ScenarioBuilder}.
+ * The definition of an emulation: all inputs of a run and the criteria for judging it. Read from a
+ * file by {@link ScenarioReader}, or built in Java by {@link ScenarioBuilder}.
  *
  * @param metadata its name and description
  * @param timing seed, duration, warm-up and sampling tick
- * @param network the network where no link is named
+ * @param network network settings that apply where no link rule does
  * @param topology entries and loads, in the order of the file
- * @param links rules for links, of which the last that fits counts
- * @param method the timeline
- * @param rollbacks steps that put things right again, timed like those of the method
- * @param steadyState what normal means; tested before the method and at the end, if present
- * @param properties what must hold, thresholds included
- * @param thresholds what the thresholds among the properties measure, by the name of the property
- * @param timeline what a post-mortem's clock showed when
+ * @param links link rules; the last match wins
+ * @param method the steps of the run: faults and operator actions
+ * @param rollbacks steps that repair the system, timed like those of the method
+ * @param steadyState probes of a healthy system; tested before the method and at the end, if
+ *     present
+ * @param properties conditions that must hold, thresholds included
+ * @param thresholds the limits of each threshold property, by property name
+ * @param timeline events and clock times from a post-mortem
  * @param measurements expressions by the names of the numbers they yield
- * @param expect what is expected of properties, by {@code base} or mitigation
- * @param mitigations all that can be switched on
- * @param switchedOff what the file has and leaves out
+ * @param expect expected property results, by {@code base} or mitigation
+ * @param mitigations all available mitigations
+ * @param switchedOff disabled parts of the file
  * @param active the mitigations that are switched on in this value
  * @param merged the scenario as a file of its own, overlays merged in, that reads back to it
  */
@@ -57,7 +58,7 @@ public record Scenario(
     SwitchedOff switchedOff,
     List<String> active,
     String merged) {
-  /** What {@code expect} calls the scenario without mitigations. */
+  /** The key in {@code expect} for the scenario without mitigations. */
   public static final String BASE = "base";
 
   public Scenario {
@@ -88,25 +89,22 @@ public record Scenario(
     return Rendering.withoutSteps(this).equals(Rendering.withoutSteps(other));
   }
 
-  /** The same with somebody else who chooses; with nobody if null. */
+  /** Returns a copy with another message schedule; null removes it. */
   public Scenario schedule(@Nullable Schedule schedule) {
     return with(timing.schedule(schedule), StandAlone.scheduled(merged, schedule));
   }
 
-  /** The entry or load of a name. */
+  /** Finds an entry or load by name. */
   public Optional<TopologyEntry<?>> entry(String name) {
     return topology.stream().filter(entry -> entry.name().equals(name)).findFirst();
   }
 
-  /** The names by which others can ask an entry: its own, and those of its services. */
+  /** The names by which an entry can be called: its own, and those of its services. */
   public static List<String> askedAs(TopologyEntry<?> entry) {
     return Neighbours.names(entry);
   }
 
-  /**
-   * Requests a second that an entry can serve at most; infinite if there is no such bound, or
-   * nobody can tell.
-   */
+  /** Maximum requests per second that an entry can serve; infinite if unbounded or unknown. */
   public double capacityPerSecond(String entry) {
     return surroundings().capacityPerSecond(entry);
   }
@@ -122,8 +120,9 @@ public record Scenario(
   }
 
   /**
-   * What is expected of the properties in this variant: of the base if no mitigation is switched
-   * on. Where the file has no line for it, or several are on, they are expected to hold.
+   * The expected property results for this variant, or for the base if no mitigation is active. If
+   * the file lists none for it, or several mitigations are active, all properties are expected to
+   * hold.
    */
   public Expectations expected() {
     String variant = active.isEmpty() ? BASE : active.size() == 1 ? active.get(0) : "";
@@ -139,8 +138,8 @@ public record Scenario(
   }
 
   /**
-   * The guesses that a run rests on: defaults that nobody has measured and that the scenario leaves
-   * as they are, in the order of the file. None if it was built in Java, where all is given.
+   * The guessed (unmeasured) defaults that the scenario does not override, in file order. Empty for
+   * a scenario built in Java, where all values are explicit.
    */
   public List<GuessedValue> guesses() {
     return Guesses.of(this);
@@ -176,7 +175,7 @@ public record Scenario(
     return with(timing, newMerged);
   }
 
-  /** The same with other entries, another duration, and other steps; its file is as it was. */
+  /** Returns a copy with other entries, duration and steps; the merged file text is unchanged. */
   public Scenario staged(
       List<TopologyEntry<?>> newTopology,
       Duration newDuration,

@@ -44,31 +44,31 @@ public final class ScenarioBuilder {
     metadata = Metadata.of(name);
   }
 
-  /** Every random draw derives from it; 1 unless said otherwise. */
+  /** Sets the seed of all random draws; the default is 1. */
   public ScenarioBuilder seed(long seed) {
     timing = timing.seed(seed);
     return this;
   }
 
-  /** How long the run lasts, in emulated time; one minute unless said otherwise. */
+  /** Sets the length of the run in emulated time; the default is one minute. */
   public ScenarioBuilder duration(Duration duration) {
     timing = new Timing(timing.seed(), duration, timing.warmup(), timing.sampling());
     return this;
   }
 
-  /** What statistics and properties leave out at the beginning; nothing unless said otherwise. */
+  /** Sets the initial period that statistics and properties ignore; the default is zero. */
   public ScenarioBuilder warmup(Duration warmup) {
     timing = new Timing(timing.seed(), timing.duration(), warmup, timing.sampling());
     return this;
   }
 
-  /** The tick of metrics and properties; one second unless said otherwise. */
+  /** Sets the interval for sampling metrics and checking properties; the default is one second. */
   public ScenarioBuilder sampling(Duration sampling) {
     timing = new Timing(timing.seed(), timing.duration(), timing.warmup(), sampling);
     return this;
   }
 
-  /** The network where no link is named. */
+  /** Sets the network settings that apply where no link rule does. */
   public ScenarioBuilder network(NetworkSpec newNetwork) {
     network = newNetwork;
     return this;
@@ -125,41 +125,41 @@ public final class ScenarioBuilder {
     return this;
   }
 
-  /** Says what normal means, before the method and at the end. */
+  /** Sets the probes of a healthy system, tested before the method and at the end. */
   public ScenarioBuilder steadyState(SteadyState newSteadyState) {
     steadyState = newSteadyState;
     return this;
   }
 
-  /** Says what is expected of the properties; that they hold, unless said otherwise. */
+  /** Sets the expected property results; by default, all are expected to hold. */
   public ScenarioBuilder expect(Expectations expectations) {
     expect.put(Scenario.BASE, expectations);
     return this;
   }
 
-  /** Adds something that must hold. */
+  /** Adds a property to check. */
   public ScenarioBuilder property(PropertySpec property) {
     properties.add(property);
     return this;
   }
 
-  /** Adds what a post-mortem's clock showed when; the first entry is given. */
+  /** Adds an entry of a post-mortem's timeline; the first must be given, not emergent. */
   public ScenarioBuilder timeline(TimelineEntry entry) {
     timeline.add(entry);
     return this;
   }
 
-  /** Adds a number of the run. */
+  /** Adds a named measurement. */
   public ScenarioBuilder measure(String name, String expression) {
     measurements.put(name, expression);
     return this;
   }
 
   /**
-   * The scenario.
+   * Builds and validates the scenario.
    *
-   * @param catalog tells what the engine measures; models are known from their entries
-   * @throws ScenarioException if it refers to what is not there, or says things twice
+   * @param catalog provides the engine's metrics; models are taken from the entries
+   * @throws ScenarioException if it has unresolved references or duplicates
    */
   public Scenario build(ModelCatalog catalog) {
     Scenario scenario =

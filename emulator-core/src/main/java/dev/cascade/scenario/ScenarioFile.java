@@ -99,7 +99,7 @@ public final class ScenarioFile {
     return new ScenarioFile(experiments.file(name, problems), also, catalog, problems, false);
   }
 
-  /** Whoever reads a file with an error gets no scenario of it, so that none is kept in vain. */
+  /** Caches a variant. Invalid ones are never served, because reading a file with errors fails. */
   private void keep(List<String> active, Optional<Scenario> scenario) {
     scenario.ifPresent(found -> scenarios.get(active, any -> found));
   }
@@ -117,7 +117,7 @@ public final class ScenarioFile {
     return List.copyOf(mitigations);
   }
 
-  /** The questions that the file asks about its system; none in most files. */
+  /** The file's experiments; empty for most files. */
   public List<Experiment> experiments() {
     return experiments.all();
   }
@@ -137,8 +137,9 @@ public final class ScenarioFile {
   }
 
   /**
-   * A mitigation as something that is done while the system runs. If that cannot be, but it
-   * combines others only to choose the run, such as a shorter one, it is what it adds to those.
+   * Converts a mitigation to a remedy that is applied at run time. If that is impossible and the
+   * mitigations it combines only select the run, such as a shorter one, the remedy consists of its
+   * changes on top of those.
    *
    * @throws ScenarioException if it does not exist
    */
@@ -158,9 +159,9 @@ public final class ScenarioFile {
   /**
    * A run of the scenario in which a remedy is applied.
    *
-   * @param remedy what is done
+   * @param remedy the remedy to apply
    * @param at when it begins
-   * @param duration of the whole run
+   * @param duration length of the whole run
    */
   public Scenario applied(Remedy remedy, Duration at, Duration duration) {
     List<Tree> steps = new ArrayList<>();
@@ -189,7 +190,7 @@ public final class ScenarioFile {
     return file.scenario();
   }
 
-  /** What is odd, but does not hinder a run. */
+  /** Problems that do not prevent a run. */
   public List<ScenarioProblem> warnings() {
     return warnings;
   }
@@ -271,7 +272,7 @@ public final class ScenarioFile {
   private Mapping laidOver(Mapping under, String name, List<String> open, Problems problems) {
     Forms.Overlay overlay = overlays.get(name);
     if (overlay == null) {
-      return under; // told when the file was read
+      return under; // reported when the file was read
     }
     List<String> opened = new ArrayList<>(open);
     opened.add(name);
@@ -300,10 +301,10 @@ public final class ScenarioFile {
   }
 
   /**
-   * For each measurement that is told less another run's: that other run, with the same mitigations
-   * and the changes that the measurement names.
+   * The control scenario of each relative measurement: the same mitigations, plus the changes that
+   * the measurement specifies.
    *
-   * @throws ScenarioException if these changes do not make a scenario
+   * @throws ScenarioException if these changes make the scenario invalid
    */
   public Map<String, Scenario> controls(List<String> active) {
     return controls.get(List.copyOf(active), this::readControls);

@@ -27,7 +27,9 @@ final class ScenarioParts {
     this.problems = problems;
   }
 
-  /** The scenario; there are problems if it is absent, and there may be if not. */
+  /**
+   * Builds the scenario. An empty result implies problems; a present one does not rule them out.
+   */
   Optional<Scenario> scenario(List<Mitigation> mitigations, List<String> active) {
     SpecReader reader = new SpecReader(spec, catalog, problems);
     Optional<Metadata> metadata =
@@ -73,7 +75,7 @@ final class ScenarioParts {
     return metadata.isPresent() && timing.isPresent() ? Optional.of(scenario) : Optional.empty();
   }
 
-  /** Where a model is unknown it may be any, and declare what any of them does. */
+  /** Builds the vocabulary; if a model is unknown, accepts the metrics and events of all models. */
   private Optional<Vocabulary> vocabulary(TopologyReader topology) {
     List<String> steps = new ArrayList<>();
     for (Section section : List.of(Section.METHOD, Section.ROLLBACKS)) {

@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
  * Something that is wrong with a scenario.
  *
  * @param severity whether it can run nevertheless
- * @param location where
- * @param message what, with the values in brackets, and maybe what to do
+ * @param location position in the source
+ * @param message description, with the values in brackets and an optional suggestion
  */
 public record ScenarioProblem(Severity severity, Location location, String message)
     implements Comparable<ScenarioProblem> {

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Reads scenario files; tells everything that is wrong with one at once. */
+/** Reads scenario files and reports all of a file's problems at once. */
 public final class ScenarioReader {
   public static final String API_VERSION = "cascade/v1alpha1";
   public static final String KIND = "Scenario";
@@ -34,14 +34,14 @@ public final class ScenarioReader {
   /**
    * Reads a file as it is.
    *
-   * @throws ScenarioException if it, or what a mitigation makes of it, cannot be run
+   * @throws ScenarioException if the scenario or one of its mitigated variants is invalid
    */
   public ScenarioFile read(Path file) {
     return read(ScenarioSource.file(file), Overrides.NONE);
   }
 
   /**
-   * Reads what a file is called and about, and nothing else of it: for lists.
+   * Reads only a file's metadata, for listings.
    *
    * @throws ScenarioException if that cannot be read
    */
@@ -60,18 +60,18 @@ public final class ScenarioReader {
   }
 
   /**
-   * Names of a file's mitigations, without a check of them: for shells that complete them.
+   * Names of a file's mitigations, unvalidated, for shell completion.
    *
-   * @throws ScenarioException if the file is no YAML
+   * @throws ScenarioException if the file is not valid YAML
    */
   public static List<String> mitigationNames(Path file) {
     return names(file, Section.MITIGATIONS);
   }
 
   /**
-   * Names of a file's experiments, without a check of them: for shells that complete them.
+   * Names of a file's experiments, unvalidated, for shell completion.
    *
-   * @throws ScenarioException if the file is no YAML
+   * @throws ScenarioException if the file is not valid YAML
    */
   public static List<String> experimentNames(Path file) {
     return names(file, Section.EXPERIMENTS);
@@ -91,7 +91,7 @@ public final class ScenarioReader {
   /**
    * Reads a file with changes.
    *
-   * @throws ScenarioException if it, or what a mitigation makes of it, cannot be run
+   * @throws ScenarioException if the scenario or one of its mitigated variants is invalid
    */
   public ScenarioFile read(ScenarioSource source, Overrides overrides) {
     return read(source, overrides, true);
@@ -126,7 +126,7 @@ public final class ScenarioReader {
     throw new IllegalStateException("A document that is no mapping left no problem.");
   }
 
-  /** A file's tree, with what it names of measured data in it. */
+  /** Parses a file and inlines the histogram logs that it references. */
   private static @Nullable Tree parse(ScenarioSource source, Problems problems) {
     Tree tree = YamlParser.parse(source, problems);
     return tree == null ? null : new HdrLogs(source.directory(), problems).in(tree);

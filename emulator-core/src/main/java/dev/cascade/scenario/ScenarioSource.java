@@ -15,9 +15,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The text of a scenario or values file.
  *
- * @param name as messages give it, the path that the user typed
- * @param text the whole of it
- * @param directory of the file, which measured data lie in that it names; null if it is no file
+ * @param name the name used in messages: the path that the user typed
+ * @param text the full content
+ * @param directory the file's directory, which holds the measured data it references; null if the
+ *     text is not from a file
  */
 public record ScenarioSource(String name, String text, @Nullable Path directory) {
   /** Bytes a file may have; the largest scenarios that people write stay far below. */
@@ -28,7 +29,7 @@ public record ScenarioSource(String name, String text, @Nullable Path directory)
   private static final Pattern LINE_START =
       Pattern.compile("(?m)^[ \\u00A0-]*+(?:[\\w.]++:[ \\u00A0]*+)?+");
 
-  /** A text that is no file. */
+  /** Creates a source that is not backed by a file. */
   public ScenarioSource(String name, String text) {
     this(name, text, null);
   }
@@ -36,7 +37,7 @@ public record ScenarioSource(String name, String text, @Nullable Path directory)
   /**
    * Reads a file.
    *
-   * @throws ScenarioException if there is none, or it is no Unicode text of at most 16 MiB
+   * @throws ScenarioException if the file is missing, is not Unicode text, or exceeds 16 MiB
    */
   public static ScenarioSource file(Path path) {
     try {
@@ -63,9 +64,8 @@ public record ScenarioSource(String name, String text, @Nullable Path directory)
   }
 
   /**
-   * Web pages and word processors put non-breaking spaces, which nobody sees, into what is copied
-   * from them; YAML takes them for letters. Those before a line's text and after its key are meant
-   * as spaces.
+   * Replaces non-breaking spaces in a line's indentation and after its key. Text copied from web
+   * pages and word processors contains them invisibly, and YAML treats them as letters.
    */
   private static String withPlainSpaces(String text) {
     return text.indexOf(HARD_SPACE) < 0

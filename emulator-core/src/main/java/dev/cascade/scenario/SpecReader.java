@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Reads a spec, its references resolved, into records; goes on where something is wrong. */
+/** Reads a spec with resolved references into records, and continues after errors. */
 final class SpecReader {
   private final Mapping spec;
   private final ModelCatalog catalog;
@@ -65,7 +65,10 @@ final class SpecReader {
     return links;
   }
 
-  /** A rule inherits from the default link what it does not say; its latency goes as a whole. */
+  /**
+   * Fills a rule's missing keys from the default link; a rule with its own latency inherits neither
+   * jitter nor latencyMin.
+   */
   private Mapping withDefaults(Mapping rule) {
     Mapping merged = rule;
     Mapping defaults = defaultLink();
@@ -179,7 +182,7 @@ final class SpecReader {
     return binder.make(item, () -> Threshold.parse(form.threshold()));
   }
 
-  /** What is expected of properties, by variant. */
+  /** The expected property results, by variant. */
   Map<String, Expectations> expect() {
     Map<String, Expectations> expect = new LinkedHashMap<>();
     mapping(Section.EXPECT)

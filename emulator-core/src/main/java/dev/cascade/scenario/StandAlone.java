@@ -13,8 +13,8 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A variant of a file as a file of its own, which run by itself does the same and is judged by the
- * same: what a run folder keeps.
+ * Writes a scenario variant as a self-contained file with the same behavior and expectations. Run
+ * folders store this form.
  */
 public final class StandAlone {
   private static final Location HERE = Location.of("the merged scenario");
@@ -22,8 +22,8 @@ public final class StandAlone {
   private StandAlone() {}
 
   /**
-   * The document of a variant. Where mitigations are switched on they are merged in already, so
-   * that there are none to choose from; what is expected of them is expected of the base.
+   * The document of a variant. If mitigations are active, they are already merged in, so the
+   * mitigations section is dropped and their expectations become those of the base.
    */
   static String of(Mapping document, List<String> active) {
     if (active.isEmpty() || !(document.get("spec") instanceof Mapping spec)) {

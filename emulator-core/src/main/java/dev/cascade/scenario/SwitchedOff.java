@@ -4,11 +4,11 @@ import dev.cascade.node.Model;
 import java.util.List;
 
 /**
- * What {@code enabled: false} leaves out of a scenario: nothing of it is there and nothing of it
- * happens, but expressions may go on to name it.
+ * The parts of a scenario with {@code enabled: false}. They do not run, but expressions may still
+ * refer to them.
  *
- * @param models of entries and loads, so that their metrics and events are known
- * @param steps of the method and the rollbacks, each of which is an event that never comes
+ * @param models models of disabled entries and loads, so that their metrics and events are known
+ * @param steps disabled method and rollback steps, whose events never occur
  */
 record SwitchedOff(List<Model<?>> models, List<String> steps) {
   static final SwitchedOff NOTHING = new SwitchedOff(List.of(), List.of());

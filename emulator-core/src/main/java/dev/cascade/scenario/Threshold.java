@@ -14,15 +14,15 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A threshold in k6's syntax, {@code p(95)<500ms}: what a number of the whole measured part of the
- * run must be at its end.
+ * A threshold in k6's syntax, {@code p(95)<500ms}: a bound on an aggregate over the measured part
+ * of the run, checked at its end.
  *
  * @param text as it was written
  * @param aggregation {@code p(95)}, {@code avg}, {@code med}, {@code min}, {@code max}, {@code
  *     count}, {@code rate} or {@code value}
  * @param relation {@code <}, {@code <=}, {@code >}, {@code >=}, {@code ==} or {@code !=}
- * @param bound what it is compared with, in base units: seconds, ratios, per second
- * @param unit the bound's, empty if it has none
+ * @param bound the value to compare with, in base units: seconds, ratios, per second
+ * @param unit the bound's unit; empty if it has none
  */
 record Threshold(String text, String aggregation, String relation, BigDecimal bound, String unit) {
   private static final Pattern TEXT =
@@ -39,7 +39,7 @@ record Threshold(String text, String aggregation, String relation, BigDecimal bo
   /**
    * Reads a threshold.
    *
-   * @throws IllegalArgumentException if it is none
+   * @throws IllegalArgumentException if the syntax is invalid
    */
   static Threshold parse(String text) {
     Matcher matcher = TEXT.matcher(text);
@@ -72,7 +72,7 @@ record Threshold(String text, String aggregation, String relation, BigDecimal bo
   }
 
   /**
-   * What all thresholds of a key judge, by the metrics that there are.
+   * Converts a key's thresholds to limits on the available metrics.
    *
    * @throws IllegalArgumentException if one does not fit its metric
    */
@@ -85,8 +85,8 @@ record Threshold(String text, String aggregation, String relation, BigDecimal bo
   }
 
   /**
-   * The property that all limits of a key make, which bears the key's name. It can only be violated
-   * in the last tick, when all has been measured.
+   * Combines a key's limits into a property named after the key. It can only be violated in the
+   * last tick, when all data has been measured.
    */
   static PropertySpec property(String key, List<Limit> limits, Timing timing) {
     long ticks = timing.duration().toNanos() / timing.sampling().toNanos();
@@ -119,7 +119,10 @@ record Threshold(String text, String aggregation, String relation, BigDecimal bo
         text, aggregation, number, relation, decimal(bound), measure(metric, whole != null));
   }
 
-  /** What a number is a share of, where it is one: k6's {@code http_req_failed: rate<1%}. */
+  /**
+   * The denominator's selector if the threshold is a ratio, as in k6's {@code http_req_failed:
+   * rate<1%}; otherwise null.
+   */
   private @Nullable String whole(MetricInfo metric, String selector, Vocabulary vocabulary) {
     if (metric.kind() != Kind.COUNTER || unit.equals(PER_SECOND)) {
       return null;

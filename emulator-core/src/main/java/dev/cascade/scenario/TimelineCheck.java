@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** What no entry of a timeline knows by itself. */
+/** Validates a timeline's entries against each other and the scenario. */
 final class TimelineCheck {
   private static final String SECTION = Section.TIMELINE.key;
 
@@ -27,10 +27,10 @@ final class TimelineCheck {
     this.entries = scenario.timeline().entries();
   }
 
-  /** Tells which names are taken or refer to nothing, and what makes no timeline. */
+  /** Reports duplicate names, unresolved references and inconsistent entries. */
   void check() {
     if (entries.isEmpty() || entries.size() < where.size(SECTION)) {
-      return; // there is none, or what could not be read may be what is missed here
+      return; // no timeline, or unreadable entries could cause false errors
     }
     checkNames();
     checkFirst();

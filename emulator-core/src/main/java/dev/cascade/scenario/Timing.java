@@ -8,7 +8,7 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** The plain settings of a run: chance and time. */
+/** A run's seed, time settings and message schedule. */
 @RecordBuilder
 public record Timing(
     @JsonPropertyDescription(
@@ -54,7 +54,7 @@ public record Timing(
     this(seed, duration, warmup, sampling, null);
   }
 
-  /** A duration alone. */
+  /** Default settings with the given duration. */
   static Timing of(Duration duration) {
     return new Timing(1, duration, Duration.ZERO, Duration.ofSeconds(1));
   }

@@ -13,7 +13,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** What entries must find in each other: kinds, addresses to boot with, ports, paths, processes. */
+/** Validates references between entries: models, boot addresses, ports, paths and processes. */
 final class TopologyCheck {
   private final Scenario scenario;
   private final Unread unread;
@@ -34,12 +34,12 @@ final class TopologyCheck {
     this.names.addAll(unread.names());
   }
 
-  /** An entry could be placed. */
+  /** Registers an entry that was placed successfully. */
   void placed(PlacementSketch<?> sketch) {
     sketches.put(sketch.entry(), sketch);
   }
 
-  /** Tells what does not fit, when all entries are placed. */
+  /** Reports mismatches; call it after all entries are placed. */
   void check() {
     boolean complete = unread.names().isEmpty() && sketches.keySet().equals(entries.keySet());
     for (TopologyEntry<?> entry : scenario.topology()) {
@@ -104,7 +104,7 @@ final class TopologyCheck {
     return fits;
   }
 
-  /** Whether an entry has the service that a name stands for; tells if it does not. */
+  /** Whether an entry has the named service; reports an error if not. */
   private <C> boolean hasService(String from, String name, TopologyEntry<C> meant) {
     String service = Reference.service(name);
     if (service == null) {
@@ -129,7 +129,7 @@ final class TopologyCheck {
     return right.isEmpty() ? "" : " Maybe " + String.join(" or ", right) + "?";
   }
 
-  /** A host that could not boot would end the run. */
+  /** Dry-runs an entry's boot, since a boot failure would end the run. */
   private <C> void boot(TopologyEntry<C> entry) {
     PlacementSketch<?> sketch = sketches.get(entry.name());
     if (sketch == null) {
@@ -169,7 +169,7 @@ final class TopologyCheck {
     return fine[0];
   }
 
-  /** Tells where a key of an entry stands, or a text in it. */
+  /** Reports an error at the location of a key or value of an entry. */
   private void tell(String entry, String at, String message) {
     String section =
         where.has(Section.TOPOLOGY.key, entry) ? Section.TOPOLOGY.key : Section.LOAD.key;
@@ -178,7 +178,7 @@ final class TopologyCheck {
         isKey ? where.of(section, entry, at) : where.ofWord(at, section, entry), message);
   }
 
-  /** Tells whether a target's process is none that its hosts start, as far as that is known. */
+  /** Reports an error if the target's hosts are known not to start its process. */
   void process(Target target, Location at) {
     String process = target.process();
     if (process == null) {

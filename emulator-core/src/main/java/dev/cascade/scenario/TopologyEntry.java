@@ -10,11 +10,11 @@ import java.util.TreeMap;
  * One entry of the topology, or one load: a model with its configuration.
  *
  * @param <C> the model's configuration
- * @param name unique among entries and loads; host names begin with it by habit
- * @param model what it is
+ * @param name unique among entries and loads; by convention the prefix of its host names
+ * @param model the model that emulates it
  * @param config how it is set up
- * @param replicas how many of it there are at the start
- * @param zones the zones to spread over, in turn; one without a name if empty
+ * @param replicas initial number of replicas
+ * @param zones the zones to spread over, round-robin; empty means one unnamed zone
  * @param labels for the selection of targets
  */
 public record TopologyEntry<C>(

@@ -58,7 +58,7 @@ public final class TopologyReader {
     return entries;
   }
 
-  /** What is known of the entries that could not be read. */
+  /** Partial information about the entries that could not be read. */
   Unread unread() {
     return unread;
   }
@@ -68,9 +68,9 @@ public final class TopologyReader {
     return entryOfPlace(place).map(models::get);
   }
 
-  /** The entry that a name means: itself, or that of a host. */
+  /** Resolves an entry or host name to its entry. */
   Optional<String> entryOfPlace(String place) {
-    // In order, so that of two names that fit a host's beginning the longer one is found.
+    // The names are sorted, so the longest matching prefix wins.
     return models.keySet().stream()
         .filter(entry -> TopologyEntry.owns(entry, place))
         .reduce((shorter, longer) -> longer);
@@ -80,7 +80,7 @@ public final class TopologyReader {
    * An entry or load with other values in its configuration.
    *
    * @param settings by path in the configuration
-   * @param at where that is asked for
+   * @param at source location of the change, for errors
    * @return empty if the entry is not there, or there were problems
    */
   Optional<TopologyEntry<?>> configured(String name, Map<String, Tree> settings, Location at) {

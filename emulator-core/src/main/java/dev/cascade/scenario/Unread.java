@@ -7,18 +7,18 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * What is known of entries that are there, but could not be read: what refers to them may be right.
+ * Partial information about entries that could not be read; references to them may be valid.
  *
- * @param names of the entries
- * @param zones that they are spread over
- * @param labels that they bear, as {@code key: value}
+ * @param names the entries' names
+ * @param zones their zones
+ * @param labels their labels, as {@code key: value}
  */
 record Unread(SortedSet<String> names, SortedSet<String> zones, SortedSet<String> labels) {
   Unread() {
     this(new TreeSet<>(), new TreeSet<>(), new TreeSet<>());
   }
 
-  /** Takes from an entry of the file what can be taken. */
+  /** Records an entry's name and any readable zones and labels. */
   void add(String name, Mapping item) {
     names.add(name);
     if (item.get("zones") instanceof Sequence sequence) {

@@ -12,8 +12,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Checks the expressions in parts of a file that could not be read for other reasons, so that an
- * author who mends those is not told of these only then.
+ * Checks the expressions in parts of a file that could not be read for other reasons, so that the
+ * author sees all errors in one pass.
  */
 final class UnreadExpressions {
   private static final List<String> OF_PROPERTIES =
@@ -57,7 +57,7 @@ final class UnreadExpressions {
     }
   }
 
-  /** The items of a list whose names are not among those that were read. */
+  /** Checks the expressions of list items that could not be read. */
   private void items(Set<String> read, List<String> keys, String... list) {
     for (int i = 0; i < where.size(list); i++) {
       String[] item = path(list, String.valueOf(i));

@@ -14,8 +14,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A run as JUnit's XML, in which build servers show each property as a test, and each entry of the
- * timeline that must follow by itself.
+ * Formats a run as JUnit XML for CI servers. Each property and each emergent timeline entry is a
+ * test case.
  */
 final class JunitXml {
   private static final String UNWRITABLE =
@@ -23,7 +23,7 @@ final class JunitXml {
 
   private JunitXml() {}
 
-  /** How a test ended, with the element that says so. */
+  /** A test's outcome and its XML element. */
   private enum How {
     PASSED(""),
     FAILURE("failure"),
@@ -38,7 +38,7 @@ final class JunitXml {
   }
 
   /**
-   * What build servers show.
+   * One test case of the report.
    *
    * @param message why it did not pass; null if it did
    */
@@ -110,7 +110,7 @@ final class JunitXml {
         : new TestCase(name, How.PASSED, null);
   }
 
-  /** What the thresholds measured, if the property is made of some. */
+  /** Describes the results of the property's thresholds, if it has any. */
   private static String thresholds(PropertyVerdict property) {
     StringBuilder text = new StringBuilder();
     for (ThresholdVerdict threshold : property.thresholds()) {

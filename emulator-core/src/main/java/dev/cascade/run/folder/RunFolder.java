@@ -40,12 +40,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The folder of one run: {@code <scenario>/<time>-s<seed>[-<mitigation>]}. While the run goes on it
- * has another name, which ends in {@code .partial}; it gets its own when all files are written, so
- * that what looks whole is whole.
+ * The folder of one run: {@code <scenario>/<time>-s<seed>[-<mitigation>]}. Its name ends in {@code
+ * .partial} until all files are written, so a folder with the final name is always complete.
  */
 public final class RunFolder {
-  /** Ends the name of a folder whose run has not ended, or died. */
+  /** Name suffix of a folder whose run is in progress or crashed. */
   public static final String PARTIAL = ".partial";
 
   /** Limit for the mitigations in a folder's name: file systems allow 255 bytes for all of it. */
@@ -60,21 +59,21 @@ public final class RunFolder {
     this.path = path;
   }
 
-  /** A folder that is there. */
+  /** Opens an existing run folder. */
   public static RunFolder at(Path path) {
     return new RunFolder(path);
   }
 
-  /** Writes further files into a folder that holds all others. */
+  /** Adds files to a run folder after the standard ones. */
   public interface More {
-    /** Nothing. */
+    /** Adds no files. */
     More NONE = folder -> {};
 
-    /** Writes them; what goes wrong with one goes wrong with the run's folder. */
+    /** Writes the files; an I/O error fails the whole run folder. */
     void into(RunFolder folder) throws IOException;
   }
 
-  /** A run that has begun. */
+  /** The folder of a run in progress. */
   public static final class Begun {
     private final Scenario scenario;
     private final Instant start;
@@ -103,15 +102,15 @@ public final class RunFolder {
       return this;
     }
 
-    /** Where the run will be, once it is whole. */
+    /** The folder's final path. */
     public Path path() {
       return whole;
     }
 
     /**
-     * Writes into the unfinished folder what was measured so far.
+     * Writes the measurements so far to the unfinished folder.
      *
-     * @param command what repeats the run
+     * @param command the command that reproduces the run
      * @throws RunFolderException if it cannot be written
      */
     public void keep(Snapshot snapshot, String command) {
@@ -123,10 +122,10 @@ public final class RunFolder {
     }
 
     /**
-     * Writes the run and gives the folder its name.
+     * Writes the run's files and renames the folder to its final name.
      *
-     * @param command what repeats the run
-     * @throws RunFolderException if it cannot be written; what there was is discarded then
+     * @param command the command that reproduces the run
+     * @throws RunFolderException if it cannot be written; the partial folder is then deleted
      */
     public RunFolder finish(RunResult result, String command) {
       return finish(result, command, More.NONE);
@@ -135,7 +134,7 @@ public final class RunFolder {
     /**
      * As {@link #finish(RunResult, String)}, with files that are made from the others.
      *
-     * @param more writes them into the folder, which does not have its name yet
+     * @param more writes the derived files before the folder is renamed
      */
     public RunFolder finish(RunResult result, String command, More more) {
       try {
@@ -158,7 +157,10 @@ public final class RunFolder {
       return new RunFolder(whole);
     }
 
-    /** What is made of the run may be wrong; the run is kept then, without it. */
+    /**
+     * Writes the derived files and returns any runtime exception, so that a bug in them does not
+     * lose the run.
+     */
     private @Nullable RuntimeException defectOf(More more) throws IOException {
       try {
         more.into(new RunFolder(partial));
@@ -233,7 +235,7 @@ public final class RunFolder {
       return answer == null ? Answer.of(result) : answer;
     }
 
-    /** What is not the same in the next run of the same. */
+    /** The content of run.json, including values that differ between repetitions of a run. */
     private ObjectNode about(RunResult result, String command) {
       ObjectNode json = RunJson.MAPPER.createObjectNode();
       json.put("cascade", Version.of());
@@ -275,16 +277,16 @@ public final class RunFolder {
     }
   }
 
-  /** Begins the folder of a run that starts now. */
+  /** Creates the folder of a run that starts now. */
   public static Begun begin(Path runs, Scenario scenario) {
     return begin(runs, scenario, WallClock.date());
   }
 
   /**
-   * Begins the folder of a run.
+   * Creates the folder of a run.
    *
    * @param runs the folder of all runs
-   * @param start when, on the wall clock
+   * @param start wall-clock start time
    * @throws RunFolderException if no folder can be made there
    */
   public static Begun begin(Path runs, Scenario scenario, Instant start) {
@@ -312,7 +314,7 @@ public final class RunFolder {
     }
   }
 
-  /** As much of a text as a file's name can hold, on all systems. */
+  /** Sanitizes and truncates a text to a portable file name. */
   private static String fileName(String text) {
     StringBuilder name = new StringBuilder();
     int bytes = 0;
@@ -329,11 +331,11 @@ public final class RunFolder {
   }
 
   /**
-   * Makes a folder beside the runs of a scenario for what many runs tell together: {@code
+   * Creates a folder next to a scenario's runs for results that span many runs: {@code
    * <scenario>/<time>-<kind>}.
    *
    * @param runs the folder of all runs
-   * @param kind what was asked: {@code sweep}
+   * @param kind the kind of analysis, such as {@code sweep}
    * @throws RunFolderException if no folder can be made there
    */
   public static Path beside(Path runs, Scenario scenario, String kind) {
@@ -345,7 +347,7 @@ public final class RunFolder {
         try {
           return Files.createDirectory(parent.resolve(number == 1 ? name : name + "." + number));
         } catch (FileAlreadyExistsException taken) {
-          // another of this second: the next number
+          // name taken within the same second: try the next number
         }
       }
     } catch (IOException failed) {
@@ -360,7 +362,7 @@ public final class RunFolder {
         failed);
   }
 
-  /** What went wrong in words: Java's messages are often the path alone. */
+  /** Describes a failure; Java's messages often contain only the path. */
   private static String reason(Exception failed) {
     if (failed instanceof FileSystemException ofFile && ofFile.getReason() != null) {
       return ofFile.getReason();
@@ -378,18 +380,18 @@ public final class RunFolder {
       String numbered = number == 1 ? name : name + "." + number;
       try {
         Path partial = Files.createDirectory(parent.resolve(numbered + PARTIAL));
-        // Only now nobody else can give a folder this name; before, somebody may have.
+        // Check only after reserving the name: until then another run could have taken it.
         if (!Files.exists(parent.resolve(numbered))) {
           return partial;
         }
         Files.delete(partial);
       } catch (FileAlreadyExistsException taken) {
-        // another run of this second: the next number
+        // name taken within the same second: try the next number
       }
     }
   }
 
-  /** Lets a link beside the folder lead to it; where there are no links there is none. */
+  /** Points a sibling symlink at the folder; does nothing if symlinks are unsupported. */
   private static void link(Path folder, String name) throws IOException {
     Path link = folder.resolveSibling(name);
     Path fresh = folder.resolveSibling("." + name + "-" + folder.getFileName());
@@ -398,20 +400,20 @@ public final class RunFolder {
       Files.createSymbolicLink(fresh, folder.getFileName());
       Files.move(fresh, link, StandardCopyOption.ATOMIC_MOVE);
     } catch (UnsupportedOperationException noLinks) {
-      // the folder's name tells its time
+      // the timestamp in the folder's name still identifies the latest run
     }
   }
 
   // ---- reading
 
-  /** Where it is. */
+  /** The folder's path. */
   public Path path() {
     return path;
   }
 
   /**
-   * What a command calls it: its path from the working directory if it lies below that, the whole
-   * of it if not; of a run that is not whole yet, where it will be.
+   * The path as a command-line argument: relative if it is below the working directory, otherwise
+   * absolute. For an unfinished run, this is the final path.
    */
   public String argument() {
     Path here = Path.of("").toAbsolutePath();
@@ -425,7 +427,7 @@ public final class RunFolder {
 
   /**
    * Finds a run by its path, or by {@code scenario} or {@code scenario/name} below the folder of
-   * all runs; the latest of a scenario if no more is said.
+   * all runs; a scenario name alone selects its latest run.
    *
    * @throws RunFolderException if there is none
    */
@@ -447,7 +449,7 @@ public final class RunFolder {
             .formatted(name, runs, runs));
   }
 
-  /** All whole runs below a folder, in the order of their paths. */
+  /** All run folders that have a {@code run.json}, sorted by path. */
   public static List<RunFolder> list(Path runs) {
     List<RunFolder> found = new ArrayList<>();
     for (Path scenario : children(runs)) {
@@ -478,7 +480,7 @@ public final class RunFolder {
     }
   }
 
-  /** What {@code run.json} says. */
+  /** The content of {@code run.json}. */
   public JsonNode about() {
     JsonNode about = read("run.json", file -> RunJson.MAPPER.readTree(file.toFile()));
     if (!about.path("scenario").isTextual() || !about.path("seed").isIntegralNumber()) {
@@ -489,12 +491,12 @@ public final class RunFolder {
     return about;
   }
 
-  /** What {@code results.json} says. */
+  /** The content of {@code results.json}. */
   public JsonNode results() {
     return read("results.json", file -> RunJson.MAPPER.readTree(file.toFile()));
   }
 
-  /** What {@code journal.jsonl} says, line by line. */
+  /** The entries of {@code journal.jsonl}, one per line. */
   public List<JsonNode> journal() {
     return read(
         "journal.jsonl",
@@ -512,7 +514,7 @@ public final class RunFolder {
     return path.resolve("scenario.yaml");
   }
 
-  /** All series, exactly. */
+  /** All series, at full precision. */
   public SeriesFile.Content series() {
     return read(
         "series.bin",
@@ -523,7 +525,7 @@ public final class RunFolder {
         });
   }
 
-  /** The history step by step. */
+  /** The history hashes for replay. */
   public Checkpoints checkpoints() {
     return read(
         "histories.bin",
@@ -537,7 +539,7 @@ public final class RunFolder {
   /**
    * Writes metrics.csv and metrics.om anew, as the run did or would have done.
    *
-   * @return where they are
+   * @return the paths of the files
    * @throws RunFolderException if the series cannot be read or the files not be written
    */
   public List<Path> export() {
@@ -550,7 +552,7 @@ public final class RunFolder {
   }
 
   /**
-   * As {@link #export()}, but dated.
+   * As {@link #export()}, but with a start date.
    *
    * @param start the date that stands for the start of the run in metrics.om
    */
@@ -576,9 +578,7 @@ public final class RunFolder {
     T of(Path file) throws IOException;
   }
 
-  /**
-   * A file may have been cut off anywhere, so that whatever it makes its reader throw is its fault.
-   */
+  /** Reads a file. It may be truncated anywhere, so any exception is reported as a damaged file. */
   private <T> T read(String name, Reading<T> reading) {
     Path file = path.resolve(name);
     try {

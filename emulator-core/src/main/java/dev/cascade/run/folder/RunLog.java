@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
 
-/** A run as a text to be read: one line for each thing that happened, time first. */
+/** Formats a run's journal as readable text: one line per entry, time first. */
 public final class RunLog {
   private RunLog() {}
 

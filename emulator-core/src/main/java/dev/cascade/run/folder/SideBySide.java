@@ -7,17 +7,17 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
-/** Files that are written while their writer goes on. */
+/** Writes files in the background. */
 public final class SideBySide {
   /** Writes a file. */
   public interface Writing {
-    /** Does it. */
+    /** Writes the file. */
     void write() throws IOException;
   }
 
   private final List<CompletableFuture<Void>> begun = new ArrayList<>();
 
-  /** Begins one. */
+  /** Starts writing a file. */
   public void begin(Writing file) {
     begun.add(
         CompletableFuture.runAsync(
@@ -30,7 +30,7 @@ public final class SideBySide {
             }));
   }
 
-  /** Waits for all, and fails as the first one did that failed. */
+  /** Waits for the writes in order and rethrows the first failure. */
   public void await() throws IOException {
     for (CompletableFuture<Void> file : begun) {
       try {
@@ -47,7 +47,7 @@ public final class SideBySide {
     }
   }
 
-  /** Waits for all, whatever became of them. */
+  /** Waits for all writes and ignores failures. */
   public void end() {
     begun.forEach(file -> file.exceptionally(failed -> null).join());
   }

@@ -5,15 +5,15 @@ import dev.cascade.node.Metrics;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
-/** A host's instruments, and somebody who hears each new value of its gauges. */
+/** Wraps a host's metrics and reports each new gauge value to a callback. */
 final class ShownGauges implements Metrics, AutoCloseable {
   private final Metrics metrics;
   private final BiConsumer<String, String> shown;
 
   /**
-   * Looks over a host's shoulder.
+   * Wraps a host's metrics.
    *
-   * @param shown takes a gauge with its labels, and its value
+   * @param shown receives the gauge's name with its labels, and its value
    */
   ShownGauges(Metrics metrics, BiConsumer<String, String> shown) {
     this.metrics = metrics;

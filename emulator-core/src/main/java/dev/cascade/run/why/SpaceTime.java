@@ -28,18 +28,19 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The few processes and messages around the first violation of a property: those that led to it,
- * and what else its process and theirs said to each other shortly before. It repeats the run up to
- * there, with every message across hosts in its serialized form, and keeps the last ones.
+ * Space-time diagram of a property's first violation: the messages that caused it, and other recent
+ * messages between the processes involved. It is built by replaying the run up to the violation,
+ * with all cross-host messages serialized, and keeping the last messages.
  *
- * <p>The violation is the event that the property speaks of, or else the last change of a gauge
- * that it speaks of; if there is neither, the last message that was handled.
+ * <p>The violation is the event that the property refers to, or else the last change of a gauge
+ * that it refers to; if there is neither, the last message that was handled.
  *
- * @param property that was violated
- * @param violation the time that was found so, in nanoseconds since the start
- * @param processes in the order in which they first take part
- * @param messages in the order of their sending
- * @param shown events of these processes, and what gauges of their hosts the property speaks of
+ * @param property name of the violated property
+ * @param violation time of the violation so defined, in nanoseconds since the start
+ * @param processes the processes involved, sorted by name
+ * @param messages the messages, ordered by send time
+ * @param shown events of these processes, and changes of their hosts' gauges that the property
+ *     refers to
  */
 public record SpaceTime(
     String property,
@@ -51,21 +52,21 @@ public record SpaceTime(
   /** More processes than this do not fit beside each other. */
   private static final int PROCESSES_MAX = 8;
 
-  /** More messages than this nobody follows. */
+  /** More messages than this make the diagram unreadable. */
   private static final int MESSAGES_MAX = 60;
 
-  /** Messages that led to the violation, and to each of those beside it, back to so many. */
+  /** Maximum number of messages traced back in each causal chain. */
   private static final int CHAIN_MAX = 12;
 
-  /** Of the messages that the violating process handled last, so many are followed back, too. */
+  /** Number of the violating process's most recent messages that are also traced back. */
   private static final int BESIDE_MAX = 10;
 
   /**
    * A message.
    *
    * @param from the process that sent it
-   * @param to whom it was for
-   * @param content what it said
+   * @param to the destination process
+   * @param content the payload as text
    * @param sentNanos when it was sent
    * @param arrivedNanos when it came; {@link Tape#NEVER} if it did not
    * @param handledNanos when it was handled; {@link Tape#NEVER} if it was not
@@ -82,9 +83,9 @@ public record SpaceTime(
       boolean led) {}
 
   /**
-   * Something that a process showed.
+   * An event or gauge change in the diagram.
    *
-   * @param process whose line it stands beside
+   * @param process the process on whose line it is drawn
    * @param what an event with its fields, or a gauge with its new value
    * @param isViolation whether the property was violated with it
    */
@@ -126,7 +127,7 @@ public record SpaceTime(
         .select();
   }
 
-  /** Keeps what happens until the violation. */
+  /** Records messages, events and gauge changes until the violation. */
   private static final class Recorder implements Run.Witness {
     private final long untilNanos;
     private @Nullable Engine engine;
@@ -164,7 +165,7 @@ public record SpaceTime(
     }
   }
 
-  /** Chooses what is shown of what was kept. */
+  /** Selects the part of the recording to display. */
   private static final class Selection {
     private final String property;
     private final Tape tape;
@@ -239,7 +240,7 @@ public record SpaceTime(
       }
     }
 
-    /** What else the process handled before, and what led to that. */
+    /** Adds the other messages that the process handled recently, and their causes. */
     private void beside(Taped last) {
       Deque<Taped> before = new ArrayDeque<>();
       for (Taped one : tape.messages()) {
@@ -272,7 +273,7 @@ public record SpaceTime(
       return kept.stream().sorted().toList();
     }
 
-    /** Of what these say to each other, the last before the violation. */
+    /** The last messages between these processes before the violation. */
     private List<Taped> shown(List<String> processes, long when) {
       List<Taped> all = new ArrayList<>();
       long since = chosen.stream().mapToLong(Taped::sentNanos).min().orElse(when);
@@ -303,7 +304,7 @@ public record SpaceTime(
       return marks.subList(Math.max(0, marks.size() - MESSAGES_MAX), marks.size());
     }
 
-    /** An event is its process's; a gauge its host's, of which the first process stands for all. */
+    /** The process on which to draw a mark: an event's own, or the first one on a gauge's host. */
     private static @Nullable String processOf(Shown shown, List<String> processes) {
       for (String process : processes) {
         String host = process.substring(0, process.indexOf('/'));
@@ -328,7 +329,7 @@ public record SpaceTime(
           led.contains(one));
     }
 
-    /** A process without its children. */
+    /** The top-level process of an address. */
     private static String top(Address address) {
       String process = address.process();
       int child = process.indexOf('/');

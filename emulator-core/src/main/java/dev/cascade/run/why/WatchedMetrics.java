@@ -8,14 +8,14 @@ import dev.cascade.property.analysis.Suspects.Guilt;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A host's instruments, and somebody who hears when certain series change. */
+/** Wraps a host's metrics and notifies a listener when watched series change. */
 final class WatchedMetrics implements Metrics, AutoCloseable {
-  /** Who hears of it. */
+  /** Receives notifications about watched series. */
   interface Listener {
-    /** There is a series that the property looks at. */
+    /** A series that the property reads was registered. */
     void found(String series, Guilt guilt);
 
-    /** It changed. */
+    /** A watched series changed. */
     void changed(String series);
   }
 
@@ -84,7 +84,7 @@ final class WatchedMetrics implements Metrics, AutoCloseable {
     if (!watched.areAmong(series)) {
       return gauge;
     }
-    String told = found(series, SeriesKey.of(name, labels)); // of all hosts together
+    String told = found(series, SeriesKey.of(name, labels)); // aggregated over all hosts
     return new Gauge() {
       @Override
       public void set(double value) {

@@ -12,25 +12,25 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why a property was violated: what led to the last changes of its series before the violation. It
- * repeats the run up to there, on one shard, and writes down what caused what.
+ * Explains a property's violation by the causes of the last changes to its series. It is built by
+ * replaying the run up to the violation on one shard, with causality recorded.
  *
- * @param property that was violated
- * @param violation when first
+ * @param property the violated property
+ * @param violation time of the first violation
  * @param seed the series, or event, whose changes are explained; empty if none changed
- * @param changes how many of its changes are
+ * @param changes number of changes explained
  * @param perSecondBefore how often it changed before the first step; null if there was none
- * @param perSecondAfter how often since
- * @param deeds what the method did until then, in order
- * @param steps the chain, from its triggers and beginnings to the changes
+ * @param perSecondAfter how often it changed after the first step
+ * @param deeds the method steps executed until the violation, in order
+ * @param steps the causal chain, from its triggers and roots to the changes
  * @param path numbers of the steps on one path from a trigger to the changes; may be empty
- * @param events state changes since the first deed, by name
- * @param drops what fell since
- * @param inHandBefore requests that processes had before the first deed, by place
- * @param inHand the same at the violation
- * @param work of the time since the first deed
- * @param workBefore of the time before
- * @param forgotten turns at the beginning that are not in the chain, as there were too many
+ * @param events counts of state changes since the first method step, by name
+ * @param drops messages dropped since the first method step
+ * @param inHandBefore requests in progress before the first method step, by place
+ * @param inHand requests in progress at the violation, by place
+ * @param work work done since the first method step
+ * @param workBefore work done before the first method step
+ * @param forgotten number of early turns missing from the chain because the log was full
  */
 public record Why(
     PropertySpec property,
@@ -51,14 +51,14 @@ public record Why(
     int forgotten) {
 
   /**
-   * What the method did.
+   * An executed method step and its links to the causal chain.
    *
-   * @param at when
-   * @param name of the step
-   * @param what it did, and to whom
-   * @param number its own step of the chain, if it reached that by state alone; else 0
+   * @param at time of the step
+   * @param name name of the step
+   * @param what its action and target
+   * @param number its own step number in the chain if it is linked through state only; otherwise 0
    * @param leadsTo steps of the chain that its messages led to
-   * @param strikes steps of the chain that ran at what it struck; none of one that sends
+   * @param strikes steps of the chain that ran at its targets; empty if {@code touches} is not
    * @param touches steps of the chain at processes that its messages had reached before
    */
   public record Deed(

@@ -20,36 +20,40 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What led to some turns, condensed: it goes back from each by the causes that messages carry, and
- * by what processes had told of their state before; takes turns that are alike as one, and passes
- * over what stays within a process.
+ * The condensed causal chain behind a set of turns. It traces each turn back through the causes
+ * that messages carry and the state changes that processes recorded, merges turns of the same kind,
+ * and skips process-local turns.
  */
 public final class WhyChain {
-  /** Steps that a person still reads. */
+  /** Limit on steps that keeps the chain readable. */
   private static final int STEPS_MAX = 16;
 
-  /** Ways that fewer than this share of the turns came by are left out. */
+  /** Kinds with fewer turns than this share of the most frequent kind are left out. */
   private static final double SHARE_MIN = 0.02;
 
-  /** Durations of which a median is taken. */
+  /** Maximum number of durations sampled for a median. */
   private static final int SAMPLE_MAX = 20_000;
 
   /**
-   * Turns that are alike.
+   * A group of turns of the same kind.
    *
    * @param number its place in the chain, from 1
-   * @param kind what they were
-   * @param count how many there were since the first deed, whether or not they led to the violation
-   * @param first when the first of those was that led to it; null for what has no time of its own
-   * @param last when the last
-   * @param perSecondBefore how many there were as long before the first deed; null without one
-   * @param perSecond how many since
-   * @param medianBefore how long such requests had taken before; null if that is not known
-   * @param median how long since
-   * @param after the steps that it followed from
-   * @param behind those that it waited behind
-   * @param byState those that reached it by the state of a process: what it had told, or what
-   *     struck it
+   * @param kind the kind of the turns
+   * @param count number of turns since the first method step, whether or not they led to the
+   *     violation
+   * @param first time of the first turn that led to the violation; null if the step has no time of
+   *     its own
+   * @param last time of the last such turn
+   * @param perSecondBefore rate in an equally long period before the first method step; null
+   *     without such a step
+   * @param perSecond rate since the first method step
+   * @param medianBefore median duration of such requests before the first method step; null if
+   *     unknown
+   * @param median median duration since the first method step
+   * @param after the steps that caused it
+   * @param behind the steps that it waited behind
+   * @param byState the steps that influenced it through process state: recorded events, or method
+   *     steps that affected the process
    */
   public record Step(
       int number,
@@ -64,7 +68,7 @@ public final class WhyChain {
       List<Integer> after,
       List<Integer> behind,
       List<Integer> byState) {
-    /** The same in another place. */
+    /** Returns a renumbered copy. */
     Step placed(
         int newNumber, List<Integer> newAfter, List<Integer> newBehind, List<Integer> newByState) {
       return new Step(
@@ -83,7 +87,7 @@ public final class WhyChain {
     }
   }
 
-  /** All turns of one kind on the way. */
+  /** All traced turns of one kind. */
   private static final class Node {
     final Map<Kind, Integer> next = new LinkedHashMap<>();
     final Set<Kind> behind = new LinkedHashSet<>();
@@ -98,7 +102,7 @@ public final class WhyChain {
       last = Math.max(last, timeNanos);
     }
 
-    /** How much of the way goes on from here. */
+    /** The number of turns or of outgoing links, whichever is greater. */
     int weight() {
       return Math.max(count, next.values().stream().mapToInt(Integer::intValue).sum());
     }
@@ -129,10 +133,10 @@ public final class WhyChain {
   private final List<Integer> path = new ArrayList<>();
 
   /**
-   * Goes back from some turns.
+   * Traces the causes of the given turns.
    *
-   * @param beganNanos when the first deed was; negative if there was none
-   * @param targets of all deeds: if there are too many steps, one at a target stays
+   * @param beganNanos time of the first method step; negative if there was none
+   * @param targets targets of all method steps; a chain that is too long keeps one step at a target
    */
   WhyChain(
       CauseLog log, List<Integer> turns, long beganNanos, long untilNanos, List<String> targets) {
@@ -156,7 +160,7 @@ public final class WhyChain {
     return List.copyOf(path);
   }
 
-  // ---- going back
+  // ---- tracing causes
 
   private void collect(List<Integer> turns) {
     ArrayDeque<Integer> open = new ArrayDeque<>();
@@ -191,29 +195,32 @@ public final class WhyChain {
   }
 
   /**
-   * Whether a message came only because its sender has timers: nothing else led to it since the
-   * first deed. What matters is then the state of both.
+   * Whether only the sender's timers caused a message since the first method step. The explanation
+   * then lies in the state of sender and receiver.
    */
   private boolean isByTimer(int turn) {
     int sent = log.cause(turn);
     return sent != CauseLog.NONE && isOwn(sent) && isTimers(origin(turn));
   }
 
-  /** Whether no other process had sent what a turn handled. */
+  /** Whether a turn handled a local message or the process's start. */
   private boolean isOwn(int turn) {
     return isLocal(turn) || log.kind(turn).what() == What.START;
   }
 
-  /** Whether what follows from a turn within its process only goes on as before the first deed. */
+  /**
+   * Whether a turn's local effects are just routine timers: it is a process start or precedes the
+   * first method step.
+   */
   private boolean isTimers(int cause) {
     return log.kind(cause).what() == What.START || log.timeNanos(cause) < beganNanos;
   }
 
   /**
-   * What a process does follows from its state, too: from what it has last told of it.
+   * Links a turn to a process's last recorded state change, since state also causes behavior.
    *
-   * @param last what that was; null if it had told nothing
-   * @return whether it had told anything since the first deed
+   * @param last that state change; null if there is none
+   * @return whether a state change since the first method step was linked
    */
   private boolean followState(
       int turn, CauseLog.@Nullable Recorded last, ArrayDeque<Integer> open) {
@@ -222,7 +229,7 @@ public final class WhyChain {
     }
     int cause = isLocal(last.turn()) ? origin(last.turn()) : last.turn();
     if (cause == CauseLog.NONE || log.kind(cause).equals(log.kind(turn))) {
-      return false; // it tells so whenever it does that
+      return false; // the process records this on every such turn
     }
     Kind told = state(last);
     Node node = leading(told, log.kind(turn));
@@ -234,7 +241,7 @@ public final class WhyChain {
       int other = isByTimer ? log.behind(last.turn()) : CauseLog.NONE;
       int holder = other != CauseLog.NONE && isLocal(other) ? origin(other) : other;
       if (holder != CauseLog.NONE) {
-        node.behind.add(log.kind(holder)); // it missed an answer: that led to it, and no timer
+        node.behind.add(log.kind(holder)); // caused by a missing response, not by a timer
       }
       int before = holder == CauseLog.NONE ? cause : holder;
       if (log.timeNanos(before) >= beganNanos) {
@@ -245,7 +252,7 @@ public final class WhyChain {
     return true;
   }
 
-  /** An answer is one step with its question: what followed from the one follows from the other. */
+  /** Merges each response into its request's step, which inherits its effects. */
   private void foldAnswers() {
     for (Kind answer : List.copyOf(nodes.keySet())) {
       Kind asked = asked(answer);
@@ -273,7 +280,7 @@ public final class WhyChain {
     }
   }
 
-  /** The question that the end of a request belongs to. */
+  /** The request kind that corresponds to the end of a request. */
   private static Kind asked(Kind end) {
     return new Kind(What.ASKED, end.other(), end.at(), end.subject(), end.purpose());
   }
@@ -295,7 +302,7 @@ public final class WhyChain {
     goTo(cause, open);
   }
 
-  /** Whether a timer was set at the end of a round before the first deed, when all was well. */
+  /** Whether a timer was set at the end of a healthy round, before the first method step. */
   private boolean isRoundBefore(int turn, int cause) {
     return log.timeNanos(cause) < beganNanos
         && isLocal(log.cause(turn))
@@ -309,7 +316,7 @@ public final class WhyChain {
     }
   }
 
-  /** The node of what led to turns of another kind. */
+  /** The node of a kind that caused turns of another kind. */
   private Node leading(Kind kind, Kind to) {
     if (!nodes.containsKey(kind)) {
       foundFrom.put(kind, to);
@@ -325,7 +332,7 @@ public final class WhyChain {
     return log.kind(turn).what() == What.LOCAL;
   }
 
-  /** The nearest turn that a turn followed from and that was no mere talk within a process. */
+  /** The nearest causal ancestor of a turn that is not process-local. */
   private int origin(int turn) {
     List<Integer> passed = new ArrayList<>();
     int at = log.cause(turn);
@@ -344,7 +351,7 @@ public final class WhyChain {
     for (int one : passed) {
       origins.put(one, last);
     }
-    // A process whose first turn is not known goes by its own timers: they are its beginning.
+    // If a process's first turn is unknown, its own timers count as the root cause.
     return last;
   }
 
@@ -364,7 +371,7 @@ public final class WhyChain {
       boolean isBefore = beganNanos >= 0 && time < beganNanos;
       count(tallies.get(kind), isBefore);
       if (kind.purpose() != null && kind.what() != What.ASKED) {
-        // How long it took is said where it was asked, whoever was asked in the end.
+        // Attribute the duration to the request, whichever process served it in the end.
         lasted(tallies.get(kind), isBefore, log.lastedMicros(turn));
         lasted(tallies.get(asked(kind)), isBefore, log.lastedMicros(turn));
       }
@@ -405,7 +412,7 @@ public final class WhyChain {
     return Duration.ofNanos(1_000L * sorted[sorted.length / 2]);
   }
 
-  // ---- putting in order
+  // ---- ordering
 
   private void order(Map<Kind, Tally> tallies) {
     int most = nodes.values().stream().mapToInt(node -> node.count).max().orElse(0);
@@ -431,7 +438,7 @@ public final class WhyChain {
     Set<Kind> seen = new LinkedHashSet<>();
     List<Kind> all = new ArrayList<>();
     beginnings.forEach(kind -> place(kind, wanted, seen, all));
-    wanted.forEach(kind -> place(kind, wanted, seen, all)); // what only a ring leads to
+    wanted.forEach(kind -> place(kind, wanted, seen, all)); // kinds reachable only from a cycle
     Collections.reverse(all);
     needed.forEach(kind -> path.add(1 + all.indexOf(kind)));
     for (Kind kind : all) {
@@ -440,8 +447,7 @@ public final class WhyChain {
   }
 
   /**
-   * Of too many steps, keeps the needed ones, those that were found first, going back, and all that
-   * the method did.
+   * Shortens a long chain to the needed steps, those nearest the violation, and all method steps.
    */
   private static void keepNearest(Set<Kind> wanted, Set<Kind> needed) {
     int room = STEPS_MAX - needed.size();
@@ -455,8 +461,8 @@ public final class WhyChain {
   }
 
   /**
-   * The way from the violation back to the first of these kinds at what the method struck, however
-   * few turns went it.
+   * The path from the violation back to the first of these kinds at a target of the method, however
+   * few turns took it.
    */
   private Set<Kind> wayToStruck(Set<Kind> wanted) {
     Set<Kind> needed = new LinkedHashSet<>();
@@ -472,13 +478,13 @@ public final class WhyChain {
     return needed;
   }
 
-  /** Whether anything on the way led to turns of this kind. */
+  /** Whether another traced kind caused turns of this kind. */
   private boolean isFollowedUp(Kind kind) {
     return nodes.entrySet().stream()
         .anyMatch(other -> !other.getKey().equals(kind) && other.getValue().next.containsKey(kind));
   }
 
-  /** Puts a kind before all that follows from it, from the last to the first. */
+  /** Appends a kind after all its effects, which builds the order in reverse. */
   private void place(Kind kind, Set<Kind> wanted, Set<Kind> seen, List<Kind> all) {
     if (!wanted.contains(kind) || !seen.add(kind)) {
       return;
@@ -522,9 +528,9 @@ public final class WhyChain {
         byState);
   }
 
-  // ---- asking
+  // ---- queries
 
-  /** The steps that followed from what a step of the method sent. */
+  /** The chain steps caused by a method step's messages. */
   List<Integer> after(String deed) {
     return steps.stream()
         .filter(step -> step.kind().what() == What.STEP && step.kind().at().equals(deed))
@@ -533,8 +539,8 @@ public final class WhyChain {
   }
 
   /**
-   * The steps at processes that what a step of the method sent had reached before, by whatever way:
-   * it may have changed their state.
+   * The chain steps at processes that a method step's messages had reached earlier, directly or
+   * not, and whose state they may have changed.
    */
   List<Integer> touchedBy(String deed) {
     BitSet reached = new BitSet();

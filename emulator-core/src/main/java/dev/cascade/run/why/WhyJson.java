@@ -14,7 +14,7 @@ import java.util.Map;
 public final class WhyJson {
   private WhyJson() {}
 
-  /** All of it. */
+  /** Converts the whole explanation. */
   public static ObjectNode of(Why why) {
     ObjectNode json = RunJson.MAPPER.createObjectNode();
     json.put("property", why.property().name());

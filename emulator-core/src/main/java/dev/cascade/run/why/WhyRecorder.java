@@ -34,9 +34,9 @@ final class WhyRecorder implements WatchedMetrics.Listener {
   private Map<String, Integer> countsBefore = new TreeMap<>();
 
   /**
-   * Records what one property is about.
+   * Records changes to the series and events that one property refers to.
    *
-   * @param note writes down that a series has changed in the turn that goes on now
+   * @param note records that a series changed in the current turn
    */
   WhyRecorder(
       PropertySpec spec,
@@ -85,9 +85,9 @@ final class WhyRecorder implements WatchedMetrics.Listener {
   /**
    * Explains the violation, now that the run has come to it.
    *
-   * @param before the world before the first step
-   * @param now the world at the violation
-   * @param journal what happened until then
+   * @param before counts before the first step
+   * @param now counts at the violation
+   * @param journal the journal entries up to the violation
    */
   Why explain(
       CauseLog causes,
@@ -103,7 +103,7 @@ final class WhyRecorder implements WatchedMetrics.Listener {
             .toList();
     List<JournalEntry> measured =
         steps.stream().filter(entry -> entry.timeNanos() >= warmup.toNanos()).toList();
-    List<JournalEntry> done = measured.isEmpty() ? steps : measured; // others only prepare
+    List<JournalEntry> done = measured.isEmpty() ? steps : measured; // warm-up steps are setup
     boolean hasTrigger = !done.isEmpty();
     long began = hasTrigger ? done.get(0).timeNanos() : 0;
     String seed = seed(hasTrigger ? began : -1);
@@ -158,7 +158,7 @@ final class WhyRecorder implements WatchedMetrics.Listener {
     return drops;
   }
 
-  /** Those since the first deed, which are to be explained; all if there are none. */
+  /** The turns since the first method step; all turns if there are none since. */
   private static List<Integer> since(CauseLog causes, List<Integer> turns, long began) {
     List<Integer> since = turns.stream().filter(turn -> causes.timeNanos(turn) >= began).toList();
     return since.isEmpty() ? turns : since;
@@ -169,8 +169,8 @@ final class WhyRecorder implements WatchedMetrics.Listener {
   }
 
   /**
-   * The series that the bad samples are of: of those that are to blame for rising, the one that
-   * rose most; if none did, of those to blame for falling the one that fell most; and so on.
+   * Selects the series to explain: the one that rose most among those whose rise can violate the
+   * property; failing that, the one that fell most among those whose fall can; and so on.
    */
   private String seed(long began) {
     Map<String, Double> rises = new TreeMap<>();
@@ -186,12 +186,12 @@ final class WhyRecorder implements WatchedMetrics.Listener {
     best = best.isEmpty() ? most(rises, Guilt.FALL, -1) : best;
     best = best.isEmpty() ? most(rises, Guilt.CHANGE, 1) : best;
     best = best.isEmpty() ? most(rises, Guilt.CHANGE, -1) : best;
-    // An event has no guilt, and what the whole run changed alike still tells how it went.
+    // Fall back to events, which have no Guilt, then to any series, even one with a steady rate.
     best = best.isEmpty() ? greatest(rises, series -> !guilt.containsKey(series), 1) : best;
     return best.isEmpty() ? greatest(rises, series -> true, 1) : best;
   }
 
-  /** The one that went furthest that way; empty if none went that way. */
+  /** The series whose rate moved furthest in this direction; empty if none did. */
   private String most(Map<String, Double> rises, Guilt is, int way) {
     String best = greatest(rises, series -> guilt.get(series) == is, way);
     return best.isEmpty() || rises.getOrDefault(best, 0.0) * way <= 0 ? "" : best;

@@ -24,16 +24,16 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A run that is repeated on one shard to write down what caused what. Each property is explained at
- * the tick of its first violation; the run ends with the last one.
+ * Replays a run on one shard to record causality. Each property is explained at the tick of its
+ * first violation; the run ends with the last one.
  */
 final class WhyRun implements Run.Witness, RunListener {
   /**
-   * The world at a tick.
+   * The engine's counts at a tick.
    *
-   * @param work that was done so far
-   * @param inHand requests that processes have, by place
-   * @param dropped messages that fell so far
+   * @param work work done so far
+   * @param inHand requests in progress, by place
+   * @param dropped messages dropped so far
    */
   record Numbers(WorkCounts work, Map<String, Long> inHand, Map<MessageCounts.Drop, Long> dropped) {
     static final Numbers NONE = new Numbers(WorkCounts.none(), Map.of(), Map.of());
@@ -81,7 +81,7 @@ final class WhyRun implements Run.Witness, RunListener {
     try (Run run = new Run(scenario, RunOptions.DEFAULT, this, () -> false, this, false)) {
       run.execute();
       if (engine != null) {
-        explain(engine, Long.MAX_VALUE); // what a failure of the run cut off
+        explain(engine, Long.MAX_VALUE); // violations not reached because the run failed
       }
     }
     return explained;

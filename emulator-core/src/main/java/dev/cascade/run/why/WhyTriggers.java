@@ -10,9 +10,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What the method did, set before what came of it. A fault sends no message, and those of a command
- * may end in the state of a process: where no cause leads back to it, it reaches the chain by the
- * state of what it struck or had reached, and is a first step there.
+ * Adds method steps to the front of a causal chain. A fault sends no message, and a command's
+ * messages may only change a process's state. A method step that no cause leads back to therefore
+ * becomes a root of the chain, linked through the state of the processes it affected or reached.
  */
 final class WhyTriggers {
   private final List<Step> steps = new ArrayList<>();

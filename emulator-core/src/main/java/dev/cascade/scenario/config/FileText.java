@@ -17,7 +17,7 @@ public final class FileText {
   /**
    * Decodes a file, without its byte-order mark.
    *
-   * @throws CharacterCodingException if it is no Unicode text
+   * @throws CharacterCodingException if it is not Unicode text
    */
   public static String of(byte[] bytes) throws CharacterCodingException {
     String text = charset(bytes).newDecoder().decode(ByteBuffer.wrap(bytes)).toString();

@@ -28,18 +28,17 @@ import org.HdrHistogram.HistogramLogReader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Puts the buckets of HdrHistogram logs in place of their names, as a document is read. From then
- * on they are part of the scenario: of its hash, of what a run folder keeps, and of a replay, which
- * needs the file no more.
+ * Replaces references to HdrHistogram logs with their buckets when a document is read. The buckets
+ * become part of the scenario, its hash and its run folder, so a replay does not need the log file.
  */
 public final class HdrLogs {
-  /** Bytes of a log: hours of intervals; what a stranger's scenario makes us read is bounded. */
+  /** Maximum log size: enough for hours of intervals, and a bound for untrusted scenarios. */
   private static final int MAX_BYTES = 1 << 20;
 
-  /** Memory that all intervals of a log need, one after the other; logs of a day stay below. */
+  /** Limit on the summed memory footprint of a log's intervals; a day's log stays below it. */
   private static final long MAX_FOOTPRINT = 1L << 30;
 
-  /** Values are told apart by 1 %, which leaves some hundred buckets. */
+  /** Gives 1 % resolution, or a few hundred buckets. */
   private static final int DIGITS = 2;
 
   /** How the line of an interval begins: its tag, if it has one, and a number. */
@@ -51,7 +50,8 @@ public final class HdrLogs {
   /**
    * Expands a document.
    *
-   * @param directory of its file, which logs must lie in; null if it is no file
+   * @param directory the document's directory, which must contain the logs; null if it is not from
+   *     a file
    */
   public HdrLogs(@Nullable Path directory, Problems problems) {
     this.directory = directory;
@@ -80,7 +80,7 @@ public final class HdrLogs {
   private Tree expanded(Mapping mapping) {
     String file = mapping.text("file");
     if (file == null || directory == null) {
-      return mapping; // told when it is read
+      return mapping; // reported when the mapping is bound
     }
     Location at = mapping.valueLocation("file");
     try {
@@ -105,7 +105,7 @@ public final class HdrLogs {
     return tag == null ? " without a tag. Maybe name their tag?" : " with the tag (" + tag + ")";
   }
 
-  /** A log lies in the scenario's directory or below: a stranger's scenario reads nothing else. */
+  /** Reads a log, only from the scenario's directory or below, since scenarios may be untrusted. */
   private static byte[] bytes(String file, Path directory) throws IOException {
     Path relative;
     try {
@@ -140,8 +140,8 @@ public final class HdrLogs {
   }
 
   /**
-   * A log as the library's reader takes it, which needs a last line end and knows no other header
-   * than its own.
+   * Normalizes a log for the library's reader, which needs a final newline and accepts only its own
+   * header.
    */
   private static byte[] normalized(String file, byte[] log) throws IOException {
     String text;
@@ -183,7 +183,7 @@ public final class HdrLogs {
           }
         }
       }
-    } catch (RuntimeException garbled) { // the reader checks little, and throws what it comes upon
+    } catch (RuntimeException garbled) { // the reader barely validates and may throw anything
       throw new IllegalArgumentException(
           "The log cannot be read (" + garbled + "). Maybe it is no HdrHistogram log?", garbled);
     }

@@ -7,12 +7,12 @@ import dev.cascade.scenario.ScenarioProblem.Severity;
 import java.util.List;
 import java.util.TreeSet;
 
-/** Collects what is wrong, so that all of it can be told at once; equal problems are told once. */
+/** Collects errors and warnings so that they are reported together, without duplicates. */
 public final class Problems {
-  /** More than anybody reads; a hostile file may hold millions. */
+  /** Maximum number of problems kept; a hostile file may have millions. */
   public static final int MAX = 200;
 
-  /** Characters of a message; names in hostile files can be longer than any screen. */
+  /** Maximum message length in characters; names in hostile files can be longer than any screen. */
   private static final int LONGEST = 600;
 
   private final TreeSet<ScenarioProblem> found = new TreeSet<>();
@@ -33,8 +33,8 @@ public final class Problems {
   }
 
   /**
-   * The errors of a variant, where there was none before: what is wrong with the base is wrong with
-   * each variant too, with other values in its sentence.
+   * Adds a variant's errors at locations that have no problem yet. An error in the base recurs in
+   * each variant, with different values in its message.
    */
   public void addErrorsElsewhere(Problems variant) {
     for (ScenarioProblem problem : variant.found) {
@@ -47,7 +47,7 @@ public final class Problems {
     }
   }
 
-  /** All of a part that is read on its own, where there was nothing before. */
+  /** Adds the errors and warnings of a separately read part, at locations that have none yet. */
   public void addElsewhere(Problems part) {
     addErrorsElsewhere(part);
     for (ScenarioProblem problem : part.warnings()) {
@@ -68,7 +68,7 @@ public final class Problems {
     }
   }
 
-  /** Whether nothing more will be told, so that nobody need look for it. */
+  /** Whether the limit is reached, so that callers can stop checking. */
   boolean isFull() {
     return found.size() >= MAX;
   }

@@ -31,9 +31,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads trees into records. Unlike Jackson, whose annotations it follows, it goes on after an error
- * and knows where each value stands; relations are the records' own business, and what their
- * constructors say is reported at the key that they name.
+ * Binds trees to records. It follows Jackson's annotations but, unlike Jackson, continues after an
+ * error and tracks each value's location. Record constructors validate relations between keys;
+ * their errors are reported at the key that the message names.
  */
 public final class RecordBinder {
   private static final Pattern ISO_DURATION =
@@ -41,7 +41,7 @@ public final class RecordBinder {
   private static final Pattern KEY_WITH_VALUE = Pattern.compile("\\b([A-Za-z0-9]+) \\(");
   private static final Pattern WORD = Pattern.compile("\\b([A-Za-z0-9]+)\\b");
 
-  /** What a value that could not be read becomes, until its record is given up too. */
+  /** Sentinel for an unreadable value; the enclosing record then fails too. */
   private static final Object FAILED = new Object();
 
   private final Problems problems;
@@ -55,12 +55,12 @@ public final class RecordBinder {
     return cast(type, value(tree, type(type)));
   }
 
-  /** Reads those keys of a mapping that others have not taken into a record. */
+  /** Binds a mapping to a record, ignoring the keys in {@code taken}. */
   public <T> Optional<T> bindRest(Mapping mapping, Class<T> type, Collection<String> taken) {
     return cast(type, record(mapping.without(taken), type, taken));
   }
 
-  /** What a constructor makes, or says against it. */
+  /** Calls a constructor; if it rejects its arguments, reports the error and returns empty. */
   public <T> Optional<T> make(Tree tree, Supplier<T> constructor) {
     try {
       return Optional.of(constructor.get());
@@ -180,7 +180,7 @@ public final class RecordBinder {
     RecordShape shape = RecordShape.of(type);
     boolean isUnbounded =
         type == DurationDistribution.Histogram.Bucket.class
-            && "+Inf".equals(written.text("le")); // as Prometheus writes what is left out here
+            && "+Inf".equals(written.text("le")); // Prometheus's notation for an omitted bound
     Mapping mapping = isUnbounded ? written.without(List.of("le")) : written;
     Set<String> misspelt = new TreeSet<>();
     boolean failed = !checkKeys(mapping, shape, alsoKnown, misspelt);
@@ -194,7 +194,9 @@ public final class RecordBinder {
     return failed ? FAILED : make(mapping, shape.creator(), arguments.toArray());
   }
 
-  /** Whether all keys are known; tells those that are not, and which missing ones they may be. */
+  /**
+   * Whether all keys are known; reports unknown ones and collects the keys they may be typos of.
+   */
   private boolean checkKeys(
       Mapping mapping, RecordShape shape, Collection<String> alsoKnown, Set<String> misspelt) {
     List<String> known = new ArrayList<>(shape.names());
@@ -232,7 +234,7 @@ public final class RecordBinder {
     if (key.sameAs() != null) {
       Tree other = mapping.get(key.sameAs());
       if (other == null || (other instanceof Scalar scalar && scalar.isNull())) {
-        return FAILED; // the other key tells that it is missing
+        return FAILED; // the other key is reported as missing
       }
       return value(other, key.type());
     }
@@ -266,8 +268,7 @@ public final class RecordBinder {
           ? factory.invoke(null, arguments)
           : ((Constructor<?>) creator).newInstance(arguments);
     } catch (InvocationTargetException thrown) {
-      // Numbers beyond what a constructor reckons with overflow in it; anything else is a bug
-      // there.
+      // Other exceptions mean numeric overflow in the constructor, or a bug there.
       String message =
           thrown.getCause() instanceof IllegalArgumentException broken
               ? inWordsOfFiles(broken)
@@ -279,7 +280,10 @@ public final class RecordBinder {
     }
   }
 
-  /** "The timeout (1s) must be shorter than the interval (1s)." stands at the timeout. */
+  /**
+   * Locates the first key that a message names: timeout in "The timeout (1s) must be shorter than
+   * the interval (1s)."
+   */
   private static Location keyNamedIn(String message, Tree tree) {
     if (tree instanceof Mapping mapping) {
       for (Pattern mention : List.of(KEY_WITH_VALUE, WORD)) {
@@ -325,7 +329,8 @@ public final class RecordBinder {
   }
 
   /**
-   * The key that a value alone can be meant for: the one that must be there, or the one it fits.
+   * The key that a bare value was probably meant for: the only required one, or the only one it
+   * fits.
    */
   private static Optional<RecordKey> only(Scalar scalar, RecordShape shape) {
     List<RecordKey> required = shape.keys().stream().filter(RecordKey::required).toList();
@@ -350,7 +355,7 @@ public final class RecordBinder {
     return FAILED;
   }
 
-  /** What a type looks like in a file, for messages. */
+  /** Describes a type's file syntax, for messages. */
   private static String expected(JavaType type) {
     Class<?> raw = type.getRawClass();
     if (type.isCollectionLikeType()) {

@@ -28,14 +28,14 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a record is written in a file: the one place where reader and schema learn which keys there
- * are, which may be left out, and what they then mean.
+ * Describes a record's file form: its keys, which are optional, and their defaults. It is the
+ * single source for the reader and the schema.
  *
  * <p>A key may be left out if its component is {@code @Nullable}, has a {@code
  * JsonProperty.defaultValue} (written as in the file) or a {@link SameAs}, or is a list or map,
  * which is then empty.
  *
- * @param creator makes a value of all keys' values, in their order
+ * @param creator constructor or factory that takes all keys' values, in order
  */
 public record RecordShape(Class<?> type, List<RecordKey> keys, Executable creator) {
   /** Reflection is slow, and a large file has the same few shapes again and again. */
@@ -62,12 +62,12 @@ public record RecordShape(Class<?> type, List<RecordKey> keys, Executable creato
    * One key.
    *
    * @param name as in the file
-   * @param type of its value
-   * @param nullable whether its absence is null
-   * @param defaultText what its absence means, as YAML, or null
+   * @param type the value's type
+   * @param nullable whether it defaults to null
+   * @param defaultText the default as YAML, or null
    * @param description for the schema, or null
-   * @param guess what the default was guessed from, or null if it was not
-   * @param sameAs the key whose value its absence means, or null
+   * @param guess the basis of a guessed default; null if the default is not a guess
+   * @param sameAs the key whose value is the default, or null
    */
   public record RecordKey(
       String name,
@@ -81,7 +81,7 @@ public record RecordShape(Class<?> type, List<RecordKey> keys, Executable creato
       return !nullable && defaultText == null && sameAs == null && !type.isContainerType();
     }
 
-    /** What the absence of the key means. */
+    /** The parsed default value. */
     public Tree defaultTree() {
       return DEFAULTS.computeIfAbsent(name + ": " + defaultText, key -> parse());
     }
@@ -123,7 +123,7 @@ public record RecordShape(Class<?> type, List<RecordKey> keys, Executable creato
                 component.getName(),
                 component.getGenericType(),
                 component.getAnnotatedType(),
-                // Jackson's annotations stand on the field that a component makes.
+                // Jackson's annotations are on the component's backing field.
                 type.getDeclaredField(component.getName())));
       } catch (NoSuchFieldException impossible) {
         throw new IllegalStateException(impossible);
@@ -183,12 +183,12 @@ public record RecordShape(Class<?> type, List<RecordKey> keys, Executable creato
     }
   }
 
-  /** The static method that makes a value of one text, if the type has one. */
+  /** The static factory that parses a value from a string, if the type has one. */
   public static Optional<Method> textCreator(Class<?> type) {
     return CREATORS.get(type).text();
   }
 
-  /** The static methods that make a value of several properties, and of one text. */
+  /** A type's static factories: one that takes properties, and one that takes a string. */
   private record Creators(Optional<Method> properties, Optional<Method> text) {
     static Creators in(Class<?> type) {
       List<Method> creators =
@@ -211,7 +211,7 @@ public record RecordShape(Class<?> type, List<RecordKey> keys, Executable creato
     }
   }
 
-  /** Whether a type is written as a mapping: not a record that one text alone makes. */
+  /** Whether a type is written as a mapping, rather than only as a string. */
   public static boolean isMapping(Class<?> type) {
     if (!type.isRecord()) {
       return CREATORS.get(type).properties().isPresent();

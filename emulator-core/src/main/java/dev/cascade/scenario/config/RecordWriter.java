@@ -78,7 +78,7 @@ public final class RecordWriter {
     return new Mapping(NOWHERE, entries);
   }
 
-  /** The keys of a record, that of its variant first. */
+  /** A record as a mapping, with its variant's discriminator key first. */
   public static Mapping record(Record value) {
     Map<String, @Nullable Object> values = new LinkedHashMap<>();
     putVariant(value.getClass(), value.getClass(), values);

@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Tells which keys are unknown, and goes on with what they must mean: {@code topologi} is read as
- * the topology, so that nothing that refers to its entries is told to refer to nothing.
+ * Reports unknown keys and continues with their closest matches: {@code topologi} is read as the
+ * topology, which avoids follow-up errors for references to its entries.
  */
 public final class Respelling {
   private Respelling() {}
 
-  /** The mapping with known keys alone, under the names that they should have. */
+  /** The mapping with misspelt keys corrected and other unknown keys removed. */
   public static Mapping of(Mapping mapping, List<String> known, Problems problems) {
     List<String> free = new ArrayList<>(known);
     free.removeAll(mapping.entries().keySet());

@@ -56,7 +56,7 @@ public final class Scalars {
     return scalar.text().toLowerCase(Locale.ROOT).equals("true");
   }
 
-  /** What a value is where nobody says what it should be. */
+  /** Converts a scalar by its YAML type, when no target type is declared. */
   private static Object plain(Scalar scalar) {
     return switch (scalar.scalarKind()) {
       case BOOLEAN -> isTrue(scalar);
@@ -122,7 +122,7 @@ public final class Scalars {
     }
   }
 
-  /** Whether a type is of whole numbers. */
+  /** Whether a type is int or long, boxed or not. */
   public static boolean isWhole(Class<?> type) {
     return type == int.class || type == Integer.class || type == long.class || type == Long.class;
   }
@@ -141,7 +141,7 @@ public final class Scalars {
     return Optional.empty();
   }
 
-  /** What a single value of a type looks like, for messages. */
+  /** Describes the syntax of a scalar type, for messages. */
   public static String expected(Class<?> type) {
     if (type == Duration.class) {
       return "a duration such as 500ms";

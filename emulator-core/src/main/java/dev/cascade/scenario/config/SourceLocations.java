@@ -10,8 +10,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds where in its file a part of a scenario stands. What was built in Java stands nowhere, and
- * is told by the scenario's name alone.
+ * Finds the source locations of a scenario's parts. For a scenario built in Java, the location is
+ * just the scenario's name.
  */
 public final class SourceLocations {
   private final Location fallback;
@@ -22,30 +22,30 @@ public final class SourceLocations {
     this.spec = spec;
   }
 
-  /** Of the spec of a file. */
+  /** Locations in the spec of a file. */
   public static SourceLocations in(Tree spec) {
     return new SourceLocations(spec.location(), spec);
   }
 
-  /** Of what was built in Java. */
+  /** Locations for a scenario built in Java. */
   public static SourceLocations unknown(String scenario) {
     return new SourceLocations(Location.of("scenario " + scenario), null);
   }
 
   /**
-   * The value at a path of keys and item names, or what of the path there is. A key that the path
-   * takes in an item may also stand in its {@code config}.
+   * The location of the value at a path of keys and item names, or at the path's longest existing
+   * prefix.
    */
   public Location of(String... path) {
     return find(path).map(Tree::location).orElse(fallback);
   }
 
-  /** The key of the value at a path. */
+  /** The location of a key in the mapping at a path. */
   public Location keyOf(String key, String... path) {
     return find(path).orElse(null) instanceof Mapping mapping ? mapping.keyLocation(key) : of(path);
   }
 
-  /** The first text that is this word, below a path. */
+  /** The location of the first scalar below a path that equals this word. */
   public Location ofWord(String word, String... path) {
     Tree start = find(path).orElse(null);
     Location found = start == null ? null : search(start, word);
@@ -53,11 +53,12 @@ public final class SourceLocations {
   }
 
   /**
-   * A character of the expression at a path, or its beginning.
+   * The location of a character of the expression at a path; falls back to the expression's start.
    *
    * @param line counted from 1
    * @param column counted from 1
-   * @param key of the expression in the mapping at the path; empty if the path leads to it
+   * @param key the expression's key in the mapping at the path; empty if the path leads to the
+   *     expression itself
    */
   public Location ofCharacter(int line, int column, String key, String... path) {
     Tree tree = find(path).orElse(null);
@@ -101,7 +102,7 @@ public final class SourceLocations {
         : List.of();
   }
 
-  /** The name of the second item so called in the list at a path. */
+  /** The location of the second item with this name in the list at a path. */
   public Location ofSecond(String name, String... path) {
     boolean again = false;
     if (find(path).orElse(null) instanceof Sequence sequence) {
@@ -117,7 +118,7 @@ public final class SourceLocations {
     return of(path);
   }
 
-  /** Whether a path leads somewhere. */
+  /** Whether a path exists. */
   public boolean has(String... path) {
     Tree tree = spec;
     for (String segment : path) {

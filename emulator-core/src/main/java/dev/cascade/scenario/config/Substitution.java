@@ -17,15 +17,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Puts the values of the {@code configuration} in place of {@code $(name)}. A value that is nothing
- * but {@code $(name)} becomes what stands there, whatever its type; inside a text it is pasted.
+ * Replaces {@code $(name)} with values from the {@code configuration}. A value that is exactly
+ * {@code $(name)} becomes the referenced value, of any type; inside a string, the value is
+ * interpolated.
  */
 public final class Substitution {
   private static final Pattern REFERENCE =
       Pattern.compile("(\\$)?\\$\\(([^()\\s]*)\\)|\\$\\{([^{}\\s]*)\\}");
   private static final int MAX_DEPTH = 50;
 
-  /** Bounds what references may add up to; a few lines could fill any memory. */
+  /** Limit on the total size of expanded references; a few lines could otherwise exhaust memory. */
   private static final int MAX_SIZE = YamlParser.MAX_NODES;
 
   private static final int TEXT_PER_NODE = 64;
@@ -147,7 +148,7 @@ public final class Substitution {
     return broken(known);
   }
 
-  /** Nodes, and long texts as if they were several. */
+  /** The size in nodes; a long string counts as several. */
   private static int size(Tree tree) {
     return tree instanceof Scalar scalar
         ? 1 + scalar.text().length() / TEXT_PER_NODE

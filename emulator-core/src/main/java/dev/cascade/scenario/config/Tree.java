@@ -17,17 +17,17 @@ public sealed interface Tree {
   /** Where the node begins. */
   Location location();
 
-  /** What the node is, for messages: {@code a list}, {@code a text}. */
+  /** The node's type, for messages: {@code a list}, {@code a text}. */
   String kind();
 
-  /** What a plain scalar looks like, following YAML 1.2's core schema: {@code yes} is a text. */
+  /** The type of a plain scalar under YAML 1.2's core schema, in which {@code yes} is a string. */
   enum Kind {
     NULL("nothing"),
     BOOLEAN("true or false"),
     INTEGER("a number"),
     DECIMAL("a number"),
     TEXT("a text"),
-    /** What it should be could not be found out; that has been told already. */
+    /** An unresolvable value, for which an error has already been reported. */
     BROKEN("nothing");
 
     final String words;
@@ -37,7 +37,7 @@ public sealed interface Tree {
     }
   }
 
-  /** How a scalar was typed, which tells where in the file each of its characters stands. */
+  /** A scalar's quoting style, used to map its characters to file positions. */
   enum Quotes {
     NONE(""),
     SINGLE("'"),
@@ -61,8 +61,8 @@ public sealed interface Tree {
    * One value.
    *
    * @param text without quotes
-   * @param scalarKind what it looks like; always a text if it was quoted
-   * @param quotes how it was typed
+   * @param scalarKind the inferred type; always text if it was quoted
+   * @param quotes the quoting style
    */
   record Scalar(Location location, String text, Kind scalarKind, Quotes quotes) implements Tree {
     private static final int LONGEST_IN_MESSAGES = 60;
@@ -80,7 +80,7 @@ public sealed interface Tree {
       return scalarKind == Kind.NULL;
     }
 
-    /** Where a character of the text stands. */
+    /** The source location of a character of the text. */
     Location location(int index) {
       if (quotes == Quotes.UNTRACEABLE) {
         return location;
@@ -107,7 +107,7 @@ public sealed interface Tree {
 
   /** Keys and values in the order of the file. */
   record Mapping(Location location, Map<String, Entry> entries) implements Tree {
-    /** A value, and where its key stands. */
+    /** A value and the location of its key. */
     public record Entry(Location key, Tree value) {}
 
     public Mapping {
@@ -132,8 +132,8 @@ public sealed interface Tree {
     }
 
     /**
-     * What paths may call it as item of a list: its name or, without one, its target or path, if
-     * that is a word; null if only its place is left.
+     * This list item's label in paths: its name or, without one, its target or path if that is a
+     * word; null if it can only be addressed by index.
      */
     @Nullable String label() {
       if (get("name") != null) {
@@ -143,13 +143,13 @@ public sealed interface Tree {
       return other != null && other.matches("[A-Za-z/][^.]*") ? other : null;
     }
 
-    /** Where a key stands, or the mapping if it is not there. */
+    /** The location of a key, or of the mapping if the key is absent. */
     public Location keyLocation(String key) {
       Entry entry = entries.get(key);
       return entry == null ? location : entry.key();
     }
 
-    /** Where a key's value stands, or the mapping if it is not there. */
+    /** The location of a key's value, or of the mapping if the key is absent. */
     public Location valueLocation(String key) {
       Entry entry = entries.get(key);
       return entry == null ? location : entry.value().location();
@@ -196,7 +196,7 @@ public sealed interface Tree {
       return new Sequence(location, changed);
     }
 
-    /** The place of the item with this {@code name}, or -1. */
+    /** The index of the item with this {@code name}, or -1. */
     public int indexOf(String name) {
       for (int i = 0; i < items.size(); i++) {
         if (items.get(i) instanceof Mapping mapping && name.equals(mapping.text("name"))) {
@@ -206,7 +206,7 @@ public sealed interface Tree {
       return -1;
     }
 
-    /** The place of the item that a segment of a path means, or -1: by name, place or label. */
+    /** The index of the item that a path segment selects by name, index or label; -1 if none. */
     public int find(String segment) {
       int named = indexOf(segment);
       if (named >= 0) {

@@ -9,7 +9,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/** The SHA-256 of a tree's values, whatever their places and quotes. */
+/** The SHA-256 of a tree's values, ignoring source locations and quoting. */
 public final class TreeHash {
   private final MessageDigest digest;
 

@@ -33,10 +33,10 @@ import org.yaml.snakeyaml.reader.ReaderException;
 
 /**
  * Parses YAML into a {@link Tree}. SnakeYAML only composes nodes here and constructs nothing; files
- * come from strangers, so depth, aliases and the number of nodes are bounded.
+ * are untrusted, so depth, aliases and the number of nodes are bounded.
  */
 public final class YamlParser {
-  /** Nodes of a document with its aliases written out. */
+  /** Maximum number of nodes in a document after alias expansion. */
   static final int MAX_NODES = 1_000_000;
 
   private static final int MAX_DEPTH = 50;
@@ -61,7 +61,7 @@ public final class YamlParser {
     this.problems = problems;
   }
 
-  /** The document, or null if there is none that can be used; then there is a problem. */
+  /** Parses the document; if it is unusable, reports a problem and returns null. */
   public static @Nullable Tree parse(ScenarioSource source, Problems problems) {
     return new YamlParser(source, problems).parse();
   }
@@ -237,7 +237,7 @@ public final class YamlParser {
     return new Scalar(location, node.getValue(), kind, quotes(node));
   }
 
-  /** What a plain scalar of this text looks like. */
+  /** Infers the type of an unquoted scalar. */
   public static Kind kindOf(String text) {
     if (NULLS.contains(text)) {
       return Kind.NULL;

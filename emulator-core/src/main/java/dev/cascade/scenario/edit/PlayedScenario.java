@@ -16,9 +16,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A scenario file that grows while it is run: what somebody does by hand is added to it as a step
- * of its method, so that a run of the file repeats it. Whether the result is a scenario is for its
- * reader to say.
+ * A scenario file that grows during a live run: each interactive action is added as a method step,
+ * so that running the file reproduces the session. Validation is left to the scenario reader.
  */
 public final class PlayedScenario {
   private static final Location HERE = Location.of("the live scenario");
@@ -32,7 +31,7 @@ public final class PlayedScenario {
   /**
    * Reads a file.
    *
-   * @throws ScenarioException if it is no YAML
+   * @throws ScenarioException if it is not valid YAML
    */
   public static PlayedScenario of(String text) {
     Problems problems = new Problems();
@@ -44,12 +43,12 @@ public final class PlayedScenario {
     throw new IllegalArgumentException("A scenario is a mapping.");
   }
 
-  /** The file. */
+  /** The file as YAML. */
   public String text() {
     return YamlWriter.write(document);
   }
 
-  /** The names of all steps, those that put things right again included. */
+  /** The names of all steps, including rollbacks. */
   public List<String> steps() {
     List<String> names = new ArrayList<>();
     for (Section section : List.of(Section.METHOD, Section.ROLLBACKS)) {
@@ -61,8 +60,8 @@ public final class PlayedScenario {
   }
 
   /**
-   * The same with one more step. A test of the steady state is left out: a run that is not steady
-   * would end at its first step, and people act when they like.
+   * Returns a copy with one more step and no steady-state check: users may act at any time, and a
+   * failed check would end the run at its first step.
    *
    * @param step the step's keys and their values as a person types them in a file: {@code 30s}
    */
@@ -82,7 +81,7 @@ public final class PlayedScenario {
             .with(Section.METHOD.key, HERE, new Sequence(HERE, steps)));
   }
 
-  /** A text, a number, or a list or mapping in the short form that has brackets. */
+  /** Parses a string, a number, or a flow-style list or mapping. */
   private static Tree typed(String value) {
     if (!value.startsWith("[") && !value.startsWith("{")) {
       return Scalar.of(HERE, value, YamlParser.kindOf(value));
@@ -93,7 +92,7 @@ public final class PlayedScenario {
     return tree == null ? Tree.emptyMapping(HERE) : tree;
   }
 
-  /** The same without the people who act when something has become visible. */
+  /** Returns a copy with all conditional ({@code when}) steps disabled. */
   public PlayedScenario withoutReactions() {
     PlayedScenario changed = this;
     for (Section section : List.of(Section.METHOD, Section.ROLLBACKS)) {
@@ -124,8 +123,8 @@ public final class PlayedScenario {
   }
 
   /**
-   * The same, expected to do what it was seen to do. What was expected of other variants, and when
-   * a post-mortem's clock showed what, is left out: both are about the history before the changes.
+   * Returns a copy that expects the observed results. It drops the other variants' expectations and
+   * the post-mortem timeline, which describe the unedited scenario.
    *
    * @param results the result of each property
    */

@@ -28,13 +28,13 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A scenario file that stands alone, of which parts can be left out, for whoever looks for a
- * smaller one that shows the same. What is left need not be a scenario: its reader says so.
+ * A self-contained scenario file from which parts can be removed, to search for a smaller one with
+ * the same result. The remainder may be invalid; the scenario reader checks that.
  */
 public final class ReducibleScenario {
   private static final Location HERE = Location.of("the reduced scenario");
 
-  /** Lists whose items go when they speak of an entry that is gone, however deep. */
+  /** Sections whose items are removed if they refer to a removed entry, at any depth. */
   private static final List<Section> ABOUT_ENTRIES =
       List.of(Section.LOAD, Section.LINKS, Section.METHOD, Section.ROLLBACKS);
 
@@ -49,7 +49,7 @@ public final class ReducibleScenario {
   /**
    * Reads a file.
    *
-   * @throws ScenarioException if it is no YAML
+   * @throws ScenarioException if it is not valid YAML
    */
   public static ReducibleScenario of(String text) {
     Problems problems = new Problems();
@@ -65,12 +65,12 @@ public final class ReducibleScenario {
     return new ReducibleScenario(document.with("spec", HERE, newSpec));
   }
 
-  /** The file. */
+  /** The file as YAML. */
   public String text() {
     return YamlWriter.write(document);
   }
 
-  // ---- what it consists of
+  // ---- contents
 
   /** Entries of the topology, and loads. */
   public List<String> entries() {
@@ -84,7 +84,7 @@ public final class ReducibleScenario {
     return names(Section.METHOD);
   }
 
-  /** The places of link rules in their list. */
+  /** The indexes of the link rules. */
   public List<String> links() {
     List<String> places = new ArrayList<>();
     for (int i = 0; i < items(Section.LINKS).size(); i++) {
@@ -101,11 +101,11 @@ public final class ReducibleScenario {
     return spec.get(section.key) instanceof Sequence sequence ? sequence.items() : List.of();
   }
 
-  // ---- leaving out
+  // ---- removing parts
 
   /**
-   * Without what no run depends on and nobody asks for: mitigations, measurements, and every
-   * property but one; and without its check of the steady state.
+   * Returns a copy that checks only this property (all thresholds, if it is a threshold). It has no
+   * mitigations, measurements, timeline, steady-state check or rollbacks.
    */
   public ReducibleScenario judgedBy(String property) {
     Mapping left =
@@ -193,8 +193,8 @@ public final class ReducibleScenario {
   }
 
   /**
-   * Without some entries and loads, and what speaks of them: steps, links, loads, and the items of
-   * others' lists that name them.
+   * Returns a copy without these entries and loads, and without the steps, links, loads and list
+   * items that refer to them.
    */
   public ReducibleScenario withoutEntries(Collection<String> names) {
     Mapping left = spec;
@@ -216,7 +216,7 @@ public final class ReducibleScenario {
       left = put(left, Section.TOPOLOGY, pruned(topology, names).items());
     }
     Tree configuration = left.get(Section.CONFIGURATION.key);
-    if (configuration != null) { // lists that entries take from there
+    if (configuration != null) { // entries may take their lists from the configuration
       left = left.with(Section.CONFIGURATION.key, HERE, pruned(configuration, names));
     }
     return with(left);
@@ -238,7 +238,7 @@ public final class ReducibleScenario {
     return names.stream().anyMatch(name -> TopologyEntry.owns(name, text));
   }
 
-  /** Without those items of lists that name what is gone. */
+  /** Drops list items that refer to removed entries. */
   private static Sequence pruned(Sequence sequence, Collection<String> names) {
     List<Tree> left = new ArrayList<>();
     for (Tree item : sequence.items()) {
@@ -265,7 +265,7 @@ public final class ReducibleScenario {
     return tree;
   }
 
-  /** Whether an item of a list is one of these, or has one of them as a value of its own. */
+  /** Whether a list item is one of these entries or hosts, or has one as a direct value. */
   private static boolean names(Tree item, Collection<String> names) {
     if (item instanceof Scalar scalar) {
       return isPlace(scalar.text(), names);
@@ -277,29 +277,29 @@ public final class ReducibleScenario {
             .anyMatch(value -> value instanceof Scalar scalar && isPlace(scalar.text(), names));
   }
 
-  // ---- making less
+  // ---- reducing values
 
   /**
-   * Something of which there may be less.
+   * A value that can be reduced.
    *
    * @param path as {@code --set} takes it
    * @param value as the file has it
-   * @param kind what it is
+   * @param kind the kind of value
    */
   public record Knob(String path, String value, Kind kind) {
-    /** What there may be less of. */
+    /** Kinds of reducible values. */
     public enum Kind {
-      /** A whole number, of which 1 may be enough. */
+      /** An integer, which can be lowered as far as 1. */
       COUNT,
-      /** Something with a unit, of which half may be enough. */
+      /** A quantity with a unit, which can be halved. */
       AMOUNT,
-      /** A host of an entry, which may be one of the first. */
+      /** A host name, which can be replaced by a lower-numbered host of the same entry. */
       HOST
     }
 
     private static final Pattern HOST = Pattern.compile("(.+-)([0-9]{1,9})");
 
-    /** What it may be instead, the boldest first. */
+    /** Smaller values to try, smallest first. */
     public List<String> less() {
       List<String> less = new ArrayList<>();
       Matcher host = HOST.matcher(value);
@@ -321,8 +321,8 @@ public final class ReducibleScenario {
   }
 
   /**
-   * What there may be less of: replicas and other whole numbers of entries, what loads ask for, and
-   * how strong, long and late the method's steps are.
+   * The reducible values: replicas and other integers of entries, the loads' demand, and the
+   * strength, duration and time of method steps.
    */
   public List<Knob> knobs() {
     List<Knob> knobs = new ArrayList<>();
@@ -364,7 +364,7 @@ public final class ReducibleScenario {
     }
   }
 
-  /** With another value at a path; as it is if the path leads nowhere. */
+  /** Returns a copy with another value at a path; unchanged if the path is invalid. */
   public ReducibleScenario with(String path, String value) {
     Tree tree = YamlParser.parse(new ScenarioSource(HERE.source(), value), new Problems());
     return tree == null
@@ -372,7 +372,7 @@ public final class ReducibleScenario {
         : new ReducibleScenario(new Overlay(new Problems()).set(document, path, tree, HERE));
   }
 
-  /** The emulated time that it lasts, or null if it does not say. */
+  /** The emulated duration; null if it is missing or unreadable. */
   public @Nullable Duration duration() {
     return time("duration");
   }
@@ -386,7 +386,7 @@ public final class ReducibleScenario {
     }
   }
 
-  /** The same over so much emulated time; what would be left out at its beginning fits in. */
+  /** Returns a copy with this emulated duration; a warm-up that no longer fits is set to zero. */
   public ReducibleScenario lasting(Duration duration) {
     ReducibleScenario shorter = with("duration", DurationText.format(duration));
     Duration warmup = time("warmup");
@@ -395,14 +395,14 @@ public final class ReducibleScenario {
         : shorter;
   }
 
-  /** With this seed, and somebody who chooses. */
+  /** Returns a copy with this seed and message schedule. */
   public ReducibleScenario chosen(long seed, @Nullable Schedule schedule) {
     return of(StandAlone.scheduled(StandAlone.seeded(text(), seed), schedule));
   }
 
-  // ---- what is gone
+  // ---- describing the reduction
 
-  /** What this has less than another, in words. */
+  /** Describes the removals and reductions relative to an earlier version. */
   public List<String> lessThan(ReducibleScenario before) {
     List<String> words = new ArrayList<>();
     gone("entries", before.entries(), entries(), words);

@@ -38,13 +38,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The documentation of scenario files by path, {@code service.endpoints.calls}: made of the same
- * records as reader and schema, so that it says what they do.
+ * Documentation of scenario files by path, such as {@code service.endpoints.calls}. It is generated
+ * from the same records as the reader and the schema, so it matches them.
  */
 public final class FieldGuide {
   private static final String MAPPING = "a mapping";
 
-  /** How the type of a choice is told. */
+  /** Phrase that marks the description of a type with variants. */
   private static final String VARIANTS = "by its ";
 
   /** Topics whose parts are also found by their names alone. */
@@ -75,14 +75,14 @@ public final class FieldGuide {
   }
 
   /**
-   * Something that has documentation.
+   * A documented item, such as a key, model or metric.
    *
    * @param name the last part of its path
-   * @param type what its value looks like, with its unit; empty if it has none
+   * @param type description of its value's type and unit; empty if it has no value
    * @param required whether it must be there
-   * @param defaultText what its absence means, as in a file; null if nothing is said
+   * @param defaultText the default in file syntax; null if none is declared
    * @param description sentences; empty if there are none
-   * @param parts what it consists of, found when it is asked for: types may be recursive
+   * @param parts its subtopics, computed lazily because types may be recursive
    */
   public record Topic(
       String name,
@@ -104,7 +104,7 @@ public final class FieldGuide {
   /**
    * The topic of a path; a model, fault, action, metric or event is found by its name alone.
    *
-   * @throws IllegalArgumentException if there is none, with what was maybe meant
+   * @throws IllegalArgumentException if there is none; the message suggests similar names
    */
   public Topic find(String path) {
     String[] words = path.replaceFirst("^spec\\.", "").split("\\.", -1);
@@ -286,7 +286,7 @@ public final class FieldGuide {
         .toList();
   }
 
-  /** What operators can do, with the keys that a step needs for it. */
+  /** The topic of an operator action, with the keys that a step needs for it. */
   public Topic action(Action<?, ?> action) {
     return of(action.name(), action.parameters(), action.summary());
   }
@@ -389,7 +389,7 @@ public final class FieldGuide {
     return RecordShape.isMapping(raw) ? keys(raw) : List.of();
   }
 
-  /** What a value looks like, in the words of the reader's messages. */
+  /** Describes a type in the same terms as the reader's messages. */
   static String type(JavaType type) {
     if (type.isCollectionLikeType()) {
       return "a list, each " + type(type.getContentType());

@@ -10,9 +10,8 @@ import java.util.Deque;
 import java.util.Optional;
 
 /**
- * What each key of a model's configuration is when a scenario does not say, as YAML with comments:
- * units, sources and guesses from the records that the reader reads. Keys without a default stand
- * in comments.
+ * Generates a model's default configuration as YAML, with comments on units, sources and guesses
+ * taken from the configuration records. Keys without a default are commented out.
  */
 public final class ModelDefaults {
   private static final int COLUMNS = 100;
@@ -22,7 +21,7 @@ public final class ModelDefaults {
 
   private ModelDefaults() {}
 
-  /** The file of a model. */
+  /** The defaults file of a model. */
   public static String of(Model<?> model) {
     ModelDefaults defaults = new ModelDefaults();
     String page = model.getClass().getPackageName().replaceFirst(".*\\.", "");
@@ -62,7 +61,7 @@ public final class ModelDefaults {
     mapping(key.type()).ifPresent(type -> keys(type, indent + "  ", true));
   }
 
-  /** The records that a value is made of, unless they are those that it stands in. */
+  /** The record type to expand for a value; empty if there is none or it would recurse. */
   private Optional<Class<?>> mapping(JavaType type) {
     if (type.isContainerType()) {
       return mapping(type.getContentType());

@@ -27,7 +27,7 @@ public final class ModelTables {
     return settings(model.configType());
   }
 
-  /** The same of any group of settings. */
+  /** The table for any group of settings. */
   static String settings(Class<?> group) {
     ModelTables table = new ModelTables(group.getPackageName());
     table.row("setting", "default", "meaning");

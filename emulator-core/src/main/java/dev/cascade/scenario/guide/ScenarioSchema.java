@@ -33,8 +33,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The JSON Schema of scenario files, with the configurations and actions of models merged in: for
- * editors, which complete and explain keys with it. It is made of what the reader goes by.
+ * The JSON Schema of scenario files, including the models' configurations and actions, for
+ * completion and help in editors. It is generated from the same records that the reader uses.
  */
 public final class ScenarioSchema {
   private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
@@ -140,7 +140,7 @@ public final class ScenarioSchema {
 
   private ObjectNode link() {
     ObjectNode link = types.object(RecordShape.of(Link.class));
-    link.remove("required"); // what a rule does not say is the default link's
+    link.remove("required"); // a rule inherits omitted keys from the default link
     return merged(types.object(RecordShape.of(Forms.Ends.class)), link);
   }
 

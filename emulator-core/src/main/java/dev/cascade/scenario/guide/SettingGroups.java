@@ -13,8 +13,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Groups of settings that models have from other packages, such as the calls of a server: each is
- * described once, whatever models have it.
+ * Documents groups of settings that models share from other packages, such as a server's calls.
+ * Each group is described once, however many models use it.
  */
 public final class SettingGroups {
   private final Map<String, Group> groups = new TreeMap<>();
@@ -22,7 +22,7 @@ public final class SettingGroups {
   /**
    * One group.
    *
-   * @param places settings that consist of it, in words
+   * @param places descriptions of the settings that have this type
    */
   private record Group(Class<?> type, Set<String> places) {}
 

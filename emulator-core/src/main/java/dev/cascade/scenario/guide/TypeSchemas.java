@@ -24,9 +24,9 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
- * JSON Schemas of types, by the same {@link RecordShape} that the reader goes by; records become
- * definitions that others refer to. Wherever something else than a text is due, a {@code $(name)}
- * will do as well.
+ * Generates JSON Schemas from the same {@link RecordShape} that the reader uses; records become
+ * shared definitions. A {@code $(name)} reference is also accepted wherever a non-string value is
+ * expected.
  */
 final class TypeSchemas {
   private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
@@ -96,7 +96,7 @@ final class TypeSchemas {
     return JSON.objectNode().set("anyOf", any);
   }
 
-  /** A record's keys, written out where they stand. */
+  /** The inline object schema of a record. */
   ObjectNode object(RecordShape shape) {
     ObjectNode object = JSON.objectNode().put("type", "object");
     JsonClassDescription description = shape.type().getAnnotation(JsonClassDescription.class);
@@ -143,7 +143,7 @@ final class TypeSchemas {
   /** A reference to a definition, which is made if it is not there yet. */
   ObjectNode define(String name, Supplier<ObjectNode> schema) {
     if (!definitions.containsKey(name)) {
-      definitions.put(name, JSON.objectNode()); // stands for itself where types are recursive
+      definitions.put(name, JSON.objectNode()); // placeholder for recursive types
       definitions.put(name, schema.get());
     }
     return JSON.objectNode().put("$ref", "#/$defs/" + name);
@@ -174,7 +174,7 @@ final class TypeSchemas {
     return schema;
   }
 
-  /** The schema, or a reference to the configuration where a text could not be one. */
+  /** Extends a schema to accept a configuration reference, unless it already accepts strings. */
   private static ObjectNode orReference(ObjectNode schema) {
     boolean textual = schema.path("type").isArray() || schema.isEmpty();
     return textual ? schema : anyOf(schema, reference(REFERENCE));
