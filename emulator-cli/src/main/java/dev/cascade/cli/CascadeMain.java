@@ -65,7 +65,7 @@ public final class CascadeMain implements Callable<Integer> {
           VersionCommand.class,
           CommandLine.HelpCommand.class);
 
-  /** Commands that tell of all others. */
+  /** Commands that need all other commands to be registered. */
   private static final List<Class<?>> GUIDES =
       List.of(CompletionCommand.class, CommandLine.HelpCommand.class);
 
@@ -92,7 +92,7 @@ public final class CascadeMain implements Callable<Integer> {
     System.exit(written(execute(out, err, args), out, results, err));
   }
 
-  /** The exit code, if all that was printed could be written. */
+  /** Returns the exit code, turning success into a usage error if writing to stdout failed. */
   static int written(int code, PrintWriter out, StandardOutput results, PrintWriter err) {
     out.flush();
     String problem = results.problem();
@@ -113,7 +113,7 @@ public final class CascadeMain implements Callable<Integer> {
    */
   static int execute(PrintWriter out, PrintWriter err, String... args) {
     CommandLine commands = new CommandLine(new CascadeMain());
-    commandsFor(args).forEach(commands::addSubcommand); // first: they take over what is set below
+    commandsFor(args).forEach(commands::addSubcommand); // first: they inherit the settings below
     commands
         .setOut(out)
         .setErr(err)
@@ -135,7 +135,7 @@ public final class CascadeMain implements Callable<Integer> {
     return ExitCode.INTERNAL.code;
   }
 
-  /** The command that is typed first, as setting up all others takes a while; else all. */
+  /** Returns only the named command where possible, because registering all of them is slow. */
   private static List<Class<?>> commandsFor(String... args) {
     List<Class<?>> named =
         COMMANDS.stream()
@@ -164,7 +164,7 @@ public final class CascadeMain implements Callable<Integer> {
     }
   }
 
-  /** Numbers are refused in our own words. */
+  /** Registers number converters with our own error message. */
   private static void numbers(CommandLine commands) {
     commands.registerConverter(Long.class, text -> number(text, Long::valueOf));
     commands.registerConverter(int.class, text -> number(text, Integer::valueOf));
@@ -180,7 +180,7 @@ public final class CascadeMain implements Callable<Integer> {
     }
   }
 
-  /** What is wrong with what was typed, in a line or two: the whole help would hide it. */
+  /** Prints a usage error in a line or two; the full help would bury it. */
   private static int correct(CommandLine.ParameterException wrong, String[] typed) {
     CommandLine command = wrong.getCommandLine();
     PrintWriter err = command.getErr();
@@ -206,7 +206,7 @@ public final class CascadeMain implements Callable<Integer> {
     return ExitCode.USAGE.code;
   }
 
-  /** One readable block, and a stack trace only for those who ask for it. */
+  /** Prints an exception as one readable block, with a stack trace only under {@code -v}. */
   private static int explain(Exception thrown, CommandLine command, ParseResult parsed) {
     PrintWriter err = command.getErr();
     boolean verbose = parsed.hasMatchedOption("-v");
@@ -232,7 +232,7 @@ public final class CascadeMain implements Callable<Integer> {
     return code.code;
   }
 
-  /** The full memory that it began with, maybe in another thread; null if it did not. */
+  /** Returns the OutOfMemoryError in the cause chain, or null. */
   private static @Nullable OutOfMemoryError fullMemoryIn(@Nullable Throwable thrown) {
     if (thrown == null || thrown instanceof OutOfMemoryError) {
       return (OutOfMemoryError) thrown;

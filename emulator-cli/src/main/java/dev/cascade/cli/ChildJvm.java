@@ -7,19 +7,16 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** This program in another JVM. */
+/** Starts Cascade in a child JVM. */
 final class ChildJvm {
-  /**
-   * Other identity hashes than the JDK's usual ones: a run that leans on their order then goes
-   * another way.
-   */
+  /** JVM options that change identity hashes, so a run that depends on their order diverges. */
   static final List<String> OTHER_IDENTITY_HASHES =
       List.of(
           "-XX:+IgnoreUnrecognizedVMOptions", "-XX:+UnlockExperimentalVMOptions", "-XX:hashCode=0");
 
   private ChildJvm() {}
 
-  /** What it printed, once it has ended well. */
+  /** Runs a child JVM and returns its standard output; throws on a non-zero exit code. */
   static String run(List<String> jvmOptions, List<String> arguments)
       throws IOException, InterruptedException {
     Process process = start(jvmOptions, arguments);

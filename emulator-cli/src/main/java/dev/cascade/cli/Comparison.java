@@ -29,12 +29,12 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Variants side by side: for each property what became of it in each variant, over all seeds, and
- * whether that was expected; for each measurement its mean and its extremes. One block for each, so
- * that it fits a terminal however many variants there are.
+ * Compares variants over all seeds: each property's result and whether it was expected, and each
+ * measurement's mean and range. Prints one block per property or measurement, so the output fits a
+ * terminal for any number of variants.
  */
 final class Comparison {
-  /** As sure as {@code expect} is of a rate, if it does not say. */
+  /** Same as the default confidence of {@code expect} for rates. */
   private static final double CONFIDENCE = 0.95;
 
   private static final int COLUMNS = 80;
@@ -44,7 +44,7 @@ final class Comparison {
   private final TimelineText timeline;
   private final Map<String, Claim> claims = new TreeMap<>();
 
-  /** Of the runs of each variant, as many of each. */
+  /** Takes the runs by variant; each variant has the same number of runs. */
   Comparison(Map<String, List<RunResult>> runs) {
     this.runs = runs;
     all()
@@ -66,7 +66,10 @@ final class Comparison {
     return Claim.of(CompiledProperty.of(verdict.spec(), vocabulary));
   }
 
-  /** Reads the number that a property bounds, and the bound; empty if it is no single number. */
+  /**
+   * Describes the quantity that a property bounds, and the bound; empty if it is not a single
+   * number.
+   */
   private String asked(String property) {
     Claim claim = claims.get(property);
     PropertySpec spec = found(property, all().toList()).get(0).spec();
@@ -86,8 +89,8 @@ final class Comparison {
   }
 
   /**
-   * Whether the number that a property measured tells why it was violated: what must last for a
-   * while may have been reached, and lost again.
+   * Whether the measured value explains a violation. With {@code holdsFor} it doesn't: the value
+   * may have been reached and lost again.
    */
   static boolean isTold(PropertySpec spec) {
     return spec.holdsFor() == null;
@@ -101,7 +104,7 @@ final class Comparison {
         .collect(Collectors.toCollection(LinkedHashSet::new));
   }
 
-  /** What all runs of the base say of each entry of the timeline that is scored. */
+  /** Returns the conclusion over all base runs for each scored timeline entry. */
   List<Conclusion> timeline() {
     return timeline.conclusions();
   }
@@ -173,7 +176,7 @@ final class Comparison {
     return runs.values().stream().anyMatch(results -> results.size() > 1);
   }
 
-  /** Result, share of all runs, what was expected, what was measured. */
+  /** Returns the cells: result, share of violating runs, expectation, measured value. */
   private List<String> cells(
       String property, List<RunResult> results, DoubleFunction<String> figure) {
     List<Result> verdicts = verdicts(property, results);
@@ -210,7 +213,7 @@ final class Comparison {
     return blocks;
   }
 
-  /** Numbers that a property judges, in their unit. */
+  /** Returns a formatter for a property's values in their unit. */
   private DoubleFunction<String> inUnit(String property, List<RunResult> results) {
     Claim claim = claims.get(property);
     if (claim != null) {
@@ -245,7 +248,7 @@ final class Comparison {
     return blocks;
   }
 
-  /** What became of it, in few words. */
+  /** Summarizes the results in a few words. */
   private static String outcome(List<Result> verdicts) {
     if (verdicts.size() == 1) {
       return verdicts.get(0).word();
@@ -265,7 +268,7 @@ final class Comparison {
     return String.join(", ", words);
   }
 
-  /** In which share of all runs it is violated, as far as these tell. */
+  /** Formats the confidence interval for the share of runs that violate the property. */
   private static String share(List<Result> verdicts) {
     int violated = Collections.frequency(verdicts, Result.VIOLATED);
     int unknown = Collections.frequency(verdicts, Result.UNKNOWN);
@@ -329,7 +332,10 @@ final class Comparison {
     return List.of(figure.apply(mean), extremes);
   }
 
-  /** What all seeds of a variant say of what was expected; null if it lacks the property. */
+  /**
+   * Checks a variant's results over all seeds against the expectation; null if it lacks the
+   * property.
+   */
   static @Nullable Conclusion conclusion(String property, List<RunResult> results) {
     List<PropertyVerdict> found = found(property, results);
     return found.isEmpty() ? null : found.get(0).expected().judge(verdicts(property, results));

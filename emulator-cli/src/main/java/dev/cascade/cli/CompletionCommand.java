@@ -8,7 +8,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Prints what makes a shell complete commands, options and names of scenarios. */
+/** Prints a shell completion script for commands, options and scenario names. */
 @Command(
     name = "completion",
     description = "Prints what makes a shell complete commands, options and scenarios.",
@@ -21,7 +21,7 @@ import picocli.CommandLine.Spec;
       "  fish:  ./cascade completion fish > ~/.config/fish/completions/cascade.fish"
     })
 final class CompletionCommand implements Callable<Integer> {
-  /** Shells that can complete. */
+  /** Supported shells. */
   enum Kind {
     bash,
     zsh,

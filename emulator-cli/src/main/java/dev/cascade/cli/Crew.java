@@ -20,9 +20,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Very many runs at once, here and in other JVMs. Unlike {@link RunBatch} it sets each up when its
- * turn comes and forgets it once it was looked at, so that only those under way take memory. The
- * first Ctrl-C ends those, and lets no other begin.
+ * Executes many runs in parallel, in this and other JVMs. Unlike {@link RunBatch}, it creates each
+ * run on demand and discards it after evaluation, so only active runs use memory. The first Ctrl-C
+ * stops the active runs and starts no more.
  */
 final class Crew implements AutoCloseable {
   private final RunOptions options;
@@ -45,14 +45,14 @@ final class Crew implements AutoCloseable {
   }
 
   /**
-   * A run, and what is made of its result.
+   * A run and the function that evaluates its result.
    *
-   * @param maker sets it up
-   * @param look keeps of the result what is wanted
+   * @param maker creates the emulation
+   * @param look extracts the data to keep from the result
    */
   record Job<T>(Supplier<Emulation> maker, Function<RunResult, T> look) {}
 
-  /** Whether somebody has asked for the end. */
+  /** Whether a stop was requested. */
   boolean isStopped() {
     return stopped;
   }
@@ -63,8 +63,8 @@ final class Crew implements AutoCloseable {
   }
 
   /**
-   * Runs them; what is made of their results comes in their order, without those that were stopped
-   * or did not begin.
+   * Runs the jobs and returns their results in order, omitting jobs that were stopped or never
+   * started.
    */
   <T> List<T> run(List<Job<T>> jobs) {
     List<Future<@Nullable T>> futures = new ArrayList<>();
@@ -92,10 +92,10 @@ final class Crew implements AutoCloseable {
   }
 
   /**
-   * Runs them as they are asked for, a few ahead; what is made of their results comes in their
-   * order. Whoever looks at it says when it is enough: runs that have begun by then are given up.
+   * Runs jobs lazily, a few ahead, and passes their results to {@code goOn} in order. When that
+   * returns false, active runs are abandoned.
    *
-   * @param deadlineNanos on the clock of {@link System#nanoTime}; then it is enough, too
+   * @param deadlineNanos when to stop, on the {@link System#nanoTime} clock
    * @return false if the deadline ended it
    */
   <T> boolean stream(Iterator<Job<T>> jobs, long deadlineNanos, Predicate<T> goOn) {
@@ -138,7 +138,7 @@ final class Crew implements AutoCloseable {
     }
     try (Emulation emulation = job.maker().get().options(options)) {
       underWay.add(emulation);
-      if (stopped || enough) { // between the lines before
+      if (stopped || enough) { // a stop may have raced with the lines above
         emulation.stop();
       }
       try {

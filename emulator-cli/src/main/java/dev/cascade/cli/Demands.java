@@ -10,14 +10,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Requests that entries of a scenario send each other at the peak, by the configuration alone. */
+/** Estimates peak request rates between a scenario's entries from the configuration alone. */
 final class Demands {
-  /** Rounds: nobody is asked through more entries, and circles have no end. */
+  /** Maximum call depth; cuts off cycles. */
   private static final int MAX_HOPS = 100;
 
   private Demands() {}
 
-  /** All demands by target: from entry to entry, round after round, circles cut off. */
+  /** Returns all demands by target, propagated hop by hop with cycles cut off. */
   static Map<String, List<Demand>> of(Scenario scenario) {
     Surroundings others = scenario.surroundings();
     Map<String, TopologyEntry<?>> entries = new LinkedHashMap<>();
@@ -40,7 +40,9 @@ final class Demands {
     return asked;
   }
 
-  /** One demand for each path, or circles of many calls would have no end. */
+  /**
+   * Merges demands by target and path; otherwise cycles with many calls would grow exponentially.
+   */
   private static List<Demand> summed(List<Demand> demands) {
     Map<String, Demand> sums = new LinkedHashMap<>();
     for (Demand demand : demands) {
@@ -53,7 +55,7 @@ final class Demands {
     return entry.model().demandsOnBehalf(entry.config(), demand);
   }
 
-  /** Demands of an entry that nobody has to ask first. */
+  /** Returns the demands that an entry generates without being called. */
   static <C> List<Demand> begun(TopologyEntry<C> entry, Surroundings others) {
     return entry.model().demands(entry.config(), entry.replicas(), others);
   }

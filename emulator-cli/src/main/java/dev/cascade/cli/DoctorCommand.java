@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Looks at what Cascade runs on. */
+/** Checks the environment that Cascade runs in. */
 @Command(
     name = "doctor",
     description = "Looks at Java, memory, cores, folders and terminal, and gives advice.",
@@ -27,13 +27,13 @@ import picocli.CommandLine.Mixin;
 final class DoctorCommand implements Callable<Integer> {
   private static final long MEBI = 1L << 20;
 
-  /** What the shipped scenarios take with room to spare. */
+  /** Heap size that fits the bundled scenarios with room to spare. */
   private static final long HEAP_ENOUGH = 512 * MEBI;
 
   /** A run folder of a large incident takes some 50 MB, a comparison of many runs a hundred. */
   private static final long DISK_ENOUGH = 1024 * MEBI;
 
-  /** How something is. */
+  /** Status of a check. */
   enum State {
     WELL,
     COULD_BE_BETTER,
@@ -41,9 +41,9 @@ final class DoctorCommand implements Callable<Integer> {
   }
 
   /**
-   * One thing that was looked at.
+   * Result of one check.
    *
-   * @param advice what to do; empty if all is well
+   * @param advice suggested fix; empty if the check passed
    */
   record Check(String what, State state, String found, String advice) {
     static Check of(boolean well, String what, String found, String advice) {

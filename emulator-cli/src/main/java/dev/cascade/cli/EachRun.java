@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** What a run may take of the machine. */
+/** Resource options for each run: time limit, threads and JVMs. */
 final class EachRun {
   @Option(
       names = "--time-limit",
@@ -30,12 +30,12 @@ final class EachRun {
     return jvms;
   }
 
-  /** The number that was typed; null if none was. */
+  /** Returns the value of {@code --shards}, or null if absent. */
   @Nullable Integer shards() {
     return shards;
   }
 
-  /** To the end, unless the time limit is met. */
+  /** Returns run options with the configured shards and time limit. */
   RunOptions options(Pace pace, boolean checked, boolean failFast) {
     try {
       int count = shards == null ? 1 : shards;

@@ -9,7 +9,7 @@ import java.util.List;
 enum ExitCode {
   /** All was as expected. */
   AS_EXPECTED(0),
-  /** It could not be judged. */
+  /** The result was inconclusive. */
   INCONCLUSIVE(3),
   /** A property deviated from what was expected. */
   DEVIATED(1),
@@ -43,7 +43,7 @@ enum ExitCode {
     };
   }
 
-  /** Of several runs the gravest counts. */
+  /** Returns the most severe exit code of the runs. */
   static ExitCode gravest(List<RunResult> results) {
     return results.stream().map(ExitCode::of).max(Comparator.naturalOrder()).orElse(AS_EXPECTED);
   }

@@ -3,7 +3,7 @@ package dev.cascade.cli;
 import dev.cascade.scenario.ScenarioReader;
 import java.util.Iterator;
 
-/** The names of all experiments of the scenarios that come with Cascade, for shells. */
+/** Shell completion candidates: the experiment names of the bundled scenarios. */
 final class ExperimentNames implements Iterable<String> {
   @Override
   public Iterator<String> iterator() {

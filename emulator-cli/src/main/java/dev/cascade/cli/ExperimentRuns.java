@@ -28,7 +28,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Runs all experiments of a file over the same seeds, and answers them in one table and page. */
+/** Runs all experiments of a file over the same seeds and reports them in one table and page. */
 final class ExperimentRuns {
   private static final int TERMINAL_COLUMNS = 80;
 
@@ -48,7 +48,7 @@ final class ExperimentRuns {
    *
    * @param experiment its name
    * @param kept the run without its series
-   * @param felt how its users fared
+   * @param felt user-facing request statistics
    */
   private record Done(String experiment, SavedRun kept, Felt felt) {
     RunResult result() {
@@ -56,7 +56,7 @@ final class ExperimentRuns {
     }
   }
 
-  /** Runs all, keeps all, and prints a line for each experiment. */
+  /** Runs and saves all experiments, and prints a line for each. */
   ExitCode run(ScenarioFile file) {
     List<String> names = file.experiments().stream().map(Experiment::name).toList();
     List<Long> seeds = how.seedsOf(file.scenario());
@@ -108,7 +108,7 @@ final class ExperimentRuns {
     return answers.stream().map(Done::result).toList();
   }
 
-  /** Over all seeds: what one run cannot say of a rate, many can. */
+  /** Returns the exit code over all seeds; an expected violation rate needs many runs to check. */
   private static ExitCode judge(List<RunResult> results) {
     ExitCode gravest = ExitCode.gravest(results);
     if (gravest.compareTo(ExitCode.DEVIATED) > 0
@@ -257,7 +257,10 @@ final class ExperimentRuns {
     return json;
   }
 
-  /** Writes the experiments side by side, beside their runs; null if one of those was not kept. */
+  /**
+   * Writes the comparison page next to the run folders; returns null if a run it needs was not
+   * saved.
+   */
   private @Nullable Path page(Map<String, List<Done>> answers, List<Long> seeds, ExitCode code) {
     List<ComparePage.Shown> shown = new ArrayList<>();
     Map<String, List<RunResult>> results = new LinkedHashMap<>();

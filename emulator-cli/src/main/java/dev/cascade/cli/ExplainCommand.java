@@ -28,12 +28,12 @@ import picocli.CommandLine.Parameters;
       "  ./cascade explain http_client_requests_total"
     })
 final class ExplainCommand implements Callable<Integer> {
-  /** As wide as terminals are that nobody has widened. */
+  /** Fits a terminal of default width. */
   private static final int COLUMNS = 79;
 
   private static final String INDENT = "    ";
 
-  /** Words that a shell completes. */
+  /** Shell completion candidates. */
   static final class Topics implements Iterable<String> {
     @Override
     public Iterator<String> iterator() {

@@ -86,7 +86,10 @@ final class ExploreCommand implements Callable<Integer> {
     return code(tally, end).code;
   }
 
-  /** Draws the messages around the violation; null if nothing was found, or kept. */
+  /**
+   * Draws the messages around the violation; returns null if no run was found or saved, or reports
+   * are off.
+   */
   private @Nullable Path messages(Tally tally, @Nullable SavedRun first) {
     String folder = first == null ? null : first.folder();
     if (folder == null || noReport) {
@@ -111,7 +114,7 @@ final class ExploreCommand implements Callable<Integer> {
         RunFolder.at(Path.of(folder)), property, file, shrinking.budget(), output);
   }
 
-  /** Repeats the first run that deviated, to its end, and keeps it. */
+  /** Reruns the first deviating run to its end and saves it. */
   private SavedRun keep(ScenarioFile file, Schedule schedule, Look hit) {
     RunFolder.Begun[] begun = new RunFolder.Begun[1];
     Scenario scenario = file.scenario(mitigations.names);

@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Makes the files that other programs read of a run's series. */
+/** Exports a run's series in formats that other tools read. */
 @Command(
     name = "export",
     description =

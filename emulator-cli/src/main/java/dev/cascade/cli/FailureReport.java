@@ -6,7 +6,7 @@ import dev.cascade.run.RunResult;
 import java.io.PrintWriter;
 import java.time.Duration;
 
-/** What ended a run that should not have ended: one block with all that a developer needs. */
+/** Prints a run failure as one block with the details needed to debug it. */
 final class FailureReport {
   private FailureReport() {}
 

@@ -13,23 +13,23 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the users of a run fared after its warm-up: the loads' own count of their requests.
+ * User-facing request statistics after the warm-up, as counted by the loads.
  *
- * @param requests that have ended
- * @param failed that ended in anything but success
- * @param slowSeconds 95 % of the requests took at most this long; null if there was none
+ * @param requests number of finished requests
+ * @param failed number of requests with an outcome other than success
+ * @param slowSeconds 95th percentile latency; null without requests
  */
 record Felt(double requests, double failed, @Nullable Double slowSeconds) {
   private static final Selector REQUESTS = Selector.parse("http_client_requests_total");
   private static final Selector FAILED = Selector.parse("http_client_requests_failed");
   private static final Selector DURATION = Selector.parse("http_client_request_duration_seconds");
 
-  /** Reads it from the series of a run. */
+  /** Computes the statistics from a run's series. */
   static Felt of(RunResult result) {
     return of(result.recording().series(), result.scenario().timing().warmup());
   }
 
-  /** Reads it from series after a time. */
+  /** Computes the statistics from the given time on. */
   static Felt of(SeriesStore series, Duration from) {
     Readings readings = new Readings(series, from.toNanos());
     int end = readings.store().ticks() - 1;
@@ -46,7 +46,7 @@ record Felt(double requests, double failed, @Nullable Double slowSeconds) {
     return value == null ? 0 : value;
   }
 
-  /** The same over several runs; the slowest of them counts. */
+  /** Combines several runs: sums the counts and takes the highest latency. */
   static Felt of(List<Felt> runs) {
     return new Felt(
         runs.stream().mapToDouble(Felt::requests).sum(),
@@ -63,7 +63,7 @@ record Felt(double requests, double failed, @Nullable Double slowSeconds) {
     return requests == 0 ? 0 : failed / requests;
   }
 
-  /** The failed part in percent, for a table; empty if nobody asked for anything. */
+  /** Formats the failure ratio as a percentage; empty without requests. */
   String failedText() {
     if (requests == 0) {
       return "";
@@ -76,7 +76,7 @@ record Felt(double requests, double failed, @Nullable Double slowSeconds) {
             : String.format(Locale.ROOT, percent < 10 ? "%.1f %%" : "%.0f %%", percent);
   }
 
-  /** The time of slow requests, for a table. */
+  /** Formats the 95th percentile latency. */
   String slowText() {
     return slowSeconds == null ? "" : Figures.seconds(slowSeconds);
   }

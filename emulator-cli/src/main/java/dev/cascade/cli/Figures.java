@@ -6,14 +6,14 @@ import java.math.MathContext;
 import java.math.RoundingMode;
 import java.time.Duration;
 
-/** Numbers for people: as many digits as mean something. */
+/** Formats numbers for display. */
 final class Figures {
   private static final MathContext DIGITS = new MathContext(4);
   private static final double EXACT = 1e15;
 
   private Figures() {}
 
-  /** A number with four digits, or all of a whole one. */
+  /** Formats a number with four significant digits; integers keep all digits. */
   static String of(double value) {
     if (!Double.isFinite(value)) {
       return Double.toString(value);
@@ -32,12 +32,12 @@ final class Figures {
         .toPlainString();
   }
 
-  /** A number with all the digits that a measurement can mean. */
+  /** Formats a number with twelve significant digits. */
   static String exact(double value) {
     return new BigDecimal(value).round(new MathContext(12)).stripTrailingZeros().toPlainString();
   }
 
-  /** So many things: {@code 1 host}, {@code 2 properties}. */
+  /** Formats a count with its noun: {@code 1 host}, {@code 2 properties}. */
   static String count(long count, String thing) {
     String several =
         thing.endsWith("y")

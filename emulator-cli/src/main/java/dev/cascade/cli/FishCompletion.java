@@ -8,7 +8,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 
-/** Completion for fish, which picocli does not make: one line for each word. */
+/** Generates the completion script for fish, which picocli does not support. */
 final class FishCompletion {
   private static final String COMMAND = "complete -c cascade";
 

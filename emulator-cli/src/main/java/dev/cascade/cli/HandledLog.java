@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The log of a tick in a file, on its way from one JVM to another. */
+/** File format that passes a tick's message log from one JVM to another. */
 final class HandledLog {
   private HandledLog() {}
 

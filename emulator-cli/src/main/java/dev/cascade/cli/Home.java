@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Where Cascade lies, with the scenarios that come with it. */
+/** Locates Cascade's installation folder and bundled scenarios. */
 final class Home {
   private static final String YAML = ".yaml";
 
@@ -48,7 +48,7 @@ final class Home {
     return scenarios().resolve(name + YAML);
   }
 
-  /** The file that a user means by a path, or by the name of a scenario that comes with Cascade. */
+  /** Resolves a path or the name of a bundled scenario to a file. */
   static Path find(String scenario) {
     Path path = Path.of(scenario);
     Path known = scenario(scenario);

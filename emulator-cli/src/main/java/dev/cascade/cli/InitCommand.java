@@ -24,7 +24,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Writes a scenario to begin with. */
+/** Writes a starter scenario. */
 @Command(
     name = "init",
     description = "Writes a scenario to begin with: three services, a fault, properties.",
@@ -120,7 +120,7 @@ final class InitCommand implements Callable<Integer> {
     return text;
   }
 
-  /** Comment by which editors with a YAML language server find the schema that came along. */
+  /** Returns the comment that points a YAML language server to the bundled schema. */
   private static String schemaLine() {
     Path schema = Home.schema().toAbsolutePath().normalize();
     return Files.exists(schema)

@@ -8,9 +8,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ctrl-C, and SIGTERM as schedulers and containers send it: the first one asks the command to come
- * to an end, the second one ends it now. The JDK's signals are reached by reflection, as the
- * compiler warns of their package in any other way; where they are missing, the first one ends all.
+ * Handles Ctrl-C and SIGTERM (sent by schedulers and containers): the first signal stops the
+ * command gracefully, the second halts the JVM. Uses the JDK's signal API by reflection to avoid
+ * compiler warnings; if that API is missing, the first signal ends the process.
  */
 final class Interrupts {
   private static final String CTRL_C = "INT";
@@ -18,7 +18,7 @@ final class Interrupts {
 
   private final List<Handled> handled = new ArrayList<>();
 
-  /** A signal, and what it did before. */
+  /** A signal and its previous handler. */
   private record Handled(Object signal, Object handlerBefore) {}
 
   private Interrupts() {}
@@ -46,7 +46,7 @@ final class Interrupts {
                 handler(stop, asked));
         interrupts.handled.add(new Handled(signal, handle(signal, handler)));
       } catch (ReflectiveOperationException missing) {
-        // this signal goes on doing what it did
+        // this signal keeps its current handler
       }
     }
     return interrupts;
@@ -77,12 +77,12 @@ final class Interrupts {
     return Class.forName("sun.misc.SignalHandler");
   }
 
-  /** Lets a handler have a signal; returns the one before. */
+  /** Installs a signal handler and returns the previous one. */
   private static Object handle(Object signal, Object handler) throws ReflectiveOperationException {
     return signals().getMethod("handle", signals(), handlers()).invoke(null, signal, handler);
   }
 
-  /** The signals do again what they did before. */
+  /** Restores the previous signal handlers. */
   void close() {
     try {
       for (Handled each : handled) {

@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
 final class JvmsOption {
   private static final Duration WAIT_FOR_NODES = Duration.ofMinutes(1);
 
-  /** More than one machine has use for; each is started at once. */
+  /** More than one machine can use; all JVMs start at the same time. */
   private static final int JVMS_MAX = 64;
 
   @Option(
@@ -61,7 +61,9 @@ final class JvmsOption {
     return jvms != null && jvms > 1;
   }
 
-  /** The JVMs that were asked for; null if none were. To be closed. */
+  /**
+   * Starts or joins the requested JVMs; null if none were requested. The caller must close them.
+   */
   @Nullable Jvms open(OutputOptions output) {
     if (jvms != null && cluster != null) {
       throw new UsageException("Either --jvms or --cluster, not both.");
@@ -85,12 +87,12 @@ final class JvmsOption {
     }
   }
 
-  /** Runs many emulations in this JVM and those that were asked for. To be closed. */
+  /** Returns a run pool over this JVM and the requested ones. The caller must close it. */
   RunPool pool(RunOptions options, OutputOptions output) {
     return RunPool.of(options, open(output), new Notices(output));
   }
 
-  /** Tells what delays runs. */
+  /** Reports events that delay runs. */
   private record Notices(OutputOptions output) implements RunPool.Listener {
     @Override
     public void onLost(int runs, String reason) {
@@ -122,7 +124,7 @@ final class JvmsOption {
     }
   }
 
-  /** This program as a worker, with the same JVM options and models. */
+  /** Returns the command line of a worker with the same JVM options and models. */
   private static List<String> workerCommand() {
     List<String> command = new ArrayList<>(Jvms.command(CascadeMain.class.getName()));
     command.addAll(Models.arguments());

@@ -21,9 +21,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Makes runs of a scenario with other values than the file's, over seeds, and tells how it goes.
- */
+/** Runs a scenario with overridden settings over several seeds and reports progress. */
 final class LevelRuns {
   private static final long TELL_EVERY_NANOS = 1_000_000_000L;
 
@@ -47,19 +45,19 @@ final class LevelRuns {
     this.err = output.screen().err();
   }
 
-  /** How many runs came to an end, whatever it was. */
+  /** Returns the number of finished runs, regardless of outcome. */
   int done() {
     return done;
   }
 
-  /** The gravest that happened: runs that failed, or met their time limit; or Ctrl-C. */
+  /** Returns the most severe exit code from run failures, time limits and Ctrl-C. */
   ExitCode gravest() {
     return crew.isStopped() && gravest.compareTo(ExitCode.INTERRUPTED) < 0
         ? ExitCode.INTERRUPTED
         : gravest;
   }
 
-  /** What became of runs that tell nothing, in words; empty if there was none. */
+  /** Describes why runs were excluded from the results; empty if none was. */
   String uncounted() {
     return String.join(
         ", ",
@@ -68,7 +66,7 @@ final class LevelRuns {
             .toList());
   }
 
-  /** All levels over all seeds; those that no run was made of are left out. */
+  /** Runs all levels over all seeds; levels without a run are omitted. */
   List<Point> points(List<Levels> varied, List<List<SweptValue>> combinations) {
     List<List<RunOutcome>> found =
         outcomes(
@@ -83,7 +81,7 @@ final class LevelRuns {
     return points;
   }
 
-  /** What was typed, each range replaced by one of its values. */
+  /** Returns the command-line settings with each range replaced by one of its values. */
   static List<String> settings(
       ScenarioOptions which, List<Levels> varied, List<SweptValue> levels) {
     List<String> settings = new ArrayList<>();
@@ -100,11 +98,11 @@ final class LevelRuns {
   }
 
   /**
-   * Each choice of settings over all seeds. All are read before the first run, so that what is
-   * wrong with a value is told at once; they are kept only while they run, as there may be many.
-   * Results may come without series.
+   * Runs each combination of settings over all seeds. All are parsed before the first run so that
+   * invalid values fail early, but held in memory only while they run, as there may be many.
+   * Results may lack series.
    *
-   * @return for each choice what was made of those runs that were not stopped
+   * @return for each combination, the evaluated results of the runs that were not stopped
    */
   <T> List<List<T>> outcomes(List<List<String>> settings, Function<RunResult, T> look) {
     List<ScenarioOptions> options = settings.stream().map(which::with).toList();
@@ -150,7 +148,10 @@ final class LevelRuns {
     }
   }
 
-  /** A scenario over all seeds: what was made of those runs that were not stopped. */
+  /**
+   * Runs a scenario over all seeds and returns the evaluated results of the runs that were not
+   * stopped.
+   */
   <T> List<T> of(Scenario scenario, String command, Function<RunResult, T> look) {
     List<Crew.Job<T>> jobs = new ArrayList<>();
     for (long seed : how.seeds.all()) {
@@ -166,7 +167,7 @@ final class LevelRuns {
     return crew.run(jobs);
   }
 
-  /** What was made of a run, and of which choice it was. */
+  /** A run's evaluated result and the index of its settings. */
   private record Placed<T>(int choice, T what) {}
 
   private synchronized void tell(RunResult result, String command, List<String> settings) {
@@ -199,7 +200,7 @@ final class LevelRuns {
     }
   }
 
-  /** What a run showed in short. */
+  /** Summarizes a run. */
   static RunOutcome outcome(RunResult result) {
     Map<String, Result> properties =
         result.findings().properties().stream()

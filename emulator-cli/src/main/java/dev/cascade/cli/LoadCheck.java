@@ -12,15 +12,15 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Requests to an entry against its capacity, both worked out from the configuration: a peak above
- * the capacity is an outage that needs no run to be seen, and a peak that only retries or empty
- * caches lift above it is one that may outlive its cause.
+ * Compares an entry's demand with its capacity, both computed from the configuration. A peak above
+ * capacity predicts an outage without a run. If only retries or empty caches push it above
+ * capacity, the outage may outlive its cause.
  *
  * @param entry its name, or that of one of its services
  * @param demandPerSecond requests at the peak
  * @param demandPerSecondAtWorst the same if all attempts fail and all caches are empty
  * @param busiest the resource that limits the entry at the peak, or else at worst
- * @param shareAtWorst of the resource that limits it then
+ * @param shareAtWorst worst-case utilization of the limiting resource
  */
 record LoadCheck(
     String entry,
@@ -78,12 +78,12 @@ record LoadCheck(
                     atWorst.map(Utilization::share).orElse(0.0)));
   }
 
-  /** Requests a second that it can serve if they are mixed like these. */
+  /** Returns the capacity for this request mix. */
   double capacityPerSecond() {
     return (demandPerSecond == 0 ? demandPerSecondAtWorst : demandPerSecond) / busiest.share();
   }
 
-  /** Share of the busiest resource that the peak needs; nothing where caches answer all. */
+  /** Returns the peak utilization of the busiest resource; 0 if caches serve all requests. */
   double utilization() {
     return demandPerSecond == 0 ? 0 : busiest.share();
   }

@@ -9,7 +9,7 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** How the runs of a question are made that one run cannot answer. */
+/** Options shared by commands that need many runs. */
 final class ManyRuns {
   @Option(
       names = "--seeds",
@@ -28,7 +28,7 @@ final class ManyRuns {
     return each.options(Pace.MAX, false, false);
   }
 
-  /** Does these runs, in other JVMs too if these were asked for. To be closed. */
+  /** Returns a run pool that includes any requested JVMs. The caller must close it. */
   RunPool pool(OutputOptions output) {
     return each.jvms().pool(options(), output);
   }
@@ -38,7 +38,7 @@ final class ManyRuns {
     return mitigations.names;
   }
 
-  /** The options as they were typed, for the command that asks again. */
+  /** Returns the options as command-line text, for the repeat command. */
   String typed() {
     return mitigations.typed() + " --seeds " + words(seeds.all());
   }
@@ -52,7 +52,7 @@ final class ManyRuns {
             + (all.size() == 1 ? "," : "");
   }
 
-  /** Here a number alone is how many seeds, not which. */
+  /** Parses seeds; a single number is a count, not a seed. */
   static final class Counted implements ITypeConverter<SeedList> {
     @Override
     public SeedList convert(String text) {

@@ -7,8 +7,8 @@ import java.lang.management.ManagementFactory;
 import java.time.Duration;
 
 /**
- * Ends a process whose memory is so full that for a minute it has done hardly anything but collect
- * garbage. The JVM itself would go on for hours, deaf to signals.
+ * Halts the JVM after a minute spent almost entirely on garbage collection. It would otherwise keep
+ * running for hours without responding to signals.
  */
 final class MemoryWatch {
   private static final Duration INTERVAL = Duration.ofSeconds(10);
@@ -18,7 +18,7 @@ final class MemoryWatch {
   private long collectedMillis;
   private int fullIntervals;
 
-  /** Begins to look every ten seconds, so that short runs pay nothing. */
+  /** Starts checking every ten seconds, so short runs pay nothing. */
   static void start(PrintWriter err) {
     Thread thread = new Thread(() -> watch(err), "cascade-memory");
     thread.setDaemon(true);
@@ -56,7 +56,7 @@ final class MemoryWatch {
 
   private static long collectionMillis() {
     return ManagementFactory.getGarbageCollectorMXBeans().stream()
-        .filter(bean -> !bean.getName().endsWith("Cycles")) // they run beside the program
+        .filter(bean -> !bean.getName().endsWith("Cycles")) // these run concurrently
         .mapToLong(GarbageCollectorMXBean::getCollectionTime)
         .sum();
   }
@@ -64,8 +64,8 @@ final class MemoryWatch {
   /**
    * Whether the collector has had nearly all time for long enough.
    *
-   * @param millis since the last look
-   * @param newCollectedMillis that the collector has taken since the process began
+   * @param millis time since the last check
+   * @param newCollectedMillis total collection time since the process started
    */
   boolean isFull(long millis, long newCollectedMillis) {
     boolean isBusy = newCollectedMillis - collectedMillis > MOST * millis;

@@ -3,7 +3,7 @@ package dev.cascade.cli;
 import dev.cascade.scenario.ScenarioReader;
 import java.util.Iterator;
 
-/** The names of all mitigations of the scenarios that come with Cascade, for shells. */
+/** Shell completion candidates: the mitigation names of the bundled scenarios. */
 final class MitigationNames implements Iterable<String> {
   @Override
   public Iterator<String> iterator() {

@@ -15,12 +15,12 @@ final class MitigationsOption {
       description = "Switches a mitigation on; may be repeated.")
   List<String> names = new ArrayList<>();
 
-  /** As it was typed, with a space before it; empty if it was not. */
+  /** Returns the option as command-line text with a leading space; empty if absent. */
   String typed() {
     return typed(names);
   }
 
-  /** As it would be typed for these. */
+  /** Returns the option text for the given mitigations. */
   static String typed(List<String> names) {
     return names.isEmpty() ? "" : " --mitigation " + Shell.quoted(String.join(",", names));
   }

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.ServiceConfigurationError;
 import java.util.stream.Stream;
 
-/** The models on the class path and in the user's jars, with what the engine itself measures. */
+/** Loads the models on the class path and in the user's jars, plus the engine's own metrics. */
 final class Models {
   /** The user's jars, as they were given. */
   private static final List<Path> JARS = new ArrayList<>();
@@ -37,7 +37,7 @@ final class Models {
    * that the user did not name.
    *
    * @param jars files, folders of classes, or folders of jars
-   * @return what undoes it
+   * @return an action that restores the previous class loader
    */
   static Runnable with(List<Path> jars) {
     Thread thread = Thread.currentThread();
@@ -71,7 +71,7 @@ final class Models {
     return String.join(",", JARS.stream().map(Path::toString).toList());
   }
 
-  /** A folder with services is one of classes; any other is one of jars. */
+  /** Treats a folder with META-INF as a class folder, and any other as a folder of jars. */
   private static List<Path> files(Path jar) {
     if (!Files.exists(jar)) {
       throw new UsageException(

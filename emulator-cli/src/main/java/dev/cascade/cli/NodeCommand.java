@@ -15,7 +15,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Lends this machine to the runs of others. */
+/** Runs this machine as a cluster worker. */
 @Command(
     name = "node",
     description = "Lends this machine to runs that are started elsewhere, until Ctrl-C.",

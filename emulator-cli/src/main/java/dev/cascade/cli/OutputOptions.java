@@ -10,9 +10,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** How much a command says, and in which form. */
+/** Verbosity and output format options. */
 final class OutputOptions {
-  /** A form of results. */
+  /** Output format. */
   enum Format {
     text,
     json,
@@ -57,7 +57,7 @@ final class OutputOptions {
     return new Paint(wanted && screen().outIsTerminal());
   }
 
-  /** Prints results for programs. */
+  /** Prints results as JSON or YAML. */
   void print(JsonNode json) {
     screen().out().print(format == Format.yaml ? yaml(json) : RunJson.text(json));
     screen().out().flush();
@@ -68,7 +68,7 @@ final class OutputOptions {
       return YAMLMapper.builder()
           .disable(YAMLGenerator.Feature.WRITE_DOC_START_MARKER)
           .enable(YAMLGenerator.Feature.MINIMIZE_QUOTES)
-          // A trace hash may have digits alone, and is a text all the same.
+          // A trace hash may be all digits but must remain a string.
           .enable(YAMLGenerator.Feature.ALWAYS_QUOTE_NUMBERS_AS_STRINGS)
           .build()
           .writeValueAsString(json);

@@ -19,7 +19,7 @@ record Paint(boolean colours) {
     return with(DIM, text);
   }
 
-  /** The sign before what was judged. */
+  /** Returns the symbol printed before a result. */
   String mark(Match match) {
     return switch (match) {
       case MET -> with(GREEN, "✓");

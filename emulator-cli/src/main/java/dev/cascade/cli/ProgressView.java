@@ -15,10 +15,7 @@ import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Tells how a run goes on: a block that is drawn anew in its place on a terminal, else one line now
- * and then.
- */
+/** Shows a run's progress: a block redrawn in place on a terminal, otherwise periodic lines. */
 final class ProgressView implements RunListener {
   private static final long LINE_EVERY_NANOS = Duration.ofSeconds(10).toNanos();
   private static final long DRAW_EVERY_NANOS = Duration.ofMillis(200).toNanos();
@@ -44,9 +41,9 @@ final class ProgressView implements RunListener {
   }
 
   /**
-   * A view with a clock of its own.
+   * Creates a view with a custom clock.
    *
-   * @param nanoTime the clock on the wall, in nanoseconds since any time
+   * @param nanoTime wall clock in nanoseconds, with any origin
    */
   ProgressView(Screen screen, boolean verbose, String title, LongSupplier nanoTime) {
     this.err = screen.err();
@@ -62,7 +59,7 @@ final class ProgressView implements RunListener {
   @Override
   public void onProgress(Progress progress) {
     long now = nanoTime.getAsLong();
-    if (progress.control() && !control) { // another run, from its beginning
+    if (progress.control() && !control) { // the control run has just started
       startNanos = now;
       lastNanos = now;
       lastEvents = 0;
@@ -95,7 +92,7 @@ final class ProgressView implements RunListener {
     }
   }
 
-  /** Takes the block away. */
+  /** Erases the progress block. */
   void done() {
     clear();
     err.flush();
@@ -142,7 +139,7 @@ final class ProgressView implements RunListener {
     progress
         .properties()
         .forEach((name, state) -> block.append("  %-10s %s%n".formatted(word(state), name)));
-    // A line that the terminal breaks in two would not be found again to be drawn over.
+    // Truncate: a wrapped line would break the line count used for redrawing.
     StringBuilder cut = new StringBuilder();
     for (String line : block.toString().lines().toList()) {
       cut.append(line.length() < columns ? line : line.substring(0, columns - 2) + "…");
@@ -153,7 +150,7 @@ final class ProgressView implements RunListener {
     err.flush();
   }
 
-  /** What each JVM has done so far. */
+  /** Formats the event count of each JVM. */
   private static String shares(Progress progress) {
     return progress.eventsOfJvms().stream()
         .map(events -> count(events))

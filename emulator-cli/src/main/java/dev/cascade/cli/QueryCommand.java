@@ -22,7 +22,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Asks a finished run a question. */
+/** Evaluates an expression over a finished run. */
 @Command(
     name = "query",
     description = "Evaluates an expression over a finished run: at its end, or step by step.",

@@ -23,10 +23,10 @@ import org.jspecify.annotations.Nullable;
 final class Ranking {
   private static final double CONFIDENCE = 0.95;
 
-  /** Differences below a thousandth are nobody's reason to prefer one. */
+  /** Differences below 0.1 percentage points count as ties. */
   private static final double STEP = 0.001;
 
-  /** Smallest improvement that counts as a help: a tenth less than without it. */
+  /** Minimum relative improvement for a mitigation to count as helpful. */
   private static final double HELP_MIN = 0.1;
 
   private static final int NAMED_MAX = 3;
@@ -37,9 +37,9 @@ final class Ranking {
    *
    * @param variant its name
    * @param felt share of failed requests or of violated time, 0 to 1
-   * @param lasted how long it went on, on average; null if it did not end in every run
-   * @param ended runs in which it ended, or did not begin
-   * @param runs all of them
+   * @param lasted mean duration of the incident; null unless it ended in every run
+   * @param ended runs in which the incident ended or never began
+   * @param runs total number of runs
    * @param failed share of the users' requests that failed, on average
    */
   record Row(
@@ -128,7 +128,7 @@ final class Ranking {
 
   private static boolean helps(Row row, Row without) {
     if (row.failed() >= without.failed() + STEP) {
-      return false; // whatever else it improves, it turns users away
+      return false; // more requests fail, whatever else improves
     }
     double less = without.felt().mean() - row.felt().mean();
     return less >= Math.max(STEP, HELP_MIN * without.felt().mean())
@@ -141,9 +141,9 @@ final class Ranking {
   }
 
   /**
-   * The sentence that an answer ends with.
+   * Returns the closing sentence, which names the best mitigations.
    *
-   * @param opening {@code What helps most}
+   * @param opening start of the sentence, such as {@code What helps most}
    */
   String sentence(String opening) {
     Row without = base;
@@ -182,7 +182,7 @@ final class Ranking {
             .formatted(percent(felt.mean()), percent(felt.low()), percent(felt.high()));
   }
 
-  /** How long it lasted, in words. */
+  /** Formats the duration of the incident. */
   static String lasted(Row row) {
     Duration lasted = row.lasted();
     if (lasted != null) {
@@ -217,7 +217,7 @@ final class Ranking {
     out.println(table.text("    "));
   }
 
-  /** The same for a page. */
+  /** Returns the ranking as a block of the comparison page. */
   ComparePage.Block block() {
     List<ComparePage.Row> cells = new ArrayList<>();
     for (Row row : rows) {
@@ -231,10 +231,10 @@ final class Ranking {
   }
 
   /**
-   * Says of each run where its variant stands.
+   * Adds its variant's rank to each run's JSON.
    *
-   * @param runs as JSON
-   * @param variants their names, in the same order
+   * @param runs the run summaries
+   * @param variants the variant of each run, in the same order
    */
   void addTo(ArrayNode runs, List<String> variants) {
     for (int i = 0; i < runs.size(); i++) {

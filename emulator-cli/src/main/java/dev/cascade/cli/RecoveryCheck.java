@@ -14,21 +14,22 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Whether a system is well again at the end of a run: the properties that an earlier run violated
- * are true again, whatever they say of time. Where that violated none, users count.
+ * Checks whether a system has recovered by the end of a run: the conditions of the properties that
+ * an earlier run violated hold again, ignoring their time constraints. If that run violated none,
+ * the users' failure ratio decides.
  */
 final class RecoveryCheck {
-  /** Users who lose fewer of their requests are well. */
+  /** Failure ratio below which the system counts as recovered. */
   private static final double FAILED_MAX = 0.01;
 
   private final List<PropertySpec> properties;
   private final Duration calm;
 
   /**
-   * What to ask for.
+   * Creates a check.
    *
-   * @param properties that must be true; none if users count
-   * @param calm how long it must be so at the end
+   * @param properties properties that must hold; empty to use the failure ratio
+   * @param calm how long the system must be healthy at the end
    */
   RecoveryCheck(List<PropertySpec> properties, Duration calm) {
     this.properties = List.copyOf(properties);
@@ -50,7 +51,7 @@ final class RecoveryCheck {
         .toList();
   }
 
-  /** The question in a sentence. */
+  /** Describes the recovery criterion. */
   String words() {
     String what =
         properties.isEmpty()
@@ -60,7 +61,7 @@ final class RecoveryCheck {
     return "%s during the last %s of a run".formatted(what, TypedTime.words(calm));
   }
 
-  /** Whether a run ended well; what lies before a time is left out of every window. */
+  /** Whether the run ended recovered; property windows exclude data before {@code from}. */
   boolean isSeenIn(RunResult result, Duration from) {
     SeriesStore store = result.recording().series();
     int last = store.ticks() - 1;
@@ -77,7 +78,7 @@ final class RecoveryCheck {
         .allMatch(property -> isTrue(property, words, readings, end - calm.toNanos()));
   }
 
-  /** The part of the users' requests that failed in the last window; all if nobody was served. */
+  /** Returns the failure ratio of the last window; 1 if no request finished. */
   private double failedRatio(SeriesStore store, long end) {
     Felt felt = Felt.of(store, Duration.ofNanos(end).minus(calm));
     return felt.requests() == 0 ? 1 : felt.failedRatio();

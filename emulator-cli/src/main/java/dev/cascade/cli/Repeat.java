@@ -3,7 +3,7 @@ package dev.cascade.cli;
 import dev.cascade.run.Shell;
 import dev.cascade.scenario.Scenario;
 
-/** The command that repeats a run; in real time, that runs the same again. */
+/** Builds the command line that repeats a run. Real-time runs do not repeat exactly. */
 final class Repeat {
   private Repeat() {}
 

@@ -27,9 +27,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /**
- * Repeats a run in a fresh JVM, in check mode and with other identity hashes, and compares it tick
- * by tick with what was recorded. At the first tick that differs, two more JVMs log its messages,
- * and the first that differs is told.
+ * Repeats a run in a fresh JVM, in check mode and with different identity hashes, and compares it
+ * with the recording tick by tick. Two more JVMs then log the first tick that differs, and the
+ * first differing message is reported.
  */
 @Command(
     name = "replay",
@@ -42,9 +42,9 @@ final class ReplayCommand implements Callable<Integer> {
   @Mixin OutputOptions output = new OutputOptions();
 
   /**
-   * The scenario that a run had, with its seed.
+   * Returns a saved run's scenario with its seed.
    *
-   * @throws UsageException if the run followed the wall clock, and repeating it shows another one
+   * @throws UsageException if the run followed the wall clock and so cannot be repeated
    */
   static Scenario scenario(RunFolder folder) {
     requireRepeatable(folder);
@@ -57,7 +57,7 @@ final class ReplayCommand implements Callable<Integer> {
     return scenario;
   }
 
-  /** A run in real time is not what its seed gives in virtual time. */
+  /** Rejects real-time runs, which their seed does not reproduce. */
   static void requireRepeatable(RunFolder folder) {
     JsonNode about = folder.about();
     if (RealTimeWords.isRealTime(about)) {
@@ -79,7 +79,7 @@ final class ReplayCommand implements Callable<Integer> {
   public Integer call() throws IOException, InterruptedException {
     RunFolder folder = run.folder();
     JsonNode about = folder.about();
-    scenario(folder); // tells what is wrong with it before any JVM is started
+    scenario(folder); // reports errors before any JVM is started
     folder.checkpoints();
     warnOfOtherVersions(about);
     JsonNode found =
@@ -165,7 +165,10 @@ final class ReplayCommand implements Callable<Integer> {
     console.flush();
   }
 
-  /** Messages pass through their serialized form here, which the run may never have tried. */
+  /**
+   * Reports a failed replay. Replay serializes messages, which the original run may never have
+   * done.
+   */
   private void tellFailed(RunFolder folder, JsonNode found) {
     String failure = found.path("failure").asText();
     int checkpoints = found.path("checkpoints").asInt();

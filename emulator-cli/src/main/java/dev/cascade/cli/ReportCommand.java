@@ -135,7 +135,9 @@ final class ReportCommand implements Callable<Integer> {
         ReplayCommand.scenario(folder), violated.path("name").asText(), Duration.ofNanos(nanos));
   }
 
-  /** Draws them into the folder and its page; where the picture is. */
+  /**
+   * Writes the message diagram to the run folder and, optionally, its page; returns the SVG's path.
+   */
   static Path draw(RunFolder folder, String property, boolean page) throws IOException {
     SpaceTime around = around(folder, property);
     Path svg = folder.path().resolve(MessagesSvg.FILE);

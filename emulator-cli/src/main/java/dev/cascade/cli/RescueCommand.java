@@ -34,7 +34,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Tells until when each mitigation would still have saved a run that went wrong. */
+/** Finds the latest time at which each mitigation would still have saved a run that went wrong. */
 @Command(
     name = "rescue",
     description = {
@@ -81,7 +81,7 @@ final class RescueCommand implements Callable<Integer> {
 
   private final AtomicBoolean hasFailed = new AtomicBoolean();
 
-  /** The question: which futures are run, and when one counts as recovered. */
+  /** Search parameters: the times to try and the recovery criterion. */
   private record Question(
       ScenarioFile file, Duration from, Duration until, Duration within, RecoveryCheck recovery) {
     Scenario future(Remedy remedy, Duration at) {
@@ -89,7 +89,7 @@ final class RescueCommand implements Callable<Integer> {
     }
   }
 
-  /** A run to make: of a remedy at a moment. */
+  /** A planned run that applies a remedy at a given time. */
   private record Future(Remedy remedy, Duration at) {}
 
   @Override
@@ -174,7 +174,7 @@ final class RescueCommand implements Callable<Integer> {
     return names.stream().map(file::remedy).toList();
   }
 
-  /** Those that can be applied; and to compare: each restart that they need by itself, and none. */
+  /** Returns the applicable remedies plus controls: each required restart alone, and no action. */
   private static List<Remedy> withControls(List<Remedy> all) {
     List<Remedy> possible = all.stream().filter(remedy -> remedy.obstacles().isEmpty()).toList();
     Map<List<String>, Remedy> restarts = new LinkedHashMap<>();
@@ -212,7 +212,10 @@ final class RescueCommand implements Callable<Integer> {
     }
   }
 
-  /** How many seeds recover, by the place of each future that was run with all of them. */
+  /**
+   * Returns the number of recovered seeds by index in {@code futures}; empty if any run was
+   * stopped.
+   */
   private Map<Integer, Integer> outcomes(Crew crew, Question question, List<Future> futures) {
     List<Crew.Job<Boolean>> jobs = new ArrayList<>();
     List<Integer> places = new ArrayList<>();
@@ -348,7 +351,8 @@ final class RescueCommand implements Callable<Integer> {
   }
 
   /**
-   * Writes the answer, and for each mitigation its last good future as a scenario, beside the run.
+   * Writes the results to the run folder, plus a scenario per mitigation that applies it at the
+   * last time that works.
    */
   private @Nullable Path keep(
       RunFolder run,

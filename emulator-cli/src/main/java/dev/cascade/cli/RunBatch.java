@@ -10,8 +10,8 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Several runs at once, here and in other JVMs. They share nothing, so that each is what it would
- * be alone.
+ * Executes several runs in parallel, in this and other JVMs. They share no state, so each gives the
+ * same result as it would alone.
  */
 final class RunBatch {
   private final List<Emulation> emulations;
@@ -25,9 +25,8 @@ final class RunBatch {
   }
 
   /**
-   * Does a job with each, which runs it when its turn has come. Ctrl-C ends those under way early,
-   * and lets no other begin; the results come in the order of the runs, without those that did not
-   * begin.
+   * Applies the job to each emulation when the pool schedules it. Ctrl-C stops active runs and
+   * starts no more. Results are in run order and omit runs that never started.
    */
   <T> List<T> run(BiFunction<Emulation, RunPool.Turn, T> job) {
     Interrupts interrupts = Interrupts.onFirst(this::stop);

@@ -19,7 +19,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Runs a scenario: watches it, judges it, keeps it. */
+/** Runs a scenario, evaluates its properties and saves the results. */
 @Command(
     name = "run",
     description = "Runs a scenario, judges it and keeps it in a folder.",

@@ -39,7 +39,7 @@ final class RunningOptions {
 
   @Mixin private EachRun each = new EachRun();
 
-  /** What the emulated clock follows. */
+  /** Time mode of the emulated clock. */
   enum Time {
     virtual,
     real
@@ -112,7 +112,7 @@ final class RunningOptions {
     return !noReport;
   }
 
-  /** Begins to keep a run. */
+  /** Creates the folder for a run. */
   RunFolder.Begun begin(Scenario scenario) {
     return RunFolder.begin(runs.folder(), scenario).withTables(!noMetricFiles);
   }
@@ -130,7 +130,10 @@ final class RunningOptions {
     return noReport ? SavedRun.Page.NONE : why ? SavedRun.Page.EXPLAINED : SavedRun.Page.PLAIN;
   }
 
-  /** Which page a single run gets: it tells why unless that is much work, or not wanted. */
+  /**
+   * Returns the page type for a single run: it explains violations unless that is expensive or
+   * disabled.
+   */
   SavedRun.Page pageOfOne() {
     if (why && noWhy) {
       throw new UsageException("Either --why or --no-why, not both.");
@@ -158,14 +161,14 @@ final class RunningOptions {
     }
   }
 
-  /** The same for a single run, which may have all cores for itself. */
+  /** Returns the options for a single run, which may use all cores. */
   RunOptions optionsOfOne() {
     RunOptions options = options();
     boolean isFree = each.shards() == null && !options.isRealTime() && options.pace().isMax();
     return isFree && !each.jvms().sharesCores() ? options.fittingShards() : options;
   }
 
-  /** Runs many emulations, in other JVMs too if these were asked for. To be closed. */
+  /** Returns a run pool that includes any requested JVMs. The caller must close it. */
   RunPool pool(OutputOptions output) {
     return each.jvms().pool(options(), output);
   }

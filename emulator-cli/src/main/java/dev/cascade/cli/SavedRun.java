@@ -21,34 +21,37 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A run and where it is kept.
+ * A finished run and its folder.
  *
- * @param result what it showed
- * @param answer the same in a few sentences
- * @param folder where it is; null if it could not be written
- * @param problem why not
+ * @param result the run's result
+ * @param answer a summary in a few sentences
+ * @param folder the folder's path; null if it could not be written
+ * @param problem the write error; null if there was none
  */
 record SavedRun(
     RunResult result,
     Answer answer,
     @Nullable String folder,
     @Nullable RunFolderException problem) {
-  /** What page a run gets. */
+  /** Type of report page. */
   enum Page {
     NONE,
     PLAIN,
-    /** With what led to each violation if repeating the run takes a few seconds at most. */
+    /** Explains each violation if repeating the run takes a few seconds at most. */
     FITTING,
-    /** With what led to each violation, for which the run is repeated. */
+    /** Explains each violation by repeating the run. */
     EXPLAINED;
 
-    /** Whether it tells what led to these violations. */
+    /** Whether the page explains these violations. */
     boolean explains(Violations violations) {
       return this == EXPLAINED || (this == FITTING && violations.areCheap());
     }
   }
 
-  /** Writes a run that is over. What it showed is worth telling even if the disk is full. */
+  /**
+   * Saves a finished run. Write errors are returned, not thrown, so results are reported even if
+   * the disk is full.
+   */
   static SavedRun of(
       RunFolder.Begun begun, RunResult result, Answer answer, String command, Page page) {
     Map<String, List<String>> whys = new TreeMap<>();
@@ -83,7 +86,7 @@ record SavedRun(
     }
   }
 
-  /** Lets a listener hear of a run, and writes what is measured meanwhile into its folder. */
+  /** Wraps a listener so that snapshots are saved to the run folder during the run. */
   static RunListener keeping(RunFolder.Begun begun, String command, RunListener listener) {
     return new RunListener() {
       @Override
@@ -101,13 +104,13 @@ record SavedRun(
         try {
           begun.keep(snapshot, command);
         } catch (RunFolderException full) {
-          // The run is worth its end: then the folder is written again, and its problem told.
+          // Let the run finish: the folder is written again then, and any error reported.
         }
       }
     };
   }
 
-  /** The same without what its folder has. */
+  /** Returns a copy without the bulk data that is saved in the folder. */
   SavedRun brief() {
     return new SavedRun(result.brief(), answer, folder, problem);
   }
@@ -123,7 +126,7 @@ record SavedRun(
     return page != null && Files.exists(page) ? page.toString() : null;
   }
 
-  /** Tells the first problem, once all results are told. */
+  /** Throws the first write error; call it after printing all results. */
   static void complain(List<SavedRun> runs) {
     for (SavedRun kept : runs) {
       if (kept.problem != null) {
@@ -132,7 +135,7 @@ record SavedRun(
     }
   }
 
-  /** Does it; if it cannot be done, nothing is left behind. */
+  /** Runs the action and discards the run folder if it throws. */
   static <T> T orDiscard(RunFolder.Begun begun, Supplier<T> deed) {
     boolean done = false;
     try {

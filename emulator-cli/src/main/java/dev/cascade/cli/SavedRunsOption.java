@@ -3,10 +3,7 @@ package dev.cascade.cli;
 import java.nio.file.Path;
 import picocli.CommandLine.Option;
 
-/**
- * Where the runs are that a command looks at. They were kept there with {@code --out}, which is
- * understood here too.
- */
+/** Option for the folder of saved runs. Also accepts {@code --out}, the option that saved them. */
 final class SavedRunsOption {
   @Option(
       names = {"--runs", "--out"},

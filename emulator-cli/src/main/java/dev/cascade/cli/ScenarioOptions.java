@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Which scenario, and what is changed about it. */
+/** Options that select a scenario and override its values. */
 final class ScenarioOptions {
   @Parameters(
       paramLabel = "SCENARIO",
@@ -71,7 +71,7 @@ final class ScenarioOptions {
     return file;
   }
 
-  /** The same, without a word of what is odd about it. */
+  /** Reads the file with overrides, without printing warnings. */
   ScenarioFile read(List<String> moreSettings) {
     return chosen(new ScenarioReader(Models.catalog()).read(source(), overrides(moreSettings)));
   }

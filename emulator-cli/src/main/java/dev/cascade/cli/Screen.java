@@ -3,13 +3,13 @@ package dev.cascade.cli;
 import java.io.PrintWriter;
 
 /**
- * Where a command writes: results to one side, progress and errors to the other.
+ * A command's output streams: one for results, one for progress and errors.
  *
  * @param out results
  * @param err progress and errors
- * @param outIsTerminal whether a person looks at the results
- * @param errIsTerminal whether a person looks at the progress
- * @param errColumns how wide that terminal is
+ * @param outIsTerminal whether stdout is a terminal
+ * @param errIsTerminal whether stderr is a terminal
+ * @param errColumns width of the stderr terminal
  */
 record Screen(
     PrintWriter out,
@@ -17,10 +17,13 @@ record Screen(
     boolean outIsTerminal,
     boolean errIsTerminal,
     int errColumns) {
-  /** As wide as any terminal was for decades. */
+  /** Default terminal width. */
   private static final int USUAL_COLUMNS = 80;
 
-  /** Of the process; its launcher says which side is a terminal, as Java cannot know. */
+  /**
+   * Returns the process's screen. The launcher reports which streams are terminals, as Java cannot
+   * detect that.
+   */
   static Screen ofProcess(PrintWriter out, PrintWriter err) {
     return new Screen(out, err, isTerminal("stdout"), isTerminal("stderr"), columns());
   }

@@ -40,7 +40,7 @@ final class Search {
     this.output = output;
   }
 
-  /** The schedule of all runs, without the seed that each has of its own. */
+  /** Returns the schedule shared by all runs, without the per-run seed. */
   Schedule schedule(Scenario scenario) {
     Schedule.Scope scope = asked.scope();
     Strategy strategy = asked.strategy;
@@ -71,9 +71,9 @@ final class Search {
   }
 
   /**
-   * Runs until enough deviates, or a limit is met.
+   * Runs until enough runs deviate or a limit is reached.
    *
-   * @param jvms do some of the runs
+   * @param jvms other JVMs that share the runs
    */
   End run(Scenario scenario, Schedule schedule, Tally tally, JvmsOption jvms) {
     RunOptions options = RunOptions.DEFAULT.failFast(true);

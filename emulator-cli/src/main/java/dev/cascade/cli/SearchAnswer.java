@@ -15,17 +15,17 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a search over runs came to.
+ * Result of a search over seeds or schedules.
  *
- * @param scenario that was run
- * @param schedule of all runs, without the seed that each has of its own
- * @param tally what was seen
+ * @param scenario the scenario that was run
+ * @param schedule the schedule shared by all runs, without the per-run seed
+ * @param tally statistics over all runs
  * @param end how it ended
  * @param wall how long it took
- * @param command what repeats the first run that deviated; empty if none did
+ * @param command command that repeats the first deviating run; empty if none deviated
  * @param first that run; null if none did
- * @param shrunk a smaller one; null if none was asked for
- * @param messages where those around the violation are drawn; null if they are not
+ * @param shrunk the shrunk scenario; null if not requested
+ * @param messages path of the message diagram; null if none was drawn
  */
 record SearchAnswer(
     Scenario scenario,

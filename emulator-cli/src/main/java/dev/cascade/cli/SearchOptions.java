@@ -11,7 +11,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** What is sought, where, and for how long. */
+/** Search options: target properties, strategy, scope and limits. */
 final class SearchOptions {
   @Option(
       names = "--strategy",
@@ -106,7 +106,7 @@ final class SearchOptions {
       description = "Keeps the scenario's seed, and varies the schedule's alone.")
   @Nullable Long seed;
 
-  /** That the options go together. */
+  /** Validates the options and their combination. */
   void check() {
     require(runsMax >= 1, "The --runs (%d) must be at least 1.", runsMax);
     require(deviations >= 0, "The --deviations (%d) cannot be negative.", deviations);
@@ -124,7 +124,7 @@ final class SearchOptions {
     }
   }
 
-  /** That the scenario has what they name. */
+  /** Checks that the scenario has the entries and properties that the options name. */
   void check(Scenario scenario) {
     List<String> names = scenario.properties().stream().map(PropertySpec::name).toList();
     List<String> entries = scenario.topology().stream().map(TopologyEntry::name).toList();
@@ -143,7 +143,7 @@ final class SearchOptions {
     require(!names.isEmpty(), "The scenario (%s) has no property.", scenario.metadata().name());
   }
 
-  /** Among which messages there is something to choose. */
+  /** Returns the scope of messages that may be reordered. */
   Schedule.Scope scope() {
     return new Schedule.Scope(among, TypedTime.of(after), TypedTime.orNull(until));
   }
@@ -158,7 +158,10 @@ final class SearchOptions {
     return TypedTime.orNever(time).toNanos();
   }
 
-  /** The scenario of one of the runs, which differ by a number. */
+  /**
+   * Returns one run's scenario; {@code number} seeds the run, or only its schedule under {@code
+   * --seed}.
+   */
   Scenario variant(Scenario scenario, Schedule schedule, long number) {
     return seed == null
         ? scenario.seed(number).schedule(schedule)

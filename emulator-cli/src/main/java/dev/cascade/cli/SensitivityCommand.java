@@ -26,7 +26,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Halves and doubles every guess that a scenario rests on, and tells which of them matter. */
+/** Halves and doubles every guessed value of a scenario and reports which ones matter. */
 @Command(
     name = "sensitivity",
     description = {
@@ -82,7 +82,7 @@ final class SensitivityCommand implements Callable<Integer> {
     }
   }
 
-  /** A value of the user's own, which the scenario must have. */
+  /** Parses a {@code --vary} setting and validates it against the scenario. */
   private GuessedValue own(String setting) {
     int equals = setting.indexOf('=');
     GuessedValue value =
@@ -100,7 +100,7 @@ final class SensitivityCommand implements Callable<Integer> {
     return value;
   }
 
-  /** How many of each kind turn a verdict: what is the user's own is no guess. */
+  /** Summarizes how many values change a verdict, counting guesses and user values separately. */
   private static String tally(
       List<GuessedValue> guesses, List<GuessedValue> own, List<Effect> effects) {
     String said =
@@ -140,7 +140,7 @@ final class SensitivityCommand implements Callable<Integer> {
       }
     }
     if (possible.isEmpty()) {
-      return effects; // there is nothing to set the base against
+      return effects; // nothing to compare with the base
     }
     List<List<RunOutcome>> outcomes = runs.outcomes(settings, LevelRuns::outcome);
     Point base = new Point(List.of(), outcomes.get(0));
@@ -164,7 +164,7 @@ final class SensitivityCommand implements Callable<Integer> {
     return effects;
   }
 
-  /** Why there is no scenario with these settings; null if there is. */
+  /** Returns the first validation error for these settings, or null if they are valid. */
   private @Nullable String problem(List<String> settings) {
     try {
       which.with(settings).read(List.of()).scenario(how.mitigations());
@@ -190,7 +190,7 @@ final class SensitivityCommand implements Callable<Integer> {
         Map.of());
   }
 
-  // ---- the answer
+  // ---- output
 
   private ExitCode finish(Scenario scenario, List<Effect> effects, LevelRuns runs, String tally) {
     Path folder = null;

@@ -19,7 +19,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Runs a scenario in a page on which one can watch it and act. */
+/** Serves an interactive page for watching and changing a running scenario. */
 @Command(
     name = "serve",
     description =

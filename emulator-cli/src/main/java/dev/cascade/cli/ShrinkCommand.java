@@ -19,7 +19,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Makes a run smaller in which a property was violated. */
+/** Shrinks the scenario of a run that violated a property. */
 @Command(
     name = "shrink",
     description = {
@@ -74,7 +74,10 @@ final class ShrinkCommand implements Callable<Integer> {
         .shrink(text(folder), folder.about().path("command").asText(), Duration.ofNanos(nanos));
   }
 
-  /** What a run says of its property, or of the first that was violated. */
+  /**
+   * Returns the result of the named violated property, or of the first violated one if none is
+   * named.
+   */
   static JsonNode violated(RunFolder folder, @Nullable String property) {
     for (JsonNode one : folder.results().path("properties")) {
       boolean isMeant = property == null || property.equals(one.path("name").asText());

@@ -3,7 +3,7 @@ package dev.cascade.cli;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** How much is tried to make a run smaller. */
+/** Budget options for shrinking. */
 final class ShrinkOptions {
   @Option(
       names = "--shrink-runs",

@@ -28,7 +28,7 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
-/** Makes a failing run smaller: runs candidates on all cores, and writes what is left. */
+/** Shrinks a failing scenario: runs candidates on all cores and writes the smallest. */
 final class Shrinking implements Shrinker.Trial {
   private static final long TELL_EVERY_NANOS = 10_000_000_000L;
 
@@ -44,21 +44,21 @@ final class Shrinking implements Shrinker.Trial {
   private boolean stopped;
 
   /**
-   * How much it may try.
+   * Limits for shrinking.
    *
-   * @param runs in all
+   * @param runs maximum number of runs
    * @param attempts seeds with which a candidate is tried until it fails
-   * @param limitNanos on the wall clock
+   * @param limitNanos wall-clock time limit
    */
   record Budget(int runs, int attempts, long limitNanos) {}
 
   /**
-   * What came of it.
+   * Result of shrinking.
    *
    * @param file where the smaller scenario is
-   * @param gone what it has less, in words
+   * @param gone descriptions of the removed or reduced parts
    * @param violation when its property is violated
-   * @param runs how many were made for it
+   * @param runs number of runs used
    */
   record Shrunk(Path file, List<String> gone, Duration violation, int runs) {}
 
@@ -76,7 +76,7 @@ final class Shrinking implements Shrinker.Trial {
     this.output = output;
   }
 
-  /** Says at once that the file is there, rather than when all is done. */
+  /** Fails early if the output file already exists. */
   static void checkUnused(Path file) {
     if (Files.exists(file)) {
       throw new UsageException(
@@ -88,7 +88,7 @@ final class Shrinking implements Shrinker.Trial {
   /**
    * Shrinks a run.
    *
-   * @param text of its scenario file, which stands alone
+   * @param text the run's self-contained scenario file
    * @param violation when its property was violated
    */
   Shrunk shrink(String text, String command, Duration violation) {
@@ -122,7 +122,7 @@ final class Shrinking implements Shrinker.Trial {
     try {
       scenario = read(candidate);
     } catch (ScenarioException invalid) {
-      return null; // what is left refers to what is gone
+      return null; // the candidate refers to a removed part
     }
     candidates++;
     Attempt found = attempt(scenario);
@@ -137,7 +137,10 @@ final class Shrinking implements Shrinker.Trial {
     return new Failing(candidate.chosen(found.seed(), kept), found.violation());
   }
 
-  /** Tries it as it is first, then with other seeds; null if none fails. */
+  /**
+   * Tries the candidate's own seed, then others until one fails; returns the last attempt, or null
+   * if none ran.
+   */
   private @Nullable Attempt attempt(Scenario scenario) {
     Attempt[] found = new Attempt[1];
     Schedule own = scenario.timing().schedule();

@@ -114,7 +114,7 @@ final class Staircase {
     return hold.multipliedBy(2L * levels.size() - 1);
   }
 
-  /** What is run: the scenario with its loads in stages, and steps that never come. */
+  /** Returns the scenario to run, with staged loads and steps that never fire. */
   Scenario scenario() {
     List<TopologyEntry<?>> topology = new ArrayList<>();
     for (TopologyEntry<?> entry : base.topology()) {
@@ -139,7 +139,10 @@ final class Staircase {
         entry.labels());
   }
 
-  /** Properties may name the events of steps; so the steps stay, but for after the end. */
+  /**
+   * Moves steps past the end of the run. They must stay because properties may refer to their
+   * events.
+   */
   private List<MethodStep> never(List<MethodStep> steps) {
     return steps.stream()
         .map(
@@ -156,7 +159,7 @@ final class Staircase {
   /** A run's steps, up and down; the highest is in both. */
   record Ways(List<RunOutcome> up, List<RunOutcome> down) {}
 
-  /** What a run showed at the end of each level. */
+  /** Evaluates a run at the end of each level. */
   Ways look(RunResult result) {
     Vocabulary words = MetricVocabulary.vocabulary(result.scenario());
     List<RunOutcome> all = new ArrayList<>();
@@ -173,7 +176,7 @@ final class Staircase {
     long end = hold.toNanos() * (step + 1);
     boolean reached = result.end().virtualTime().toNanos() >= end;
     int tick = store.tickAtOrBefore(end);
-    // What has no window of its own is over the second half of the level.
+    // Expressions without their own window use the second half of the level.
     Readings readings = new Readings(store, end - hold.toNanos() / 2);
     Map<String, Result> properties = new LinkedHashMap<>();
     for (PropertySpec property : judged(result.scenario())) {
@@ -196,7 +199,7 @@ final class Staircase {
         result.recording().traceHash());
   }
 
-  /** Properties whose expression is a state: events have no level at which they are. */
+  /** Returns the properties that test a state; events cannot be attributed to a level. */
   static List<PropertySpec> judged(Scenario scenario) {
     return scenario.properties().stream()
         .filter(property -> property.mode() != PropertySpec.Mode.SOMETIMES)

@@ -36,8 +36,8 @@ final class StandardOutput extends OutputStream {
   }
 
   /**
-   * What went wrong, in the system's words; null if nothing did. A reader that has seen enough, as
-   * {@code head} has, is nothing wrong.
+   * Returns the system's message for the first write error, or null. A broken pipe, as caused by
+   * {@code head}, is not an error.
    */
   @Nullable String problem() {
     String words = problem == null ? null : String.valueOf(problem.getMessage());

@@ -32,7 +32,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** A run for people, in k6's manner. */
+/** Prints a run summary in the style of k6. */
 final class Summary {
   /** Sentences are wrapped for a terminal of the usual width. */
   private static final int TERMINAL_COLUMNS = 80;
@@ -50,9 +50,9 @@ final class Summary {
   }
 
   /**
-   * Prints all but the last lines, for which the run's files must be there.
+   * Prints everything but the last lines, which need the run's files.
    *
-   * @param whatHelps the command that tells which mitigations would have helped
+   * @param whatHelps the command that finds helpful mitigations
    */
   static void print(
       RunResult result, Answer answer, String whatHelps, Paint paint, PrintWriter out) {
@@ -143,7 +143,7 @@ final class Summary {
     return "  measured: " + (claim == null ? Figures.of(measured) : claim.unit().write(measured));
   }
 
-  /** As k6 tells them: by metric, each with its number. */
+  /** Prints thresholds as k6 does: by metric, each with its measured value. */
   private void thresholds() {
     List<PropertyVerdict> metrics =
         result.findings().properties().stream().filter(p -> !p.thresholds().isEmpty()).toList();
@@ -287,7 +287,7 @@ final class Summary {
     out.println();
   }
 
-  /** What came in and what became of it: the two sides are equal, or the run has failed. */
+  /** Formats the message balance; both sides are equal unless the run failed. */
   private static String account(MessageCounts messages) {
     return "%d sent + %d duplicated = %d handled + %d dropped + %d lost in crashes + %d queued + %d in flight"
         .formatted(
@@ -360,7 +360,7 @@ final class Summary {
   private void verdict(Answer answer) {
     RunFailure failure = result.end().failure();
     if (failure != null) {
-      return; // told on the other side
+      return; // reported on stderr
     }
     String why = Reasons.of(result.end().ending(), result.verdict(), variant());
     Match match =

@@ -30,7 +30,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Tries many values of a setting: a curve, its knee, and the edges of properties. */
+/**
+ * Runs a scenario over a range of values and reports curves, their knees, and where property
+ * results change.
+ */
 @Command(
     name = "sweep",
     description = {
@@ -41,11 +44,12 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true,
     sortOptions = false)
 final class SweepCommand implements Callable<Integer> {
-  /** More runs than anybody waits for: a slip of the hand. */
+  /** More runs than this suggests a typo. */
   private static final int RUNS_MAX = 100_000;
 
   /**
-   * A level lasts this part of the scenario's duration, unless said: guessed to be settled then.
+   * Divides the scenario's duration to give the default time per level; a guess at the settling
+   * time.
    */
   private static final int LEVEL_PART = 4;
 
@@ -90,7 +94,7 @@ final class SweepCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     List<Levels> varied = varied();
-    // At its first value each scenario says what measurements and properties there are.
+    // The scenario at the first value defines the available measurements and properties.
     List<SweptValue> first = varied.stream().map(levels -> start(levels)).toList();
     Scenario scenario = scenario(varied, first);
     requireKnown("measurement", measures, scenario.measurements().keySet());
@@ -115,7 +119,7 @@ final class SweepCommand implements Callable<Integer> {
     return levels.hasStep() ? levels.all().get(0) : levels.coarse().get(0);
   }
 
-  // ---- the question
+  // ---- options
 
   private List<Levels> varied() {
     List<Levels> varied = new ArrayList<>();
@@ -244,7 +248,7 @@ final class SweepCommand implements Callable<Integer> {
         runs.gravest() != ExitCode.INTERRUPTED && runs.done() == planned);
   }
 
-  /** How near the search came to its edges; where there was none, how near it was to come. */
+  /** Returns the width of the narrowest edge found, or the requested tolerance if there is none. */
   private double finest(List<Point> points, List<String> properties, Levels levels) {
     double finest = Double.POSITIVE_INFINITY;
     for (String property : properties) {
@@ -335,7 +339,7 @@ final class SweepCommand implements Callable<Integer> {
     return text.append(how.typed()).toString();
   }
 
-  // ---- the answer
+  // ---- output
 
   private ExitCode finish(Sweep sweep, Scenario scenario, LevelRuns runs) {
     ExitCode gravest = runs.gravest();
@@ -357,7 +361,7 @@ final class SweepCommand implements Callable<Integer> {
     return isAnswer(sweep) ? ExitCode.AS_EXPECTED : ExitCode.INCONCLUSIVE;
   }
 
-  /** Whether any run told anything of what was asked. */
+  /** Whether any requested measurement or property has a result. */
   private static boolean isAnswer(Sweep sweep) {
     return sweep.points().stream()
         .anyMatch(

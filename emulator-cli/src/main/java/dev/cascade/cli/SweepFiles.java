@@ -163,8 +163,8 @@ final class SweepFiles {
   }
 
   /**
-   * In quotes where a comma, a quote or a line break would mislead (RFC 4180). What spreadsheets
-   * take for a formula gets the apostrophe with which people type such a text.
+   * Quotes a cell that contains a comma, quote or line break (RFC 4180). Text that spreadsheets
+   * would read as a formula gets a leading apostrophe.
    */
   static String cell(String text) {
     String shown = text.matches("(?s)[=@].*|[+-](?![\\d.]+[a-zA-Z%/]*$).*") ? "'" + text : text;

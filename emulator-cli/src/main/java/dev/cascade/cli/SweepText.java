@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A sweep for people: properties by level, curves, where they turn and bend. */
+/** Prints a sweep as text: properties by level, curves, edges and knees. */
 final class SweepText {
   private static final char UP = '●';
   private static final char DOWN = '○';
@@ -159,7 +159,7 @@ final class SweepText {
         band == null || !banded ? "" : Figures.of(band.low()) + " to " + Figures.of(band.high()));
   }
 
-  // ---- what they say
+  // ---- findings
 
   private void answers() {
     for (Answers.Answer answer : Answers.of(sweep)) {

@@ -15,8 +15,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A post-mortem's clock beside that of its runs, for people. Of several runs it tells how many had
- * an entry in time, and the range in which they had it.
+ * Formats a post-mortem's timeline next to the measured times. For several runs, shows how many
+ * reached each entry on time and the range of their times.
  */
 final class TimelineText {
   private static final String HEADING = "TIMELINE";
@@ -28,7 +28,7 @@ final class TimelineText {
     this.entries = entries;
   }
 
-  /** Of runs of the same variant. */
+  /** Builds the timeline from runs of the same variant. */
   static TimelineText of(List<RunResult> runs) {
     int count = runs.stream().mapToInt(run -> run.findings().timeline().size()).min().orElse(0);
     return new TimelineText(
@@ -64,7 +64,7 @@ final class TimelineText {
     return table;
   }
 
-  /** What all runs say of each entry that is scored. */
+  /** Returns the conclusion over all runs for each scored entry. */
   List<Conclusion> conclusions() {
     return entries.stream()
         .filter(verdicts -> verdicts.get(0).isScored())
@@ -130,7 +130,7 @@ final class TimelineText {
     return least.equals(most) ? least : least + " to " + most;
   }
 
-  /** To the second, which is as fine as a post-mortem's clock. */
+  /** Rounds to seconds, the resolution of a post-mortem's timeline. */
   private static String time(Duration time) {
     long seconds = Math.round(time.toMillis() / 1e3);
     String text = DurationText.format(Duration.ofSeconds(Math.abs(seconds)));

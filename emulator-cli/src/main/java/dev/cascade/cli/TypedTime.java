@@ -4,19 +4,19 @@ import dev.cascade.random.DurationText;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** Times as they are typed: 10m, 1m30s. */
+/** Parses and formats command-line durations: 10m, 1m30s. */
 final class TypedTime {
-  /** Longer than anybody waits. */
+  /** Effectively unlimited. */
   private static final Duration NEVER = Duration.ofDays(3650);
 
   private TypedTime() {}
 
-  /** The time; null if none was typed. */
+  /** Parses a duration; returns null for null. */
   static @Nullable Duration orNull(@Nullable String text) {
     return text == null ? null : of(text);
   }
 
-  /** The time; some years if none was typed. */
+  /** Parses a duration; returns ten years for null. */
   static Duration orNever(@Nullable String text) {
     return text == null ? NEVER : of(text);
   }
@@ -27,9 +27,9 @@ final class TypedTime {
   }
 
   /**
-   * The time.
+   * Parses a duration.
    *
-   * @throws UsageException if it is none
+   * @throws UsageException if the text is not a duration
    */
   static Duration of(String text) {
     try {

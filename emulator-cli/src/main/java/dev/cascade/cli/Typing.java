@@ -12,7 +12,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** What was typed and what may have been meant. */
+/** Builds error messages and suggestions for mistyped command lines. */
 final class Typing {
   private static final Pattern NO_SUCH_WORD =
       Pattern.compile(".*expected one of \\[(.*)] .* but was '(.*)'");
@@ -22,7 +22,7 @@ final class Typing {
 
   private Typing() {}
 
-  /** What picocli says, as a sentence; with a guess where there are words to choose from. */
+  /** Turns a picocli message into a sentence, with a suggestion if the option has fixed choices. */
   static String inOurWords(String message) {
     Matcher choice = NO_SUCH_WORD.matcher(message);
     if (choice.matches()) {
@@ -31,7 +31,7 @@ final class Typing {
     return message.endsWith(".") || message.endsWith("?") ? message : message + ".";
   }
 
-  /** What is said of a word that the command does not know. */
+  /** Returns the error message for an unknown argument. */
   static String unknown(CommandLine command, String word, List<String> typed) {
     CommandSpec spec = command.getCommandSpec();
     if (word.split("=", 2)[0].equals("--time") && REPEATING.contains(spec.name())) {
@@ -70,7 +70,7 @@ final class Typing {
     return Optional.empty();
   }
 
-  /** An option and its value, which is one of the words to choose from if there are any. */
+  /** Replaces a mistyped option value with the nearest valid choice, if any. */
   private static List<String> corrected(OptionSpec option, List<String> words) {
     List<String> known = new ArrayList<>();
     if (option.completionCandidates() != null) {

@@ -42,7 +42,7 @@ final class VariantRuns {
     this.seeds = seeds;
   }
 
-  /** Each of these choices of mitigations with each of these seeds. */
+  /** Combines each set of mitigations with each seed. */
   static VariantRuns of(ScenarioFile file, List<List<String>> choices, List<Long> seeds) {
     Map<String, Scenario> scenarios = new LinkedHashMap<>();
     for (List<String> choice : choices) {
@@ -52,7 +52,7 @@ final class VariantRuns {
     return new VariantRuns(file, scenarios, seeds);
   }
 
-  /** Runs all, keeps all, and prints them side by side. */
+  /** Runs and saves all variants, and prints the comparison. */
   ExitCode run(ScenarioOptions which, RunningOptions how, OutputOptions output) {
     RunOptions options = how.options();
     List<Emulation> emulations = new ArrayList<>();
@@ -73,7 +73,7 @@ final class VariantRuns {
                   RunResult result = SavedRun.orDiscard(begun, () -> turn.run(emulation));
                   SavedRun kept = SavedRun.of(begun, result, Answer.of(result), command, kind);
                   tell(result, command, done.incrementAndGet(), emulations.size(), output, err);
-                  return kept.brief(); // a hundred whole runs fit into no memory
+                  return kept.brief(); // a hundred full results would not fit in memory
                 });
     boolean isTable = how.report() && scenarios.size() > 1 && !runs.isEmpty();
     Path page = isTable ? page(runs, comparing(which, how)) : null;
@@ -153,7 +153,10 @@ final class VariantRuns {
     return new Comparison(results);
   }
 
-  /** Writes the variants side by side, beside the runs; null if one of those was not kept. */
+  /**
+   * Writes the comparison page next to the run folders; returns null if a run it needs was not
+   * saved.
+   */
   private @Nullable Path page(List<SavedRun> runs, String command) {
     List<ComparePage.Shown> shown = new ArrayList<>();
     for (Map.Entry<String, List<SavedRun>> variant : byVariant(runs).entrySet()) {
@@ -176,7 +179,7 @@ final class VariantRuns {
             ranking(runs).block(),
             comparison.propertyBlocks(),
             comparison.measurementBlocks());
-    // Named after the first run: the name of its folder is nobody else's.
+    // Named after the first run, whose folder name is unique.
     Path folder = shown.get(0).folder().path();
     Path page = folder.resolveSibling(folder.getFileName() + "-" + ComparePage.FILE);
     try {
@@ -252,7 +255,7 @@ final class VariantRuns {
     };
   }
 
-  /** Over all seeds: what one run cannot say of a rate, many can. */
+  /** Returns the exit code over all seeds; an expected violation rate needs many runs to check. */
   private ExitCode verdict(List<SavedRun> runs) {
     List<RunResult> results = runs.stream().map(SavedRun::result).toList();
     ExitCode gravest = ExitCode.gravest(results);

@@ -8,7 +8,7 @@ import org.apache.pekko.Version$;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Prints what this is. */
+/** Prints the versions of Cascade, Pekko and Java. */
 @Command(
     name = "version",
     description = "Prints the versions of Cascade, Pekko and Java.",

@@ -16,14 +16,14 @@ import java.util.TreeMap;
  * The first violations of a run, which a repetition can explain.
  *
  * @param first when each property was violated first
- * @param isRepeatable whether the same run comes again, to its end
- * @param eventsPerSecond what the run did in a second of virtual time, on average
+ * @param isRepeatable whether the run is complete and can be repeated exactly
+ * @param eventsPerSecond mean number of events per second of virtual time
  */
 record Violations(Map<String, Duration> first, boolean isRepeatable, double eventsPerSecond) {
-  /** Some seconds on one core. */
+  /** Number of events that one core handles in a few seconds. */
   private static final double CHEAP_EVENTS = 1_000_000;
 
-  /** Those of a run that has just ended. */
+  /** Returns the violations of a run that has just ended. */
   static Violations of(RunResult result) {
     Map<String, Duration> first = new TreeMap<>();
     for (PropertyVerdict property : result.findings().properties()) {
@@ -43,7 +43,7 @@ record Violations(Map<String, Duration> first, boolean isRepeatable, double even
             (double) result.recording().events(), result.end().virtualTime().toMillis() / 1e3));
   }
 
-  /** Those of a run that was kept. */
+  /** Returns the violations of a saved run. */
   static Violations of(RunFolder folder) {
     JsonNode about = folder.about();
     Map<String, Duration> first = new TreeMap<>();
@@ -69,16 +69,16 @@ record Violations(Map<String, Duration> first, boolean isRepeatable, double even
   }
 
   /**
-   * Whether a page explains them unasked: if the events up to the last of them are few enough to be
-   * repeated within seconds. It does not ask the clock, so that two runs of the same have the same
-   * page.
+   * Whether repeating the run up to the last violation takes only seconds, so the page explains
+   * them by default. Uses event counts rather than wall time, so identical runs get identical
+   * pages.
    */
   boolean areCheap() {
     double last = first.values().stream().mapToDouble(Duration::toMillis).max().orElse(0) / 1e3;
     return isRepeatable && eventsPerSecond * last <= CHEAP_EVENTS;
   }
 
-  /** Repeats the run up to the last of them; the reasons by property. */
+  /** Repeats the run up to the last violation and returns the explanations by property. */
   Map<String, Why> explain(Scenario scenario) {
     return first.isEmpty() ? Map.of() : Why.ofAll(scenario, first);
   }

@@ -22,13 +22,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Repeats a run with each mitigation that it did not have, beside each other, and ranks them. A
- * mitigation that combines others into a shorter or longer run is compared with a run of those.
+ * Repeats a run with each untried mitigation, in parallel, and ranks the results. A mitigation that
+ * combines others and changes the run's length is compared with a run of those others.
  */
 final class WhatHelps {
   private static final String OPENING = "What would have helped";
 
-  /** Waits from which on their estimated length is told. */
+  /** Minimum wait for which a time estimate is printed. */
   private static final Duration LONG = Duration.ofSeconds(20);
 
   private final ScenarioFile file;
@@ -44,14 +44,14 @@ final class WhatHelps {
   /**
    * Runs that differ in one mitigation.
    *
-   * @param combined mitigations that all of them have beside those of the first run
-   * @param without the run that the others are compared with; null if it is the first one
-   * @param with each has one mitigation more
+   * @param combined mitigations shared by all these runs, in addition to the original run's
+   * @param without the control run; null to use the original run
+   * @param with runs that each add one mitigation
    */
   private record Trial(List<String> combined, @Nullable Emulation without, List<Emulation> with) {}
 
   /**
-   * The answer of a run, and which mitigations would have changed it.
+   * Extends a run's answer with the mitigations that would have helped.
    *
    * @param wallTime how long the run took
    */
@@ -90,7 +90,10 @@ final class WhatHelps {
         : answer.and(String.join(" ", sentences), remedies);
   }
 
-  /** Runs that differ from the first one in a mitigation alone, or else from a run of their own. */
+  /**
+   * Plans runs that differ in one mitigation from the original run or, failing that, from a
+   * separate control run.
+   */
   private List<Trial> trials(List<String> untried, Scenario scenario) {
     List<Emulation> alike = new ArrayList<>();
     Map<List<String>, List<Emulation>> others = new LinkedHashMap<>();

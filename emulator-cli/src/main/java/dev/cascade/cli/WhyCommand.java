@@ -20,7 +20,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Tells what led to the first violation of a property. */
+/** Explains the causes of a property's first violation. */
 @Command(
     name = "why",
     description =

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class WhyWords {
   private WhyWords() {}
 
-  /** Who did what. */
+  /** Describes one step of the causal chain. */
   static String of(Kind kind) {
     String about = " (" + kind.subject() + purpose(kind.purpose()) + ")";
     return switch (kind.what()) {
@@ -47,7 +47,7 @@ final class WhyWords {
     };
   }
 
-  /** When and how often. */
+  /** Formats a step's counts, rates, times and predecessors. */
   static String numbers(Step step) {
     List<String> parts = new ArrayList<>();
     Duration first = step.first();
@@ -91,7 +91,7 @@ final class WhyWords {
     return String.join(", ", parts);
   }
 
-  /** What a step of the method has to do with the chain. */
+  /** Describes how a method step relates to the causal chain. */
   static String relation(Why.Deed deed) {
     List<String> parts = new ArrayList<>();
     if (!deed.leadsTo().isEmpty()) {
@@ -111,7 +111,7 @@ final class WhyWords {
     return (numbers.size() == 1 ? "step " : "steps ") + numbers(numbers);
   }
 
-  /** Where the chain begins, honestly. */
+  /** Describes where the causal chain begins. */
   static String beginning(Why why) {
     boolean byMessages = why.deeds().stream().anyMatch(deed -> !deed.leadsTo().isEmpty());
     if (why.steps().isEmpty()) {
@@ -129,7 +129,7 @@ final class WhyWords {
                 .formatted(struck.size() == 1 ? "Step" : "Steps", numbers(struck)));
   }
 
-  /** Three in a row or more are said by their ends. */
+  /** Formats a list, collapsing three or more consecutive numbers into a range. */
   static String numbers(List<Integer> numbers) {
     List<String> parts = new ArrayList<>();
     for (int i = 0; i < numbers.size(); i++) {

@@ -11,12 +11,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The work ledger for people: shares of CPU time and of messages. */
+/** Formats the work ledger as shares of CPU time and of messages. */
 final class WorkLines {
   /**
    * One line.
    *
-   * @param name of what the work was for
+   * @param name the category of work
    * @param value its shares
    */
   record Line(String name, String value) {}
@@ -41,7 +41,7 @@ final class WorkLines {
         });
   }
 
-  /** What there was; nothing has no line. */
+  /** Returns a line for each non-empty category of work. */
   static List<Line> of(WorkCounts work) {
     return List.copyOf(new WorkLines(work).lines);
   }

@@ -11,7 +11,7 @@ final class WorkerCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    // A terminal sends Ctrl-C to all of its programs: the one that was started by hand decides.
+    // A terminal sends Ctrl-C to the whole process group; the parent process handles it.
     Interrupts.ignoreFirstCtrlC();
     EmulationWorker.main(new String[0]);
     return ExitCode.AS_EXPECTED.code;

@@ -3,9 +3,9 @@ package dev.cascade.cli;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Lines no longer than a terminal is wide. */
+/** Wraps lines to the terminal's width. */
 final class Wrapping {
-  /** Columns, as the code has them: two pages fit side by side on a wide screen. */
+  /** Default width, as in the source code: two pages fit side by side on a wide screen. */
   static final int COLUMNS = 100;
 
   private Wrapping() {}
@@ -27,7 +27,7 @@ final class Wrapping {
     while (rest.length() > columns) {
       int space = rest.lastIndexOf(' ', columns);
       while (space > from && rest.startsWith("%", space + 1)) {
-        space = rest.lastIndexOf(' ', space - 1); // a number stays with its sign
+        space = rest.lastIndexOf(' ', space - 1); // keep a number with its % sign
       }
       space = space > from ? space : rest.indexOf(' ', columns);
       if (space < 0) {

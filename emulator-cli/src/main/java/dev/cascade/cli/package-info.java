@@ -1,4 +1,4 @@
-/** The command line: what a person types, sees and reads afterwards. */
+/** The command-line interface: commands, options and their output. */
 @NullMarked
 package dev.cascade.cli;
 

@@ -11,14 +11,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is kept of a run of a search.
+ * Summary of one run of a search.
  *
- * @param seed its own
- * @param hits the properties that were sought and found, in the order of the scenario
- * @param judged whether it could be judged
+ * @param seed seed of the run or its schedule
+ * @param hits properties that matched the search, in scenario order
+ * @param judged whether the run was conclusive
  * @param wallSeconds how long it took on the wall clock
- * @param counts what there was to choose
- * @param failed the result of a run that failed, as its model or the engine is wrong; else null
+ * @param counts scheduling statistics
+ * @param failed the result if the run failed from a model or engine bug; otherwise null
  */
 public record Look(
     long seed,
@@ -32,10 +32,10 @@ public record Look(
   }
 
   /**
-   * Looks at a run.
+   * Summarizes a run.
    *
-   * @param seed of the run, or of its schedule
-   * @param sought properties whose violation is sought; any that deviates if empty
+   * @param seed seed of the run or its schedule
+   * @param sought properties to find violations of; empty to match any deviation
    */
   public static Look of(RunResult result, long seed, List<String> sought) {
     ScheduleCounts counts = result.recording().schedule();
@@ -49,7 +49,7 @@ public record Look(
         failed ? result : null);
   }
 
-  /** What is not sought may stay open, as most of a long scenario does in a short run. */
+  /** Other properties may stay undecided, as most do in a short run of a long scenario. */
   private static boolean isJudged(RunResult result, List<String> sought) {
     return sought.isEmpty()
         ? result.verdict() != Verdict.INCONCLUSIVE
@@ -59,7 +59,7 @@ public record Look(
                 .noneMatch(verdict -> verdict.result().result() == Result.UNKNOWN);
   }
 
-  /** The properties of a run that are what is sought. */
+  /** Returns the run's properties that match the search. */
   public static List<String> hits(RunResult result, List<String> sought) {
     return result.findings().properties().stream()
         .filter(verdict -> isHit(verdict, sought))
@@ -73,7 +73,7 @@ public record Look(
         : sought.contains(verdict.name()) && verdict.result().result() == Result.VIOLATED;
   }
 
-  /** Whether it is what was sought. */
+  /** Whether the run matches the search. */
   public boolean isHit() {
     return !hits.isEmpty();
   }

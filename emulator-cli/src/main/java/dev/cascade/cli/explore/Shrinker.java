@@ -10,31 +10,31 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks for a smaller scenario that still fails: leaves out halves, quarters and so on of what it
- * consists of (delta debugging, Zeller and Hildebrandt 2002), and makes less of what is left, until
- * nothing more can go or the trial has had enough.
+ * Searches for a smaller scenario that still fails. Removes halves, quarters and so on of its parts
+ * (delta debugging, Zeller and Hildebrandt 2002) and reduces the remaining values, until nothing
+ * more can be removed or the budget is spent.
  */
 public final class Shrinker {
-  /** A knob is turned so often in one pass: 2^10 times less. */
+  /** Maximum reductions of one value per pass: a factor of 2^10. */
   private static final int TURNS_MAX = 10;
 
   /** Whether a smaller scenario still fails. */
   public interface Trial {
     /**
-     * Tries it.
+     * Runs a candidate.
      *
-     * @return how it fails; null if it does not, or is no scenario
+     * @return the failure; null if the candidate passes or is invalid
      */
     @Nullable Failing of(ReducibleScenario candidate);
 
-    /** Whether it has tried as much as it may. */
+    /** Whether the budget is spent. */
     boolean isOver();
   }
 
   /**
    * A scenario that fails.
    *
-   * @param scenario with the seed and schedule of a run that does
+   * @param scenario the scenario with the seed and schedule of a failing run
    * @param violation when that run's property is violated first
    */
   public record Failing(ReducibleScenario scenario, Duration violation) {}
@@ -44,9 +44,9 @@ public final class Shrinker {
   private Failing smallest;
 
   /**
-   * A search that begins here.
+   * Creates a search that starts from a failing scenario.
    *
-   * @param property whose violation is to stay
+   * @param property the property that must remain violated
    */
   public Shrinker(String property, Failing from, Trial trial) {
     this.property = property;
@@ -54,7 +54,7 @@ public final class Shrinker {
     this.trial = trial;
   }
 
-  /** The smallest that was found. */
+  /** Returns the smallest failing scenario found. */
   public Failing shrink() {
     accept(smallest.scenario().judgedBy(property));
     String before;
@@ -91,7 +91,7 @@ public final class Shrinker {
     while (size >= 1 && !trial.isOver()) {
       boolean gone = false;
       List<String> all = parts.apply(smallest.scenario());
-      // From the end: what comes last depends on what comes first more often than the other way.
+      // Start at the end: later parts depend on earlier ones more often than the reverse.
       for (int end = all.size(); end > 0; end -= size) {
         List<String> some = new ArrayList<>(all.subList(Math.max(0, end - size), end));
         some.retainAll(parts.apply(smallest.scenario()));
@@ -111,7 +111,7 @@ public final class Shrinker {
     }
   }
 
-  /** Makes less of something; null if it cannot be. */
+  /** Reduces a value; returns null if no smaller value still fails. */
   private @Nullable Knob turnDown(Knob knob) {
     for (String less : knob.less()) {
       if (accept(smallest.scenario().with(knob.path(), less))) {
@@ -122,7 +122,8 @@ public final class Shrinker {
   }
 
   /**
-   * Ends it soon after the violation: a second later, in whole seconds; else after half the time.
+   * Ends the run one to two seconds after the violation, on a whole second; failing that, halves
+   * its duration.
    */
   private void shorten() {
     Duration now = smallest.scenario().duration();

@@ -7,9 +7,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The runs of a search in the order of their seeds, and what they tell together. A search that ends
- * with its hits, not with a number of runs, has met the last one in its last run; the interval
- * allows for that.
+ * Statistics over the runs of a search, in seed order. A search that stops at a number of hits
+ * always ends with a hit; the confidence interval corrects for that.
  */
 public final class Tally {
   private static final double MISS = 0.025; // on either side: 95 %
@@ -27,7 +26,7 @@ public final class Tally {
   /**
    * A tally without runs.
    *
-   * @param enough hits after which the search ends; 0 if it never does for that
+   * @param enough number of hits that ends the search; 0 for no limit
    */
   public Tally(int enough) {
     this.enough = enough;
@@ -53,7 +52,7 @@ public final class Tally {
     return enough > 0 && hits.size() >= enough;
   }
 
-  /** How often what was sought is there, with the probability of 95 % at least. */
+  /** Returns the confidence interval of the hit rate, with at least 95 % coverage. */
   public ClopperPearson interval() {
     if (runs == 0) {
       return new ClopperPearson(0, 1);
@@ -62,22 +61,24 @@ public final class Tally {
     if (!hasEnough()) {
       return new ClopperPearson(low, ClopperPearson.of(hits.size(), runs, MISS, MISS).high());
     }
-    // Had the rate been this high, so many runs without the last hit would be as unlikely.
+    // The stopping rule makes the last run a hit, so the upper bound excludes it.
     double high = runs == 1 ? 1 : ClopperPearson.of(hits.size() - 1, runs - 1, MISS, MISS).high();
     return new ClopperPearson(low, high);
   }
 
-  /** Whether there was anything to choose, and it made a difference. */
+  /**
+   * Whether the scheduler had choices and, over several runs, produced different message orders.
+   */
   public boolean controlledSomething() {
     return choices > 0 && (runs < 2 || orders.size() > 1);
   }
 
-  /** Runs in which what was sought was found. */
+  /** Returns the runs that matched the search. */
   public List<Look> hits() {
     return List.copyOf(hits);
   }
 
-  /** All runs. */
+  /** Returns the number of runs. */
   public int runs() {
     return runs;
   }
@@ -87,17 +88,17 @@ public final class Tally {
     return unjudged;
   }
 
-  /** Different schedules among them. */
+  /** Returns the number of distinct schedules. */
   public int schedules() {
     return orders.size();
   }
 
-  /** Choices of all runs together. */
+  /** Returns the total number of scheduling choices. */
   public long choices() {
     return choices;
   }
 
-  /** Messages on the way, of all runs together. */
+  /** Returns the total number of scheduled messages. */
   public long messages() {
     return messages;
   }
@@ -107,7 +108,7 @@ public final class Tally {
     return runs == 0 ? 0 : wallSeconds / runs;
   }
 
-  /** A run that failed, as a model or the engine is wrong; null if none did. */
+  /** Returns the first run that failed from a model or engine bug, or null. */
   public @Nullable Look failed() {
     return failed;
   }

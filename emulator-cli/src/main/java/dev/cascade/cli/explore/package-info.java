@@ -1,4 +1,4 @@
-/** What a search over schedules found: its tally, and smaller runs that show the same. */
+/** Statistics of schedule searches, and shrinking of failing scenarios. */
 @NullMarked
 package dev.cascade.cli.explore;
 

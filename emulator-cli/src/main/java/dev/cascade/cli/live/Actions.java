@@ -14,9 +14,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What can be done to a system by hand: every fault, and the actions that the models of its entries
- * offer to operators, with the keys that a step needs for each. It is the documentation of scenario
- * files, so that the page offers what a file can say.
+ * Lists the manual actions of the live page: every fault and each model's operator actions, with
+ * their step keys. The list comes from the scenario file documentation, so the page offers the same
+ * actions as a file.
  */
 final class Actions {
   /** An action of a model, and the entries that it can be done to. */

@@ -13,9 +13,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One history of the system: a scenario with what was done by hand, the run of it, and what the
- * page shows of that. Only the thread of the session touches the run; what others read changes
- * under the session's lock.
+ * One history of the system: a scenario with the user's actions, its run, and the data shown on the
+ * page. Only the session thread touches the run; state read by other threads changes under the
+ * session's lock.
  */
 final class Branch {
   private final int id;
@@ -40,9 +40,9 @@ final class Branch {
   record Origin(int parent, String words, long atNanos) {}
 
   /**
-   * A history without a run.
+   * Creates a branch without a run.
    *
-   * @param recording what is known of it already
+   * @param recording the data recorded so far
    */
   Branch(int id, Origin origin, PlayedScenario file, Scenario scenario, Recording recording) {
     this.id = id;
@@ -74,7 +74,7 @@ final class Branch {
     return recording;
   }
 
-  /** How the properties stand, in their order. */
+  /** Returns the state of each property, in order. */
   Map<String, MonitorState> properties() {
     return properties;
   }
@@ -94,7 +94,7 @@ final class Branch {
     return answer;
   }
 
-  /** Whether it can go on. */
+  /** Whether the branch has an active run. */
   boolean isLive() {
     return run != null;
   }
@@ -105,11 +105,11 @@ final class Branch {
   }
 
   /**
-   * Goes on with a run of its scenario. What is known already is not told again, so that a run may
-   * repeat it.
+   * Attaches a run of this scenario. The run may repeat recorded history, which is not recorded
+   * twice.
    */
   void start(LiveRun next, Object lock) {
-    next.takeWork(); // what was done and heard until now is known
+    next.takeWork(); // earlier work and journal entries are already recorded
     next.takeJournal();
     synchronized (lock) {
       run = next;
@@ -118,7 +118,7 @@ final class Branch {
     }
   }
 
-  /** Goes on to the next tick; whether a property was violated in it for the first time. */
+  /** Advances one tick and returns whether a property became violated in it. */
   boolean advance(Object lock) {
     LiveRun going = run;
     if (going == null) {
@@ -128,7 +128,7 @@ final class Branch {
     boolean isOver = going.isOver();
     synchronized (lock) {
       if (hasTicked) {
-        recording.read(going, isOver); // at its end the run gives up the world that is read here
+        recording.read(going, isOver); // read first: ending the run releases its state
       }
     }
     RunResult end = isOver ? going.end() : null;
@@ -153,19 +153,19 @@ final class Branch {
     }
   }
 
-  /** Gives its run to a history that is the same so far. */
+  /** Detaches the run for use by a branch with the same history so far. */
   LiveRun handOver() {
     LiveRun going = Objects.requireNonNull(run, "it is live");
     run = null;
     return going;
   }
 
-  /** Whether its run can go on as another scenario, which has further steps. */
+  /** Switches the run to a scenario with additional steps and returns whether that was possible. */
   boolean canGoOnAs(Scenario next) {
     return run != null && run.goOnAs(next);
   }
 
-  /** Gives the run up and keeps what was seen of it. */
+  /** Closes the run and keeps its recording. */
   void giveUp() {
     if (run != null) {
       run.close();
@@ -185,8 +185,8 @@ final class Branch {
   }
 
   /**
-   * When somebody would have been paged first: a property was violated, or users were hurt;
-   * negative if neither was seen.
+   * Returns the time of the first alert: a property violation or sustained request failures;
+   * negative if there was none.
    */
   long alertNanos() {
     long hurt = recording.hurtNanos();

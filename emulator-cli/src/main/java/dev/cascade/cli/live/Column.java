@@ -5,9 +5,9 @@ import dev.cascade.metrics.Readings;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One number of the page over time.
+ * One time series on the live page.
  *
- * @param group the table that it stands in
+ * @param group the table that shows it
  * @param name the row: a load, a service, two ends of a link, or a metric
  * @param what the column of that table
  * @param unit {@code /s}, {@code s}, {@code ratio}, or empty for a count
@@ -16,21 +16,21 @@ import org.jspecify.annotations.Nullable;
 record Column(Group group, String name, String what, String unit, Reading reading) {
   /** Tables of the page. */
   enum Group {
-    /** All users together; it is drawn, and stands in no table. */
+    /** All users together; shown as a chart, not in a table. */
     TOTAL,
     USERS,
     SERVICES,
     LINKS,
-    /** For whom work was done. */
+    /** Work by request outcome. */
     WORK,
     OTHERS
   }
 
   /**
-   * A tick, where numbers are read.
+   * A tick at which values are sampled.
    *
-   * @param windowNanos stretch of time that ends with it, for rates and percentiles
-   * @param work that was done since the last moment
+   * @param windowNanos window ending at the tick, for rates and percentiles
+   * @param work work done since the previous sample
    */
   record Moment(Readings readings, int tick, long windowNanos, WorkCounts work) {}
 

@@ -21,7 +21,7 @@ import java.util.function.Function;
  * that columns are added while the run goes on; none is ever taken away.
  */
 final class Columns {
-  /** Rows of a table; nobody reads more, and each costs a number for every moment. */
+  /** Maximum rows per table; more are unreadable, and each costs a value per sample. */
   static final int ROWS_MAX = 100;
 
   private static final double SLOW_SHARE = 0.95;
@@ -32,7 +32,7 @@ final class Columns {
   private int seriesKnown;
   private boolean leftOut;
 
-  /** The same columns, to go on by themselves. */
+  /** Returns an independent copy. */
   Columns copy() {
     Columns copy = new Columns();
     copy.all.addAll(all);
@@ -46,7 +46,10 @@ final class Columns {
     return all;
   }
 
-  /** Place in a row of the share of all requests that succeed; beyond its end without users. */
+  /**
+   * Returns the index of the overall success ratio within a row; out of range if there are no
+   * users.
+   */
   int successPlace() {
     for (int i = 0; i < all.size(); i++) {
       if (all.get(i).group() == Group.TOTAL) {
@@ -77,7 +80,7 @@ final class Columns {
     }
   }
 
-  /** Share of the CPU time that went to those who came to one end. */
+  /** Adds a column for the share of CPU time spent on one request outcome. */
   private void work(String word, WorkCounts now, Function<WorkCounts, Amount> part) {
     if (part.apply(now).cpuNanos() > 0 && isNew(Group.WORK, word)) {
       add(
@@ -134,7 +137,7 @@ final class Columns {
     return rows.add(id);
   }
 
-  /** Metrics whose numbers stand in the other tables. */
+  /** Whether another table already shows the metric. */
   private static boolean isCovered(String name) {
     return name.startsWith("http_client_")
         || name.endsWith("_threads")

@@ -9,7 +9,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Reads what a page asks for, {@code {"do": "play", "speed": 10}}, and has the session do it. */
+/**
+ * Parses a page's commands, such as {@code {"do": "play", "speed": 10}}, and runs them on the
+ * session.
+ */
 final class Commands {
   private static final List<String> KNOWN =
       List.of("play", "pause", "step", "violation", "act", "remove", "mitigate", "show");
@@ -26,7 +29,7 @@ final class Commands {
     this.session = session;
   }
 
-  /** Does what a text asks for. */
+  /** Parses and runs a JSON command. */
   void perform(String text) {
     JsonNode json;
     try {

@@ -21,18 +21,18 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * A drill for people on call. Cause and steps of the scenario are hidden until the run is over. The
- * player is paged when a property is violated or requests of users fail. At the end the scenario's
- * mitigations are tried, begun when somebody was paged, and ranked with what was done by hand.
+ * An on-call drill. The scenario's cause and steps are hidden until the run ends. The player is
+ * paged when a property is violated or user requests fail. Afterwards each mitigation is run from
+ * the time of the alert and ranked against the player's actions.
  */
 public final class Drill implements AutoCloseable {
-  /** Variant names of the two runs without a mitigation. */
+  /** Name of the player's run. */
   static final String BY_HAND = "what you did";
 
   /** Name of the run that all others are compared with. */
   public static final String NOBODY = "nobody acts";
 
-  /** Ranks runs for people. */
+  /** Ranks runs for display. */
   public interface Ranking {
     /** A line of headings, then one for each run, the best first. */
     List<List<String>> table(Map<String, List<Answer.Remedy>> runs);
@@ -60,12 +60,12 @@ public final class Drill implements AutoCloseable {
     return isOver;
   }
 
-  /** When somebody was paged; negative before. */
+  /** Returns when the player was paged; negative until then. */
   synchronized long pagedNanos() {
     return pagedNanos;
   }
 
-  /** The property whose violation the page is about; empty if it is about users. */
+  /** Returns the property that triggered the alert; empty if failed requests did. */
   synchronized String violated() {
     return violated;
   }
@@ -75,12 +75,12 @@ public final class Drill implements AutoCloseable {
     return success;
   }
 
-  /** Runs to compare with that are still to come. */
+  /** Returns the number of unfinished comparison runs. */
   synchronized int left() {
     return left;
   }
 
-  /** Estimate of how long these take, in seconds; 0 before the first of them is over. */
+  /** Estimates the remaining time of the comparison runs; 0 until the first one finishes. */
   synchronized double secondsLeft() {
     return done == 0 ? 0 : (System.nanoTime() - comparingSince) / 1e9 / done * left;
   }
@@ -91,11 +91,11 @@ public final class Drill implements AutoCloseable {
   }
 
   /**
-   * Looks at the run after a tick.
+   * Updates the drill after a tick.
    *
    * @param file the scenario without anything done by hand
-   * @param changed hears of each run that there is to compare with
-   * @return whether somebody is paged now
+   * @param changed called after each comparison run
+   * @return whether the player is paged in this tick
    */
   synchronized boolean follow(Branch branch, Supplier<ScenarioFile> file, Runnable changed) {
     boolean rings = pagedNanos < 0 && branch.alertNanos() >= 0;
@@ -142,7 +142,7 @@ public final class Drill implements AutoCloseable {
     }
   }
 
-  /** Compares a run when there is a core for it; one that fails is counted, too. */
+  /** Queues a comparison run; a failed run also counts as done. */
   private Future<Boolean> submit(
       RunPool pool, Runnable changed, Consumer<RunPool.Turn> comparison) {
     return pool.submit(
@@ -160,7 +160,10 @@ public final class Drill implements AutoCloseable {
         });
   }
 
-  /** Runs a mitigation from the page on, or from the start if it cannot be begun later. */
+  /**
+   * Applies a mitigation at the time of the alert, or from the start if it cannot be applied
+   * mid-run.
+   */
   private void compare(RunPool.Turn turn, ScenarioFile file, String mitigation, long seed) {
     Duration end = file.scenario().timing().duration();
     try {
@@ -170,12 +173,12 @@ public final class Drill implements AutoCloseable {
           isPossible
               ? file.applied(remedy, Duration.ofNanos(pagedNanos()), end)
               : file.scenario(mitigation);
-      if (scenario.timing().duration().equals(end)) { // another length tells nothing about this one
+      if (scenario.timing().duration().equals(end)) { // other lengths are not comparable
         String name = mitigation + (isPossible ? ", once you were paged" : ", from the start");
         compare(turn, name, scenario, seed);
       }
     } catch (ScenarioException cannotBeCombined) {
-      // It is none that would have helped.
+      // A mitigation that cannot be applied is left out of the ranking.
     }
   }
 

@@ -14,14 +14,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A run under way. One history can hand it over to another, which goes on from where it is. */
+/** An active run. One branch can hand it to another, which continues from the same point. */
 final class LiveRun implements AutoCloseable {
   private final Emulation emulation;
   private final Readings readings;
   private final Ear ear;
   private WorkCounts workBefore = WorkCounts.none();
 
-  /** Hears of the run on the thread that advances it. */
+  /** Collects the run's updates on the thread that advances it. */
   private static final class Ear implements RunListener {
     private final List<JournalEntry> journal = new ArrayList<>();
     private Map<String, MonitorState> properties = new LinkedHashMap<>();
@@ -43,18 +43,20 @@ final class LiveRun implements AutoCloseable {
     this.ear = ear;
   }
 
-  /** Sets the world up, at rest before its first event. */
+  /** Creates the run, paused before its first event. */
   static LiveRun begin(Scenario scenario) {
     Ear ear = new Ear();
     return new LiveRun(Emulation.of(scenario).listener(ear).start(), ear);
   }
 
-  /** Goes on as a scenario that has further steps; false if it has come too far for them. */
+  /**
+   * Switches to a scenario with additional steps; returns false if the run is already past them.
+   */
   boolean goOnAs(Scenario next) {
     return emulation.goOnAs(next);
   }
 
-  /** Goes on to the next tick; whether there was one before the end. */
+  /** Advances to the next tick; returns false if the run ended first. */
   boolean advance() {
     int ticks = readings.store().ticks();
     emulation.advanceToTick();
@@ -69,7 +71,7 @@ final class LiveRun implements AutoCloseable {
     return emulation.isOver();
   }
 
-  /** Result of the run, which is over. It gives up its world: read numbers before. */
+  /** Returns the finished run's result. This releases the run's state, so read metrics first. */
   RunResult end() {
     return emulation.runToEnd();
   }
@@ -78,7 +80,7 @@ final class LiveRun implements AutoCloseable {
     return readings;
   }
 
-  /** How the properties stand, in their order. */
+  /** Returns the state of each property, in order. */
   Map<String, MonitorState> properties() {
     return ear.properties;
   }
@@ -90,7 +92,7 @@ final class LiveRun implements AutoCloseable {
     return news;
   }
 
-  /** Work since the last call, by what became of its caller. */
+  /** Returns the work since the last call, by request outcome. */
   WorkCounts takeWork() {
     WorkCounts now = emulation.work();
     WorkCounts since = now.less(workBefore);

@@ -24,8 +24,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves the live page to browsers on this machine. It listens on loopback alone; the page's own
- * files hold nothing and are for anybody, all else needs the token of the address that was printed.
+ * Serves the live page on loopback only. Static files contain no run data and are public;
+ * everything else requires the token in the printed URL.
  */
 public final class LiveServer implements AutoCloseable {
   /**
@@ -42,15 +42,15 @@ public final class LiveServer implements AutoCloseable {
   private static final int HTTP_PORT = 80;
   private static final int TOKEN_BYTES = 18;
 
-  /** A quiet page is written to all the same: that is how one learns that it is gone. */
+  /** Keep-alive interval; only a write detects a closed page. */
   private static final long QUIET_MILLIS = 5_000;
 
-  /** Whoever sends half a request holds a thread for no longer. */
+  /** Limits how long an incomplete request can hold a thread. */
   private static final String REQUEST_SECONDS = "10";
 
   private static final long BETWEEN_MILLIS = 100;
 
-  /** Files of the page, by their addresses: where they are in the jar, and what they are. */
+  /** Static files by URL path: resource name and content type. */
   private static final Map<String, List<String>> FILES =
       Map.of(
           "/", List.of("live.html", "text/html"),
@@ -79,7 +79,7 @@ public final class LiveServer implements AutoCloseable {
    * Listens, and serves a session.
    *
    * @param port 0 for any that is free
-   * @param words what a step does, in words
+   * @param words describes a step
    * @throws IOException if the port is taken
    */
   public LiveServer(
@@ -108,7 +108,7 @@ public final class LiveServer implements AutoCloseable {
     return server.getAddress().getPort();
   }
 
-  /** The address to open. The token stands behind #, which browsers keep to themselves. */
+  /** Returns the URL to open. The token is in the fragment, which browsers do not send. */
   public String address() {
     return "http://127.0.0.1:%d/#%s".formatted(port(), token);
   }
@@ -160,11 +160,11 @@ public final class LiveServer implements AutoCloseable {
     send(exchange, status, "application/json", bytes(json));
   }
 
-  /** Another site's name may lead to this machine; a browser then sends that name. */
+  /** Checks the Host and Origin headers against DNS rebinding and cross-site requests. */
   private void checkHost(HttpExchange exchange) {
     String host = exchange.getRequestHeaders().getFirst("Host");
     String origin = exchange.getRequestHeaders().getFirst("Origin");
-    String suffix = port() == HTTP_PORT ? "" : ":" + port(); // browsers leave out the usual one
+    String suffix = port() == HTTP_PORT ? "" : ":" + port(); // browsers omit the default port
     List<String> own = List.of("127.0.0.1" + suffix, "localhost" + suffix);
     if (host == null || !own.contains(host)) {
       throw new RefusedException(
@@ -182,7 +182,10 @@ public final class LiveServer implements AutoCloseable {
     }
   }
 
-  /** In a header, or, as browsers set none for events, in the address. */
+  /**
+   * Checks the token in the header or, for server-sent events, in the query: browsers set no header
+   * there.
+   */
   private void checkToken(HttpExchange exchange) {
     String header = exchange.getRequestHeaders().getFirst("Authorization");
     String query = exchange.getRequestURI().getQuery();
@@ -209,7 +212,7 @@ public final class LiveServer implements AutoCloseable {
     return new String(body, StandardCharsets.UTF_8);
   }
 
-  // ---- answers
+  // ---- responses
 
   private static byte[] bytes(String text) {
     return text.getBytes(StandardCharsets.UTF_8);
@@ -260,7 +263,7 @@ public final class LiveServer implements AutoCloseable {
         out.write(bytes("data: " + news + "\n\n"));
         out.flush();
         if (!isBehind) {
-          Thread.sleep(BETWEEN_MILLIS); // a browser draws no more often
+          Thread.sleep(BETWEEN_MILLIS); // limits the page's redraw rate
           session.awaitChange(state.changes(), QUIET_MILLIS);
         }
       }

@@ -11,14 +11,14 @@ import org.jspecify.annotations.Nullable;
 
 /** Queue of the pages' commands, which the session's one thread performs in turn. */
 final class Orders {
-  /** How long a page waits for an answer, and the end of a session for its thread. */
+  /** Timeout for a command's result, and for joining the session thread on close. */
   static final long PATIENCE_SECONDS = 60;
 
   private static final int WAITING_MAX = 32;
 
   private final BlockingQueue<Order<?>> waiting = new ArrayBlockingQueue<>(WAITING_MAX);
 
-  /** Something to be done, and where its result goes. */
+  /** A task and its future result. */
   private record Order<T>(Supplier<T> work, CompletableFuture<T> result) {
     void perform() {
       try {
@@ -50,7 +50,7 @@ final class Orders {
     }
   }
 
-  /** Does what was asked for first; false if nobody asked for anything in this time. */
+  /** Runs the oldest queued command; returns false if none arrives in time. */
   boolean performNext(long patienceNanos) throws InterruptedException {
     @Nullable Order<?> next = waiting.poll(patienceNanos, TimeUnit.NANOSECONDS);
     if (next != null) {
@@ -59,7 +59,7 @@ final class Orders {
     return next != null;
   }
 
-  /** Wakes the session's thread if it rests. */
+  /** Wakes the session thread if it is idle. */
   void wake() {
     waiting.offer(new Order<>(() -> true, new CompletableFuture<>()));
   }

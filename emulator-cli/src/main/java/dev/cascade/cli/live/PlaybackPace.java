@@ -1,8 +1,8 @@
 package dev.cascade.cli.live;
 
 /**
- * How fast emulated time goes by on the wall clock. A machine that is too slow falls behind; it
- * does not hurry afterwards.
+ * Paces emulated time against the wall clock. A slow machine falls behind and does not catch up
+ * later.
  */
 final class PlaybackPace {
   private static final long LATE_NANOS = 500_000_000L;
@@ -26,7 +26,7 @@ final class PlaybackPace {
     return factor;
   }
 
-  /** Wall time until a moment may come; 0 if it may come now. */
+  /** Returns the wall time to wait before the given virtual time; 0 if no wait is needed. */
   long nanosUntil(long virtualTimeNanos) {
     if (Double.isInfinite(factor)) {
       return 0;

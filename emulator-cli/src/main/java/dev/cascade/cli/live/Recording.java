@@ -7,24 +7,27 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What the page can show of a run, however long it is: a row of numbers for each of some moments,
- * and what happened. It is kept when the run itself is given up.
+ * The data that the live page shows for a run of any length: sampled rows of values and journal
+ * entries. It outlives the run.
  */
 final class Recording {
   /** Rows of a whole run: a chart is hardly wider in pixels. */
   private static final int ROWS_MAX = 1_200;
 
-  /** Recorded events of processes; steps and properties are always kept. */
+  /** Maximum number of process events; steps and properties are always kept. */
   private static final int EVENTS_MAX = 300;
 
   private static final double NANOS_PER_SECOND = 1e9;
 
-  /** Users are hurt when so few of their requests succeed, at so many moments on end. */
+  /**
+   * Users count as affected when the success ratio stays below this for {@code HURT_ROWS}
+   * consecutive rows.
+   */
   private static final double SUCCESS_MIN = 0.9;
 
   private static final int HURT_ROWS = 3;
 
-  /** Rates and percentiles are of the last seconds: of a shorter time they only jitter. */
+  /** Minimum window for rates and percentiles; shorter windows are too noisy. */
   static final long WINDOW_NANOS = 5_000_000_000L;
 
   private final long ticksPerRow;
@@ -69,12 +72,12 @@ final class Recording {
     return rows;
   }
 
-  /** What happened. */
+  /** Returns the recorded journal entries. */
   List<JournalEntry> notes() {
     return notes;
   }
 
-  /** The same up to a moment, for another history that begins as this one did. */
+  /** Returns a copy up to the given time, for a branch that forks there. */
   Recording until(long nanos) {
     Recording start = new Recording(timing, columns.copy());
     rows.stream().filter(row -> nanosOf(row) <= nanos).forEach(start::add);
@@ -89,7 +92,7 @@ final class Recording {
     return Math.round(row[0] * NANOS_PER_SECOND);
   }
 
-  /** Reads the numbers of the last tick, if it is one of the moments that are kept and is new. */
+  /** Records the latest tick if it is a sampling point and not yet recorded. */
   void read(LiveRun run, boolean isOver) {
     SeriesStore store = run.readings().store();
     int tick = store.ticks() - 1;
@@ -128,12 +131,12 @@ final class Recording {
     return place < last.length ? last[place] : Double.NaN;
   }
 
-  /** When requests of users had failed for a while first; negative if they never have. */
+  /** Returns when sustained request failures were first detected; negative if never. */
   long hurtNanos() {
     return hurtNanos;
   }
 
-  /** Keeps what happened, unless it is known: a history may be repeated. */
+  /** Adds a journal entry, skipping duplicates from a replay. */
   void add(JournalEntry note) {
     boolean isOld = !notes.isEmpty() && note.timeNanos() <= notes.get(notes.size() - 1).timeNanos();
     if (isOld && notes.contains(note)) {

@@ -1,13 +1,13 @@
 package dev.cascade.cli.live;
 
-/** Somebody asked the live page's server for something that cannot be; the message says why. */
+/** A request that the live server rejects; the message gives the reason. */
 final class RefusedException extends RuntimeException {
   private final int status;
 
   /**
    * A refusal.
    *
-   * @param status of HTTP
+   * @param status the HTTP status code
    */
   RefusedException(int status, String message) {
     super(message);

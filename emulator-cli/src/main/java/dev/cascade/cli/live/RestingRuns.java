@@ -8,9 +8,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Further runs of the history that is shown, made while nobody waits for anything. The first rests
- * where somebody would have been paged, the others at equal distances after that. Who acts in the
- * past goes on with the one that came closest to that moment.
+ * Spare runs of the displayed branch, advanced while the session is idle. The first pauses at the
+ * first alert, the others at equal intervals after it. An action in the past resumes the closest
+ * spare run before its time.
  */
 final class RestingRuns implements AutoCloseable {
   /** Each run takes as much memory as the one that is shown. */
@@ -21,12 +21,12 @@ final class RestingRuns implements AutoCloseable {
   private int branch;
   private boolean isGivenUp;
 
-  /** Whether a run still is on its way to where it rests. */
+  /** Whether any spare run has yet to reach its pause point. */
   boolean hasWork(Branch shown) {
     return nextToAdvance(shown) >= 0;
   }
 
-  /** Place of the first run that is not where it should rest; negative if all are. */
+  /** Returns the index of the first run not at its pause point; negative if there is none. */
   private int nextToAdvance(Branch shown) {
     if (isGivenUp || shown.alertNanos() < 0) {
       return -1;
@@ -53,7 +53,7 @@ final class RestingRuns implements AutoCloseable {
     return jvm.totalMemory() - jvm.freeMemory() < jvm.maxMemory() / 2;
   }
 
-  /** Does a tick of one of them. */
+  /** Advances one spare run by a tick. */
   void advance(Branch shown) {
     try {
       if (branch != shown.id()) {
@@ -70,7 +70,7 @@ final class RestingRuns implements AutoCloseable {
         runs[place] = LiveRun.begin(shown.scenario());
       } else {
         run.advance();
-        if (run.isOver()) { // it failed, as it rests long before its end
+        if (run.isOver()) { // it must have failed: spare runs pause long before the end
           giveUp();
         }
       }
@@ -79,13 +79,13 @@ final class RestingRuns implements AutoCloseable {
     }
   }
 
-  /** One can do without them. */
+  /** Disables spare runs, which are only an optimization. */
   private void giveUp() {
     isGivenUp = true;
     close();
   }
 
-  /** Ends the runs whose history is not that of a scenario. */
+  /** Closes the runs whose history does not match the scenario. */
   private void closeOthers(Scenario scenario) {
     for (int place = 0; place < RUNS; place++) {
       LiveRun run = runs[place];
@@ -101,8 +101,8 @@ final class RestingRuns implements AutoCloseable {
   }
 
   /**
-   * Hands over the run that came closest to a moment, to go on as a scenario that may have further
-   * steps; null if none can.
+   * Removes and returns the latest run at or before the given time that can continue as {@code
+   * next}; null if there is none.
    */
   @Nullable LiveRun take(Scenario next, long latestNanos) {
     LiveRun closest =

@@ -22,12 +22,12 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A run that people watch and change. One thread runs it and does what they ask for, in turn.
+ * An interactive run. One thread advances it and executes user commands in order.
  *
- * <p>Whatever is done by hand becomes a step of the scenario's method. The run goes on with that
- * step, or, to act in the past, is repeated up to there. Runs repeat exactly: all before the step
- * is as it was, and a run of the saved file is the same run. The run of the original goes on beside
- * it.
+ * <p>Each manual action becomes a step of the scenario's method. The run continues with that step
+ * or, for an action in the past, is replayed up to it. Runs are deterministic: everything before
+ * the step is unchanged, and the saved file reproduces the run. The original scenario keeps running
+ * alongside.
  */
 public final class Session implements AutoCloseable {
   /** Histories that are kept; the oldest goes first. */
@@ -60,8 +60,8 @@ public final class Session implements AutoCloseable {
   /**
    * Reads a scenario and sets its world up, paused before its first event.
    *
-   * @param text of the scenario file, the user's changes merged in
-   * @param drill hides what goes wrong; null to show all
+   * @param text the scenario file with the user's overrides merged in
+   * @param drill the drill that hides the cause; null to show everything
    * @throws ScenarioException if it cannot be run
    */
   public Session(
@@ -83,7 +83,7 @@ public final class Session implements AutoCloseable {
     branches.add(current);
   }
 
-  /** Begins to take orders; a drill begins by itself. */
+  /** Starts accepting commands; a drill also starts playing. */
   public void start() {
     if (drill != null) {
       play(Double.POSITIVE_INFINITY, Long.MAX_VALUE, false);
@@ -97,7 +97,7 @@ public final class Session implements AutoCloseable {
     return drill;
   }
 
-  /** Whether the page must not tell what goes wrong and why. */
+  /** Whether the page must hide the faults and their cause. */
   boolean isHidden() {
     return drill != null && !drill.isOver();
   }
@@ -108,7 +108,7 @@ public final class Session implements AutoCloseable {
     }
   }
 
-  // ---- what pages read, under the lock of this object
+  // ---- state read by pages, under this object's lock
 
   List<Branch> branches() {
     return branches;
@@ -131,12 +131,12 @@ public final class Session implements AutoCloseable {
     return pace.factor();
   }
 
-  /** Whether the current run is repeated up to the moment at which somebody acted. */
+  /** Whether the current run is being replayed up to the user's action. */
   boolean isReplaying() {
     return current.isLive() && current.nowNanos() < replayedToNanos;
   }
 
-  /** Whether a run that is kept for acting in the past still is on its way. */
+  /** Whether a spare run, kept for actions in the past, should advance. */
   boolean hasToRepeat() {
     boolean isFree = drill == null || (drill.isOver() && drill.left() == 0);
     return isFree && resting.hasWork(current);
@@ -166,7 +166,7 @@ public final class Session implements AutoCloseable {
     return changes;
   }
 
-  /** Waits for more changes than these, but not for ever. */
+  /** Waits until the change count differs from {@code seen}, or until the timeout. */
   synchronized void awaitChange(long seen, long millis) throws InterruptedException {
     long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
     for (long left = millis; left > 0 && changes == seen && !isClosed; ) {
@@ -175,7 +175,7 @@ public final class Session implements AutoCloseable {
     }
   }
 
-  /** A drill has compared another run; after the last one there is time for others. */
+  /** Called after each comparison run of a drill; spare runs may advance after the last one. */
   private void hasCompared() {
     changed();
     orders.wake();
@@ -191,7 +191,7 @@ public final class Session implements AutoCloseable {
     return original.steps().contains(step);
   }
 
-  // ---- orders
+  // ---- commands
 
   private void change(Runnable change) {
     orders.give(
@@ -205,7 +205,7 @@ public final class Session implements AutoCloseable {
   }
 
   /**
-   * Goes on.
+   * Resumes the run.
    *
    * @param speed emulated seconds in a second; infinite for as fast as possible
    * @param until virtual time at which it pauses
@@ -214,7 +214,7 @@ public final class Session implements AutoCloseable {
     change(() -> play(speed, until.toNanos(), false));
   }
 
-  /** Goes on as fast as possible, until a property is violated that was not before. */
+  /** Runs at full speed until the next property violation. */
   void playToViolation() {
     change(() -> play(Double.POSITIVE_INFINITY, Long.MAX_VALUE, true));
   }
@@ -226,12 +226,12 @@ public final class Session implements AutoCloseable {
     pace = new PlaybackPace(speed, momentNanos());
   }
 
-  /** Rests where it is. */
+  /** Pauses the run. */
   void pause() {
     change(() -> isPlaying = false);
   }
 
-  /** Goes on to the next moment that the page shows, and rests. */
+  /** Advances to the next displayed sample and pauses. */
   void step() {
     change(
         () -> {
@@ -242,11 +242,11 @@ public final class Session implements AutoCloseable {
   }
 
   /**
-   * Does something to the system: the run gets a step more.
+   * Adds a manual action to the run as a new step.
    *
    * @param at virtual time; null for now
-   * @param keys of the step, but its name and time
-   * @throws ScenarioException if there is no such step
+   * @param keys the step's keys, except name and time
+   * @throws ScenarioException if the step is invalid
    */
   void act(@Nullable Duration at, Map<String, String> keys) {
     orders.give(
@@ -346,7 +346,7 @@ public final class Session implements AutoCloseable {
         });
   }
 
-  /** The current branch as a scenario file of its own, whose run is this run. */
+  /** Returns a standalone scenario file that reproduces the current branch. */
   String saved() {
     return orders.give(
         () -> {
@@ -362,7 +362,7 @@ public final class Session implements AutoCloseable {
         });
   }
 
-  /** Results of the properties so far: those that were not violated have to hold. */
+  /** Returns the property results; during a run, properties not yet violated count as holding. */
   private static Map<String, String> resultsOf(Branch branch) {
     Map<String, String> results = new LinkedHashMap<>();
     RunResult end = branch.result();
@@ -382,7 +382,7 @@ public final class Session implements AutoCloseable {
 
   // ---- branches
 
-  /** Makes a history that differs from its beginning on. */
+  /** Forks a branch at time zero. */
   private void fork(String words, PlayedScenario file, List<String> mitigations) {
     long now = momentNanos();
     Scenario scenario = read(file, mitigations);
@@ -392,8 +392,8 @@ public final class Session implements AutoCloseable {
   }
 
   /**
-   * Makes a history that differs from a moment on. It goes on with a run that has not come further,
-   * if there is one; else all before is repeated.
+   * Forks a branch at the given time. Reuses a run that has not passed that time, or else replays
+   * from the start.
    */
   private void forkAt(long atNanos, String words, PlayedScenario file) {
     Scenario scenario = read(file, current.scenario().active());
@@ -401,7 +401,7 @@ public final class Session implements AutoCloseable {
     boolean isAhead = current.nowNanos() <= atNanos && current.canGoOnAs(scenario);
     LiveRun going = isAhead ? current.handOver() : resting.take(scenario, atNanos);
     begin(next, going == null ? LiveRun.begin(scenario) : going);
-    // Who acts in the past wants to see from there what comes of it.
+    // After an action in the past, show its effects from that time on.
     show(next, atNanos);
   }
 
@@ -418,7 +418,7 @@ public final class Session implements AutoCloseable {
     }
   }
 
-  /** A run for a history that has lost its own. */
+  /** Returns a run for a branch that no longer has one. */
   private LiveRun runOf(Branch branch) {
     LiveRun going = resting.take(branch.scenario(), branch.nowNanos());
     return going == null ? LiveRun.begin(branch.scenario()) : going;
@@ -433,8 +433,8 @@ public final class Session implements AutoCloseable {
   }
 
   /**
-   * Makes a branch the current one. The history of the file goes on beside it, as people compare
-   * what they do with the outage that they found; all others rest.
+   * Makes a branch current. The original branch runs alongside, so users can compare their actions
+   * with the original outage; all other runs are closed.
    */
   private synchronized void show(Branch next, long toNanos) {
     Branch first = branches.get(0);
@@ -480,7 +480,7 @@ public final class Session implements AutoCloseable {
         }
       } catch (InterruptedException closed) {
         break;
-      } catch (RuntimeException | Error failed) { // of a full memory, too
+      } catch (RuntimeException | Error failed) { // including OutOfMemoryError
         stop(next == null ? current : next, failed);
       }
     }
@@ -497,8 +497,8 @@ public final class Session implements AutoCloseable {
   }
 
   /**
-   * Chooses the next branch; null to rest. The current one leads and the other follows, in turn
-   * where both could go on: the other may have a long way to come.
+   * Chooses the branch to advance; null when idle. The current branch leads and the compared one
+   * follows. They alternate when both can advance, as the compared one may be far behind.
    */
   private @Nullable Branch next() {
     if (isReplaying()) {

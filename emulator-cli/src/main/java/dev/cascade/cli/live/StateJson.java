@@ -26,9 +26,9 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * The state of a session as one page gets it: all at first, then what is new since. Each page has
- * one of these, which remembers how much it has sent: a slow page gets fewer and longer messages,
- * and nothing queues up for it.
+ * Serializes a session for one page: the full state first, then deltas. Each page has its own
+ * instance that tracks what was sent, so a slow page gets fewer, longer messages and nothing queues
+ * up.
  */
 final class StateJson {
   /** Rows in one message, so that a long run arrives in pieces. */
@@ -47,7 +47,7 @@ final class StateJson {
   private boolean isHidden;
   private long changes;
 
-  /** How much of a branch a page has. */
+  /** Amount of a branch's data already sent to the page. */
   private static final class Sent {
     private int columns;
     private int rows;
@@ -55,9 +55,9 @@ final class StateJson {
   }
 
   /**
-   * Nothing is sent yet.
+   * Creates the state for a newly connected page.
    *
-   * @param words what a step does, in words
+   * @param words describes a step
    */
   StateJson(Session session, ModelCatalog catalog, Function<MethodStep, String> words) {
     this.session = session;
@@ -65,11 +65,11 @@ final class StateJson {
     this.words = words;
   }
 
-  /** What is new; the session's lock is held. */
+  /** Returns the next delta. The caller must hold the session's lock. */
   ObjectNode next() {
     ObjectNode json = RunJson.MAPPER.createObjectNode();
     if (isHidden && !session.isHidden()) {
-      version = -1; // the page begins anew, and is told everything
+      version = -1; // resend the full state
       sent.clear();
     }
     isHidden = session.isHidden();
@@ -117,12 +117,12 @@ final class StateJson {
     }
   }
 
-  /** The session's changes that the last message had. */
+  /** Returns the session's change count as of the last message. */
   long changes() {
     return changes;
   }
 
-  /** Whether a page lacks rows that are there already. */
+  /** Whether recorded rows have yet to be sent. */
   boolean isBehind() {
     return session.branches().stream()
         .filter(branch -> branch == session.current() || branch == session.compared())
@@ -189,7 +189,7 @@ final class StateJson {
     }
   }
 
-  /** Whom an entry asks of itself: the targets of loads. */
+  /** Returns the entries that this entry calls on its own, such as a load's targets. */
   private static <C> List<String> asked(TopologyEntry<C> entry, Scenario scenario) {
     return entry.model().demands(entry.config(), entry.replicas(), scenario.surroundings()).stream()
         .map(Demand::target)
@@ -258,7 +258,9 @@ final class StateJson {
     end(branch, json);
   }
 
-  /** Whether people on call see this: alerts, what systems log, and what they did themselves. */
+  /**
+   * Whether an entry is visible during a drill: alerts, logged events and the player's own actions.
+   */
   private boolean isOpen(JournalEntry note) {
     return switch (note.kind()) {
       case PROPERTY, EVENT, END -> true;

@@ -6,7 +6,7 @@ import java.math.MathContext;
 import java.time.Duration;
 import java.util.Locale;
 
-/** Numbers for readers of a page. */
+/** Formats numbers for report pages. */
 public final class Amounts {
   private static final MathContext DIGITS = new MathContext(4);
   private static final MathContext TIME_DIGITS = new MathContext(3);
@@ -27,7 +27,7 @@ public final class Amounts {
     return value.round(DIGITS).stripTrailingZeros().toPlainString();
   }
 
-  /** A time of the run: from a minute on to the second, before that three digits. */
+  /** Formats a run time: whole seconds from one minute up, three digits below. */
   static String time(BigDecimal seconds) {
     long whole = Math.round(seconds.doubleValue());
     return Math.abs(whole) >= SECONDS_PER_MINUTE
@@ -40,7 +40,7 @@ public final class Amounts {
     return DurationText.instant(duration(seconds));
   }
 
-  /** A number where there is little room: two digits, or all before the point. */
+  /** Formats a number compactly: two significant digits, or all integer digits. */
   static String brief(double value, String unit) {
     if (unit.equals(MetricUnits.RATIO)) {
       return twoDigits(100 * value) + " %";
@@ -58,7 +58,7 @@ public final class Amounts {
         : new BigDecimal(value).round(new MathContext(2)).stripTrailingZeros().toPlainString();
   }
 
-  /** How long something took. */
+  /** Formats a duration. */
   static String span(BigDecimal seconds) {
     return DurationText.brief(duration(seconds));
   }

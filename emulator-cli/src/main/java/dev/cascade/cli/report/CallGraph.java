@@ -27,9 +27,8 @@ import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.LoaderOptions;
 
 /**
- * The entries of a scenario and who calls whom, read from the scenario's file: whatever the models
- * are, an entry that calls another has the other's name in its settings. The deployments of a
- * Kubernetes cluster are boxes of their own.
+ * The call graph of a scenario's entries, read from its file. In any model, an entry that calls
+ * another names it in its settings. Kubernetes deployments get their own boxes.
  */
 final class CallGraph {
   /** Settings that name entries without calling them. */
@@ -49,10 +48,10 @@ final class CallGraph {
   private final Set<Arrow> arrows = new TreeSet<>();
 
   /**
-   * What has a place of its own in the picture.
+   * A node of the diagram.
    *
-   * @param name of the entry, load or deployment
-   * @param model of the entry; {@code load}, or {@code pods} for a deployment
+   * @param name name of the entry, load or deployment
+   * @param model the entry's model, {@code load}, or {@code pods} for a deployment
    * @param cluster the entry that runs a deployment; empty for all others
    */
   record Box(String name, String model, String cluster) {
@@ -103,7 +102,7 @@ final class CallGraph {
       YAMLMapper mapper = new YAMLMapper(YAMLFactory.builder().loaderOptions(options).build());
       return new CallGraph(mapper.readTree(scenario.toFile()).path("spec"));
     } catch (IOException unreadable) {
-      return new CallGraph(MissingNode.getInstance()); // the page has all else
+      return new CallGraph(MissingNode.getInstance()); // the rest of the page still works
     }
   }
 
@@ -178,25 +177,25 @@ final class CallGraph {
     return isHidden ? null : box;
   }
 
-  /** Whom a caller means by the target of a call; null if it is no box. */
+  /** Resolves a call's target to a box name; null if no box matches. */
   @Nullable String called(String caller, String target) {
     Box from = boxes.get(caller);
     Box to = find(target, from == null ? "" : from.cluster());
     return to == null ? null : to.name();
   }
 
-  /** In the order of the file, loads first. */
+  /** Returns the boxes in file order, loads first. */
   List<Box> boxes() {
     return List.copyOf(boxes.values());
   }
 
-  /** Without repeats, in the order of names. */
+  /** Returns the distinct arrows, sorted by name. */
   List<Arrow> arrows() {
     return List.copyOf(arrows);
   }
 
   /**
-   * The entry that a host is of, by its name; of several hosts the first; null if there is none.
+   * Returns the entry that owns the named host, or the first host of a list; null if there is none.
    */
   @Nullable String ownerOf(String hosts) {
     String owner = hosts.replaceFirst(",.*", "");
@@ -210,7 +209,7 @@ final class CallGraph {
     return owner;
   }
 
-  /** What a step of the method does, in the words of its file: {@code cpu 80%}. */
+  /** Describes a method step with the values from its file: {@code cpu 80%}. */
   String deed(History.Step step) {
     return step(step)
         .map(
@@ -229,7 +228,7 @@ final class CallGraph {
             .contains(key);
   }
 
-  /** The box that a step is done to; null if it has none of its own. */
+  /** Returns the box that a step targets, or null. */
   @Nullable String targetOf(History.Step step) {
     String deployment = step(step).map(one -> one.path("deployment").asText("")).orElse("");
     return boxes.containsKey(deployment) ? deployment : ownerOf(step.target());

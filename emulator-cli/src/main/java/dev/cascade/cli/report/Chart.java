@@ -5,11 +5,11 @@ import java.util.List;
 /**
  * A chart of a page.
  *
- * @param title what it shows
+ * @param title the heading
  * @param note one sentence about it; empty if there is nothing to say
  * @param unit {@code s}, {@code B}, {@code /s} …; empty for plain numbers
- * @param lines what is drawn
- * @param judged the property that judges what is drawn; empty if none does
+ * @param lines the plotted lines
+ * @param judged the property that checks the plotted value; empty if none does
  */
 record Chart(String title, String note, String unit, List<Line> lines, String judged) {
   Chart {
@@ -23,11 +23,11 @@ record Chart(String title, String note, String unit, List<Line> lines, String ju
   /**
    * A line of a chart.
    *
-   * @param label as the legend has it
-   * @param track the place of its numbers on the page
+   * @param label the legend text
+   * @param track index of its data on the page
    * @param column which of the track's columns
    * @param band whether the track's extremes are shaded
-   * @param look what it has in common with lines of other charts
+   * @param look style shared with lines of other charts
    */
   record Line(String label, int track, String column, boolean band, Look look) {
     Line(String label, int track, String column, boolean band) {
@@ -46,10 +46,10 @@ record Chart(String title, String note, String unit, List<Line> lines, String ju
   }
 
   /**
-   * How a line looks, beside its column.
+   * Style of a line, apart from its column.
    *
    * @param bound whether it is a limit
-   * @param variant the place of its variant, the base's being 0; -1 if it is of none
+   * @param variant index of its variant: 0 for the base, -1 for none
    */
   record Look(boolean bound, int variant) {
     static final Look ANY = new Look(false, -1);
@@ -58,10 +58,10 @@ record Chart(String title, String note, String unit, List<Line> lines, String ju
   /**
    * Charts that belong together.
    *
-   * @param name of what they are about
-   * @param open whether they are shown at once
+   * @param name the charts' subject
+   * @param open whether the group starts expanded
    * @param charts in their order
-   * @param note about all of them; empty if there is nothing to say
+   * @param note a remark on the group; may be empty
    */
   record Group(String name, boolean open, List<Chart> charts, String note) {
     Group(String name, boolean open, List<Chart> charts) {
@@ -72,7 +72,7 @@ record Chart(String title, String note, String unit, List<Line> lines, String ju
   /**
    * A part of a page.
    *
-   * @param title of the part
+   * @param title the heading
    * @param groups in their order
    */
   record Section(String title, List<Group> groups) {}

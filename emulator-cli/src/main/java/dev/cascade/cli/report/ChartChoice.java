@@ -25,18 +25,18 @@ import java.util.stream.Stream;
  * each service, load, balancer … that a label names, with rates first, then durations, then gauges.
  */
 final class ChartChoice {
-  /** More lines than this nobody tells apart; they are put together. */
+  /** Maximum lines per chart; more are merged to stay readable. */
   private static final int LINES_MAX = 6;
 
   private static final int GAUGES_MAX = 4;
 
-  /** Groups of a section that are shown at once, if no property names any. */
+  /** Groups expanded per section if no property names any. */
   private static final int OPEN_MAX = 2;
 
-  /** Labels that say what a series is about, in the order of sections, with their titles. */
+  /** Labels that identify a series' subject, with their section titles, in section order. */
   private static final Map<String, String> SUBJECTS = subjects();
 
-  /** Labels that say what came of something, before all others that a chart may be split by. */
+  /** Outcome labels, preferred when splitting a chart into lines. */
   private static final List<String> OUTCOMES =
       List.of("outcome", "status", "result", "reason", "state", "path", "endpoint", "type");
 
@@ -76,7 +76,7 @@ final class ChartChoice {
   }
 
   /**
-   * The series of one metric that are about the same.
+   * The series of one metric that share a subject.
    *
    * @param subject the label that says what they are about; empty if there is none
    * @param name its value, or the beginning of the metric's name
@@ -89,7 +89,7 @@ final class ChartChoice {
     }
   }
 
-  /** A chart and where it stands. */
+  /** A chart with its section and group. */
   record Placed(String subject, String name, Chart chart) {}
 
   /** All series: for each of their subjects rates, then durations, then gauges. */
@@ -105,7 +105,7 @@ final class ChartChoice {
     return parts;
   }
 
-  /** A chart for each part, in the order of their subjects; what never changes shows nothing. */
+  /** Returns a chart for each non-constant part, ordered by subject. */
   List<Placed> placed() {
     List<String> order = new ArrayList<>(SUBJECTS.keySet());
     order.add("");
@@ -116,7 +116,7 @@ final class ChartChoice {
         .toList();
   }
 
-  /** How many charts there would be of what never changes. */
+  /** Returns the number of charts omitted because their values are constant. */
   int constant() {
     return (int) parts().stream().filter(ChartChoice::isConstant).count();
   }
@@ -135,7 +135,10 @@ final class ChartChoice {
         .allMatch(tick -> gauge.minAt(tick) == first && gauge.maxAt(tick) == first);
   }
 
-  /** Charts in sections by their subjects, in groups by name; what is judged is open. */
+  /**
+   * Arranges charts in sections by subject and groups by name; groups that properties check are
+   * expanded.
+   */
   static List<Section> arranged(List<Placed> charts, Predicate<String> isJudged) {
     Map<String, Map<String, List<Chart>>> bySubject = new LinkedHashMap<>();
     SUBJECTS.keySet().forEach(label -> bySubject.put(label, new TreeMap<>()));
@@ -170,7 +173,7 @@ final class ChartChoice {
     return groups;
   }
 
-  /** Rates, what failed, durations, gauges. */
+  /** Orders metrics: request rates, failures, durations, gauges, other counters. */
   private List<List<Series>> inOrder() {
     return families.values().stream()
         .sorted(Comparator.comparingInt(family -> rank(family.get(0))))
@@ -214,7 +217,7 @@ final class ChartChoice {
         lines(part.series(), part.subject()));
   }
 
-  /** What is known of a metric; empty if nothing is. */
+  /** Returns a metric's help text; empty if it has none. */
   String help(String metric) {
     return help.getOrDefault(metric, "");
   }

@@ -7,7 +7,10 @@ import dev.cascade.cli.report.Chart.Line;
 import dev.cascade.cli.report.Chart.Section;
 import java.util.List;
 
-/** Writes charts: places for the page's script to draw in, and tables for readers without one. */
+/**
+ * Writes charts: placeholders for the page's script, and fallback tables for browsers without
+ * JavaScript.
+ */
 final class Charts {
   private final Html html;
   private final Tracks tracks;
@@ -16,7 +19,7 @@ final class Charts {
   /**
    * Writes into a page.
    *
-   * @param charts what the script reads
+   * @param charts receives the chart definitions that the script reads
    */
   Charts(Html html, Tracks tracks, ArrayNode charts) {
     this.html = html;
@@ -24,13 +27,13 @@ final class Charts {
     this.charts = charts;
   }
 
-  /** A section of groups that fold. */
+  /** Writes a section of collapsible groups. */
   void section(Section section) {
     html.element("h3", section.title());
     section.groups().forEach(this::group);
   }
 
-  /** Charts that fold. */
+  /** Writes a collapsible group of charts. */
   void group(Group group) {
     html.open("details", group.open() ? new String[] {"class", "group", "open", ""} : CLOSED);
     html.open("summary").element("span", group.name());
@@ -107,7 +110,7 @@ final class Charts {
     html.close("tbody").close("table");
   }
 
-  /** What a column comes to; NaN where there is nothing in it. */
+  /** Summary statistics of a column; NaN if it has no data. */
   private record Extremes(double min, double mean, double max) {
     static Extremes of(double[] column) {
       double min = Double.NaN;

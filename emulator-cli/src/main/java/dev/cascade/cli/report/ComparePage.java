@@ -20,8 +20,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code compare.html}: the base and its mitigations side by side. Tables say what became of each
- * over all seeds, charts show one seed of all of them on one axis of time.
+ * {@code compare.html}: the base and its mitigations side by side. Tables show each variant's
+ * results over all seeds; charts show one seed of all variants on a shared time axis.
  */
 public final class ComparePage {
   /** The file's name. */
@@ -29,14 +29,15 @@ public final class ComparePage {
 
   private static final int POINTS_MAX = 400;
 
-  /** Characters of numbers: they are most of the page. */
+  /** Limit on chart data, in characters; this data is most of the page. */
   private static final long NUMBERS_MAX = 4_000_000;
 
   /**
    * A variant over all seeds, as one row of a table.
    *
    * @param variant its name
-   * @param match whether it was as expected: a word of {@code results.json}; empty if nothing was
+   * @param match whether the expectation was met, as written in {@code results.json}; empty without
+   *     an expectation
    * @param cells in the order of the headings
    */
   public record Row(String variant, String match, List<String> cells) {
@@ -48,9 +49,9 @@ public final class ComparePage {
   /**
    * Variants side by side.
    *
-   * @param name of the property or measurement
-   * @param note what is measured; empty if the name says it
-   * @param headings of the cells
+   * @param name name of the property or measurement
+   * @param note describes the measured quantity; empty if the name suffices
+   * @param headings the column headings
    * @param rows one for each variant
    */
   public record Block(String name, String note, List<String> headings, List<Row> rows) {
@@ -70,14 +71,14 @@ public final class ComparePage {
   public record Shown(String variant, RunFolder folder, SeriesFile.Content series) {}
 
   /**
-   * What the page is about.
+   * Content of the page.
    *
-   * @param verdict over all
-   * @param title of the page; that of the first run if null
+   * @param verdict the overall verdict
+   * @param title the page title; null to use the first run's
    * @param answer which mitigation helps most, in a sentence
-   * @param command that compares them again
-   * @param seeds in words
-   * @param shownSeed the one of the charts
+   * @param command command that repeats the comparison
+   * @param seeds description of the seeds
+   * @param shownSeed the seed shown in the charts
    * @param ranking all variants, the best first
    * @param properties one block each
    * @param measurements one block each
@@ -321,7 +322,7 @@ public final class ComparePage {
     return Line.variant(one.variant(), shown.indexOf(one), track);
   }
 
-  /** Where a chart stands, over all variants. */
+  /** Identifies a chart across variants. */
   private record Place(String subject, String name, String metric) {}
 
   private List<ChartChoice.Placed> placed(Tracks tracks) {

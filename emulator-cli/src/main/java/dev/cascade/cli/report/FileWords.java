@@ -3,7 +3,7 @@ package dev.cascade.cli.report;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** What the files of a run's folder hold, in a few words. */
+/** Short descriptions of the files in a run folder. */
 final class FileWords {
   private static final Map<String, String> WORDS = words();
 
@@ -27,7 +27,7 @@ final class FileWords {
     return words;
   }
 
-  /** Of a file; empty if it is not one of ours. */
+  /** Returns a file's description; empty for unknown files. */
   static String of(String file) {
     return WORDS.getOrDefault(file, "");
   }

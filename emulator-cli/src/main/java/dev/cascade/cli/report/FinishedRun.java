@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * What a run's folder says of it, as the parts of its page need it.
+ * The data of a run folder that the report page needs.
  *
  * @param about {@code run.json}
  * @param results {@code results.json}
@@ -40,7 +40,7 @@ record FinishedRun(
     return results.path("virtualSeconds").asDouble();
   }
 
-  /** How long nothing was judged, in seconds. */
+  /** Returns the warm-up duration in seconds. */
   double warmup() {
     return about.path("warmupNanos").asLong() / 1e9;
   }
@@ -79,7 +79,7 @@ record FinishedRun(
     return names.isEmpty() ? "none" : String.join(", ", names);
   }
 
-  /** Whether a step of the method may have set off what went wrong. */
+  /** Whether a method step may have triggered the incident. */
   boolean isTrigger(History.Step step) {
     JsonNode trigger = results.path("answer").path("trigger").path("step");
     return trigger.isTextual()

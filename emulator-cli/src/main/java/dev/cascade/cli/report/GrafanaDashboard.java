@@ -13,7 +13,7 @@ import java.util.List;
  */
 public final class GrafanaDashboard {
   private static final int COLUMNS = 2;
-  private static final int WIDTH = 24 / COLUMNS; // of the grid's 24 units
+  private static final int WIDTH = 24 / COLUMNS; // Grafana's grid is 24 units wide
   private static final int HEIGHT = 8;
   private static final int SCHEMA_VERSION = 39; // Grafana 10.4 and later read it
 
@@ -22,9 +22,9 @@ public final class GrafanaDashboard {
   /**
    * The dashboard of a run.
    *
-   * @param title of the run
-   * @param metrics that it kept
-   * @param seconds that it lasted
+   * @param title the run's title
+   * @param metrics the recorded metrics
+   * @param seconds the run's duration
    */
   public static ObjectNode of(String title, List<MetricInfo> metrics, double seconds) {
     ObjectNode json = RunJson.MAPPER.createObjectNode();

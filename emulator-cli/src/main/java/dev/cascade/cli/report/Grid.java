@@ -3,9 +3,8 @@ package dev.cascade.cli.report;
 import dev.cascade.metrics.SeriesStore;
 
 /**
- * The points in time that a page's lines have: the ticks of the run, or stretches of as many ticks
- * each where there are too many to be seen. Each column of a line keeps the extremes within a
- * stretch, so that no spike is lost.
+ * The time points of a page's charts: the run's ticks, or equal buckets of ticks if there are too
+ * many to show. Lines keep each bucket's extremes, so no spike is lost.
  */
 final class Grid {
   private static final double NANOS_PER_SECOND = 1e9;
@@ -16,22 +15,22 @@ final class Grid {
   /**
    * A grid over all ticks of a run.
    *
-   * @param pointsMax as many points at most
+   * @param pointsMax maximum number of points
    */
   static Grid of(SeriesStore store, int pointsMax) {
     return new Grid(store, ticksEach(store.ticks(), pointsMax));
   }
 
   /**
-   * A grid of points of so many ticks each: for runs that are to have the same points, though one
-   * of them ended early.
+   * Creates a grid with a fixed number of ticks per point, so runs share their points even if one
+   * ended early.
    */
   Grid(SeriesStore store, int ticksEach) {
     this.store = store;
     this.ticksEach = ticksEach;
   }
 
-  /** How many ticks a point must have for so many points at most. */
+  /** Returns the ticks per point needed to stay within {@code pointsMax} points. */
   static int ticksEach(int ticks, int pointsMax) {
     return Math.max(1, (ticks + pointsMax - 1) / pointsMax);
   }

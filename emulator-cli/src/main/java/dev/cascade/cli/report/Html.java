@@ -1,8 +1,8 @@
 package dev.cascade.cli.report;
 
 /**
- * Writes HTML. Text and attributes are escaped here and nowhere else, so that no name of a
- * stranger's scenario becomes a tag; tags and the keys of attributes are ours.
+ * Writes HTML. Text and attribute values are escaped here and nowhere else, so an untrusted
+ * scenario cannot inject markup. Tag and attribute names are trusted.
  */
 final class Html {
   private static final char REPLACEMENT = '\uFFFD';
@@ -42,15 +42,15 @@ final class Html {
     return this;
   }
 
-  /** What is HTML already: our own scripts and styles, or what another of these wrote. */
+  /** Appends unescaped HTML: our own scripts and styles, or another instance's output. */
   Html trusted(String html) {
     out.append(html);
     return this;
   }
 
   /**
-   * Text that HTML shows as it is. What would turn the direction of the text around it, or has no
-   * look at all, is shown as a replacement.
+   * Escapes text for HTML. Bidirectional overrides and invisible control characters become the
+   * replacement character.
    */
   static String escaped(String text) {
     StringBuilder escaped = new StringBuilder(text.length() + 16);
@@ -86,7 +86,7 @@ final class Html {
     open("section", "id", id).element("h2", title);
   }
 
-  /** The head of a table; numbers, whose headings begin with an equals sign, stand right. */
+  /** Writes a table head; a leading equals sign marks a right-aligned numeric column. */
   void head(String... headings) {
     open("thead").open("tr");
     for (String heading : headings) {

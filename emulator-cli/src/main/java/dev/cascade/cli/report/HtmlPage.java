@@ -10,9 +10,9 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 
 /**
- * A page that opens without a network: styles, scripts and numbers are in it, and its policy lets
- * nothing else in. Scripts and styles are named by their hashes, so that not even a gap in the
- * escaping could run somebody else's.
+ * A self-contained page: styles, scripts and data are inline, and its Content Security Policy
+ * blocks everything else. Scripts and styles are allowed by hash, so even an escaping bug cannot
+ * run injected code.
  */
 final class HtmlPage {
   private static final String STYLE =

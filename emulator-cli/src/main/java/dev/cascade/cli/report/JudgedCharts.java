@@ -21,8 +21,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One chart for each property: the number that it judges and its bound, where it compares one with
- * a constant; else the series that it names.
+ * Builds one chart per property: the checked value and its bound if the property compares a value
+ * with a constant, otherwise the series that it names.
  */
 final class JudgedCharts {
   private static final Pattern QUOTED = Pattern.compile("'([^']*)'|\"([^\"]*)\"");
@@ -79,7 +79,7 @@ final class JudgedCharts {
     return words.toString();
   }
 
-  /** What an expression names in quotes. */
+  /** Returns the quoted strings of an expression. */
   static List<String> quoted(String expression) {
     return QUOTED
         .matcher(expression)

@@ -8,16 +8,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How bad each moment of a run was: for users, or else by its properties.
+ * Severity of each moment of a run, measured by failed requests or else by violated properties.
  *
  * @param line ratios, 0 to 1
  * @param worst the moment that the picture shows first
  */
 record MapDamage(Line line, int worst) {
-  /** A ratio of failed requests from which on they are what a run is about. */
+  /** Failure ratio from which failed requests are shown instead of violations. */
   private static final double FELT = 0.02;
 
-  /** Failed requests come first, then violated properties; busy threads choose among equals. */
+  /** Failed requests weigh most, then violated properties; busy threads break ties. */
   private static final double VIOLATED_WEIGHT = 0.2;
 
   private static final double BUSY_WEIGHT = 0.1;
@@ -25,7 +25,7 @@ record MapDamage(Line line, int worst) {
   /**
    * The damage of a run.
    *
-   * @param users requests of those whom nobody calls
+   * @param users traffic from boxes that have no callers
    * @param full how busy each box was; null for those without threads
    */
   static MapDamage of(
@@ -46,7 +46,7 @@ record MapDamage(Line line, int worst) {
         : of("violated part of the properties", violated, worst);
   }
 
-  /** What the moment that is shown first is called, after its time. */
+  /** Returns the caption that follows the time of the initial moment. */
   String called() {
     boolean isBad = Arrays.stream(line.columns().get(0)).anyMatch(ratio -> ratio > 0);
     return isBad ? ", the worst moment" : ", the busiest moment";
@@ -78,7 +78,10 @@ record MapDamage(Line line, int worst) {
     return felt;
   }
 
-  /** The share of properties that were violated; the shortest violation is in one moment. */
+  /**
+   * Returns the share of violated properties at each moment; even the shortest violation covers one
+   * moment.
+   */
   private static double[] violated(double[] times, JsonNode properties) {
     double[] violated = new double[times.length];
     for (JsonNode property : properties) {

@@ -5,7 +5,7 @@ import dev.cascade.cli.report.MapLayout.Spot;
 import java.util.List;
 import java.util.Locale;
 
-/** Draws the boxes and arrows of the picture, at one place each, as they are at one moment. */
+/** Draws the system map's boxes and arrows for one layout and one moment. */
 final class MapDrawing {
   private static final double LINE = 15;
   private static final double NAME = 17;
@@ -13,7 +13,7 @@ final class MapDrawing {
   private static final double INSET = 9;
   private static final double HEAD = 7;
 
-  /** Pixels of a letter, as broad as a font may have them. */
+  /** Upper estimate of a character's width, in pixels. */
   private static final double LETTER = 7.2;
 
   private final Html html;
@@ -22,13 +22,13 @@ final class MapDrawing {
   /**
    * A box as it is drawn.
    *
-   * @param name of it
-   * @param title what is said when one points at it
+   * @param name the box's name
+   * @param title the tooltip
    * @param style {@code user} or empty
-   * @param lines what it says
+   * @param lines the lines of text
    * @param full the share of its threads that are busy; NaN if it has none
-   * @param mark what was done to it; empty for nothing
-   * @param markStyle of that
+   * @param mark label of the step applied to it; empty if none
+   * @param markStyle CSS class of that label
    */
   record Box(
       String name,
@@ -42,10 +42,10 @@ final class MapDrawing {
   /**
    * An arrow as it is drawn.
    *
-   * @param from a box
-   * @param to a box
-   * @param rate what it says of requests; empty if it says nothing
-   * @param failed what it says of those that failed
+   * @param from index of the calling box
+   * @param to index of the called box
+   * @param rate request rate label; may be empty
+   * @param failed failure label
    * @param style {@code failing}, {@code idle} or empty
    */
   record Arrow(int from, int to, String rate, String failed, String style) {}
@@ -55,7 +55,7 @@ final class MapDrawing {
     this.places = places;
   }
 
-  /** How high a box with so many lines is, and perhaps a bar below them. */
+  /** Returns the height of a box with the given number of lines and an optional bar. */
   static double height(int lines, boolean hasBar) {
     return NAME + lines * LINE + (hasBar ? BAR + 12 : 8);
   }
@@ -105,7 +105,7 @@ final class MapDrawing {
     html.close("g");
   }
 
-  /** Whether a line tells of failures. */
+  /** Whether a line reports failures. */
   private static boolean isHurt(String line) {
     return line.contains("fail") && !line.matches("(.* )?0( .*)?");
   }

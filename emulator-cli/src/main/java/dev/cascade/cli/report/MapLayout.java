@@ -6,17 +6,17 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Places for boxes that call each other: callers come before those they call, from left to right,
- * or from top to bottom on a narrow screen. The same boxes always get the same places.
+ * Deterministic layered layout of a call graph: callers come before callees, from left to right, or
+ * from top to bottom on a narrow screen.
  */
 final class MapLayout {
   private static final int SWEEPS = 6;
 
-  /** Pixels of a page that nobody has zoomed. */
+  /** Page width in pixels at default zoom. */
   private static final double WIDE = 1120;
 
   private static final double NARROW = 356;
-  private static final double BOX_SHARE = 1.55; // of a box and the gap after it, in boxes
+  private static final double BOX_SHARE = 1.55; // box plus following gap, in box widths
   private static final double BOX_MIN = 142;
   private static final double BOX_MAX = 176;
   private static final double ACROSS_GAP_MIN = 76;
@@ -29,37 +29,37 @@ final class MapLayout {
   private final int[] layers;
 
   /**
-   * Where boxes are.
+   * A computed layout.
    *
-   * @param width of the whole
-   * @param height of the whole
-   * @param boxWidth of each box
-   * @param spots of the boxes
-   * @param isAcross whether callers stand left of those they call, rather than above
+   * @param width total width
+   * @param height total height
+   * @param boxWidth width of each box
+   * @param spots positions of the boxes
+   * @param isAcross whether callers are left of their callees rather than above
    */
   record Places(double width, double height, double boxWidth, List<Spot> spots, boolean isAcross) {}
 
   /**
-   * A box's place.
+   * A box's position.
    *
-   * @param x of its left edge
-   * @param y of its upper edge
-   * @param height of it
+   * @param x left edge
+   * @param y top edge
+   * @param height the box's height
    */
   record Spot(double x, double y, double height) {}
 
   /**
-   * Boxes in layers.
+   * Assigns boxes to layers.
    *
-   * @param count of boxes
-   * @param calls pairs of a caller and whom it calls, by their places
+   * @param count number of boxes
+   * @param calls index pairs of caller and callee
    */
   MapLayout(int count, int[][] calls) {
     this.calls = calls;
     this.layers = layers(count);
   }
 
-  /** The longest way by which a box is reached; calls that close a circle do not count. */
+  /** Assigns layers by the longest path to each box, ignoring calls that close a cycle. */
   private int[] layers(int count) {
     int[][] forward = withoutCircles(count);
     int[] layers = new int[count];
@@ -68,7 +68,7 @@ final class MapLayout {
         layers[call[1]] = Math.max(layers[call[1]], layers[call[0]] + 1);
       }
     }
-    // Whom nobody calls stands beside those it calls, rather than at the beginning.
+    // A box without callers goes next to its callees rather than in the first layer.
     int last = Arrays.stream(layers).max().orElse(0);
     for (int box = 0; box < count; box++) {
       int self = box;
@@ -107,7 +107,7 @@ final class MapLayout {
     state[box] = 2;
   }
 
-  /** The boxes of each layer, near those that they have to do with. */
+  /** Orders each layer so that connected boxes are close together. */
   private List<List<Integer>> ordered() {
     int depth = Arrays.stream(layers).max().orElse(0) + 1;
     List<List<Integer>> rows = new ArrayList<>();
@@ -133,7 +133,7 @@ final class MapLayout {
     return rows;
   }
 
-  /** From 0 to 1 within a layer. */
+  /** Spreads a layer's boxes evenly from 0 to 1. */
   private static void spread(List<Integer> row, double[] place) {
     for (int i = 0; i < row.size(); i++) {
       place[row.get(i)] = (i + 0.5) / row.size();
@@ -148,7 +148,7 @@ final class MapLayout {
         .orElse(place[box]);
   }
 
-  /** Layers beside each other, of boxes with these heights. */
+  /** Lays out the layers from left to right. */
   Places across(double[] heights) {
     List<List<Integer>> rows = ordered();
     int depth = rows.size();
@@ -175,7 +175,7 @@ final class MapLayout {
     return row.stream().mapToDouble(place -> heights[place]).sum();
   }
 
-  /** Layers below each other, a few boxes in a row. */
+  /** Lays out the layers from top to bottom, a few boxes per row. */
   Places down(double[] heights) {
     double box = (NARROW - (NARROW_COLUMNS - 1) * ROW_GAP) / NARROW_COLUMNS;
     Spot[] spots = new Spot[layers.length];

@@ -8,16 +8,16 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the method did to a box of the picture.
+ * A method step shown on a box of the system map.
  *
  * @param words number, action and settings
  * @param style {@code fault}, {@code operator} or {@code action}
  * @param from when it began, in seconds
  * @param to when it ended; when it began if that took no time
- * @param isTrigger whether it may have set off what went wrong
+ * @param isTrigger whether it may have triggered the incident
  */
 record MapMark(String words, String style, double from, double to, boolean isTrigger) {
-  /** As many letters as are about as wide as a box. */
+  /** Approximate width of a box, in characters. */
   private static final int WORDS_MAX = 26;
 
   /** The steps after the warm-up, by the boxes that they were done to. */
@@ -48,7 +48,9 @@ record MapMark(String words, String style, double from, double to, boolean isTri
         : "%d %s".formatted(step.number(), deed);
   }
 
-  /** Of what was done so far, what lasts still, else what may have set it off, else the latest. */
+  /**
+   * Picks among the marks started so far: an active one, else a possible trigger, else the latest.
+   */
   static @Nullable MapMark at(List<MapMark> marks, double time) {
     MapMark shown = null;
     for (MapMark mark : marks) {

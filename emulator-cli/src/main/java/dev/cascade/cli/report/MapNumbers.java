@@ -26,7 +26,7 @@ final class MapNumbers {
 
   private static final double MOST = 0.5;
 
-  /** Labels that name somebody else than the one who counts. */
+  /** Labels that name something other than the series' owner. */
   private static final Set<String> OTHERS =
       new TreeSet<>(
           List.of("target", "upstream", "of", "about", "client", "call", "path", "place", "host"));
@@ -36,11 +36,11 @@ final class MapNumbers {
   private final Map<String, Map<String, List<Series>>> byBox = new TreeMap<>();
 
   /**
-   * Words with numbers in them.
+   * A text template with values over time.
    *
-   * @param words with {@code #} for each number
-   * @param unit of all of them
-   * @param columns one for each
+   * @param words the template, with {@code #} for each number
+   * @param unit unit of all numbers
+   * @param columns one column per number
    */
   record Line(String words, String unit, List<double[]> columns) {
     /** The words at a moment; empty while there are no numbers. */
@@ -65,7 +65,7 @@ final class MapNumbers {
   /**
    * Requests on their way from one box to another.
    *
-   * @param rate a second
+   * @param rate requests per second
    * @param failed the ratio of them that failed; NaN without requests
    */
   record Traffic(Line rate, Line failed) {
@@ -106,7 +106,7 @@ final class MapNumbers {
     return byBox.getOrDefault(box, Map.of());
   }
 
-  /** Whether anything but 0 was measured of it. */
+  /** Whether the box has any series other than gauges that stay at 0. */
   boolean isSeen(String box) {
     return of(box).values().stream().flatMap(List::stream).anyMatch(MapNumbers::isAlive);
   }
@@ -138,9 +138,9 @@ final class MapNumbers {
   }
 
   /**
-   * What a box says of itself.
+   * Returns a box's lines of text.
    *
-   * @param most so many lines at most
+   * @param most maximum number of lines
    * @param isBrief whether threads and queue share a line
    */
   List<Line> lines(String box, int most, boolean isBrief) {
@@ -168,7 +168,10 @@ final class MapNumbers {
     return lines;
   }
 
-  /** What somebody says who calls, and whom nobody calls: how it fares after the warm-up. */
+  /**
+   * Returns the lines of a box without callers: request rate, failures if any follow the warm-up,
+   * and latency.
+   */
   List<Line> ofUser(String box, Traffic own, double warmup) {
     double[] times = grid.times();
     List<Line> lines = new ArrayList<>();
@@ -182,7 +185,7 @@ final class MapNumbers {
     if (!durations.isEmpty()) {
       double[] most = Objects.requireNonNull(new Sampler(grid).columns(durations).get("p95"));
       for (int at = 0; at < most.length; at++) {
-        // Errors may come fast: where most requests fail, their time says nothing good.
+        // Errors may return fast, so latency is misleading when most requests fail.
         most[at] = own.failed().value(at) > MOST ? Double.NaN : most[at];
       }
       lines.add(new Line("95 % within #", MetricUnits.SECONDS, List.of(most)));
@@ -214,7 +217,7 @@ final class MapNumbers {
     return share;
   }
 
-  /** What went over an arrow; null if nobody has counted it. */
+  /** Returns an arrow's traffic; null if no metric counts it. */
   @Nullable Traffic traffic(Arrow arrow, boolean isOnly) {
     String from = arrow.from();
     Predicate<SeriesKey> there =

@@ -3,18 +3,18 @@ package dev.cascade.cli.report;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.cascade.run.Verdict;
 
-/** Signs of verdicts: a shape, a colour, and a word for those who see neither. */
+/** Verdict marks: a symbol, a colour, and text for screen readers. */
 final class Marks {
   private static final String GOOD = "good";
   private static final String BAD = "bad";
   private static final String OPEN = "open";
 
-  /** What was expected, and is no good: neither green nor red. */
+  /** Style of an expected outage: neither green nor red. */
   static final String OUTAGE = "outage";
 
   private Marks() {}
 
-  /** Of a whole run, in words. */
+  /** Writes the badge for a run's verdict. */
   static void verdict(Html html, Verdict verdict) {
     badge(html, style(verdict), verdict.word());
   }
@@ -28,25 +28,25 @@ final class Marks {
     };
   }
 
-  /** The sign of a whole run, with words. */
+  /** Writes a badge with a symbol and text. */
   static void badge(Html html, String style, String words) {
     html.open("strong", "class", "badge " + style);
     html.element("span", sign(style), "aria-hidden", "true").text(" " + words);
     html.close("strong").text(" ");
   }
 
-  /** Whether a property is as expected. */
+  /** Writes the mark that shows whether a property met its expectation. */
   static void of(Html html, JsonNode property) {
     mark(html, style(property), property.path("conclusion").asText());
   }
 
-  /** Whether something holds. */
+  /** Writes the mark for a result: holds, violated or unknown. */
   static void ofResult(Html html, String result) {
     String style = result.equals("holds") ? GOOD : result.equals("violated") ? BAD : OPEN;
     mark(html, style, result);
   }
 
-  /** Of a class of marks, with words for those who do not see it. */
+  /** Writes a mark of the given CSS class, with text for screen readers. */
   static void mark(Html html, String style, String words) {
     html.open("span", "class", "mark " + style);
     html.element("span", sign(style), "aria-hidden", "true");

@@ -45,12 +45,12 @@ public final class MessagesSvg {
     this.seen = seen;
   }
 
-  /** A file of its own. */
+  /** Returns a standalone SVG document. */
   public static String file(SpaceTime seen) {
     return "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n" + new MessagesSvg(seen).draw(STYLE);
   }
 
-  /** A part of a page, which has the style. */
+  /** Returns inline SVG for a page that supplies the styles. */
   static String inline(SpaceTime seen) {
     return new MessagesSvg(seen).draw("");
   }
@@ -97,7 +97,7 @@ public final class MessagesSvg {
     return svg.toString();
   }
 
-  // ---- where things are
+  // ---- layout
 
   private void layOut() {
     TreeSet<Long> times = new TreeSet<>();
@@ -131,7 +131,7 @@ public final class MessagesSvg {
     return LEFT + COLUMN * Math.max(0, seen.processes().indexOf(process));
   }
 
-  // ---- what is drawn
+  // ---- drawing
 
   private void rect(int width) {
     svg.element("rect", "", "class", "ground", "width", text(width), "height", text(height));

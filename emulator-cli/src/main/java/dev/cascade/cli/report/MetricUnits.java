@@ -5,7 +5,7 @@ import dev.cascade.node.MetricInfo;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The units of metrics, which Prometheus's names end in. */
+/** Derives units from the suffixes of Prometheus-style metric names. */
 final class MetricUnits {
   private static final Pattern GAUGE = Pattern.compile("gauge\\(\\s*['\"](\\w+)");
 
@@ -18,7 +18,7 @@ final class MetricUnits {
 
   private MetricUnits() {}
 
-  /** The unit of what is drawn of a series. */
+  /** Returns the unit in which a series is plotted. */
   static String of(Series series) {
     String name = series.key().name();
     if (series.kind() == MetricInfo.Kind.HISTOGRAM) {
@@ -49,7 +49,7 @@ final class MetricUnits {
     return name.endsWith("_per_second") ? PER_SECOND : ofName(name);
   }
 
-  /** The unit of an expression's number, as far as its functions tell. */
+  /** Infers an expression's unit from its functions. */
   static String ofExpression(String expression) {
     if (expression.contains("quantile(") || expression.contains("mean(")) {
       return SECONDS;

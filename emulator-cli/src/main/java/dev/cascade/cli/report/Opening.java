@@ -5,7 +5,7 @@ import dev.cascade.run.Verdict;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The first screen: what happened in sentences, and the system in a picture. */
+/** The report's first screen: a summary and the system map. */
 final class Opening {
   private static final int REMEDIES_MAX = 5;
 
@@ -26,7 +26,7 @@ final class Opening {
     };
   }
 
-  /** Where no user was hurt, what was violated is no outage. */
+  /** A violation counts as an outage only if users were affected. */
   private static String reproduced(FinishedRun run) {
     JsonNode answer = run.results().path("answer");
     boolean isHarmless = answer.has("harm") && answer.path("harm").isNull();
@@ -56,7 +56,7 @@ final class Opening {
     }
   }
 
-  /** What could still be tried, where something went wrong and no remedy was tried yet. */
+  /** Suggests mitigations if something went wrong and none was tried yet. */
   private void remedies() {
     JsonNode answer = run.results().path("answer");
     List<String> untried = new ArrayList<>();
@@ -74,7 +74,7 @@ final class Opening {
                 more > 0 ? " and %d more".formatted(more) : ""));
   }
 
-  /** What stands between backticks is a name. */
+  /** Writes a sentence, rendering text between backticks as code. */
   private void sentence(String text) {
     String[] parts = text.split("`", -1);
     html.open("span");

@@ -3,13 +3,13 @@ package dev.cascade.cli.report;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.math.BigDecimal;
 
-/** What became of a property, in words, from {@code results.json}. */
+/** Formats property results from {@code results.json}. */
 final class Outcomes {
   private static final String NOTHING = "–";
 
   private Outcomes() {}
 
-  /** In one phrase. */
+  /** Returns the result and the time of the first violation in one phrase. */
   static String said(JsonNode property) {
     String first = first(property);
     return first.equals(NOTHING)
@@ -17,7 +17,7 @@ final class Outcomes {
         : "%s, first at %s".formatted(property.path("result").asText(), first);
   }
 
-  /** The result, and how long it took where that was asked. */
+  /** Returns the result, with the slowest response time if the property holds and has one. */
   static String result(JsonNode property) {
     String result = property.path("result").asText();
     JsonNode slowest = property.path("slowestResponse");
@@ -26,7 +26,7 @@ final class Outcomes {
         : result;
   }
 
-  /** A word, or how often. */
+  /** Returns the expected result or range of violation rates. */
   static String expected(JsonNode property) {
     JsonNode expected = property.path("expected");
     if (!expected.isObject()) {
@@ -43,7 +43,7 @@ final class Outcomes {
     return measured.isNumber() ? Amounts.of(measured.asDouble(), unit) : NOTHING;
   }
 
-  /** A threshold, what became of it and its number. */
+  /** Formats a threshold with its result and measured value. */
   static String threshold(JsonNode threshold) {
     JsonNode measured = threshold.path("measured");
     String unit =

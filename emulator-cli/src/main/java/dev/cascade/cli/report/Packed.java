@@ -4,9 +4,9 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 
 /**
- * Numbers as short text, which the page reads back: separated by spaces, {@code 3*5} for five times
- * three, {@code -} for none. Whole numbers are exact, others have four digits, which is more than a
- * line on a screen can show.
+ * Encodes numbers as compact text for the page's script: separated by spaces, {@code 3*5} for 3
+ * repeated five times, {@code -} for no data. Integers below a billion are exact; other values have
+ * four digits, more than a chart can show.
  */
 final class Packed {
   private static final MathContext TIME_DIGITS = new MathContext(12);
@@ -56,7 +56,7 @@ final class Packed {
     }
   }
 
-  /** Times, which are many and close together: all their digits, without repeats. */
+  /** Encodes closely spaced times with twelve digits and no run-length encoding. */
   static String exact(double[] times) {
     StringBuilder text = new StringBuilder();
     for (double time : times) {

@@ -6,7 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** What was judged: rule, result and worst value of each property, and what led to a violation. */
+/**
+ * The property table: each property's rule, result and worst value, and the causes of violations.
+ */
 final class PropertyTable {
   private static final List<String> HEADINGS =
       List.of("", "property", "result", "expected", "=measured", "=first violation", "=longest");
@@ -18,7 +20,7 @@ final class PropertyTable {
   /**
    * Writes into a page.
    *
-   * @param whys of properties that were violated, what led to it in lines
+   * @param whys explanation lines by violated property
    */
   PropertyTable(Html html, FinishedRun run, Map<String, List<String>> whys) {
     this.html = html;
@@ -53,12 +55,12 @@ final class PropertyTable {
     html.close("tbody").close("table").close("div").close("section");
   }
 
-  /** A cell that says its heading where the table is too broad to have any. */
+  /** Writes a cell that carries its own heading for narrow screens. */
   private void cell(String heading, String text, String style) {
     html.element("td", text, "class", style, "data-head", heading);
   }
 
-  /** How to ask what led to its first violation; that repeats the run, if it can be repeated. */
+  /** Writes the command that explains the first violation, if the run can be repeated. */
   private void askWhy(JsonNode property) {
     String name = property.path("name").asText();
     if (!run.isRealTime()
@@ -69,7 +71,7 @@ final class PropertyTable {
     }
   }
 
-  /** What led to its first violation, in a row of its own. */
+  /** Writes the explanation of the first violation in its own row. */
   private void why(String property) {
     List<String> lines = whys.get(property);
     if (lines != null) {

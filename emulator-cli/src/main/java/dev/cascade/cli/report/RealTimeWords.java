@@ -2,14 +2,14 @@ package dev.cascade.cli.report;
 
 import com.fasterxml.jackson.databind.JsonNode;
 
-/** What is said of a run in real time, on the terminal and in its page. */
+/** Messages about real-time runs, for the terminal and the report. */
 public final class RealTimeWords {
   /** How such a run differs from one in virtual time. */
   public static final String NOTE =
       "This run followed the wall clock (--time real). The machine decided the order of concurrent"
           + " events, so the run cannot be repeated exactly.";
 
-  /** The same of several runs. */
+  /** The same note for several runs. */
   public static final String NOTE_OF_MANY =
       "These runs followed the wall clock (--time real) and cannot be repeated exactly. Each run's"
           + " report says whether it kept up.";
@@ -30,7 +30,7 @@ public final class RealTimeWords {
   /**
    * How far the run fell behind the wall clock.
    *
-   * @param about its {@code run.json}, or what {@code run -o json} prints
+   * @param about its {@code run.json}, or the output of {@code run -o json}
    */
   public static String lag(JsonNode about) {
     JsonNode lag = about.path("wallClockLag");

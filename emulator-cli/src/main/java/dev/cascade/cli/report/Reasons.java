@@ -10,7 +10,7 @@ public final class Reasons {
   /**
    * Why a run has its verdict.
    *
-   * @param variant what was run: the base, or its mitigations
+   * @param variant name of the variant: the base, or its mitigations
    */
   public static String of(Ending ending, Verdict verdict, String variant) {
     return switch (ending) {

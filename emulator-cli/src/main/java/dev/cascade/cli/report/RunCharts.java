@@ -9,8 +9,8 @@ import java.math.BigDecimal;
 import java.util.List;
 
 /**
- * The charts of a run: what properties judge, then what changed most around the first violation,
- * then all others, folded by entry.
+ * The charts of a run: values that properties check, then the largest changes around the first
+ * violation, then all others, collapsed by entry.
  */
 final class RunCharts {
   /** As many points as a chart has pixels, or a few more to zoom into. */
@@ -19,7 +19,7 @@ final class RunCharts {
   /** Single series that can be picked; there may be thousands. */
   private static final int SERIES_MAX = 400;
 
-  /** Characters of numbers: they are most of the page. */
+  /** Limit on chart data, in characters; this data is most of the page. */
   private static final long NUMBERS_MAX = 3_000_000;
 
   private final Html html;
@@ -78,7 +78,7 @@ final class RunCharts {
     numbers.set("tracks", tracks.json());
   }
 
-  /** A chart that stands alone says what it is about. */
+  /** Prefixes a chart's title with its subject, for use outside its group. */
   private static Chart named(Placed placed) {
     Chart chart = placed.chart();
     String title = placed.subject().isEmpty() ? "" : placed.name() + ": ";
@@ -109,7 +109,7 @@ final class RunCharts {
   private void marks(ObjectNode numbers) {
     ArrayNode marks = numbers.putArray("marks");
     run.history().steps().forEach(step -> step.addTo(marks));
-    // Nearer than a thousandth of the run they are one on any screen.
+    // Merge events within a thousandth of the run: they overlap on any screen.
     ArrayNode events = numbers.putArray("events");
     run.history().events().values().stream()
         .flatMap(List::stream)
@@ -165,7 +165,7 @@ final class RunCharts {
     html.close("div");
   }
 
-  /** When it turned, in words. */
+  /** Formats a run time. */
   static String time(double seconds) {
     return Amounts.time(new BigDecimal(seconds));
   }

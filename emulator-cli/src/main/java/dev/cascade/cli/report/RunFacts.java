@@ -2,7 +2,7 @@ package dev.cascade.cli.report;
 
 import com.fasterxml.jackson.databind.JsonNode;
 
-/** What was run, in its author's words, and how to run it again. */
+/** Report section with the scenario's description, the run's parameters and the repeat command. */
 final class RunFacts {
   private final Html html;
   private final FinishedRun run;
@@ -18,7 +18,7 @@ final class RunFacts {
     html.section("run", "What was run");
     String description = results.path("description").asText("");
     if (!description.isBlank() && !description.equals("null")) {
-      // Lines of a file end where its editor is full; paragraphs end at empty lines.
+      // Single line breaks are only wrapping; blank lines separate paragraphs.
       for (String paragraph : description.strip().split("\\R\\s*\\R", -1)) {
         html.element("p", paragraph.replaceAll("\\s+", " "), "class", "description");
       }

@@ -15,9 +15,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code report.html}: one run on one page. It is made of the run's folder alone, so that it can be
- * made again at any time, and holds nothing that differs between two runs of the same but what
- * {@code run.json} says of the wall clock, and where it is.
+ * {@code report.html}: one run on one page. It is built from the run folder alone, so it can be
+ * regenerated at any time. Pages of identical runs differ only in the wall-clock data from {@code
+ * run.json} and in the folder's path.
  */
 public final class RunPage {
   /** The file's name in the run's folder. */
@@ -46,7 +46,7 @@ public final class RunPage {
     this.prefix = prefix(file, folder.path());
   }
 
-  /** What leads from the page to the folder: nothing, as a rule. */
+  /** Returns the link prefix from the page to the run folder; usually empty. */
   private static String prefix(Path file, Path folder) {
     Path from = file.toAbsolutePath().normalize().getParent();
     Path to = folder.toAbsolutePath().normalize();
@@ -78,9 +78,9 @@ public final class RunPage {
   }
 
   /**
-   * The same with reasons.
+   * Writes the page with explanations of violations.
    *
-   * @param whys of properties that were violated, what led to it in lines
+   * @param whys explanation lines by violated property
    */
   public static void write(
       RunFolder folder, SeriesFile.Content series, Path file, Map<String, List<String>> whys)
@@ -89,7 +89,7 @@ public final class RunPage {
   }
 
   /**
-   * The same with a diagram.
+   * Writes the page with explanations and a message diagram.
    *
    * @param around the messages around a violation; null for none
    */

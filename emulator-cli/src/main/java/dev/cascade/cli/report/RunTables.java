@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** What a run counted, as tables: measurements, work, drops, messages, journal, guesses. */
+/** The report's tables: measurements, work, drops, messages, journal and guesses. */
 final class RunTables {
   private static final int DROPS_MAX = 100;
   private static final int MILESTONES_MAX = 300;
@@ -16,7 +16,7 @@ final class RunTables {
   private final JsonNode about;
   private final JsonNode results;
 
-  /** Of what {@code run.json} and {@code results.json} say. */
+  /** Takes the contents of {@code run.json} and {@code results.json}. */
   RunTables(Html html, JsonNode about, JsonNode results) {
     this.html = html;
     this.about = about;

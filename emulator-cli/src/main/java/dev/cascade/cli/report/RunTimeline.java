@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What happened when: steps of the method, violations, events, and what a post-mortem says. */
+/** The report's timeline: method steps, violations, events and the post-mortem comparison. */
 final class RunTimeline {
   private static final int EVENTS_MAX = 20;
 
@@ -85,7 +85,7 @@ final class RunTimeline {
       int count = event.getValue().size();
       String words = "%s, %d times".formatted(event.getKey(), count);
       timeline.row("", "", event.getKey() + (count > 1 ? " × " + count : ""), words);
-      // Marks nearer than a thousandth of the run are one on any screen.
+      // Merge marks within a thousandth of the run: they overlap on any screen.
       TreeMap<Long, Double> apart = new TreeMap<>();
       event.getValue().forEach(at -> apart.putIfAbsent(Math.round(1000 * at / run.end()), at));
       apart

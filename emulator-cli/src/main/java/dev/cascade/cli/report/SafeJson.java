@@ -7,7 +7,8 @@ import dev.cascade.run.RunJson;
 import java.io.UncheckedIOException;
 
 /**
- * JSON that can stand inside a script element: nothing in it ends the element or begins another.
+ * Serializes JSON for safe embedding in a script element: it cannot close the element or open
+ * another.
  */
 final class SafeJson {
   private SafeJson() {}
@@ -19,7 +20,7 @@ final class SafeJson {
               .writer()
               .without(SerializationFeature.INDENT_OUTPUT)
               .writeValueAsString(json);
-      // These characters stand in strings alone, where their numbers mean the same.
+      // These characters occur only in strings, where Unicode escapes are equivalent.
       return text.replace("<", "\\u003c")
           .replace(">", "\\u003e")
           .replace("&", "\\u0026")

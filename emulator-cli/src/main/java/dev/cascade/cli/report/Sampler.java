@@ -43,7 +43,7 @@ final class Sampler {
     return quantiles;
   }
 
-  /** The columns of series of one metric; there must be one. */
+  /** Samples one or more series of the same metric. */
   Map<String, double[]> columns(List<Series> series) {
     return switch (series.get(0).kind()) {
       case COUNTER -> counters(series.stream().map(CounterSeries.class::cast).toList());
@@ -152,7 +152,7 @@ final class Sampler {
     return columns;
   }
 
-  /** Extremes that are the value itself everywhere are left out. */
+  /** Omits the low and high columns if both equal the values. */
   static Map<String, double[]> columns(double[] values, double[] lows, double[] highs) {
     Map<String, double[]> columns = columns(values);
     if (!Arrays.equals(values, lows) || !Arrays.equals(values, highs)) {

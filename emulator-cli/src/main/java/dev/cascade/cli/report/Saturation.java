@@ -12,7 +12,7 @@ import java.util.Map;
 /**
  * When the threads of each entry were all busy for the first time.
  *
- * @param since in seconds, by the names of those it happened to
+ * @param since time of first saturation in seconds, by entry name
  */
 record Saturation(Map<String, Double> since) {
   private static final double FULL = 0.98;
@@ -32,7 +32,10 @@ record Saturation(Map<String, Double> since) {
     return new Saturation(since);
   }
 
-  /** Charts by what they are about: who was saturated first, then all others in their order. */
+  /**
+   * Groups charts by subject: saturated entries first, by time of saturation, then the others in
+   * order.
+   */
   List<Group> groups(List<Placed> charts) {
     Map<String, List<Chart>> byName = new LinkedHashMap<>();
     charts.forEach(

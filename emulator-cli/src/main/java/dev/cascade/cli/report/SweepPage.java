@@ -26,7 +26,7 @@ import java.util.function.DoubleFunction;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
-/** {@code sweep.html}: what many runs tell together, as curves with bands, or as a map. */
+/** {@code sweep.html}: sweep results as curves with confidence bands, or as a heat map. */
 public final class SweepPage {
   /** The file's name. */
   public static final String FILE = "sweep.html";
@@ -130,7 +130,7 @@ public final class SweepPage {
     numbers.putArray("tracks");
   }
 
-  /** The unit of what is varied, or its words. */
+  /** Writes the x axis: the parameter's unit, or its labels if it is not numeric. */
   private void axis() {
     ObjectNode axis = numbers.putObject("x");
     SweptValue first = sweep.points().get(0).level();
@@ -168,7 +168,7 @@ public final class SweepPage {
     }
   }
 
-  /** Where a property turns; charts of other properties leave it out, by its name. */
+  /** Marks a property's edge, tagged with its name so that other properties' charts omit it. */
   private void mark(ArrayNode marks, Edge edge, String word) {
     ObjectNode mark = marks.addObject();
     mark.put("from", edge.below().value()).put("to", edge.above().value());

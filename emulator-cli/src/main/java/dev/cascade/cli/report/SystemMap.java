@@ -18,24 +18,24 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The picture of a system: who calls whom, how busy each is, what fails. The page's script plays
- * the run back; without it, and at first, the picture shows the worst moment.
+ * The system map: calls, utilization and failures. The page's script plays the run back; initially,
+ * and without the script, the map shows the worst moment.
  */
 final class SystemMap {
-  /** More boxes than this nobody takes in. */
+  /** More boxes make the map unreadable. */
   private static final int BOXES_MAX = 24;
 
-  /** Up to so many boxes have a line for each number. */
+  /** Up to this many boxes, each value gets its own line. */
   private static final int ROOMY_MAX = 12;
 
   private static final int LINES_MAX = 3;
   private static final int MOMENTS_MAX = 240;
   private static final int MOMENTS_MIN = 60;
 
-  /** Numbers of all moments together: some 60 kB. */
+  /** Limit on values across all moments: about 60 kB. */
   private static final int NUMBERS_MAX = 18_000;
 
-  /** A ratio of failed requests that an arrow shows. */
+  /** Failure ratio from which an arrow is drawn as failing. */
   private static final double FAILING = 0.01;
 
   private final List<Box> boxes = new ArrayList<>();
@@ -79,7 +79,7 @@ final class SystemMap {
     return arrows.stream().filter(one -> one.from().equals(arrow.from())).count() == 1;
   }
 
-  /** The requests of a box that nobody calls, and that calls one other; null if it is none. */
+  /** Returns the traffic of a box with no callers and exactly one callee; null for other boxes. */
   private @Nullable Traffic ofUser(Box box) {
     for (int i = 0; i < arrows.size(); i++) {
       Arrow arrow = arrows.get(i);
@@ -94,7 +94,10 @@ final class SystemMap {
     return arrows.stream().noneMatch(arrow -> arrow.to().equals(box.name()));
   }
 
-  /** Those that were seen; of too many the ones with marks, loads, and the busiest. */
+  /**
+   * Selects boxes with metrics or calls; if there are too many, prefers marked ones, loads and the
+   * busiest.
+   */
   private void choose(CallGraph wiring, MapNumbers numbers, Map<String, List<MapMark>> done) {
     Map<String, Integer> calls = new LinkedHashMap<>();
     wiring
@@ -146,7 +149,7 @@ final class SystemMap {
     return column == null ? 0 : Arrays.stream(column).filter(Double::isFinite).max().orElse(0);
   }
 
-  /** Whether there is something to see. */
+  /** Whether there is nothing to draw. */
   boolean isEmpty() {
     return boxes.isEmpty() || times.length == 0;
   }
@@ -221,7 +224,7 @@ final class SystemMap {
     return drawn;
   }
 
-  /** The whole run in a hand's breadth, above the slider that moves through it. */
+  /** Draws an overview of the whole run above the playback slider. */
   private void strip(Html html) {
     int last = times.length - 1;
     double end = times[last];

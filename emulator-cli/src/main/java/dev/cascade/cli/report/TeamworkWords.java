@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Tells people how several JVMs shared a run, from {@code run.json}. */
+/** Describes how several JVMs shared a run, from {@code run.json}. */
 public final class TeamworkWords {
   private TeamworkWords() {}
 
@@ -57,7 +57,7 @@ public final class TeamworkWords {
     return sum;
   }
 
-  /** For whom it waited longest. */
+  /** Describes a JVM's total wait and the JVM that it waited for longest. */
   private static String waited(JsonNode jvm, JsonNode jvms) {
     JsonNode waited = jvm.path("waitedSeconds");
     int longest = 0;

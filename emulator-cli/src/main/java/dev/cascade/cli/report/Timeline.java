@@ -19,7 +19,7 @@ final class Timeline {
   private final Html html;
   private final double end;
 
-  /** Of a run that ended at a time, in seconds. */
+  /** Creates a timeline for a run that ended at {@code end} seconds. */
   Timeline(Html html, double end) {
     this.html = html;
     this.end = end <= 0 ? 1 : end;
@@ -37,7 +37,7 @@ final class Timeline {
       double at = i * step;
       String anchor = i == 0 ? "start" : at > 0.95 * end ? "end" : "middle";
       html.open("line", "x1", x(at), "x2", x(at), "y1", "16", "y2", "20").close("line");
-      // Where there is little room, every other word is left out.
+      // Narrow screens hide every other label.
       String place = i % 2 == 0 ? "even" : "odd";
       html.element("text", time(at), "x", x(at), "y", "12", "text-anchor", anchor, "class", place);
     }
@@ -81,7 +81,7 @@ final class Timeline {
     return this;
   }
 
-  /** When a property was violated, and before that not yet decided. */
+  /** Draws bars for the periods in which a property was pending or violated. */
   Timeline bars(JsonNode property, List<History.Stretch> pending) {
     for (History.Stretch stretch : pending) {
       String words = "not yet decided from %s to %s";

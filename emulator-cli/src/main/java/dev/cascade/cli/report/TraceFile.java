@@ -17,10 +17,10 @@ import java.util.TreeMap;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * {@code trace.json.gz}: a run for Perfetto and other readers of Chrome's trace event format.
- * Faults and operators are tracks of one process, properties those of another, and each host is a
- * process whose threads are its processes, with what they recorded. The journal bounds the events.
- * Requests are spans of the host that asked: asynchronous ones, as many are open at once.
+ * {@code trace.json.gz}: a run in Chrome's trace event format, for Perfetto and other viewers.
+ * Faults and operators are tracks of one trace process, properties of another. Each host is a trace
+ * process with one thread per emulated process, showing the events kept in the journal. Requests
+ * are spans on the calling host, asynchronous because they overlap.
  */
 public final class TraceFile {
   /** The file's name in the run's folder. */
@@ -39,9 +39,9 @@ public final class TraceFile {
   }
 
   /**
-   * Makes the file in the folder of a run, so that it can be seen at once.
+   * Creates the file immediately, so that it appears in the run folder's listing.
    *
-   * @return what fills it
+   * @return the task that writes its content
    */
   public static SideBySide.Writing begin(RunFolder folder, RunResult.Requests requests)
       throws IOException {
@@ -111,7 +111,7 @@ public final class TraceFile {
     }
   }
 
-  /** What a process recorded: an instant on its own track. */
+  /** Writes a recorded event as an instant on its process's track. */
   private void event(JsonNode entry) throws IOException {
     double at = entry.path("time").asDouble();
     Track track = track(entry.path("process").asText());
@@ -152,7 +152,7 @@ public final class TraceFile {
     json.writeEndObject();
   }
 
-  /** Where something of a process is drawn. */
+  /** Trace process and thread IDs of an emulated process. */
   private record Track(int host, int process) {}
 
   private Track track(String process) throws IOException {

@@ -12,7 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The numbers of a page: each track is there once, however many charts show it. */
+/** A page's chart data; each track is stored once, however many charts show it. */
 final class Tracks {
   private final Sampler sampler;
   private final Map<List<SeriesKey>, Integer> known = new HashMap<>();
@@ -22,10 +22,10 @@ final class Tracks {
   /**
    * The numbers of one series, or of several that were put together.
    *
-   * @param name as the reader may look for it; empty if it cannot be picked
-   * @param unit of its columns
+   * @param name searchable name; empty if it cannot be picked
+   * @param unit unit of its columns
    * @param columns by their names
-   * @param packed the same as short text
+   * @param packed the columns as compact text
    */
   record Track(
       String name, String unit, Map<String, double[]> columns, Map<String, String> packed) {}
@@ -39,7 +39,7 @@ final class Tracks {
     return new Tracks(new Sampler(new Grid(new SeriesStore(), 1)));
   }
 
-  /** The place of what these series, of one metric, are together. */
+  /** Returns the index of the track that combines these series of one metric. */
   int of(List<Series> series) {
     List<SeriesKey> keys = series.stream().map(Series::key).toList();
     Integer place = known.get(keys);
@@ -51,7 +51,7 @@ final class Tracks {
     return place;
   }
 
-  /** The place of numbers that come from elsewhere. */
+  /** Adds a track of precomputed columns and returns its index. */
   int add(String name, String unit, Map<String, double[]> columns) {
     Map<String, String> packed = new LinkedHashMap<>();
     columns.forEach((column, values) -> packed.put(column, Packed.of(values)));

@@ -9,21 +9,21 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The time around which a run went wrong, and what changed most from before to after it.
+ * The time at which a run went wrong, used to find the charts that changed most.
  *
- * @param before where the good times end: the last step of the method before the violation
+ * @param before end of the healthy period: the last method step before the violation
  * @param at the first violation, or the first step if nothing was violated; NaN without either
- * @param span how long is looked at on each side
- * @param grid whose points charts have
+ * @param span length of the window on each side
+ * @param grid the charts' time grid
  * @param isViolation whether something was violated
  */
 record TurningPoint(double before, double at, double span, Grid grid, boolean isViolation) {
   private static final int CHARTS = 6;
 
-  /** Of one entry, and of one metric. */
+  /** Maximum charts per entry, and per metric. */
   private static final int ALIKE = 2;
 
-  /** Of a run's length, on each side. */
+  /** Window on each side, as a share of the run's length. */
   private static final double SPAN = 0.05;
 
   static TurningPoint of(FinishedRun run, Grid grid) {
@@ -88,7 +88,7 @@ record TurningPoint(double before, double at, double span, Grid grid, boolean is
     return greatest == 0 ? 0 : change / greatest;
   }
 
-  /** Nothing counts as 0: what has begun has changed. */
+  /** Missing values count as 0, so a new series counts as a change. */
   private double mean(double[] values, double from, double to) {
     double[] times = grid.times();
     double sum = 0;

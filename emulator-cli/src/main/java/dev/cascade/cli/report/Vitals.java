@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What tells at a glance how an entry is, beside its threads and its queue: for each model that has
- * no threads, or means more by something else, a number or two in a few words.
+ * Key health metrics for the system map, besides threads and queue: one or two labelled values for
+ * each model that has no threads or has a better indicator.
  */
 final class Vitals {
   /** How several series become one number. */
@@ -20,7 +20,7 @@ final class Vitals {
     RATE,
     /** Count since the start of the run. */
     TOTAL,
-    /** What of a counter's increase has a label's value, as a ratio. */
+    /** Share of a counter's increase that has a given label value. */
     SHARE
   }
 
@@ -29,8 +29,8 @@ final class Vitals {
    *
    * @param metric its name
    * @param way how several series become one number
-   * @param part a label and its value, as {@code result=failed}: the part of a share, else the only
-   *     series that count; empty for all
+   * @param part a label filter such as {@code result=failed}: selects the numerator of a share,
+   *     otherwise the series to include; empty for all
    * @param words with {@code #} for the number
    */
   record Vital(String metric, Way way, String part, String words) {

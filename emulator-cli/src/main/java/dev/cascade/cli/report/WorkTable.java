@@ -6,7 +6,7 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
 
-/** The work ledger on a page: whom the work served, line by line, with a bar for each share. */
+/** The report's work ledger: one row per outcome and cause, with a bar for its share. */
 final class WorkTable {
   private static final int BAR_WIDTH = 160;
 
@@ -14,7 +14,7 @@ final class WorkTable {
   private final JsonNode work;
   private final boolean byCpu;
 
-  /** Writes into a page what {@code results.json} says. */
+  /** Takes the work section of {@code results.json}. */
   WorkTable(Html html, JsonNode work) {
     this.html = html;
     this.work = work;

@@ -1,4 +1,4 @@
-/** Pages of finished runs: one file each, that opens without a network. */
+/** Report pages for finished runs; each is a single file that works offline. */
 @NullMarked
 package dev.cascade.cli.report;
 

@@ -14,8 +14,8 @@ import java.util.regex.Pattern;
 /**
  * A number with its unit, counted exactly, so that steps add up.
  *
- * @param kind what it is
- * @param count of the kind's smallest unit
+ * @param kind the dimension
+ * @param count the value in the kind's smallest unit
  * @param unit as it was typed; empty for plain numbers and for times of several units ({@code
  *     1m30s})
  */
@@ -24,7 +24,7 @@ record Amount(Kind kind, BigDecimal count, String unit) {
 
   private static final BigDecimal MINUTE = BigDecimal.valueOf(60_000_000_000L);
 
-  /** What an amount is. */
+  /** Dimension of an amount. */
   enum Kind {
     NUMBER("number", 1, Map.of("", 1L)),
     PERCENT("percentage", 1, Map.of("%", 1L)),
@@ -38,7 +38,7 @@ record Amount(Kind kind, BigDecimal count, String unit) {
     /** How many of the smallest unit make one of the base unit. */
     final long base;
 
-    @SuppressWarnings("ImmutableEnumChecker") // unmodifiable, and nobody else has it
+    @SuppressWarnings("ImmutableEnumChecker") // unmodifiable and not shared
     final Map<String, Long> units;
 
     Kind(String word, long base, Map<String, Long> units) {
@@ -112,7 +112,7 @@ record Amount(Kind kind, BigDecimal count, String unit) {
     }
   }
 
-  /** Whether it was typed as a whole plain number: what lies between two such is whole too. */
+  /** Whether it was typed as a plain integer; levels between two integers are integers too. */
   boolean isWhole() {
     return kind == Kind.NUMBER && count.scale() <= 0;
   }
@@ -148,7 +148,7 @@ record Amount(Kind kind, BigDecimal count, String unit) {
     return new SweptValue(toString(), value());
   }
 
-  /** As a scenario says it. */
+  /** Formats the amount in scenario file syntax. */
   @Override
   public String toString() {
     if (kind == Kind.TIME && unit.isEmpty()) {

@@ -4,12 +4,12 @@ import dev.cascade.property.Result;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What a sweep says, in sentences: where properties turn, where curves bend, what it took. */
+/** Summarizes a sweep in sentences: property edges, knees and the number of runs. */
 public final class Answers {
   /**
    * A sentence.
    *
-   * @param word what it is about: edge, knee, falls, returns, effort; empty if it goes on
+   * @param word the topic: edge, knee, falls, returns or effort; empty for a continuation
    * @param text the sentence
    */
   public record Answer(String word, String text) {}
@@ -21,7 +21,7 @@ public final class Answers {
     this.sweep = sweep;
   }
 
-  /** All that there is to say of a sweep along one parameter; a map speaks for itself. */
+  /** Returns the findings of a one-parameter sweep; empty for a map. */
   public static List<Answer> of(Sweep sweep) {
     Answers answers = new Answers(sweep);
     if (!sweep.isMap() && !sweep.points().isEmpty()) {

@@ -5,9 +5,8 @@ import org.apache.commons.statistics.distribution.TDistribution;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The mean of a number over seeds, and where the true mean lies with 95 % confidence: Student's
- * interval, which takes the means of runs as normal. Of numbers that are never negative it ends at
- * 0.
+ * A mean over seeds with its 95 % confidence interval (Student's t, assuming normally distributed
+ * run means). The lower end is clamped to 0 if no value is negative.
  *
  * @param mean over the runs
  * @param low the interval's lower end; the mean if there is one run
@@ -18,7 +17,7 @@ public record Band(double mean, double low, double high, int runs) {
   /** The confidence of the interval. */
   public static final double CONFIDENCE = 0.95;
 
-  /** Of these numbers; null if there is none. */
+  /** Returns the band of the given values; null if there are none. */
   public static @Nullable Band of(List<Double> numbers) {
     int runs = numbers.size();
     if (runs == 0) {

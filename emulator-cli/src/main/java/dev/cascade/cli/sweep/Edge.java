@@ -5,15 +5,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Where a property turns: between two levels that were tried one after the other, most runs say
- * something else on each side.
+ * Two adjacent levels between which a property's majority result changes.
  *
  * @param property its name
  * @param below the level before
  * @param above the level after
- * @param from what most runs say below
- * @param to what most say above
- * @param sureBelow the nearest level below at which all runs agree with most; the least one if none
+ * @param from majority result at the lower level
+ * @param to majority result at the upper level
+ * @param sureBelow the nearest level below at which all runs agree; the lowest level if none
  * @param sureAbove the nearest such level above; the greatest one if none
  */
 public record Edge(

@@ -8,13 +8,12 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Goes towards the edges of properties by halves: a few levels from end to end, then again and
- * again the middle of whatever two neighbours differ. An edge that lies with another between two of
- * the first levels is not seen; those that are seen are all followed, so that a property which
- * turns twice is told to turn twice.
+ * Finds property edges by bisection: tries a few levels across the range, then repeatedly the
+ * midpoint between neighbours whose results differ. A pair of edges between two initial levels is
+ * missed. All detected edges are refined, so a property that changes twice is reported with both.
  */
 public final class EdgeSearch {
-  /** Halving a range a thousand times is a defect, not a search. */
+  /** Guards against a bisection that never ends. */
   private static final int ROUNDS_MAX = 60;
 
   private final Levels levels;
@@ -24,14 +23,14 @@ public final class EdgeSearch {
   /**
    * A search.
    *
-   * @param until how near to come, as {@link Levels#tolerance} reads it
-   * @param properties whose edges are looked for
+   * @param until the target precision, as parsed by {@link Levels#tolerance}
+   * @param properties properties to find edges of
    */
   public EdgeSearch(Levels levels, String until, Set<String> properties) {
     this.levels = levels;
     this.until = until;
     this.properties = new LinkedHashSet<>(properties);
-    levels.tolerance(until, levels.coarse().get(0)); // says at once if it cannot be read
+    levels.tolerance(until, levels.coarse().get(0)); // fails early on invalid input
   }
 
   /**
@@ -58,7 +57,7 @@ public final class EdgeSearch {
     return points;
   }
 
-  /** The middles of all edges that are not near enough. */
+  /** Returns the midpoints of all edges wider than the tolerance. */
   private List<SweptValue> next(List<Point> points) {
     Set<SweptValue> next = new LinkedHashSet<>();
     for (String property : properties) {

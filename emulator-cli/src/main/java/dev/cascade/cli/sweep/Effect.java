@@ -8,15 +8,15 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What another value does to a scenario, compared run by run with the same seeds.
+ * The effect of changing one value, compared between runs with the same seeds.
  *
- * @param path what was changed
+ * @param path the changed setting
  * @param before its value
  * @param change half, double or other
  * @param after its new value
- * @param note what the value was guessed from
- * @param problem why there is no such scenario; null if there is
- * @param turned what most runs now say of properties of which they said something else
+ * @param note the basis of the guessed value
+ * @param problem why the changed scenario is invalid; null if it is valid
+ * @param turned properties whose majority result changed
  * @param moved how far each measurement moved, in order
  */
 public record Effect(
@@ -28,7 +28,7 @@ public record Effect(
     @Nullable String problem,
     Map<String, Turn> turned,
     Map<String, Move> moved) {
-  /** A property that turned: from what to what, in how many runs it was violated. */
+  /** A property's votes before and after a change that altered its majority result. */
   public record Turn(Votes from, Votes to) {}
 
   /**
@@ -40,20 +40,20 @@ public record Effect(
    * @param high the upper end
    */
   public record Move(double base, double difference, double low, double high) {
-    /** In parts of the base; infinite if that is 0. */
+    /** Returns the size of the change relative to the base; infinite for a change from 0. */
     public double relative() {
       return difference == 0 ? 0 : Math.abs(difference / base);
     }
 
     /**
-     * Whether chance could have done it, as far as the seeds tell; of one seed nothing is known.
+     * Whether the change is zero or its interval includes zero. A single seed gives no interval.
      */
     public boolean isNoise() {
       return difference == 0 || (low < high && low <= 0 && high >= 0);
     }
   }
 
-  /** What distinguishes runs with a change from those without. */
+  /** Compares runs with and without a change. */
   public static Effect of(
       String path,
       String before,
@@ -108,7 +108,7 @@ public record Effect(
         : new Move(level.mean(), band.mean(), band.low(), band.high());
   }
 
-  /** The greatest move that is not noise, in parts of its base; 0 if there is none. */
+  /** Returns the largest relative change that is not noise; 0 if there is none. */
   public double greatest() {
     return moved.values().stream()
         .filter(move -> !move.isNoise())
@@ -117,12 +117,12 @@ public record Effect(
         .orElse(0);
   }
 
-  /** Whether anything is different: a verdict, a number, or that it cannot be. */
+  /** Whether the change alters a verdict or a measurement, or makes the scenario invalid. */
   public boolean isFelt() {
     return problem != null || !turned.isEmpty() || greatest() > 0;
   }
 
-  /** Those that turn a verdict first, then the greatest moves. */
+  /** Orders by number of changed verdicts, then by largest change, both descending. */
   public int compareByEffect(Effect other) {
     int turns = Integer.compare(other.turned.size(), turned.size());
     return turns != 0 ? turns : Double.compare(other.greatest(), greatest());

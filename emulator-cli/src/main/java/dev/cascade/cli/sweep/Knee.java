@@ -16,25 +16,26 @@ import org.jspecify.annotations.Nullable;
  * waiting time does, has it elsewhere in another range.
  *
  * @param at the level
- * @param interval where nineteen in twenty resamples of the seeds have it; null if there are too
- *     few seeds to tell
- * @param seeds how many runs the level has that has fewest
+ * @param interval the knee's range in 95 % of resamples of the seeds; null if there are too few
+ *     seeds
+ * @param seeds the smallest number of runs at any level
  * @param distance from the line, 0 to 1: how sharp it is
  */
 public record Knee(SweptValue at, @Nullable Interval interval, int seeds, double distance) {
-  /** From this level to that. */
+  /** A range of levels. */
   public record Interval(SweptValue low, SweptValue high) {}
 
   /**
-   * Of three values one resample in 27 is the least of them thrice, more than the 2.5 % that either
-   * end of the interval leaves out: its ends are single runs then. Of five it is one in 3,125.
+   * Minimum seeds for an interval. With three, 1 resample in 27 draws only the minimum, which
+   * exceeds the 2.5 % tail, so single runs would set the interval's ends. With five it is 1 in
+   * 3,125.
    */
   public static final int SEEDS_MIN = 5;
 
-  /** Nearer to the line is straight, as far as an eye can tell. */
+  /** A curve closer than this to the line looks straight. */
   private static final double DISTANCE_MIN = 0.1;
 
-  /** With fewer levels any bend is one of the levels' choice. */
+  /** With fewer levels, any bend is an artefact of the chosen levels. */
   public static final int LEVELS_MIN = 5;
 
   private static final int RESAMPLES = 1000;
@@ -61,7 +62,7 @@ public record Knee(SweptValue at, @Nullable Interval interval, int seeds, double
     if (Math.abs(bend.distance()) < DISTANCE_MIN) {
       return Optional.empty();
     }
-    RandomStream random = RandomStream.of(1).fork("knee"); // the same question, the same answer
+    RandomStream random = RandomStream.of(1).fork("knee"); // fixed seed for repeatable results
     List<Integer> places = new ArrayList<>();
     int sameSide = 0;
     for (int i = 0; i < RESAMPLES; i++) {
@@ -84,7 +85,7 @@ public record Knee(SweptValue at, @Nullable Interval interval, int seeds, double
             Math.abs(bend.distance())));
   }
 
-  /** Means of as many runs as there are, each drawn from all. */
+  /** Returns each level's mean after resampling its runs with replacement. */
   private static double[] resampled(List<List<Double>> numbers, RandomStream random) {
     return numbers.stream()
         .mapToDouble(own -> own.stream().mapToDouble(any -> random.pick(own)).sum() / own.size())

@@ -14,15 +14,16 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The values that are tried of one path: {@code 4..40:4} from first to last in steps, {@code
- * 25..400:x2} by doubling, {@code 1/s,2/s,5/s} one by one, {@code fifo,lifo} by their words, {@code
- * 1/s..10/s} for a search that chooses by itself.
+ * The values to try for one setting: {@code 4..40:4} in steps, {@code 25..400:x2} by doubling,
+ * {@code 1/s,2/s,5/s} or {@code fifo,lifo} as a list, {@code 1/s..10/s} as the range of a search.
  */
 public final class Levels {
-  /** More is a slip of the hand: a curve is not read to a thousandth. */
+  /** Maximum number of levels; more suggests a typo. */
   public static final int MAX = 1000;
 
-  /** Levels that a search looks at first: three within, so that a second edge has a chance. */
+  /**
+   * Initial levels of a search: both ends and three between, so that a second edge can be found.
+   */
   private static final int COARSE = 5;
 
   private static final Pattern RANGE =
@@ -51,7 +52,7 @@ public final class Levels {
   /**
    * The levels of a setting; empty if it sets one value.
    *
-   * @throws IllegalArgumentException if it is a range or a list that cannot be meant
+   * @throws IllegalArgumentException if the range or list is invalid
    */
   public static Optional<Levels> of(String setting) {
     int equals = setting.indexOf('=');
@@ -171,7 +172,7 @@ public final class Levels {
     return levels.stream().distinct().toList();
   }
 
-  /** In the unit of both ends, or, of times with different ones, in what reads best. */
+  /** Uses the range's unit, or the most readable one for times whose ends have different units. */
   private static SweptValue level(Amount amount, Amount last) {
     boolean mixed = amount.kind() == Amount.Kind.TIME && !amount.unit().equals(last.unit());
     return (mixed ? amount.in("") : amount).level();
@@ -193,7 +194,7 @@ public final class Levels {
     }
   }
 
-  /** A step of 1, 2 or 5 that makes about ten of a range. */
+  /** Returns a step of 1, 2 or 5 times a power of ten that gives about ten levels. */
   private static String niceStep(Amount from, Amount to) {
     double unit =
         from.with(BigDecimal.valueOf(from.kind().units.getOrDefault(from.unit(), 1L)))
@@ -209,7 +210,7 @@ public final class Levels {
     return from.with(new BigDecimal(step * unit).round(new MathContext(6))).toString();
   }
 
-  /** What is varied. */
+  /** Returns the path of the varied setting. */
   public String path() {
     return path;
   }
@@ -219,7 +220,7 @@ public final class Levels {
     return all;
   }
 
-  /** Whether the values are said; if not, only a search can choose them. */
+  /** Whether the values are explicit; if not, only a search can choose them. */
   public boolean hasStep() {
     return hasStep;
   }

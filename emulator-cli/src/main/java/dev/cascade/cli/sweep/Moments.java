@@ -9,13 +9,13 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * When a remedy was tried, and in how many runs the system then recovered. It looks at a few
- * moments from end to end, and then by halves between neighbours that differ.
+ * Tracks the times at which a remedy was applied and how many runs recovered. Tries a few times
+ * across the range, then bisects between neighbours whose results differ.
  */
 public final class Moments {
   private static final int COARSE = 5;
 
-  /** Moments are told apart to this part of the whole time, and to a second. */
+  /** The resolution is the time range divided by this, and at least one second. */
   private static final int FINENESS = 32;
 
   /** Moments are multiples of one of these: nobody acts at 43 minutes and 7 seconds. */
@@ -26,10 +26,10 @@ public final class Moments {
   private final TreeMap<Long, Share> shares = new TreeMap<>();
 
   /**
-   * What became of the runs of one moment.
+   * Results of the runs for one moment.
    *
-   * @param recovered how many did
-   * @param runs how many there were
+   * @param recovered number of runs that recovered
+   * @param runs total number of runs
    */
   public record Share(int recovered, int runs) {
     /** Whether most recovered. */
@@ -87,7 +87,7 @@ public final class Moments {
     return Math.max(fromSeconds, Math.min(untilSeconds, rounded));
   }
 
-  /** Tells what became of the runs of a moment. */
+  /** Records the results of the runs for a moment. */
   public void add(Duration moment, int recovered, int runs) {
     if (runs > 0) {
       shares.put(moment.toSeconds(), new Share(recovered, runs));
@@ -148,10 +148,7 @@ public final class Moments {
     return isSure ? "always" : isMonotonic() ? "mostly" : "now and then";
   }
 
-  /**
-   * The share over time as a line of signs. What lies between two moments that say the same is
-   * taken to say so, too.
-   */
+  /** Draws recovery over time as a line of symbols; each column shows the nearest moment tried. */
   public String bar(int columns) {
     StringBuilder bar = new StringBuilder();
     for (int i = 0; i < columns; i++) {

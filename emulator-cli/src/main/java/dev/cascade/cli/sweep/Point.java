@@ -22,7 +22,7 @@ public record Point(List<SweptValue> at, List<RunOutcome> outcomes) {
     return at.get(0);
   }
 
-  /** What became of a property in how many runs. */
+  /** Counts the runs by their result for a property. */
   public Votes votes(String property) {
     return new Votes(
         count(property, Result.HOLDS),

@@ -7,14 +7,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one run showed, without its series.
+ * The result of one run, without its series.
  *
- * @param seed of the run
- * @param ending why it ended, in the word of files
- * @param isWhole whether it saw all that it could see
- * @param properties what became of each
+ * @param seed the run's seed
+ * @param ending why it ended, as written in result files
+ * @param isWhole whether the run was not cut short
+ * @param properties result of each property
  * @param measurements numbers by name; null where nothing was measured
- * @param traceHash its history
+ * @param traceHash hash of the run's trace
  */
 public record RunOutcome(
     long seed,

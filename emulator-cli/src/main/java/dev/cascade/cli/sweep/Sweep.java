@@ -7,28 +7,28 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A question to many runs, and what they say.
+ * A sweep's parameters and results.
  *
- * @param asked the question
+ * @param asked the parameters
  * @param points every level that was tried, or every pair of levels, in order
  * @param down the same levels on the way down within the same runs; empty if that was not asked
  * @param runs how many runs that took
- * @param isComplete whether all runs were made that were to be made
+ * @param isComplete whether all planned runs finished
  */
 public record Sweep(
     Asked asked, List<Point> points, List<Point> down, int runs, boolean isComplete) {
   /**
-   * A question.
+   * The parameters of a sweep.
    *
    * @param scenario the scenario's name
    * @param title its title
-   * @param command what asks again
-   * @param paths what is varied: one, or two for a map
-   * @param seeds of each level
+   * @param command command that repeats the sweep
+   * @param paths the varied settings: one, or two for a map
+   * @param seeds the seeds run at each level
    * @param measures the measurements that were asked for
-   * @param properties those that are judged
-   * @param until how near a search was to come to an edge; empty if there was none
-   * @param gridRuns runs that a grid would have taken that is as fine; 0 if there was no search
+   * @param properties the properties to evaluate
+   * @param until target precision of the edge search; empty without a search
+   * @param gridRuns runs that an equally fine grid would need; 0 without a search
    */
   public record Asked(
       String scenario,
@@ -63,7 +63,7 @@ public record Sweep(
     return !down.isEmpty();
   }
 
-  /** What is varied, in words. */
+  /** Returns a label that names the varied settings. */
   public String axis() {
     return String.join(" and ", asked.paths());
   }
@@ -73,12 +73,12 @@ public record Sweep(
     return points.stream().map(point -> point.at().get(parameter)).distinct().toList();
   }
 
-  /** Where properties turn; on the way up, if it went up and down. */
+  /** Returns the property edges; for a hysteresis sweep, those on the way up. */
   public List<Edge> edges() {
     return edges(points);
   }
 
-  /** Where properties turn on the way down. */
+  /** Returns the property edges on the way down. */
   public List<Edge> edgesDown() {
     return edges(down);
   }
@@ -91,7 +91,7 @@ public record Sweep(
     return edges;
   }
 
-  /** Where the measurements bend; a map has no such place. */
+  /** Returns the knees by measurement; empty for maps and hysteresis sweeps. */
   public Map<String, Knee> knees() {
     Map<String, Knee> knees = new LinkedHashMap<>();
     for (String measure : asked.measures()) {

@@ -1,11 +1,11 @@
 package dev.cascade.cli.sweep;
 
 /**
- * One value of what is varied.
+ * One value of a varied setting.
  *
- * @param text as a scenario says it: {@code 2/s}
- * @param value in base units (per second, seconds, bytes, bits a second, percent); the place in its
- *     list where it is a word
+ * @param text the value in scenario file syntax: {@code 2/s}
+ * @param value the value in base units (per second, seconds, bytes, bits per second, percent), or
+ *     its list index if not numeric
  */
 public record SweptValue(String text, double value) {
   @Override

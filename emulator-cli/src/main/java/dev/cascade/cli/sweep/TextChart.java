@@ -17,7 +17,7 @@ public final class TextChart {
   /**
    * A curve.
    *
-   * @param dot what its means are drawn with
+   * @param dot the character that marks its means
    * @param bands one for each level, null where nothing was measured
    */
   public record Curve(char dot, List<@Nullable Band> bands) {}
@@ -103,7 +103,7 @@ public final class TextChart {
       return Math.max(0, Math.min(ROWS - 1, (int) Math.round((1 - share) * (ROWS - 1))));
     }
 
-    /** Points between the means, for the eye. */
+    /** Connects the means with dots. */
     void join(List<@Nullable Band> bands) {
       for (int i = 1; i < places.length; i++) {
         Band left = bands.get(i - 1);

@@ -24,7 +24,7 @@ public final class TextMap {
    * The lines of a map.
    *
    * @param across the levels of the first parameter
-   * @param up those of the second, least first: it is drawn lowest
+   * @param up the levels of the second parameter, ascending; drawn from the bottom up
    * @param shares 0 to 1, by up and across; null where nothing is known
    */
   public static List<String> lines(

@@ -7,7 +7,7 @@ import dev.cascade.property.Result;
  *
  * @param holds runs in which it held
  * @param violated runs in which it was violated
- * @param unknown runs that do not tell
+ * @param unknown runs that were inconclusive
  */
 public record Votes(int holds, int violated, int unknown) {
   /** All runs. */
@@ -15,7 +15,10 @@ public record Votes(int holds, int violated, int unknown) {
     return holds + violated + unknown;
   }
 
-  /** What at least half of the runs that tell say, violated if both; unknown if few tell. */
+  /**
+   * Returns the majority result of the conclusive runs, violated on a tie; unknown if most runs are
+   * inconclusive or there are none.
+   */
   public Result majority() {
     if (holds + violated == 0 || unknown > holds + violated) {
       return Result.UNKNOWN;
@@ -23,12 +26,15 @@ public record Votes(int holds, int violated, int unknown) {
     return violated >= holds ? Result.VIOLATED : Result.HOLDS;
   }
 
-  /** Whether all runs say the same. */
+  /** Whether all runs have the same result. */
   public boolean isUnanimous() {
     return runs() > 0 && (holds == runs() || violated == runs() || unknown == runs());
   }
 
-  /** {@code ✓} or {@code ✗} if all say so, {@code ?} if none can, else how many are violated. */
+  /**
+   * Returns {@code ✓}, {@code ✗} or {@code ?} if all runs agree, otherwise violated and total
+   * counts.
+   */
   @Override
   public String toString() {
     if (runs() == 0) {

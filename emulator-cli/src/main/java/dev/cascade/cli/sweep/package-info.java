@@ -1,5 +1,5 @@
 /**
- * What many runs of one scenario tell together: curves, knees, edges. Nothing here runs anything.
+ * Analysis of many runs of one scenario: curves, knees and edges. This package executes no runs.
  */
 @NullMarked
 package dev.cascade.cli.sweep;
