@@ -15,20 +15,20 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 
-/** The program: its jobs are its children, and it knows which of them work. */
+/** The automation process: runs its jobs as child actors and tracks how many are busy. */
 final class Automation extends AbstractBehavior<WireMessage> {
   static final String PROCESS = "automation";
 
-  /** Somebody wants the classifier changed now. */
+  /** Requests an immediate change of the classifier. */
   record Change() implements WireMessage {}
 
-  /** May it be ended now? */
+  /** Asks whether the process may be stopped now. */
   record MayStop(ReplyTo replyTo) implements WireRequest {}
 
   /**
-   * Whether it may.
+   * The reply to a stop request.
    *
-   * @param jobs that keep it from that; 0 if it may
+   * @param jobs number of jobs that block the stop; 0 if it is allowed
    */
   record StopAnswer(int jobs) implements WireMessage {}
 

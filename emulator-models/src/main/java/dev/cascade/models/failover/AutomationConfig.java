@@ -53,7 +53,7 @@ public record AutomationConfig(
     Durations.requirePositive("answerTimeout", answerTimeout);
   }
 
-  /** How it checks the nodes, and acts on what it finds. */
+  /** Settings of the job that checks nodes and moves addresses. */
   public record Check(
       @Guess("a program that checks constantly")
           @JsonProperty(defaultValue = "60s")

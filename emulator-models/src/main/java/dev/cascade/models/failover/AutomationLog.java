@@ -10,7 +10,7 @@ import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What the automation tells: its own record, and people. */
+/** Records the automation's events and metrics, and pages operators. */
 final class AutomationLog {
   static final List<EventInfo> EVENTS =
       List.of(
@@ -138,7 +138,7 @@ final class AutomationLog {
     env.event("probe-failed", "vip", move.vip());
   }
 
-  /** Tells people, if there is a way to. */
+  /** Pages operators, if a pager is configured. */
   void page(String reason) {
     if (pager != null) {
       env.send(pager, new Page(reason));

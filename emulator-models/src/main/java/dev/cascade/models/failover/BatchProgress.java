@@ -3,10 +3,10 @@ package dev.cascade.models.failover;
 import java.util.List;
 
 /**
- * What is left of a batch, as it is kept on a disk.
+ * The state of an unfinished batch, as stored on disk.
  *
  * @param left moves that have not been acknowledged
- * @param moved how many have
+ * @param moved number of completed moves
  */
 record BatchProgress(List<Plan.Move> left, int moved) {
   BatchProgress {

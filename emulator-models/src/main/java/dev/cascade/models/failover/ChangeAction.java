@@ -8,7 +8,7 @@ import java.time.Duration;
 
 /** A job changes an entry of the classifier now. */
 final class ChangeAction implements Action<AutomationConfig, ChangeAction.Now> {
-  /** There is nothing to say about it. */
+  /** The action takes no parameters. */
   record Now() {}
 
   @Override

@@ -26,8 +26,8 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The background job that looks after the addresses: loads the classifier, checks the nodes, and
- * hands what must move to the {@link Mover}; then it begins again.
+ * The background job that manages the addresses. Each cycle loads the classifier, checks the nodes,
+ * and passes the required moves to the {@link Mover}.
  */
 final class Checker extends AbstractBehavior<Checker.Command> {
   sealed interface Command {}
@@ -70,7 +70,7 @@ final class Checker extends AbstractBehavior<Checker.Command> {
   /**
    * The job as a child of the program.
    *
-   * @param busy is told when a batch begins and ends, in the job's turn
+   * @param busy called in the job's turn when a batch begins (true) and ends (false)
    */
   static ProcessSpec<Command> spec(
       AutomationConfig config, Surface surface, Consumer<Boolean> busy) {
@@ -91,7 +91,7 @@ final class Checker extends AbstractBehavior<Checker.Command> {
     return this;
   }
 
-  /** Runs something in a turn of this job: after a wait, or at the end of a request. */
+  /** Wraps a callback in a message to this job; schedules the message if a wait is given. */
   private Command after(@Nullable Duration wait, Runnable next) {
     GoOn goOn = new GoOn(next);
     if (wait != null) {
@@ -100,7 +100,7 @@ final class Checker extends AbstractBehavior<Checker.Command> {
     return goOn;
   }
 
-  // ---- what the classifier says
+  // ---- loading the classifier
 
   private Behavior<Command> onCheckDue() {
     startedNanos = env.nowNanos();
@@ -136,7 +136,7 @@ final class Checker extends AbstractBehavior<Checker.Command> {
                 }));
   }
 
-  /** Of what matters here: releases may have changed meanwhile. */
+  /** Compares only the service's profile and candidates: releases may change between the reads. */
   private boolean saysTheSame(Classification first, Classification second) {
     String service = config.service();
     return first.profileOf(service).equals(second.profileOf(service))
@@ -148,7 +148,7 @@ final class Checker extends AbstractBehavior<Checker.Command> {
     rest();
   }
 
-  // ---- what is
+  // ---- current routes and node health
 
   private void believed(Classification classification) {
     List<String> candidates = classification.candidates(config.service());
@@ -209,7 +209,7 @@ final class Checker extends AbstractBehavior<Checker.Command> {
     }
   }
 
-  // ---- what comes next
+  // ---- scheduling the next check
 
   private void batchEnded(Optional<String> stopped) {
     if (stopped.isPresent()) {
@@ -219,7 +219,7 @@ final class Checker extends AbstractBehavior<Checker.Command> {
     }
   }
 
-  /** Until the next check is due by the clock. */
+  /** Schedules the next check at a multiple of the interval since the last one started. */
   private void rest() {
     long every = config.check().every().toNanos();
     long since = env.nowNanos() - startedNanos;

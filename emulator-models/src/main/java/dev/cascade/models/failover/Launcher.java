@@ -14,11 +14,11 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
-/** Ends the program and starts it again when an operator says so and its jobs allow it. */
+/** Restarts the automation process at an operator's request, once its jobs allow it. */
 final class Launcher extends AbstractBehavior<WireMessage> {
   static final String PROCESS = "launcher";
 
-  /** An operator wants it restarted, and asks again after this time while it refuses. */
+  /** An operator's restart request, retried after {@code againNanos} while it is refused. */
   record Restart(long againNanos) implements WireMessage {}
 
   private record Answered(Restart restart, Outcome outcome) implements WireMessage {}

@@ -4,7 +4,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A batch of moves: what waits, what has been asked for, what is done. */
+/** Tracks the waiting, in-flight and completed moves of a batch. */
 final class MoveBatch {
   private final ArrayDeque<Plan.Move> waiting;
   private final List<Plan.Move> open = new ArrayList<>();
@@ -42,7 +42,7 @@ final class MoveBatch {
     moved += done ? 1 : 0;
   }
 
-  /** Nothing more is begun but that this one goes back. */
+  /** Cancels all waiting moves and replaces the given move with its rollback. */
   void turnBack(Plan.Move move, Plan.Move back) {
     waiting.clear();
     open.remove(move);

@@ -15,19 +15,19 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes the moves of a batch, so many at once, each as often as it takes; tells people at its end.
+ * Runs the moves of a batch with limited parallelism and retries, then pages operators.
  *
- * @param <C> what the job understands that it belongs to
+ * @param <C> message type of the owning job
  */
 final class Mover<C> {
   private static final String PROGRESS = "progress";
 
-  /** Runs something in a turn of the job's. */
+  /** Runs a callback in a turn of the owning job. */
   interface Later<C> {
     /**
-     * The message on which it is run.
+     * Returns the message that runs the callback.
      *
-     * @param wait after which it comes by itself; null if somebody else sends it
+     * @param wait delay until a timer delivers the message; null if the caller arranges delivery
      */
     C after(@Nullable Duration wait, Runnable next);
   }
@@ -48,8 +48,8 @@ final class Mover<C> {
   /**
    * The mover of a job.
    *
-   * @param busy is told when a batch begins and ends
-   * @param ended is told at its end, with the reason if it was stopped, or moved nothing
+   * @param busy called when a batch begins (true) and ends (false)
+   * @param ended called when a batch ends, with a reason if it was stopped or moved nothing
    */
   Mover(
       Env<C> env,
@@ -69,7 +69,7 @@ final class Mover<C> {
     this.disk = env.disk(Disk.Lifetime.VOLUME);
   }
 
-  /** Goes on with what a process before this one has left; false if it left nothing. */
+  /** Resumes a batch that an earlier process left on disk; false if there is none. */
   boolean resume() {
     Optional<BatchProgress> left = disk.read(PROGRESS, BatchProgress.class);
     left.ifPresent(
@@ -94,7 +94,7 @@ final class Mover<C> {
   }
 
   private void advance() {
-    // Before the first is known to work, the others wait.
+    // The other moves wait until the first has passed its probe.
     int atOnce = probed ? config.check().parallel() : 1;
     while (batch.hasWaiting() && batch.open() < atOnce) {
       ask(batch.next(), 1);
@@ -152,7 +152,7 @@ final class Mover<C> {
         probe(move, 1);
       }
     } else if (status == 409) {
-      // What is being moved already is waited for: the provider ends each move that it has taken.
+      // The address is already being moved. Wait: the provider finishes every accepted move.
       later.after(config.calls().retryAfter(), () -> ask(move, attempt));
     } else if (status >= 500 && attempt < config.calls().attempts()) {
       later.after(config.calls().retryAfter(), () -> ask(move, attempt + 1));
@@ -167,7 +167,7 @@ final class Mover<C> {
     advance();
   }
 
-  // ---- whether the first one works
+  // ---- probing the first moved address
 
   private void probe(Plan.Move move, int attempt) {
     ProbeConfig how = config.check().probe();
@@ -199,7 +199,7 @@ final class Mover<C> {
     done(move, true);
   }
 
-  /** It goes back, and nothing else is moved. */
+  /** Rolls the move back and cancels the rest of the batch. */
   private void takeBack(Plan.Move move) {
     log.probeFailed(move);
     log.page("probe-failed");

@@ -9,25 +9,25 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Which addresses must move, and where to. */
+/** Computes the address moves and their destinations. */
 final class Plan {
   /**
-   * One of them.
+   * The move of one address.
    *
    * @param vip the address
-   * @param from the node that has it
-   * @param to the node that is to have it
+   * @param from the current node
+   * @param to the destination node
    */
   record Move(String vip, String from, String to) {}
 
   private Plan() {}
 
   /**
-   * All moves, in the order of the addresses: what is not on a good node goes to the good node that
-   * has fewest.
+   * Returns the moves in address order. Each address that is not on a good node moves to the good
+   * node with the fewest addresses.
    *
-   * @param routes which address leads where
-   * @param good nodes that may have them, and are well
+   * @param routes the current target of each address
+   * @param good nodes that are eligible and healthy
    */
   static List<Move> moves(SortedMap<String, Address> routes, Collection<String> good) {
     Map<String, Integer> load = new TreeMap<>();

@@ -6,7 +6,7 @@ import dev.cascade.node.Durations;
 import dev.cascade.node.Guess;
 import java.time.Duration;
 
-/** How the first address of a batch is tried once it has been moved, as a client would. */
+/** Settings of the probe that tests a batch's first moved address as a client would. */
 public record ProbeConfig(
     @JsonPropertyDescription("Path that the probe requests.") String path,
     @Guess("a route that has just changed")

@@ -12,7 +12,7 @@ import java.time.Duration;
 
 /** An operator restarts the automation's program, when its jobs allow it. */
 final class RestartAction implements Action<AutomationConfig, RestartAction.How> {
-  /** How. */
+  /** Parameters of the restart. */
   record How(
       @Guess("somebody at a console")
           @JsonProperty(defaultValue = "10s")

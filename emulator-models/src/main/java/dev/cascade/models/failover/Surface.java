@@ -5,10 +5,10 @@ import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the automation reaches over the network.
+ * The network endpoints that the automation calls.
  *
- * @param vips where each virtual address takes traffic, by name
- * @param provider its interface
- * @param pager who tells people; null if nobody does
+ * @param vips the endpoint of each virtual address, by name
+ * @param provider the provider's API
+ * @param pager the paging service; null if there is none
  */
 record Surface(SortedMap<String, Address> vips, Address provider, @Nullable Address pager) {}

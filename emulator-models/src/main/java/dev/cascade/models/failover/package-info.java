@@ -1,8 +1,8 @@
 /**
- * Automation that keeps virtual addresses on nodes that may have them: it loads a classifier,
- * checks the nodes' health, and moves what is on a wrong or a sick node by a provider's interface,
- * beside jobs that change the classifier. It leaves out all else that such a tool does, and who
- * writes it.
+ * Failover automation that keeps virtual addresses on eligible nodes. It loads a classifier, checks
+ * node health, and moves addresses off ineligible or unhealthy nodes through a provider's API,
+ * while other jobs change the classifier. Other features of such a tool, and its developers, are
+ * not modelled.
  */
 @NullMarked
 package dev.cascade.models.failover;

@@ -7,7 +7,7 @@ import dev.cascade.node.Guess;
 import dev.cascade.random.DurationDistribution;
 import java.time.Duration;
 
-/** How long a host's one disk takes. It does one thing after the other. */
+/** Timing of a host's single disk, which serves one operation at a time. */
 public record DiskConfig(
     @JsonProperty(defaultValue = "4096")
         @JsonPropertyDescription(
@@ -30,7 +30,7 @@ public record DiskConfig(
         @JsonProperty(defaultValue = "1m")
         @JsonPropertyDescription("Timeout of a call, including one for a lock, as disks may hang.")
         Duration giveUpAfter) {
-  /** What it is unless told otherwise. */
+  /** The default settings. */
   public static final DiskConfig DEFAULT =
       new DiskConfig(
           4096,

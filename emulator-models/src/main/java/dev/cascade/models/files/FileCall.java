@@ -3,39 +3,41 @@ package dev.cascade.models.files;
 import dev.cascade.node.ReplyTo;
 import dev.cascade.node.WireRequest;
 
-/** A system call: what a process asks of its host's file system, over loopback. */
+/** A system call from a process to its host's file system, sent over loopback. */
 public sealed interface FileCall extends WireRequest {
   /**
-   * Opens a file by its name. What is read and written through it stays the same file, whatever
-   * becomes of the name.
+   * Opens a file by name. The handle keeps referring to the same file even if the file is renamed
+   * or replaced.
    *
-   * @param create whether it is made anew, empty, if there is none of that name
+   * @param create whether to create an empty file if none exists
    */
   record Open(String path, boolean create, ReplyTo replyTo) implements FileCall {}
 
   /** Closes a file. */
   record Close(long file, ReplyTo replyTo) implements FileCall {}
 
-  /** Reads up to so many bytes from an offset on; fewer at the end, none behind it. */
+  /**
+   * Reads up to {@code length} bytes at an offset; fewer near the end of the file, none past it.
+   */
   record Read(long file, int offset, int length, ReplyTo replyTo) implements FileCall {}
 
-  /** Writes bytes at an offset, over what is there; a gap before them reads as NULs. */
+  /** Writes bytes at an offset, overwriting existing data; a gap before them reads as NULs. */
   record Write(long file, int offset, String bytes, ReplyTo replyTo) implements FileCall {}
 
   /** Makes a file empty. */
   record Truncate(long file, ReplyTo replyTo) implements FileCall {}
 
-  /** Gives a file another name at once; a file that had it is nameless from then on. */
+  /** Renames a file atomically, unlinking any file that had the new name. */
   record Rename(String from, String to, ReplyTo replyTo) implements FileCall {}
 
   /**
-   * Waits for an advisory lock on a name, and takes it. It keeps nobody from reading or writing who
-   * does not ask for it.
+   * Waits for and acquires an advisory lock on a path. Processes that do not ask for the lock can
+   * still read and write.
    *
-   * @param exclusive whether nobody else may have it; else all who share it may
+   * @param exclusive true for an exclusive lock, false for a shared one
    */
   record Lock(String path, boolean exclusive, ReplyTo replyTo) implements FileCall {}
 
-  /** Gives a lock back, or stops to wait for it. */
+  /** Releases a lock, or cancels the wait for it. */
   record Unlock(String path, ReplyTo replyTo) implements FileCall {}
 }

@@ -10,13 +10,13 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads and writes whole files for one process, one system call after the other. What comes next is
- * done in a turn of that process.
+ * Reads and writes whole files for one process, one system call at a time. Callbacks run in a turn
+ * of that process.
  *
- * @param <C> what the process understands
+ * @param <C> message type of the process
  */
 public final class FileClient<C> {
-  /** Makes the new contents of the old; nothing if they are not to be written. */
+  /** Computes the new contents from the old; empty to skip the write. */
   public interface Change {
     Optional<String> of(String contents);
   }
@@ -27,9 +27,9 @@ public final class FileClient<C> {
   private final Function<Runnable, C> later;
 
   /**
-   * A client on its own host.
+   * Creates a client of the local host's file system.
    *
-   * @param later a message of the process's on which it runs what is in it
+   * @param later wraps a callback in a message that makes the process run it
    */
   public FileClient(Env<C> env, DiskConfig disk, Function<Runnable, C> later) {
     this.env = env;
@@ -39,20 +39,20 @@ public final class FileClient<C> {
   }
 
   /**
-   * Reads a file, block by block until one comes short.
+   * Reads a file block by block, until a short read.
    *
-   * @param locked whether it takes the lock, shared
-   * @param then gets what was read; nothing if that failed
+   * @param locked whether to hold a shared lock
+   * @param then receives the contents; empty on failure
    */
   public void read(String path, boolean locked, Consumer<Optional<String>> then) {
     new Task(path, locked, then).begin(false, task -> task.read(task::end));
   }
 
   /**
-   * Reads a file, and writes what is made of it.
+   * Reads a file, applies a change and writes the result.
    *
-   * @param locked whether it takes the lock, alone, for all of it
-   * @param then gets what was written; nothing if that failed
+   * @param locked whether to hold an exclusive lock throughout
+   * @param then receives the written contents; empty on failure or if the write was skipped
    */
   public void update(
       String path, boolean locked, WriteBy by, Change change, Consumer<Optional<String>> then) {
@@ -73,7 +73,7 @@ public final class FileClient<C> {
                     }));
   }
 
-  /** One reading or change of a file. */
+  /** One read or update of a file. */
   private final class Task {
     private final String path;
     private final boolean locked;
@@ -162,7 +162,7 @@ public final class FileClient<C> {
       return ((FileReply.Opened) reply).file();
     }
 
-    /** A call without which nothing goes on: not if it is not answered, nor without such a file. */
+    /** Makes a system call; fails the task if there is no reply or no such file. */
     private void call(Function<ReplyTo, FileCall> request, Consumer<FileReply> next) {
       ask(
           request,

@@ -11,15 +11,15 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Advisory locks by name, as Linux grants those of flock(2) and fcntl(2): whoever does not conflict
- * with a lock that is held has it at once, so that readers pass a writer who waits (fs/locks.c
- * compares a request with locks that are held, never with others that wait). As long as some reader
- * holds the lock, a writer goes on waiting.
+ * Advisory locks by path, granted as Linux does for flock(2) and fcntl(2). A request that conflicts
+ * with no held lock is granted at once, so readers overtake a waiting writer (fs/locks.c compares a
+ * request with held locks, never with waiting ones). A writer waits as long as any reader holds the
+ * lock.
  */
 final class FileLocks {
   /**
-   * Those who may wait for one lock: a bound beyond any use, a thread of one host each. More are
-   * refused.
+   * Maximum waiters per lock; more are refused. Each is a thread of one host, so the limit is
+   * generous.
    */
   static final int MAX_WAITING = 1024;
 
@@ -47,20 +47,20 @@ final class FileLocks {
 
   private final Map<String, Line> lines = new TreeMap<>();
 
-  /** Whether there is room to wait for this lock, or no need to. */
+  /** Whether the lock's wait queue has room for this request. */
   boolean admits(FileCall.Lock lock) {
     Line line = lines.get(lock.path());
     return line == null || line.waiting.size() < MAX_WAITING;
   }
 
-  /** Asks for a lock; tells those who have theirs now. */
+  /** Requests a lock; returns the newly granted requests. */
   List<FileCall.Lock> lock(FileCall.Lock lock) {
     Line line = lines.computeIfAbsent(lock.path(), unused -> new Line());
     line.waiting.add(lock);
     return line.advance();
   }
 
-  /** Gives one lock back; tells those who have theirs now. */
+  /** Releases one lock; returns the newly granted requests. */
   List<FileCall.Lock> unlock(String path, Address owner) {
     Line line = lines.get(path);
     if (line == null) {
@@ -82,7 +82,7 @@ final class FileLocks {
     return false;
   }
 
-  /** Gives back all locks of the dead; tells those who have theirs now. */
+  /** Releases all locks of dead processes; returns the newly granted requests. */
   List<FileCall.Lock> release(Predicate<Address> gone) {
     List<FileCall.Lock> granted = new ArrayList<>();
     for (String path : new ArrayList<>(lines.keySet())) {

@@ -2,15 +2,15 @@ package dev.cascade.models.files;
 
 import dev.cascade.node.WireMessage;
 
-/** How a system call ended. */
+/** The result of a system call. */
 public sealed interface FileReply extends WireMessage {
-  /** A file is open under this number. */
+  /** The handle of the opened file. */
   record Opened(long file) implements FileReply {}
 
-  /** What was read. */
+  /** The bytes read. */
   record Bytes(String bytes) implements FileReply {}
 
-  /** It was done. */
+  /** The call succeeded. */
   record Done() implements FileReply {}
 
   /** There is no such file. */

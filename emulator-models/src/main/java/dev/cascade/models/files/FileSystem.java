@@ -14,12 +14,12 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 
-/** A host's kernel as far as files go, with its one disk: one call after the other. */
+/** A host's file system and its single disk; handles one system call at a time. */
 public final class FileSystem extends AbstractBehavior<WireMessage> {
-  /** The process of each host that has files. */
+  /** Process name of the file system on each host that has one. */
   public static final String PROCESS = "fs";
 
-  /** Calls that wait for the disk; one process has one at most, so it is processes of a host. */
+  /** Maximum calls waiting for the disk. Each process of the host has at most one. */
   private static final int CAPACITY = 1024;
 
   private final Env<WireMessage> env;
@@ -47,7 +47,7 @@ public final class FileSystem extends AbstractBehavior<WireMessage> {
   /**
    * The file system of a host.
    *
-   * @param installed what is in which file on a disk that is new
+   * @param installed initial file contents by path, written to an empty disk
    */
   public static ProcessSpec<WireMessage> spec(
       DiskConfig config, SortedMap<String, String> installed) {
@@ -55,7 +55,9 @@ public final class FileSystem extends AbstractBehavior<WireMessage> {
         .mailbox(CAPACITY, Overflow.REFUSE);
   }
 
-  /** Names and locks are in memory; blocks and names that change are on the disk. */
+  /**
+   * Lookups and locks cost only CPU; reads, writes, truncates and renames also wait for the disk.
+   */
   private Cost cost(WireMessage call) {
     long cpuNanos = config.call().toNanos();
     long slowNanos = env.diskLatency().toNanos();

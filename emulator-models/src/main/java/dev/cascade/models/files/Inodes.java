@@ -10,8 +10,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Files, their names and who has them open. A file lives as long as it has a name or is open; what
- * has a name is on the disk.
+ * Files, their names and the processes that have them open. A file exists while it has a name or is
+ * open; named files are stored on disk.
  */
 final class Inodes {
   private final Disk disk;
@@ -20,7 +20,7 @@ final class Inodes {
   private final Map<Long, List<Address>> users = new TreeMap<>();
   private long next = 1;
 
-  /** Finds what is on the disk. */
+  /** Loads the existing files from the disk. */
   Inodes(Disk disk) {
     this.disk = disk;
     for (String name : disk.files()) {
@@ -68,7 +68,7 @@ final class Inodes {
     }
   }
 
-  /** Its blocks are free when nobody has it open and it has no name. */
+  /** Frees a file's contents once it is neither open nor named. */
   private void forget(long file) {
     if (users.getOrDefault(file, List.of()).isEmpty()) {
       users.remove(file);

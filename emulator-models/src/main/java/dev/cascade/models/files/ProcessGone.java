@@ -4,13 +4,13 @@ import dev.cascade.node.Address;
 import dev.cascade.node.WireMessage;
 
 /**
- * A process is dead: the kernel closes its files and gives its locks back. Whoever killed it says
- * so.
+ * Reports a dead process, so that the kernel closes its files and releases its locks. Sent by the
+ * process that killed it.
  *
- * @param process the dead one, with all its children
+ * @param process the dead process, including its children
  */
 public record ProcessGone(Address process) implements WireMessage {
-  /** Whether a file or a lock was its. */
+  /** Whether the owner of a file or lock is this process or one of its children. */
   boolean owned(Address owner) {
     return owner.equals(process) || owner.toString().startsWith(process + "/");
   }

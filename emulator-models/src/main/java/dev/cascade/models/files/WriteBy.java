@@ -2,8 +2,8 @@ package dev.cascade.models.files;
 
 /** How a file gets its new contents. */
 public enum WriteBy {
-  /** It is made empty and written block by block: who reads meanwhile sees a part. */
+  /** Truncates the file and writes it block by block; concurrent readers see partial contents. */
   IN_PLACE,
-  /** The new contents are written beside it and then get its name: one sees the old or the new. */
+  /** Writes a temporary file and renames it; readers see either the old or the new contents. */
   RENAME
 }

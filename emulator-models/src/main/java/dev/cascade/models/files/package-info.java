@@ -1,8 +1,8 @@
 /**
  * A host's file system: files that several processes read and write block by block, with advisory
- * locks and rename. Contents are ASCII text, a byte a character. It leaves out the page cache and
- * what a power cut loses of it (every block is on the disk when its call returns), directories,
- * permissions, and disks that fill up.
+ * locks and rename. Contents are ASCII text, one byte per character. Not modelled: the page cache
+ * and its loss in a power cut (every block is on disk when its call returns), directories,
+ * permissions, and full disks.
  */
 @NullMarked
 package dev.cascade.models.files;

@@ -21,13 +21,12 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of a fleetd that has its machine's units started and stopped by the init system. It
- * remembers what it has launched, not how that does: a unit that fails is the init system's affair.
- * A fleetd that starts again has launched nothing, and so launches all once more, those that have
- * failed too.
+ * The part of a fleetd that starts and stops its machine's units through the init system. It tracks
+ * which units it launched, not their health: the init system handles unit failures. A restarted
+ * fleetd has no record of launches, so it launches all its units again, including failed ones.
  */
 final class Agent {
-  /** What the init system said. */
+  /** The init system's reply to a start or stop request. */
   record UnitAnswered(long round, String unit, boolean starts, Outcome outcome)
       implements WireMessage {}
 
@@ -54,10 +53,10 @@ final class Agent {
   private boolean isBusy;
 
   /**
-   * An agent that has not looked yet.
+   * Creates an agent that has not reconciled yet.
    *
-   * @param round tells this agent from others that this process had before
-   * @param whenDone is told the last change that a look has seen
+   * @param round distinguishes this agent from earlier ones of the same process
+   * @param whenDone called after each reconciliation with the etcd index it saw
    */
   Agent(
       Env<WireMessage> env,
@@ -90,7 +89,7 @@ final class Agent {
     return !underWay.isEmpty();
   }
 
-  /** Looks, unless it does already. Without etcd all stays as it is. */
+  /** Starts a reconciliation unless one is running. Changes nothing if etcd is unavailable. */
   void look() {
     if (isBusy) {
       return;
@@ -137,7 +136,7 @@ final class Agent {
 
   private void tell(String unit, boolean starts) {
     if (!underWay.add(unit)) {
-      return; // the next look will see
+      return; // left to the next reconciliation
     }
     if (starts && loaded.add(unit)) {
       keep();
@@ -149,10 +148,10 @@ final class Agent {
         outcome -> new UnitAnswered(round, unit, starts, outcome));
   }
 
-  /** Takes what the init system said; what it did not take is tried again at the next look. */
+  /** Handles the init system's reply; the next reconciliation retries a failed call. */
   void on(UnitAnswered answered) {
     if (answered.round() != round) {
-      return; // asked by an agent before this one
+      return; // reply to an earlier agent
     }
     String unit = answered.unit();
     underWay.remove(unit);
@@ -177,7 +176,7 @@ final class Agent {
     show();
   }
 
-  /** Has all units stopped. */
+  /** Stops all units. */
   void purge() {
     bringAbout(new TreeSet<>());
   }

@@ -10,18 +10,18 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an engine would do about units and machines: first take units from machines that cannot have
- * them any more, then give each unit that is nobody's to the machine with the fewest (engine/
- * scheduler.go). How a unit does where it is plays no part.
+ * The engine's scheduling plan: first unschedule units from machines that can no longer run them,
+ * then assign each unassigned unit to the machine with the fewest units (engine/scheduler.go). Unit
+ * health is ignored.
  */
 final class ClusterPlan {
   /** Why a unit is taken from its machine. */
   enum Reason {
-    /** It is not to run any more. */
+    /** The unit's target state is inactive. */
     INACTIVE,
     /** The machine's key is gone. */
     MACHINE_GONE,
-    /** The machine does not fit any more. */
+    /** The machine no longer meets the unit's constraints. */
     UNABLE;
 
     String word() {
@@ -34,13 +34,13 @@ final class ClusterPlan {
     String unit();
 
     /**
-     * Takes a unit from its machine.
+     * Removes a unit from its machine.
      *
-     * @param since the change that gave it
+     * @param since etcd index of the assignment
      */
     record Unschedule(String unit, String machine, long since, Reason reason) implements Task {}
 
-    /** Gives a unit to a machine. */
+    /** Assigns a unit to a machine. */
     record Schedule(String unit, String machine) implements Task {}
   }
 
@@ -64,7 +64,7 @@ final class ClusterPlan {
         });
   }
 
-  /** What is to be done, in order. */
+  /** Returns the tasks in execution order. */
   static List<Task> of(
       SortedMap<String, SortedMap<String, String>> machines,
       SortedMap<String, FleetKeys.Job> jobs) {
@@ -114,7 +114,7 @@ final class ClusterPlan {
     }
   }
 
-  /** Of the machines that fit, the one with the fewest units; of those, the first by id. */
+  /** Returns the eligible machine with the fewest units; ties go to the lowest id. */
   private @Nullable String leastLoaded(FleetUnit unit) {
     String best = null;
     int fewest = Integer.MAX_VALUE;
@@ -133,7 +133,7 @@ final class ClusterPlan {
     return fitsMachine(unit, machine, metadata) && fitsNeighbours(unit, machine);
   }
 
-  /** Whether a machine is one that a unit may run on, whatever else is there. */
+  /** Whether a machine meets a unit's id and metadata constraints, ignoring other units. */
   static boolean fitsMachine(FleetUnit unit, String machine, SortedMap<String, String> metadata) {
     return (unit.machineId() == null || unit.machineId().equals(machine))
         && metadata.entrySet().containsAll(unit.machineMetadata().entrySet());

@@ -7,7 +7,7 @@ import dev.cascade.node.Guess;
 import dev.cascade.random.DurationText;
 import java.time.Duration;
 
-/** A fleetd, after coreos/fleet. */
+/** Settings of a fleetd, modelled on coreos/fleet. */
 public record FleetConfig(
     @JsonProperty(defaultValue = "30s")
         @JsonPropertyDescription(
@@ -40,7 +40,7 @@ public record FleetConfig(
         @JsonProperty(defaultValue = "50us")
         @JsonPropertyDescription("CPU time that each unit adds when fleetd reads all of them.")
         Duration unitCpu) {
-  /** What it is unless told otherwise. */
+  /** The default settings. */
   public static final FleetConfig DEFAULT =
       new FleetConfig(
           Duration.ofSeconds(30),
@@ -52,7 +52,7 @@ public record FleetConfig(
           Duration.ofNanos(100_000),
           Duration.ofNanos(50_000));
 
-  /** Tries of one heartbeat. */
+  /** Maximum attempts per heartbeat. */
   static final int HEARTBEAT_TRIES = 4;
 
   public FleetConfig {
@@ -78,7 +78,7 @@ public record FleetConfig(
     return agentTtl.dividedBy(2);
   }
 
-  /** Between two tries of one heartbeat. */
+  /** Interval between attempts of one heartbeat. */
   Duration heartbeatRetry() {
     return agentTtl.dividedBy(3).dividedBy(HEARTBEAT_TRIES);
   }

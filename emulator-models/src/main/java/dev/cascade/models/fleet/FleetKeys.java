@@ -8,7 +8,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** What fleet has in etcd, and under which keys. */
+/** The layout of fleet's keys and values in etcd. */
 final class FleetKeys {
   private static final String ROOT = "/_coreos.com/fleet/";
   static final String MACHINES = ROOT + "machines/";
@@ -19,7 +19,7 @@ final class FleetKeys {
   private static final String WANTED = "/target-state";
   private static final String TARGET = "/target";
 
-  /** Object, target state and target: how many keys a list of units has for each. */
+  /** Number of keys per unit: object, target state and target. */
   static final int KEYS_OF_A_UNIT = 3;
 
   /** The target state of a unit that is to run. */
@@ -31,11 +31,11 @@ final class FleetKeys {
   private FleetKeys() {}
 
   /**
-   * A unit as fleet has it.
+   * A unit's entry in the registry.
    *
-   * @param launched whether it is to run
-   * @param machine whose it is; null if nobody's
-   * @param since the change that made it so; 0 if it is nobody's
+   * @param launched whether the unit should run
+   * @param machine the assigned machine; null if unassigned
+   * @param since etcd index of the assignment; 0 if unassigned
    */
   record Job(FleetUnit unit, boolean launched, @Nullable String machine, long since) {
     Job on(@Nullable String newMachine) {
@@ -69,7 +69,7 @@ final class FleetKeys {
     return Fields.join(fields);
   }
 
-  /** Machines that are there, by id, with what they say of themselves. */
+  /** Returns the metadata of the registered machines, by id. */
   static SortedMap<String, SortedMap<String, String>> machines(SortedMap<String, EtcdNode> nodes) {
     SortedMap<String, SortedMap<String, String>> machines = new TreeMap<>();
     nodes.forEach(

@@ -45,34 +45,34 @@ public record FleetUnit(
     return new FleetUnit(name, false, List.of(), null, null, new TreeMap<>());
   }
 
-  /** The same, and its machine has no unit of these names. */
+  /** Returns a copy that must not share a machine with the named units. */
   public FleetUnit conflictsWith(String... names) {
     return FleetUnitCopy.of(this).conflicts(List.of(names)).build();
   }
 
-  /** The same, on the machine of another unit. */
+  /** Returns a copy that must run on the same machine as another unit. */
   public FleetUnit withMachineOf(String unit) {
     return FleetUnitCopy.of(this).machineOf(unit).build();
   }
 
-  /** The same, on one machine only. */
+  /** Returns a copy pinned to one machine. */
   public FleetUnit onMachine(String id) {
     return FleetUnitCopy.of(this).machineId(id).build();
   }
 
-  /** The same, on machines that say this of themselves. */
+  /** Returns a copy that also requires this machine metadata. */
   public FleetUnit whereMetadata(String key, String value) {
     SortedMap<String, String> more = new TreeMap<>(machineMetadata);
     more.put(key, value);
     return FleetUnitCopy.of(this).machineMetadata(more).build();
   }
 
-  /** The same on every machine that fits. */
+  /** Returns a copy that runs on every eligible machine. */
   public FleetUnit everywhere() {
     return FleetUnitCopy.of(this).global(true).build();
   }
 
-  /** Whether this unit will not be with one of that name. */
+  /** Whether this unit conflicts with the named unit. */
   boolean shuns(String other) {
     return !other.equals(name) && conflicts.stream().anyMatch(glob -> fits(glob, other));
   }
@@ -97,7 +97,7 @@ public record FleetUnit(
     return name.length() - last.length() >= at && name.endsWith(last);
   }
 
-  /** As etcd keeps it. */
+  /** Serializes the unit for etcd. */
   String text() {
     List<String> metadata = new ArrayList<>();
     machineMetadata.forEach(

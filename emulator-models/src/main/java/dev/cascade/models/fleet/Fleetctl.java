@@ -22,11 +22,11 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
- * An operator's fleetctl, as with {@code --no-block}: it writes what is wanted into etcd, one key
- * after the other, and tries again until it is there.
+ * An operator's fleetctl with {@code --no-block}: writes the desired state to etcd one key at a
+ * time, retrying until each write succeeds.
  */
 public final class Fleetctl extends AbstractBehavior<WireMessage> {
-  /** What it counts. */
+  /** Metrics of fleetctl. */
   public static final List<MetricInfo> METRICS =
       List.of(
           MetricInfo.gauge(
@@ -54,12 +54,12 @@ public final class Fleetctl extends AbstractBehavior<WireMessage> {
     INSTANCE
   }
 
-  /** etcd's time-out of fleetctl, and the pause after it: guesses. */
+  /** Timeout of an etcd request. This and the retry delay below are guesses. */
   private static final Duration ETCD_TIMEOUT = Duration.ofSeconds(3);
 
   private static final Duration TRY_AGAIN = Duration.ofSeconds(1);
 
-  /** Keys that wait; an operator's patience is shorter. */
+  /** Maximum pending writes; an operator would give up sooner. */
   private static final int WRITES_MOST = 10_000;
 
   private final Env<WireMessage> env;
@@ -85,8 +85,7 @@ public final class Fleetctl extends AbstractBehavior<WireMessage> {
   }
 
   /**
-   * The program of an operator who submits and starts units, and then waits for what else is
-   * wanted.
+   * Returns a program that submits and starts units, then waits for further commands.
    *
    * @param etcd the members of etcd
    */

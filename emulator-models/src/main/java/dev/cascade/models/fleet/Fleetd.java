@@ -46,7 +46,7 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 public final class Fleetd extends AbstractBehavior<WireMessage> {
-  /** What each fleetd counts. */
+  /** Metrics of each fleetd. */
   public static final List<MetricInfo> METRICS =
       List.of(
           MetricInfo.gauge("fleet_engine_leader", "1 while this engine holds the lease."),
@@ -71,7 +71,7 @@ public final class Fleetd extends AbstractBehavior<WireMessage> {
               "fleet_unit_calls_failed_total",
               "Failed calls of an agent to its machine's init system."));
 
-  /** What is worth knowing. */
+  /** Events that a fleetd emits. */
   public static final List<EventInfo> EVENTS =
       List.of(
           new EventInfo(
@@ -118,13 +118,13 @@ public final class Fleetd extends AbstractBehavior<WireMessage> {
     INSTANCE
   }
 
-  /** How long a watch stays open before it is asked again: a guess, as clients poll. */
+  /** How long a watch stays open before it is renewed: a guess, as clients poll. */
   private static final Duration WATCH = Duration.ofSeconds(60);
 
   /** fleet waits a second before it watches again after an error (registry/event.go). */
   private static final Duration WATCH_AGAIN = Duration.ofSeconds(1);
 
-  /** systemd's patience after SIGTERM is longer, 90 s. */
+  /** Time limit for cleanup after SIGTERM; shorter than systemd's stop timeout of 90 s. */
   private static final Duration PURGE_MOST = Duration.ofSeconds(30);
 
   private final Env<WireMessage> env;
@@ -173,7 +173,7 @@ public final class Fleetd extends AbstractBehavior<WireMessage> {
    * The program of a fleetd.
    *
    * @param etcd the members of etcd
-   * @param metadata what the machine says of itself
+   * @param metadata the machine's metadata
    */
   public static Program program(
       FleetConfig config, List<Address> etcd, SortedMap<String, String> metadata) {
@@ -181,11 +181,11 @@ public final class Fleetd extends AbstractBehavior<WireMessage> {
   }
 
   /**
-   * The same, which may have to wait when it starts.
+   * The program of a fleetd that may have to wait for its predecessor's key to expire.
    *
-   * @param takesOver whether a new process takes over the key of one that died, as fleet does up to
-   *     0.12; in 0.13 it waits until that has gone, and its units have moved (server.go: Register
-   *     fails if there is a key, and Beat is only for a server that restarts in itself)
+   * @param takesOver whether a new process takes over a dead one's key, as fleet does up to 0.12;
+   *     in 0.13 it waits until the key has expired and its units have moved (server.go: Register
+   *     fails if the key exists, and Beat is only for an in-process restart)
    */
   public static Program program(
       FleetConfig config,
@@ -322,7 +322,10 @@ public final class Fleetd extends AbstractBehavior<WireMessage> {
         });
   }
 
-  /** Its units run on; an engine that still has etcd takes them away when the key is dead. */
+  /**
+   * Registers again. Units keep running; an engine that still reaches etcd unschedules them if the
+   * machine's key expires.
+   */
   private void beginAnew() {
     env.event("fleet-monitor-failed", "machine", id);
     exec.log("Server monitor triggered: Monitor timed out before successful heartbeat");
@@ -340,7 +343,7 @@ public final class Fleetd extends AbstractBehavior<WireMessage> {
     env.metrics().counter(metric, "result", done ? "ok" : "failed").increment();
   }
 
-  // ---- looking
+  // ---- reconciliation
 
   private Behavior<WireMessage> onEngineDue(EngineDue due) {
     engine.look();
@@ -410,7 +413,7 @@ public final class Fleetd extends AbstractBehavior<WireMessage> {
         config.etcdTimeout(),
         to -> new EtcdCall.Delete(FleetKeys.machine(id), 0, to),
         reply -> {
-          keyGone = true; // or etcd is away, and it dies by itself
+          keyGone = true; // or etcd is unreachable and the key will expire
           exitIfPurged();
         });
     return this;

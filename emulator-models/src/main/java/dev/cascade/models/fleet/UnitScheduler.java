@@ -17,8 +17,8 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of a fleetd that says which machine runs what, while it has the lease. Each look renews
- * the lease, reads all units and machines, and changes what has to be.
+ * The fleetd engine: assigns units to machines while it holds the lease. Each reconciliation renews
+ * the lease, reads all units and machines, and writes the required changes.
  */
 final class UnitScheduler {
   private final Env<WireMessage> env;
@@ -35,9 +35,9 @@ final class UnitScheduler {
   private long leaseIndex;
 
   /**
-   * An engine that has not looked yet.
+   * Creates an engine that has not reconciled yet.
    *
-   * @param whenDone is told the last change that a look has seen
+   * @param whenDone called after each reconciliation with the last etcd index seen
    */
   UnitScheduler(
       Env<WireMessage> env, Exec exec, FleetConfig config, EtcdClient etcd, LongConsumer whenDone) {
@@ -55,7 +55,7 @@ final class UnitScheduler {
     return isBusy;
   }
 
-  /** Looks, unless it does already. */
+  /** Starts a reconciliation unless one is running. */
   void look() {
     if (isBusy) {
       return;
@@ -111,7 +111,9 @@ final class UnitScheduler {
     }
   }
 
-  /** Gives the lease back, so that another takes it at its next look (engine.go, Purge). */
+  /**
+   * Releases the lease, so that another engine takes it when it next reconciles (engine.go, Purge).
+   */
   void purge() {
     if (wasLeader) {
       lead(false);
@@ -145,7 +147,9 @@ final class UnitScheduler {
         });
   }
 
-  /** One after the other; without etcd the rest is left to the next look. */
+  /**
+   * Runs the tasks in order; if etcd is unavailable, leaves the rest to the next reconciliation.
+   */
   private void perform(List<ClusterPlan.Task> tasks, int number) {
     if (number == tasks.size()) {
       done();

@@ -6,9 +6,12 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Where services are, as keys {@code services/<service>/<instance>} say, and whose turn it is. */
+/**
+ * The backends of each service, read from the keys {@code services/<service>/<instance>} and chosen
+ * round-robin.
+ */
 public final class Backends {
-  /** What all such keys begin with. */
+  /** The prefix of all backend keys. */
   public static final String PREFIX = "services/";
 
   private final TreeMap<String, List<Address>> byService = new TreeMap<>();
@@ -19,14 +22,14 @@ public final class Backends {
     return PREFIX + service + "/" + instance;
   }
 
-  /** The service that a request for a path is for: its first part. */
+  /** Returns the service that a path addresses: its first segment. */
   static String service(String path) {
     int from = path.startsWith("/") ? 1 : 0;
     int to = path.indexOf('/', from);
     return to < 0 ? path.substring(from) : path.substring(from, to);
   }
 
-  /** Takes what the keys say now. */
+  /** Replaces all backends with those in the given keys. */
   void update(SortedMap<String, String> keys) {
     byService.clear();
     keys.forEach(
@@ -37,11 +40,11 @@ public final class Backends {
     turns.keySet().retainAll(byService.keySet());
   }
 
-  /** So many of a service's, each once, in the order in which they are asked. */
+  /** Returns up to {@code most} distinct backends of a service, in the order to try them. */
   List<Address> next(String service, int most) {
     List<Address> all = byService.get(service);
     if (all == null) {
-      return List.of(); // and no turn is kept: clients ask for what they like
+      return List.of(); // keep no round-robin state: clients can request arbitrary names
     }
     int first = turns.merge(service, 1, Integer::sum);
     List<Address> chosen = new ArrayList<>();
@@ -51,12 +54,12 @@ public final class Backends {
     return chosen;
   }
 
-  /** Services whose next backend is known: none that nobody announces. */
+  /** Number of services with round-robin state; only registered services have any. */
   int turns() {
     return turns.size();
   }
 
-  /** How many there are of all services. */
+  /** Total number of backends across all services. */
   int size() {
     return byService.values().stream().mapToInt(List::size).sum();
   }

@@ -24,7 +24,7 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.jspecify.annotations.Nullable;
 
-/** A proxy that asks one backend after the other, and answers 503 when there is none left. */
+/** A proxy that tries backends in turn and answers 503 when none is left. */
 final class FrontEnd extends AbstractBehavior<WireMessage> {
   static final String PROCESS = "proxy";
 
@@ -42,7 +42,7 @@ final class FrontEnd extends AbstractBehavior<WireMessage> {
     INSTANCE
   }
 
-  /** An etcd client's: a call is given up after it. */
+  /** Timeout of an etcd request. */
   private static final Duration PATIENCE = Duration.ofSeconds(5);
 
   private final Env<WireMessage> env;

@@ -6,7 +6,7 @@ import dev.cascade.node.Durations;
 import dev.cascade.node.Guess;
 import java.time.Duration;
 
-/** A front end. */
+/** Settings of a front-end proxy. */
 public record FrontEndConfig(
     @JsonPropertyDescription("Topology entry whose machines run etcd.") String etcd,
     @Guess("a confd that looks often")

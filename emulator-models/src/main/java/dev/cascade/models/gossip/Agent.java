@@ -11,13 +11,13 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the threads of one agent share, each an actor of the same process: {@link Listener} reads
- * the socket, {@link Worker} applies news and keeps time, {@link Exchanges} compares tables.
+ * State shared by an agent's threads, each an actor of the same process: {@link Listener} reads the
+ * socket, {@link Worker} applies news and runs timers, {@link Exchanges} exchanges member tables.
  */
 final class Agent implements Memberlist.Port {
   private static final int NEWS_AT_ONCE = 16;
 
-  /** Members that a new one asks for their tables: as many as there are servers, by habit. */
+  /** Number of members that a joining agent asks for their tables: the usual server count. */
   private static final int SEEDS = 3;
 
   /** A file that tells whether an agent has run on this machine before. */
@@ -44,14 +44,14 @@ final class Agent implements Memberlist.Port {
   private boolean isApplying;
 
   /**
-   * Whom an agent is told of when it starts.
+   * The pool information that an agent starts with.
    *
-   * @param members of its pool, itself included
-   * @param isFormed whether all of them have known each other for long; but one that is started
-   *     again has forgotten them
-   * @param log who reads its log; nobody if null
+   * @param members the pool's members, including this agent
+   * @param isFormed whether all members already know each other; a restarted agent must still
+   *     rejoin
+   * @param log the log reader; null if there is none
    * @param listener process on this host that gets member events; none if null
-   * @param keys with which it talks to them
+   * @param keys the agent's encryption keys
    */
   record Pool(
       List<Address> members,
@@ -67,28 +67,30 @@ final class Agent implements Memberlist.Port {
   /** Message between the threads of an agent. */
   sealed interface Signal extends WireMessage {}
 
-  /** The worker has something to do earlier than it thought, or its timer went off. */
+  /** Wakes the worker: a deadline moved ahead of its timer, or the timer fired. */
   enum Due implements Signal {
     SOONER,
     NOW
   }
 
-  /** News wait to be applied. */
+  /** Makes the worker apply queued news. */
   record Apply(int count) implements Signal {}
 
-  /** A member is to be pinged over a connection. */
+  /** Requests a ping of a member over a connection. */
   record Connect(Address member, long number, long timeoutNanos) implements Signal {}
 
-  /** Tables are to be exchanged with these members. */
+  /** Requests table exchanges with these members. */
   record Exchange(List<Address> with, boolean isJoin) implements Signal {}
 
-  /** To try to join again, in a while or now. */
+  /** Schedules or triggers another join attempt. */
   enum Join implements Signal {
     LATER,
     NOW
   }
 
-  /** The agent has said that it is going to leave; that it leaves; and is free to end. */
+  /**
+   * Stages of a graceful leave: intent announced, intent timed out, leave announced, ready to exit.
+   */
   enum Leave implements Signal {
     ANNOUNCED,
     LATE,
@@ -146,11 +148,11 @@ final class Agent implements Memberlist.Port {
     return socket.monotonicNanos();
   }
 
-  // ---- what the threads tell each other
+  // ---- coordination between the threads
 
   /**
-   * Queues what a packet brought; what finds no room is lost. In the account of messages that is
-   * one drop, the packet's.
+   * Queues a packet's news and intents and drops any overflow. Message accounting counts at most
+   * one drop per packet.
    */
   void offer(List<News> news, List<Intent> intents) {
     Rumor fallen = queue(intents, queue(news, null));
@@ -162,7 +164,7 @@ final class Agent implements Memberlist.Port {
     }
   }
 
-  /** Returns one that found no room. */
+  /** Queues rumors; returns the last one dropped, or {@code fallenBefore} if all fit. */
   private @Nullable Rumor queue(List<? extends Rumor> received, @Nullable Rumor fallenBefore) {
     Rumor fallen = fallenBefore;
     for (Rumor rumor : received) {
@@ -174,7 +176,7 @@ final class Agent implements Memberlist.Port {
     return fallen;
   }
 
-  /** Applies news in the order of the queue, as many as were announced. */
+  /** Applies the next {@code count} queued rumors. */
   void apply(int count) {
     long now = nowNanos();
     for (int i = 0; i < count; i++) {
@@ -204,13 +206,13 @@ final class Agent implements Memberlist.Port {
     }
   }
 
-  /** Tells others of new metadata. */
+  /** Broadcasts new metadata. */
   void changeMetadata() {
     memberlist.members().changeMetadata(nowNanos());
     wake();
   }
 
-  /** Tells others that this member is going to leave; it leaves once they have been told. */
+  /** Broadcasts the intent to leave; the member leaves once the intent has been sent. */
   void leave() {
     memberlist.intents().announce(true, nowNanos());
     isLeaving = true;
@@ -222,7 +224,9 @@ final class Agent implements Memberlist.Port {
     }
   }
 
-  /** Leaves memberlist's pool, if it is to leave and has not yet; it ends once others know. */
+  /**
+   * Completes a pending leave of memberlist's pool; the agent exits after the broadcast timeout.
+   */
   void leaveNow() {
     if (isLeaving) {
       isLeaving = false;
@@ -242,7 +246,7 @@ final class Agent implements Memberlist.Port {
     }
   }
 
-  /** The whole table, as others get it. */
+  /** Returns the full member table for an exchange. */
   Wire.Table table() {
     View view = memberlist.view();
     List<Intent> intents = memberlist.intents().all();
@@ -256,7 +260,7 @@ final class Agent implements Memberlist.Port {
         keys.outgoing());
   }
 
-  /** Takes another agent's table. */
+  /** Merges another agent's table. */
   void merge(Wire.Table table) {
     long now = nowNanos();
     if (table.sender().state() == State.ALIVE) {
@@ -267,7 +271,7 @@ final class Agent implements Memberlist.Port {
     wake();
   }
 
-  /** Lets the worker know if something is due before its timer ends. */
+  /** Wakes the worker if the next deadline is earlier than its timer. */
   void wake() {
     long next = nextNanos();
     if (next < armedForNanos) {
@@ -276,7 +280,7 @@ final class Agent implements Memberlist.Port {
     }
   }
 
-  /** The time for which the worker sets its timer; the one before is over or replaced. */
+  /** Records and returns the deadline of the worker's next timer, replacing the previous one. */
   long arm() {
     armedForNanos = nextNanos();
     return armedForNanos;
@@ -289,7 +293,7 @@ final class Agent implements Memberlist.Port {
         : memberlist.nextNanos(now);
   }
 
-  /** Does what is due. */
+  /** Runs expired timers, and deferred work once a stall has ended. */
   void due() {
     long now = nowNanos();
     if (stalls.isOn(now)) {
@@ -305,12 +309,12 @@ final class Agent implements Memberlist.Port {
     late.forEach(Runnable::run);
   }
 
-  /** Tells the log, and nobody else, that nothing will be heard of the agent. */
+  /** Reports to the log reader only that this agent goes silent. */
   void silent() {
     report(Report.Kind.SILENT, socket.self());
   }
 
-  /** Stalls the agent now and then. */
+  /** Sets the agent's stall schedule. */
   void stall(Stalls newStalls) {
     stalls = newStalls;
     silent();
@@ -321,7 +325,7 @@ final class Agent implements Memberlist.Port {
     return stalls.isOn(nowNanos());
   }
 
-  /** Does some work now, or when the stall that is on ends. */
+  /** Runs work now, or when the current stall ends. */
   void afterStall(Runnable work) {
     if (isStalled()) {
       held.add(work);
@@ -331,7 +335,7 @@ final class Agent implements Memberlist.Port {
     }
   }
 
-  /** The same for a message that a thread has received, which until then takes no other. */
+  /** Handles a received message now, or blocks its thread until the current stall ends. */
   void take(Env<?> thread, Runnable work) {
     if (isStalled()) {
       held.add(work);
@@ -341,7 +345,7 @@ final class Agent implements Memberlist.Port {
     }
   }
 
-  // ---- what the protocol asks for
+  // ---- protocol callbacks
 
   @Override
   public void send(Address to, Packet packet) {

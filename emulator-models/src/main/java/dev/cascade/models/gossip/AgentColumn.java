@@ -6,10 +6,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One value for each agent of a shard, of which few differ at a time: a byte for each agent numbers
- * one of them. More than 255 different ones are kept aside.
+ * Stores one value per agent of a shard. Few values differ at a time, so each agent has a one-byte
+ * index into a table of distinct values. Values beyond the table's 254 go to an overflow map.
  *
- * @param <T> immutable values that are equal when they say the same
+ * @param <T> an immutable type with value equality
  */
 class AgentColumn<T> {
   private static final int UNKNOWN = 0;
@@ -20,7 +20,7 @@ class AgentColumn<T> {
   private final Map<Integer, T> aside = new LinkedHashMap<>(0);
 
   /** An agent's value; null if it has none. */
-  @SuppressWarnings("unchecked") // set() puts in nothing else
+  @SuppressWarnings("unchecked") // set() stores only T
   final @Nullable T get(int agent) {
     int number = agent < agents.length ? agents[agent] & 0xff : UNKNOWN;
     return number == ASIDE ? aside.get(agent) : (T) values[number];
@@ -37,7 +37,7 @@ class AgentColumn<T> {
     if (!aside.isEmpty()) {
       aside.remove(agent);
     }
-    agents[agent] = UNKNOWN; // so that its old value may be free
+    agents[agent] = UNKNOWN; // so that the old value's index can be reused
     int number = value == null ? UNKNOWN : numberOf(value);
     agents[agent] = (byte) number;
     if (number == ASIDE && value != null) {
@@ -45,7 +45,7 @@ class AgentColumn<T> {
     }
   }
 
-  /** Agents for which there is room. */
+  /** Current capacity, in agents. */
   final int length() {
     return agents.length;
   }
@@ -69,7 +69,7 @@ class AgentColumn<T> {
     return free;
   }
 
-  /** Forgets what nobody has any more; the first free number, or ASIDE. */
+  /** Frees unused values; returns the first free index, or ASIDE if there is none. */
   private int makeRoom() {
     boolean[] used = new boolean[ASIDE + 1];
     for (byte agent : agents) {

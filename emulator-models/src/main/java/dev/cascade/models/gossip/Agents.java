@@ -21,20 +21,20 @@ public final class Agents {
   final GossipConfig config;
   final List<String> joins;
 
-  /** Entry whose agents one joins that restarts with another key. */
+  /** The entry that an agent joins after it restarts with a new key. */
   final String servers;
 
   final Beliefs beliefs = new Beliefs();
 
-  /** Agents of an entry that needs no other; to be made once when it is placed. */
+  /** Creates the agents of an entry that is its own server entry; call once, at placement. */
   public Agents(String entry, GossipConfig config) {
     this(entry, config, entry);
   }
 
   /**
-   * Agents of an entry whose servers are another; to be made once when it is placed.
+   * Creates the agents of an entry with a separate server entry; call once, at placement.
    *
-   * @param servers entry that they join beside those that the configuration names
+   * @param servers the entry to join in addition to the configured ones
    */
   public Agents(String entry, GossipConfig config, String servers) {
     this.entry = entry;
@@ -54,8 +54,7 @@ public final class Agents {
   }
 
   /**
-   * An agent that shares its host with others, as in the containers of a node. It is new, and
-   * joins.
+   * Returns a new, joining agent that shares its host with others, as containers on a node do.
    *
    * @param seeds members whose tables it asks for
    */
@@ -65,15 +64,15 @@ public final class Agents {
   }
 
   /**
-   * Restarts the agent of the caller's host with another key, which it keeps from then on. It knows
-   * nobody and joins the servers of its pool.
+   * Restarts the agent on the caller's host with a new, persistent key. The agent forgets all
+   * members and joins its pool's servers.
    */
   public static void restart(Env<?> env, GossipConfig.Encryption encryption) {
     new Keyring(encryption).write(env.disk(Disk.Lifetime.MACHINE));
     env.control().restart(GossipModel.PROCESS);
   }
 
-  /** The agent of a host that has one of its own. */
+  /** Returns the address of a host's dedicated agent. */
   public static Address of(String host) {
     return Address.of(host, GossipModel.PROCESS);
   }
@@ -83,20 +82,20 @@ public final class Agents {
     return Address.of(host, GossipModel.WORKER);
   }
 
-  /** The same for an agent that may share its host. */
+  /** Returns the address for member calls to an agent that may share its host. */
   public static Address desk(Address agent) {
     return agent.child(Worker.NAME);
   }
 
   /** An agent's name in its pool: its host's, or its container's where it shares the host. */
   public static String name(Address agent) {
-    String path = agent.toString(); // no text is made here: packets ask for lengths of names
+    String path = agent.toString(); // allocates no string: packet sizing calls this
     boolean ownsHost =
         path.length() == agent.host().length() + ON_HOST.length() && path.endsWith(ON_HOST);
     return ownsHost ? agent.host() : agent.topProcess();
   }
 
-  /** The command for an agent to tell the others that it leaves, and to end; to its desk. */
+  /** Returns the command that makes an agent leave gracefully and exit; send it to {@code desk}. */
   public static WireMessage leave() {
     return new Command.Leave();
   }

@@ -4,22 +4,25 @@ import dev.cascade.node.Address;
 import io.soabase.recordbuilder.core.RecordBuilder;
 
 /**
- * State of one member, as another one keeps it and passes it on.
+ * One agent's record of a member's state, as stored and gossiped.
  *
- * @param member whom it is about
+ * @param member the member described
  * @param state its state
  * @param incarnation the member's own version number, which it raises to refute a suspicion
  * @param metadata version of the member's metadata
  */
 @RecordBuilder
 record Belief(Address member, State state, long incarnation, int metadata) {
-  /** The same with this object for the member, so that equal addresses are mostly identical. */
-  @SuppressWarnings("ReferenceEquality") // that is the point
+  /**
+   * Returns this belief with the given address instance, so that equal addresses are mostly
+   * identical.
+   */
+  @SuppressWarnings("ReferenceEquality") // identity is intended
   Belief of(Address same) {
     return member == same ? this : BeliefCopy.of(this).member(same).build();
   }
 
-  /** Whether it says the same as another belief about this member. */
+  /** Whether state, incarnation and metadata equal those of another belief about this member. */
   @SuppressWarnings("ReferenceEquality") // agents share most beliefs, and memory is slow
   boolean says(Belief other) {
     return this == other

@@ -7,23 +7,23 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The member tables of all agents of a shard, kept together to be small and near: with 2,000 agents
- * that know 45,000 members each, some 100 MB instead of gigabytes. An agent reads and writes its
- * own beliefs only, through its {@link View}; so it makes no difference which agents share a shard,
- * and what a crashed one knew is lost.
+ * The member tables of all agents of a shard, stored together for compactness and cache locality:
+ * about 100 MB instead of gigabytes for 2,000 agents that know 45,000 members each. An agent
+ * accesses only its own beliefs, through its {@link View}, so sharding does not affect results and
+ * a crashed agent loses its table.
  */
 final class Beliefs {
   private final Map<Address, MemberRow> rows = new LinkedHashMap<>();
   private final BitSet agents = new BitSet();
 
-  /** A number for a new agent. */
+  /** Allocates an index for a new agent. */
   int enter() {
     int agent = agents.nextClearBit(0);
     agents.set(agent);
     return agent;
   }
 
-  /** The agent is gone, and has forgotten all members. */
+  /** Frees the index of a stopped agent, which has already cleared its beliefs. */
   void leave(int agent) {
     agents.clear(agent);
   }

@@ -8,14 +8,14 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Queue of what an agent still has to spread. What was sent least often leaves first, the newest of
- * it before older; after a number of transmissions it is dropped. News are bounded by their
- * structure: one entry for each member, as newer news about one replace older.
+ * An agent's queue of pending broadcasts. The least transmitted entries go first, newest first
+ * among equals; an entry is dropped at the retransmit limit. News are bounded to one entry per
+ * member, because newer news replace older.
  *
- * <p>An agent looks through it for every packet, and there are thousands of agents: so entries are
- * places in a few small arrays, and stacks hold numbers.
+ * <p>Thousands of agents scan their queues for every packet, so entries are slots in a few small
+ * arrays and the stacks hold primitives.
  *
- * @param <T> what it holds
+ * @param <T> the entry type
  */
 final class BroadcastQueue<T> {
   private static final int PLACE_BITS = 24;
@@ -24,7 +24,7 @@ final class BroadcastQueue<T> {
 
   private final int agent;
 
-  // Entries by place. The number of a free one leads to the next free one.
+  // Entries by slot. For a free slot, numbers[] links to the next free slot.
   private @Nullable Object[] rumors = new @Nullable Object[8];
   private @Nullable MemberRow[] members = new @Nullable MemberRow[8];
   private long[] numbers = new long[8];
@@ -34,9 +34,9 @@ final class BroadcastQueue<T> {
   private int size;
 
   /**
-   * Stacks of entries, the newest on top, each as its number and place: for each number of
-   * transmissions one with large entries (alive, with metadata) and one with small ones. A replaced
-   * entry stays, but its place has another number.
+   * Stacks of entries, newest on top, each packed as sequence number and slot. Each transmission
+   * count has one stack of large entries (alive, with metadata) and one of small ones. A replaced
+   * entry stays on its stack, but its number no longer matches its slot's.
    */
   private long[][] stacks = new long[0][];
 
@@ -52,13 +52,13 @@ final class BroadcastQueue<T> {
   /**
    * An empty queue.
    *
-   * @param agent whose it is
+   * @param agent index of the owning agent
    */
   BroadcastQueue(int agent) {
     this.agent = agent;
   }
 
-  /** How much there is to spread. */
+  /** Number of pending broadcasts. */
   int size() {
     return size;
   }
@@ -74,7 +74,7 @@ final class BroadcastQueue<T> {
     member.place(agent, place);
   }
 
-  /** Adds what replaces nothing. */
+  /** Adds an entry without replacing any other. */
   void add(T rumor, int size) {
     put(rumor, size, false);
   }
@@ -163,7 +163,7 @@ final class BroadcastQueue<T> {
    * @param room bytes in the packet
    * @param limit transmissions after which news are dropped
    */
-  @SuppressWarnings("unchecked") // nothing else is ever put in
+  @SuppressWarnings("unchecked") // only T is stored
   List<T> take(int room, int limit) {
     takenBytes = 0;
     if (size == 0) {
@@ -176,7 +176,7 @@ final class BroadcastQueue<T> {
       }
     }
     Object[] packed = new Object[taken];
-    for (int i = taken - 1; i >= 0; i--) { // each one newer than the one before, and so on top
+    for (int i = taken - 1; i >= 0; i--) { // oldest first, so that the newest ends up on top
       long entry = entries[i];
       int place = (int) entry & PLACE;
       packed[i] = requireNonNull(rumors[place]);
@@ -226,13 +226,13 @@ final class BroadcastQueue<T> {
     return takenBytes + bytes[(int) top & PLACE] + Sizes.PART <= room ? top : 0;
   }
 
-  /** Size of what was taken last, each with the length before it. */
+  /** Size in bytes of the entries taken last, including their length prefixes. */
   int takenBytes() {
     return takenBytes;
   }
 
-  /** Whether there is something of a kind. */
-  @SuppressWarnings("unchecked") // nothing else is ever put in
+  /** Whether any entry matches the predicate. */
+  @SuppressWarnings("unchecked") // only T is stored
   boolean holds(Predicate<T> isMeant) {
     for (int place = 0; place < used; place++) {
       if (rumors[place] != null && isMeant.test((T) rumors[place])) {
@@ -242,7 +242,10 @@ final class BroadcastQueue<T> {
     return false;
   }
 
-  /** Drops what was sent most often, until so much is left; tells how much was dropped. */
+  /**
+   * Drops the most transmitted entries until at most {@code most} remain; returns the number
+   * dropped.
+   */
   int prune(int most) {
     int before = size;
     for (int stack = stacks.length - 1; stack >= 0 && size > most; stack--) {

@@ -4,15 +4,15 @@ import dev.cascade.node.WireMessage;
 
 /** Operator commands to an agent. */
 sealed interface Command extends WireMessage {
-  /** To tell others that it leaves, and to end. */
+  /** Announces a graceful leave, then exits. */
   record Leave() implements Command {}
 
-  /** To end at once. */
+  /** Exits immediately. */
   record Die() implements Command {}
 
-  /** To have other metadata. */
+  /** Changes the agent's metadata. */
   record ChangeMetadata() implements Command {}
 
-  /** To stall from now on, now and then. */
+  /** Starts periodic stalls. */
   record Stall(long stallNanos, long freeNanos, long duringNanos) implements Command {}
 }

@@ -6,10 +6,9 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Queue of an agent's suspicions by their deadlines; equal ones in the order in which they were
- * planned. A binary heap that knows where each suspicion is, so that a changed or cancelled one
- * leaves nothing behind. All in plain arrays: thousands of agents have one each, and objects would
- * be spread over the memory.
+ * An agent's suspicions ordered by deadline, ties in scheduling order. It is an indexed binary
+ * heap, so updates and cancellations leave no stale entries. It uses plain arrays for memory
+ * locality, because thousands of agents have one each.
  */
 final class Deadlines {
   // By the suspicion's slot.
@@ -47,7 +46,7 @@ final class Deadlines {
     Arrays.setAll(heap, place -> place < size ? heap[place] : place);
   }
 
-  /** Takes over the deadline of a suspicion that has come nearer. */
+  /** Reorders a suspicion whose deadline has moved earlier. */
   void hasten(Suspicion suspicion) {
     int slot = suspicion.slot;
     if (suspicion.dueNanos < times[slot]) {

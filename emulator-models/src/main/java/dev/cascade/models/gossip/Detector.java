@@ -2,15 +2,15 @@ package dev.cascade.models.gossip;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** Which parts of Lifeguard (arXiv 1707.00788) an agent uses beside SWIM. */
+/** The Lifeguard extensions (arXiv 1707.00788) that an agent adds to SWIM. */
 public enum Detector {
-  /** None of them: a suspicion ends after a fixed time. */
+  /** Plain SWIM: the suspicion timeout is fixed. */
   @JsonProperty("swim")
   SWIM(false, false, false),
   /** An agent that gets few answers waits longer for them. */
   @JsonProperty("lha-probe")
   LHA_PROBE(true, false, false),
-  /** A suspicion takes the longer the fewer others confirm it. */
+  /** The suspicion timeout shrinks as other members confirm the suspicion. */
   @JsonProperty("lha-suspicion")
   LHA_SUSPICION(false, true, false),
   /** A ping tells a suspected member that it is suspected. */

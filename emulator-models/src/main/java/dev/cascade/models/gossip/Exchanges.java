@@ -13,8 +13,8 @@ import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 
 /**
- * Exchanges whole tables with other members: to join, and now and then. Each exchange has a {@link
- * TableThread} while it takes CPU time.
+ * Exchanges full member tables with other members, on join and periodically. Each exchange occupies
+ * a {@link TableThread} while it uses CPU time.
  */
 final class Exchanges extends AbstractBehavior<WireMessage> {
   static final String NAME = "exchanges";
@@ -58,7 +58,7 @@ final class Exchanges extends AbstractBehavior<WireMessage> {
     return agent.config.intents() ? Math.max(view.size(), statuses) : view.size();
   }
 
-  /** Members in the table that an answer brings. */
+  /** Number of members in the reply's table. */
   private static int entries(Exchanged exchanged) {
     return exchanged.outcome() instanceof Outcome.Reply reply
             && reply.message() instanceof Wire.Table table
@@ -67,9 +67,9 @@ final class Exchanges extends AbstractBehavior<WireMessage> {
   }
 
   /**
-   * Reads the other's table and writes the own one, unless too many others wait for the same. The
-   * connection ends after its time-out, as the other one's does. During a stall it waits until that
-   * is over, and is then received again.
+   * Reads the peer's table and writes this agent's, unless too many exchanges are open. The
+   * connection times out on this side as it does on the peer's. During a stall the request is held,
+   * then redelivered.
    */
   private Behavior<WireMessage> onPush(Wire.Push push) {
     if (agent.isStalled()) {
@@ -87,7 +87,9 @@ final class Exchanges extends AbstractBehavior<WireMessage> {
     return this;
   }
 
-  /** Has a thread read and write these numbers of members, and then handles the message. */
+  /**
+   * Runs the given numbers of entry reads and writes on a table thread, then handles the message.
+   */
   private Behavior<WireMessage> work(int read, int written, long untilNanos, WireMessage message) {
     ActorRef<TableThread.Work> thread = idle.poll();
     if (thread == null) {

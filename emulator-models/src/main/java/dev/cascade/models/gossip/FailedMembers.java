@@ -8,14 +8,14 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Members that an agent took for dead and that have not returned: Serf remembers them when
- * memberlist has forgotten them, and goes on knocking at their doors.
+ * Members that an agent considers dead and that have not returned. Serf remembers them after
+ * memberlist has forgotten them, and keeps trying to reconnect.
  */
 final class FailedMembers {
   private final int agent;
   private final RandomStream random;
 
-  /** All of them, and some that have returned since. */
+  /** All failed members, plus recovered ones that are removed lazily. */
   private final List<MemberRow> rows = new ArrayList<>();
 
   private int size;
@@ -59,12 +59,12 @@ final class FailedMembers {
     }
   }
 
-  /** All of them. */
+  /** Returns the addresses of all failed members. */
   List<Address> all() {
     return rows.stream().filter(row -> row.failed.get(agent)).map(row -> row.member).toList();
   }
 
-  /** One of them at random; null if there is none. */
+  /** Returns a random failed member; null if there is none. */
   @Nullable Address pick() {
     while (size > 0) {
       int place = random.nextInt(rows.size());
@@ -81,7 +81,7 @@ final class FailedMembers {
     return null;
   }
 
-  /** Forgets all. */
+  /** Removes all members. */
   void clear() {
     for (MemberRow row : rows) {
       row.failed.clear(agent);

@@ -6,14 +6,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An agent's failure detector (state.go): it pings one member after the other, asks others for help
- * with one that does not answer, and helps others.
+ * An agent's failure detector (state.go): pings members in turn, requests indirect probes when one
+ * does not answer, and runs indirect probes for others.
  */
 final class FailureDetector {
-  /** How a probe reaches others. */
+  /** The detector's network interface. */
   interface Port {
     /**
-     * Sends a ping, an indirect ping, an ack or a nack, and news as far as they fit.
+     * Sends a ping, indirect ping, ack or nack, with as much piggybacked news as fits.
      *
      * @param about for an indirect ping, the member to ping
      */
@@ -22,9 +22,7 @@ final class FailureDetector {
     /** Pings a member and tells it that it is suspected. */
     void pingSuspect(Address to, long number, News suspicion);
 
-    /**
-     * Pings a member over a connection; {@link FailureDetector#connected} tells that it answered.
-     */
+    /** Pings a member over a connection; {@link FailureDetector#connected} reports the answer. */
     void connect(Address to, long number, long timeoutNanos);
   }
 
@@ -36,7 +34,7 @@ final class FailureDetector {
   private final Port port;
   private final Ticker ticker;
 
-  /** Pings on behalf of others; as all wait equally long, the first ends first. */
+  /** Pings on behalf of other agents; all have the same timeout, so they expire in order. */
   private final ArrayDeque<Relay> relays = new ArrayDeque<>();
 
   private @Nullable Probe probe;
@@ -84,12 +82,12 @@ final class FailureDetector {
     this.ticker = new Ticker(startNanos, protocol.probeIntervalNanos());
   }
 
-  /** When a probe begins, though nothing can be sent; {@link Long#MAX_VALUE} if one is open. */
+  /** Start time of the next probe during a stall; {@link Long#MAX_VALUE} if one is open. */
   long nextStartNanos() {
     return probe == null ? ticker.nextNanos() : Long.MAX_VALUE;
   }
 
-  /** Begins a probe that is due, and gets stuck before its first packet. */
+  /** Opens the next probe if its tick has come, without sending its first packet. */
   void start(long nowNanos) {
     if (probe == null && ticker.nextNanos() <= nowNanos) {
       ticker.take(nowNanos);
@@ -97,13 +95,13 @@ final class FailureDetector {
     }
   }
 
-  /** When there is something to do. */
+  /** Returns the time of the next probe tick or timeout. */
   long nextNanos() {
     long next = probe == null ? ticker.nextNanos() : probe.nextNanos();
     return relays.isEmpty() ? next : Math.min(next, relays.getFirst().untilNanos());
   }
 
-  /** Does what is due. */
+  /** Handles expired timeouts, and starts the next probe if its tick has come. */
   void due(long nowNanos) {
     if (probe != null && !probe.isSent) {
       ping(probe, nowNanos);
@@ -191,7 +189,7 @@ final class FailureDetector {
     }
   }
 
-  /** A helper says that it got no answer either; so at least the helper hears this agent. */
+  /** Counts a helper's nack, which shows that this agent can at least reach the helper. */
   void nacked(long number) {
     if (probe != null && probe.number == number) {
       probe.nacks++;

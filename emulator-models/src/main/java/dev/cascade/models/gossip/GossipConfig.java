@@ -138,17 +138,17 @@ public record GossipConfig(
                 + " forcePreemptNS of Go's scheduler (runtime/proc.go).")
         Duration timeSlice)
     implements PoolEntry {
-  /** When the tickers of members began. */
+  /** The start phases of the members' tickers. */
   public enum Phases {
-    /** Each at a moment of its own, as in a pool that grew. */
+    /** Each member has a random phase, as in a pool that grew over time. */
     @JsonProperty("random")
     RANDOM,
-    /** All when the run starts, as members that are started together do. */
+    /** All tickers start with the run, as when members are started together. */
     @JsonProperty("lockstep")
     LOCKSTEP
   }
 
-  /** Where received news wait for the thread that applies them. */
+  /** Settings of the queues that hold received news until the worker applies them. */
   public record HandoffConfig(
       @JsonProperty(defaultValue = "1024")
           @JsonPropertyDescription(
@@ -168,7 +168,7 @@ public record GossipConfig(
     }
   }
 
-  /** Serf's file of members, from which a member that restarts knows whom to join. */
+  /** Settings of Serf's snapshot file, which lists the members to rejoin after a restart. */
   public record SnapshotConfig(
       @JsonProperty(defaultValue = "false")
           @JsonPropertyDescription(
@@ -244,7 +244,7 @@ public record GossipConfig(
     }
   }
 
-  /** The protocol's settings, all of them. */
+  /** Returns the protocol settings, with the preset's defaults filled in. */
   ProtocolSettings protocol() {
     return preset.with(this);
   }

@@ -239,7 +239,7 @@ final class GossipMeter {
     env.event("member-declared-dead", "member", Agents.name(member));
   }
 
-  /** A counter by the entry of the member that it is about. */
+  /** Increments a counter labelled with the member's topology entry. */
   private void count(String metric, Map<String, Metrics.Counter> counters, Address member) {
     String host = Agents.name(member);
     counters

@@ -19,21 +19,21 @@ public final class GossipModel implements Model<GossipConfig> {
   /** The process at which each agent listens. */
   public static final String PROCESS = "agent";
 
-  /** Takes commands and pings over connections. */
+  /** The process that receives commands and pings over connections. */
   static final String WORKER = PROCESS + "/" + Worker.NAME;
 
   static final String TEMPLATE = "member";
 
-  /** An argument of hosts that were not there from the start: how they came. */
+  /** Boot argument of a host launched during the run: how it was added. */
   static final String START = "start";
 
-  /** They are new, and join the other entries of their pool, or their own if there are none. */
+  /** The host is new. It joins its pool's other entries, or its own entry if there are none. */
   static final String JOINED = "joined";
 
-  /** They took the place of others of their entry, and join both it and the other entries. */
+  /** The host replaces another. It joins both its own entry and the other entries. */
   static final String REDEPLOYED = "redeployed";
 
-  /** Another: the key with which they encrypt, if it is not the configured one. */
+  /** Boot argument: an encryption key that overrides the configured one. */
   static final String KEY = "key";
 
   @Override
@@ -94,7 +94,7 @@ public final class GossipModel implements Model<GossipConfig> {
                     .orElse(pool)));
   }
 
-  /** One of each in turn, so that the first few are of both kinds. */
+  /** Interleaves two lists, so that the first few addresses come from both. */
   private static List<Address> inTurn(List<Address> some, List<Address> others) {
     List<Address> all = new ArrayList<>();
     for (int i = 0; i < Math.max(some.size(), others.size()); i++) {
@@ -104,7 +104,7 @@ public final class GossipModel implements Model<GossipConfig> {
     return all;
   }
 
-  /** Agents of an entry, whose hosts may serve others at another process. */
+  /** Returns an entry's agent addresses, even if its serving process is not the agent. */
   private static List<Address> agents(Boot boot, String entry) {
     List<Address> served = boot.addresses(entry);
     return served.isEmpty() || served.get(0).process().equals(PROCESS)

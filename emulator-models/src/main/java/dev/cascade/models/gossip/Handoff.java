@@ -4,7 +4,7 @@ import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where received news wait for the one thread that applies them. A full line drops what comes next.
+ * Queues received news for the single thread that applies them. A full queue drops new arrivals.
  */
 final class Handoff {
   private final int capacity;
@@ -16,9 +16,9 @@ final class Handoff {
   /**
    * An empty queue.
    *
-   * @param capacity of each line
-   * @param hasPriority two lines, of which the one with members that live is served first; else one
-   * @param isNewestFirst the newest of a line before older ones; both since memberlist's pull
+   * @param capacity capacity of each queue
+   * @param hasPriority whether alive messages have their own queue, which is served first
+   * @param isNewestFirst whether each queue is LIFO; both options date from memberlist's pull
    *     request 159
    */
   Handoff(int capacity, boolean hasPriority, boolean isNewestFirst) {
@@ -27,7 +27,7 @@ final class Handoff {
     this.isNewestFirst = isNewestFirst;
   }
 
-  /** Takes news in; false if the line is full. */
+  /** Enqueues a rumor; false if its queue is full. */
   boolean offer(Rumor rumor) {
     ArrayDeque<Rumor> line = hasPriority && rumor.isUrgent() ? urgent : others;
     return line.size() < capacity && line.offer(rumor);
@@ -37,7 +37,7 @@ final class Handoff {
     return urgent.size() + others.size();
   }
 
-  /** The next to be applied; null if none waits. */
+  /** Removes the next rumor to apply; null if there is none. */
   @Nullable Rumor poll() {
     Rumor rumor = poll(urgent);
     return rumor == null ? poll(others) : rumor;

@@ -1,15 +1,15 @@
 package dev.cascade.models.gossip;
 
 /**
- * An agent's doubt in itself: Lifeguard's local health multiplier. The slower it seems to be, the
- * longer it waits for answers.
+ * Lifeguard's local health multiplier: the slower an agent itself appears to be, the longer it
+ * waits for answers.
  */
 final class Health {
   private static final int WORST = 7; // AwarenessMaxMultiplier 8, exclusive (config.go)
 
   private int score;
 
-  /** 0 if it is well, up to 7. */
+  /** Returns the score, from 0 (healthy) to 7. */
   int score() {
     return score;
   }

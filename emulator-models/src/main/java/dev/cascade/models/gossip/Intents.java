@@ -11,9 +11,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serf's part of an agent (serf.go, v0.8): members say that they join or leave on purpose, and a
- * Lamport clock tells which of two such intents is the later one. A member that dies after its
- * intent to leave has left; else it has failed.
+ * The Serf layer of an agent (serf.go, v0.8): members announce deliberate joins and leaves, ordered
+ * by a Lamport clock. A member that dies after a leave intent counts as left, otherwise as failed.
  */
 final class Intents {
   private static final long SECOND = 1_000_000_000L;
@@ -21,10 +20,10 @@ final class Intents {
   /** How long an intent about an unknown member is kept (RecentIntentTimeout). */
   private static final long RECENT_NANOS = 300 * SECOND;
 
-  /** Between two looks at the length of the queue (QueueCheckInterval). */
+  /** Interval between checks of the queue length (QueueCheckInterval). */
   private static final long PRUNE_NANOS = 30 * SECOND;
 
-  /** Intents that may wait at least (MinQueueDepth, as Consul sets it). */
+  /** Lower bound of the queue's size limit (MinQueueDepth, as Consul sets it). */
   private static final int QUEUE_MIN = 4096;
 
   private final Address self;
@@ -41,9 +40,9 @@ final class Intents {
   private record Recent(Intent intent, long atNanos) {}
 
   /**
-   * An agent that has heard nothing yet.
+   * Creates the layer with no known intents.
    *
-   * @param isOn whether there is a Serf on top of memberlist
+   * @param isOn whether Serf runs on top of memberlist
    */
   Intents(Address self, boolean isOn, View view) {
     this.self = self;
@@ -52,7 +51,7 @@ final class Intents {
     this.queue = new BroadcastQueue<>(view.agent());
   }
 
-  /** Intents that wait to be sent. */
+  /** Number of intents waiting to be sent. */
   int queued() {
     return queue.size();
   }
@@ -86,9 +85,9 @@ final class Intents {
   }
 
   /**
-   * Takes an intent in, and passes it on if it says something new.
+   * Applies an intent, and rebroadcasts it if it is new.
    *
-   * @return the member if it was taken for dead, and has left after all
+   * @return the member if its status changed from failed to left; otherwise null
    */
   @Nullable Address hear(Intent intent, long nowNanos) {
     clock = Math.max(clock, intent.time() + 1);
@@ -105,7 +104,7 @@ final class Intents {
     return row != null && view.failed().contains(row);
   }
 
-  /** Whether an intent says something new. */
+  /** Applies an intent; returns whether it was new. */
   private boolean apply(Intent intent, long nowNanos) {
     MemberRow row = view.find(intent.member());
     Status known = row == null ? null : row.statuses.get(view.agent());
@@ -122,7 +121,7 @@ final class Intents {
       return true;
     }
     if (intent.member().equals(self) && !isLeaving) {
-      announce(false, nowNanos); // somebody says so, but it is not true
+      announce(false, nowNanos); // refute a false leave intent about this member
       return false;
     }
     if (before.isLeaving()) {
@@ -158,14 +157,14 @@ final class Intents {
     }
   }
 
-  /** Intents that were dropped from a queue that was too long, since this was last asked. */
+  /** Returns the number of intents pruned from the queue since the last call. */
   int takePruned() {
     int dropped = pruned;
     pruned = 0;
     return dropped;
   }
 
-  /** A member lives that was unknown or dead. */
+  /** Records that an unknown or dead member is alive. */
   void joined(MemberRow row, long nowNanos) {
     left.remove(row);
     Recent before = recent.isEmpty() ? null : recent.remove(row.member);
@@ -178,7 +177,7 @@ final class Intents {
   }
 
   /**
-   * A member is dead.
+   * Records a member's death.
    *
    * @param isLeave whether memberlist says that it left
    * @return whether it has left on purpose
@@ -195,7 +194,7 @@ final class Intents {
     return isLeft;
   }
 
-  /** The latest intent about each member, those that left first: part of an exchanged table. */
+  /** Returns each member's latest intent for a table exchange, starting with members that left. */
   List<Intent> all() {
     List<Intent> all = new ArrayList<>();
     if (isOn) {
@@ -214,7 +213,7 @@ final class Intents {
     return all;
   }
 
-  /** Takes the intents of an exchanged table, and passes none on. */
+  /** Applies the intents of an exchanged table without rebroadcasting them. */
   List<Address> merge(List<Intent> theirs, long nowNanos) {
     List<Address> gone = new ArrayList<>();
     for (Intent intent : theirs) {

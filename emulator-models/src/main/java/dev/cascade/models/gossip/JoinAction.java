@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** New members join, and may die soon after without a word. */
+/** Adds new members, which may die without notice after a lifetime. */
 final class JoinAction implements Action<GossipConfig, JoinAction.Parameters> {
-  /** The step's own keys. */
+  /** Parameters of the action. */
   record Parameters(
       @JsonPropertyDescription("Number of new members.") @JsonProperty(defaultValue = "1")
           int members,
@@ -65,7 +65,7 @@ final class JoinAction implements Action<GossipConfig, JoinAction.Parameters> {
     }
   }
 
-  /** Tells the members of one step from those of others, {@code agents-17kqxw}. */
+  /** Returns a random name suffix for one step's members, as in {@code agents-17kqxw}. */
   static String word(RandomStream random) {
     StringBuilder word = new StringBuilder();
     for (int i = 0; i < 4; i++) {

@@ -5,15 +5,15 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The key with which an agent encrypts, and what it can read.
+ * An agent's encryption key and its rules for accepting messages.
  *
- * @param encryption null if all is plain text
+ * @param encryption the settings; null for plain text
  */
 record Keyring(GossipConfig.@Nullable Encryption encryption) {
   /** The file in which Serf keeps a key that was set after the agent's first start. */
   private static final String FILE = "gossip/keyring";
 
-  /** The ring with another key and nothing else; plain text is neither sent nor accepted. */
+  /** Returns a keyring with only this key; plain text is neither sent nor accepted. */
   static Keyring of(String key) {
     return new Keyring(new GossipConfig.Encryption(key, true, true));
   }
@@ -23,17 +23,17 @@ record Keyring(GossipConfig.@Nullable Encryption encryption) {
     return disk.read(FILE, Keyring.class);
   }
 
-  /** Writes it to a machine's disk, in place of the one before. */
+  /** Writes the keyring to a machine's disk, replacing the previous one. */
   void write(Disk disk) {
     disk.write(FILE, this);
   }
 
-  /** Name of the key that encrypts what is sent; null if it is plain text. */
+  /** Name of the key for outgoing messages; null for plain text. */
   @Nullable String outgoing() {
     return encryption != null && encryption.verifyOutgoing() ? encryption.key() : null;
   }
 
-  /** Whether an agent can read what was encrypted with a key, or was not. */
+  /** Whether the agent accepts a message encrypted with this key; null means plain text. */
   boolean accepts(@Nullable String incoming) {
     if (encryption == null || incoming == null) {
       return incoming == null && (encryption == null || !encryption.verifyIncoming());

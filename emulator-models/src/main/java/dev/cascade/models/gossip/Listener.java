@@ -27,9 +27,9 @@ final class Listener extends AbstractBehavior<WireMessage> {
   }
 
   /**
-   * An agent.
+   * Returns the process spec of an agent.
    *
-   * @param pool what it is told of the others, given its machine's disk
+   * @param pool computes the agent's pool information from its machine's disk
    */
   static ProcessSpec<WireMessage> spec(
       GossipConfig config, Beliefs beliefs, Function<Disk, Agent.Pool> pool) {

@@ -3,7 +3,7 @@ package dev.cascade.models.gossip;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import java.util.List;
 
-/** Where the logs of gossip agents are read. */
+/** Settings of the gossip log reader. */
 public record LogConfig(
     @JsonPropertyDescription("Topology entries whose gossip agents write the logs.")
         List<String> pool) {

@@ -9,7 +9,7 @@ import dev.cascade.node.Placement;
 import dev.cascade.node.Reference;
 import java.util.List;
 
-/** A place where the logs of gossip agents are read, for experiments. */
+/** A host that reads the logs of gossip agents, for experiments. */
 public final class LogModel implements Model<LogConfig> {
   private static final String PROCESS = "reader";
 

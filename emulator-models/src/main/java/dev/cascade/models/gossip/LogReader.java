@@ -15,8 +15,8 @@ import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 
 /**
- * Works out from the logs of all agents how fast they found those that had gone silent. It has no
- * part in the protocol.
+ * Measures from all agents' logs how fast silent members were detected. It takes no part in the
+ * protocol.
  */
 final class LogReader extends AbstractBehavior<Report> {
   static final List<MetricInfo> METRICS =

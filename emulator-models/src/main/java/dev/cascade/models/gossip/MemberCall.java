@@ -19,9 +19,9 @@ public sealed interface MemberCall extends WireRequest {
   record ListAll(ReplyTo replyTo) implements MemberCall {}
 
   /**
-   * Number of members that live, the agent included.
+   * Number of live members, including the agent.
    *
-   * @param failed those it was asked about that died and have not returned
+   * @param failed the queried members that died and have not returned
    */
   record Size(int members, List<Address> failed) implements WireMessage {
     public Size {

@@ -7,21 +7,21 @@ import dev.cascade.node.WireMessage;
  * A change of the member list, sent to a process on the agent's own host. Names are those of Serf's
  * events.
  *
- * @param kind what happened
- * @param member agent that it happened to
+ * @param kind the type of change
+ * @param member the affected agent
  */
 public record MemberEvent(Kind kind, Address member) implements WireMessage {
-  /** What happened to a member. */
+  /** The type of membership change. */
   public enum Kind {
-    /** It is new, or back from the dead. */
+    /** The member is new, or alive again. */
     JOINED,
-    /** It was declared dead. */
+    /** The member was declared dead. */
     FAILED,
-    /** It announced that it leaves. */
+    /** The member left gracefully. */
     LEFT,
-    /** It was gone for so long that it is forgotten. */
+    /** The member was removed after a long absence. */
     REAPED,
-    /** It has new metadata. */
+    /** The member has new metadata. */
     UPDATED
   }
 }

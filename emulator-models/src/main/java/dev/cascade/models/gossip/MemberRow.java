@@ -6,9 +6,9 @@ import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Beliefs of all agents of a shard about one member, and what they are about to do about it. As
- * news about a member reach all agents within seconds, what the processor needs for them lies side
- * by side. The columns of places and suspicions are there only while an agent uses them.
+ * The beliefs, pending broadcasts and suspicions of a shard's agents about one member. News about a
+ * member reach all agents within seconds, so this layout gives cache locality. The columns of queue
+ * slots and suspicions are allocated only while in use.
  */
 final class MemberRow extends AgentColumn<Belief> {
   private static final int[] NOWHERE = {};
@@ -16,16 +16,16 @@ final class MemberRow extends AgentColumn<Belief> {
 
   final Address member;
 
-  /** The agents that remember it among their {@link FailedMembers} ones. */
+  /** The agents that count this member among their {@link FailedMembers}. */
   final BitSet failed = new BitSet(0);
 
-  /** The agents that have it in their lists of failed ones, where it may stay for a while. */
+  /** The agents whose failed list still holds this member; removal is lazy. */
   final BitSet listed = new BitSet(0);
 
   /** Statuses of the member from Serf's intents. */
   final AgentColumn<Status> statuses = new AgentColumn<>();
 
-  private int[] places = NOWHERE; // in the agents' queues of broadcasts, from 1 on
+  private int[] places = NOWHERE; // 1-based slots in the agents' broadcast queues
   private int queues;
   private @Nullable Suspicion[] suspicions = UNSUSPECTED;
   private int suspects;
@@ -34,12 +34,12 @@ final class MemberRow extends AgentColumn<Belief> {
     this.member = member;
   }
 
-  /** The place of its news in an agent's queue of broadcasts; -1 if there are none. */
+  /** Returns the slot of this member's news in an agent's broadcast queue; -1 if none. */
   int place(int agent) {
     return agent < places.length ? places[agent] - 1 : -1;
   }
 
-  /** Keeps the place of its news in an agent's queue; -1 if they have left it. */
+  /** Sets the slot of this member's news in an agent's broadcast queue; -1 clears it. */
   void place(int agent, int place) {
     if (agent >= places.length) {
       if (place < 0) {
@@ -59,7 +59,7 @@ final class MemberRow extends AgentColumn<Belief> {
     return agent < suspicions.length ? suspicions[agent] : null;
   }
 
-  /** Keeps an agent's suspicion, or null when it is over. */
+  /** Sets an agent's suspicion; null clears it. */
   void suspect(int agent, @Nullable Suspicion suspicion) {
     if (agent >= suspicions.length) {
       if (suspicion == null) {

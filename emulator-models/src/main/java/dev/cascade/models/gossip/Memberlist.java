@@ -6,18 +6,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One agent's part in HashiCorp's memberlist protocol, without actors: it is told of packets and of
- * the time, and says what to send.
+ * One agent's state machine for HashiCorp's memberlist protocol, without actors: it takes packets
+ * and the current time, and emits packets to send.
  */
 final class Memberlist {
   /** Room for data in a packet (UDPBufferSize, config.go). */
   static final int PACKET_BYTES = 1400;
 
-  /** What is outside. */
+  /** The protocol's interface to the network and the agent. */
   interface Port extends Members.Listener {
     void send(Address to, Packet packet);
 
-    /** Pings a member over a connection; {@link #connected} tells that it answered. */
+    /** Pings a member over a connection; {@link #connected} reports the answer. */
     void connect(Address to, long number, long timeoutNanos);
 
     /** Exchanges tables with another member. */
@@ -43,14 +43,14 @@ final class Memberlist {
   private boolean isStaggering = true;
   private long reconnectNanos = NEVER;
 
-  /** There was nothing to spread, so that ticks have passed unseen. */
+  /** Whether gossip ticks are being skipped because there was nothing to broadcast. */
   private boolean isQuiet = true;
 
   /**
-   * An agent that knows nobody; {@link #start} tells it of itself.
+   * Creates an agent with an empty member table; {@link #start} adds the agent itself.
    *
-   * @param key that encrypts its packets; null if they are plain text
-   * @param random for its choices
+   * @param key name of the encryption key; null for plain text
+   * @param random source of the protocol's random choices
    * @param startNanos when its tickers started
    */
   Memberlist(
@@ -75,10 +75,10 @@ final class Memberlist {
   }
 
   /**
-   * Starts.
+   * Starts the protocol.
    *
-   * @param pool members that have known each other for long, itself included; if it is empty, the
-   *     agent tells others that it is new
+   * @param pool members of an established pool, including this agent; if empty, the agent announces
+   *     itself as new
    */
   void start(List<Address> pool, long nowNanos) {
     if (pool.isEmpty()) {
@@ -107,7 +107,7 @@ final class Memberlist {
     return nowNanos + Scaling.pushPullNanos(protocol.pushPullNanos(), view.size());
   }
 
-  /** Members that this agent knows, and how it fares. */
+  /** Returns this agent's member table. */
   View view() {
     return view;
   }
@@ -124,7 +124,7 @@ final class Memberlist {
     return health;
   }
 
-  /** Members about whom it has something to spread. */
+  /** Number of members with a pending broadcast. */
   int queued() {
     return broadcasts.size();
   }
@@ -133,7 +133,7 @@ final class Memberlist {
     return broadcasts.size() == 0 && intents.queued() == 0;
   }
 
-  /** When {@link #due} has something to do, if nothing else happens before. */
+  /** Returns when {@link #due} must next run, unless the state changes first. */
   long nextNanos(long nowNanos) {
     long next = Math.min(prober.nextNanos(), members.nextNanos());
     next = Math.min(next, Math.min(exchangeNanos, reconnectNanos));
@@ -148,7 +148,7 @@ final class Memberlist {
     return Math.min(next, gossip.nextNanos());
   }
 
-  /** Does what is due. */
+  /** Runs the expired suspicion, probe, gossip, exchange and reconnect timers. */
   void due(long nowNanos) {
     members.due(nowNanos);
     prober.due(nowNanos);
@@ -183,12 +183,12 @@ final class Memberlist {
     }
   }
 
-  /** When {@link #dueWithoutSending} has something to do. */
+  /** Returns when {@link #dueWithoutSending} must next run. */
   long nextWithoutSendingNanos() {
     return Math.min(members.nextNanos(), prober.nextStartNanos());
   }
 
-  /** Does what an agent can do that cannot send: its timers go on. */
+  /** Runs the suspicion and probe timers of a stalled agent, without sending. */
   void dueWithoutSending(long nowNanos) {
     members.due(nowNanos);
     prober.start(nowNanos);
@@ -205,7 +205,7 @@ final class Memberlist {
     }
   }
 
-  /** Sends a message of the failure detector, or none, with what there is to spread. */
+  /** Sends a packet with pending broadcasts and an optional failure detector message. */
   private void send(
       Packet.Kind kind, Address to, long number, @Nullable Address about, int ownBytes) {
     int encryption = key == null ? 0 : Sizes.ENCRYPTION;
@@ -225,7 +225,7 @@ final class Memberlist {
     }
   }
 
-  /** Takes the failure detector's part of a packet; news wait elsewhere until they are applied. */
+  /** Handles a packet's failure detector message; its news are queued separately. */
   void receive(Packet packet, long nowNanos) {
     switch (packet.kind()) {
       case GOSSIP -> {}
@@ -245,7 +245,7 @@ final class Memberlist {
     prober.connected(number);
   }
 
-  /** The failure detector's way out: news ride on its packets. */
+  /** Sends the failure detector's packets, with news piggybacked. */
   private final class Probes implements FailureDetector.Port {
     @Override
     public void send(Packet.Kind kind, Address to, long number, @Nullable Address about) {

@@ -4,9 +4,9 @@ import dev.cascade.node.Address;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What an agent believes of all members, and how news change it (state.go). */
+/** Applies news to an agent's beliefs about all members (state.go). */
 final class Members {
-  /** Who wants to know what becomes of members. */
+  /** Receives changes of member state. */
   interface Listener {
     /** News changed a belief. */
     void learnt(News news);
@@ -20,10 +20,10 @@ final class Members {
     /** A member did not answer this agent's probe. */
     void suspected(Address member);
 
-    /** This agent's own suspicion of a member has run out, and it declares it dead. */
+    /** This agent's suspicion of a member timed out, and it declares the member dead. */
     void declared(Address member);
 
-    /** This agent was suspected or declared dead, and says that it lives. */
+    /** This agent refuted news that it is suspect or dead. */
     void refuted();
   }
 
@@ -62,12 +62,12 @@ final class Members {
     this.latest = new News(me, self, News.UNDATED);
   }
 
-  /** Enters the own table, and has something to tell. */
+  /** Adds this agent to its own table and broadcasts that it is alive. */
   void start(long nowNanos) {
     announce(nowNanos);
   }
 
-  /** Starts in a pool whose members have known each other for long. */
+  /** Starts in an established pool, with all members known and alive. */
   void start(List<Address> pool, long nowNanos) {
     for (Address member : pool) {
       view.put(view.findOrAdd(member), new Belief(member, State.ALIVE, 1, 0), nowNanos);
@@ -75,7 +75,7 @@ final class Members {
     view.jump();
   }
 
-  /** Tells all that the own metadata has changed. */
+  /** Broadcasts a change of this member's metadata. */
   void changeMetadata(long nowNanos) {
     if (isLeaving) {
       return;
@@ -84,7 +84,7 @@ final class Members {
     announce(nowNanos);
   }
 
-  /** Tells all that this member leaves. */
+  /** Broadcasts that this member leaves. */
   void leave(long nowNanos) {
     isLeaving = true;
     me = me.as(State.DEAD);
@@ -97,7 +97,7 @@ final class Members {
     spread(selfRow, latest);
   }
 
-  /** What this member has last told of itself. */
+  /** Returns this member's latest announcement about itself. */
   News latest() {
     return latest;
   }
@@ -108,7 +108,7 @@ final class Members {
     hear(new News(member.as(State.SUSPECT), self, nowNanos), nowNanos);
   }
 
-  /** Takes news from another agent. */
+  /** Applies news from another agent. */
   void hear(News news, long nowNanos) {
     MemberRow row = view.find(news.member());
     if (row == null) {
@@ -122,7 +122,10 @@ final class Members {
     }
   }
 
-  /** News that an unknown member lives are believed, however old they are. */
+  /**
+   * Applies news about another member. An alive message about an unknown member is accepted,
+   * however old.
+   */
   private void hear(News news, MemberRow row, @Nullable Belief known, long nowNanos) {
     long incarnation = news.about().incarnation();
     switch (news.state()) {
@@ -208,7 +211,7 @@ final class Members {
     broadcasts.add(row, news, Sizes.news(news, protocol.metadataBytes()), hasMetadata);
   }
 
-  /** Takes what Serf says of a member. */
+  /** Applies a Serf intent. */
   void hear(Intent intent, long nowNanos) {
     left(intents.hear(intent, nowNanos));
   }
@@ -219,7 +222,7 @@ final class Members {
     }
   }
 
-  /** Only news that a member lives carry its metadata. */
+  /** Returns the belief to store; only alive messages update a member's metadata. */
   private static Belief believed(News news, @Nullable Belief before) {
     Belief about = news.about();
     return before == null || news.state() == State.ALIVE || about.metadata() == before.metadata()
@@ -245,12 +248,12 @@ final class Members {
     };
   }
 
-  /** Takes another agent's whole table; who is dead there is only suspected here. */
+  /** Merges another agent's full table; its dead members are only marked as suspect. */
   void merge(List<Belief> table, long nowNanos) {
     for (Belief theirs : table) {
       MemberRow row = view.find(theirs.member());
       Belief mine = row == null ? null : row.get(view.agent());
-      // An equal suspicion confirms the own one.
+      // An identical suspicion counts as a confirmation.
       if (mine == null || !mine.says(theirs) || theirs.state() == State.SUSPECT) {
         boolean isAlive = theirs.state() == State.ALIVE;
         Belief about = isAlive ? theirs : theirs.as(State.SUSPECT);
@@ -259,7 +262,7 @@ final class Members {
     }
   }
 
-  /** Takes another agent's intents. */
+  /** Merges another agent's intents. */
   void mergeIntents(List<Intent> theirs, long nowNanos) {
     intents.merge(theirs, nowNanos).forEach(this::left);
   }
@@ -269,7 +272,7 @@ final class Members {
     return suspicions.nextNanos();
   }
 
-  /** Declares dead whose suspicion has run out. */
+  /** Declares members dead when their suspicion has timed out. */
   void due(long nowNanos) {
     MemberRow row = suspicions.takeDue(nowNanos);
     while (row != null) {
@@ -282,7 +285,7 @@ final class Members {
     }
   }
 
-  /** Forgets whom it suspects. */
+  /** Cancels all suspicions. */
   void stop() {
     suspicions.clear();
   }

@@ -7,16 +7,16 @@ import io.soabase.recordbuilder.core.RecordBuilder;
  * A message about a member that spreads by gossip: memberlist's alive, suspect or dead.
  *
  * @param about the member and its new state
- * @param from who says so; the member itself where it is alive, or leaves
+ * @param from the originator; the member itself for alive and leave messages
  * @param bornNanos when it was first sent, in emulated time; only metrics use it
  */
 @RecordBuilder
 record News(Belief about, Address from, long bornNanos) implements Rumor {
-  /** It came with a table, and nobody knows when it was new. */
+  /** Marks news of unknown age, such as entries of an exchanged table. */
   static final long UNDATED = -1;
 
-  /** The same with this object for the member; see {@link Belief#of}. */
-  @SuppressWarnings("ReferenceEquality") // that is the point
+  /** Returns this news with the given address instance; see {@link Belief#of}. */
+  @SuppressWarnings("ReferenceEquality") // identity is intended
   News of(Address same) {
     return about.member() == same ? this : NewsCopy.of(this).about(about.of(same)).build();
   }

@@ -9,13 +9,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * A datagram between two agents: at most one message of the failure detector, and news.
  *
- * @param kind what it is first of all
- * @param from who sent it
- * @param number of the probe that it belongs to, as its sender or prober counts them
+ * @param kind the type of the main message
+ * @param from the sender
+ * @param number the probe's sequence number, assigned by the sender or prober
  * @param about for an indirect ping, the member to ping; null otherwise
- * @param news that ride on it
- * @param intents that ride on it, where there was room
- * @param bytes on the wire, before compression
+ * @param news piggybacked news
+ * @param intents piggybacked intents, if there was room
+ * @param bytes size on the wire, before compression
  * @param key name of the key that encrypts it; null if it is plain text
  */
 record Packet(
@@ -33,7 +33,7 @@ record Packet(
     GOSSIP,
     /** Asks for an ack. */
     PING,
-    /** Asks the receiver to ping somebody else. */
+    /** Asks the receiver to ping another member. */
     INDIRECT_PING,
     ACK,
     /** Says that a member did not answer an indirect ping yet. */

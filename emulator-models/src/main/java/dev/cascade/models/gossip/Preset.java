@@ -53,7 +53,7 @@ public enum Preset {
     this.streamTimeout = Duration.ofMillis(streamTimeoutMillis);
   }
 
-  /** Checks that others can be asked for help before a probe is over. */
+  /** Checks that the probe timeout leaves time for indirect probes within the interval. */
   void requireOrder(@Nullable Duration givenInterval, @Nullable Duration givenTimeout) {
     Duration interval = or(givenInterval, probeInterval);
     Duration timeout = or(givenTimeout, probeTimeout);
@@ -67,7 +67,7 @@ public enum Preset {
     }
   }
 
-  /** These settings, where a scenario gives no others. */
+  /** Returns the scenario's settings, with this preset's values for omitted ones. */
   ProtocolSettings with(GossipConfig given) {
     return new ProtocolSettings(
         or(given.probeInterval(), probeInterval).toNanos(),

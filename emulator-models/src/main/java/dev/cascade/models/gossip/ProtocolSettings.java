@@ -3,22 +3,22 @@ package dev.cascade.models.gossip;
 /**
  * The settings of memberlist that an agent runs with (config.go).
  *
- * @param probeIntervalNanos between two probes
- * @param probeTimeoutNanos after which others are asked to help with a probe
- * @param indirectChecks how many others
- * @param suspicionMult of the shortest time from a suspicion to a death
- * @param suspicionMaxMult longest time as a multiple of the shortest
- * @param retransmitMult of how often each agent sends the same news
- * @param gossipIntervalNanos between two rounds of gossip
- * @param gossipNodes members told in a round; 0 if news only ride on other packets
- * @param deadForNanos how long the dead are still told
- * @param forgetsDead whether they are forgotten after a full round of probes
- * @param pushPullNanos between two exchanges of whole tables, with up to 32 members; 0 for none
- * @param reconnectNanos between two attempts to reach a member that died; 0 for none
- * @param streamTimeoutNanos for an exchange
+ * @param probeIntervalNanos interval between probes
+ * @param probeTimeoutNanos wait for an ack before indirect probes begin
+ * @param indirectChecks number of members asked for indirect probes
+ * @param suspicionMult multiplier of the minimum suspicion timeout
+ * @param suspicionMaxMult maximum suspicion timeout as a multiple of the minimum
+ * @param retransmitMult multiplier of the retransmit limit
+ * @param gossipIntervalNanos interval between gossip rounds
+ * @param gossipNodes recipients per round; 0 if news are only piggybacked
+ * @param deadForNanos how long dead members still receive gossip
+ * @param forgetsDead whether dead members are removed after a full round of probes
+ * @param pushPullNanos interval between full table exchanges, for up to 32 members; 0 for none
+ * @param reconnectNanos interval between attempts to reach a failed member; 0 for none
+ * @param streamTimeoutNanos timeout of a table exchange
  * @param detector parts of Lifeguard in use
- * @param metadataBytes of each member
- * @param intents whether Serf tells who joins and leaves on purpose
+ * @param metadataBytes metadata size per member
+ * @param intents whether Serf announces deliberate joins and leaves
  */
 record ProtocolSettings(
     long probeIntervalNanos,
@@ -39,7 +39,7 @@ record ProtocolSettings(
     boolean intents) {
   private static final int ACCUSERS_BEYOND_CONFIRMATIONS = 2; // state.go, suspectNode
 
-  /** Confirmations after which a suspicion takes the shortest time. */
+  /** Number of confirmations that reduce the suspicion timeout to its minimum. */
   int expectedConfirmations(int members) {
     int expected = detector.adaptsSuspicion ? suspicionMult - ACCUSERS_BEYOND_CONFIRMATIONS : 0;
     return members - ACCUSERS_BEYOND_CONFIRMATIONS < expected ? 0 : expected;

@@ -11,7 +11,7 @@ import java.util.Map;
 
 /** Members are replaced by new ones, all at once. */
 final class RedeployAction implements Action<GossipConfig, RedeployAction.Parameters> {
-  /** The step's own keys. */
+  /** Parameters of the action. */
   record Parameters(
       @JsonPropertyDescription(
               "Name of a new encryption key; the new members accept nothing else. Omit to use the"

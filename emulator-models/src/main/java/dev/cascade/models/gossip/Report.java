@@ -4,16 +4,16 @@ import dev.cascade.node.Address;
 import dev.cascade.node.WireMessage;
 
 /**
- * A line of an agent's log, for whoever reads it.
+ * A log line that an agent sends to the log reader.
  *
  * @param from the agent
- * @param what happened
- * @param about the member that it happened to
- * @param atNanos when
+ * @param what the event type
+ * @param about the affected member
+ * @param atNanos time of the event
  */
 record Report(Address from, Kind what, Address about, long atNanos) implements WireMessage {
   enum Kind {
-    /** The agent starts, and knows nobody. */
+    /** The agent starts with no known members. */
     JOINED,
     /** The agent tells others that it leaves. */
     LEFT,
@@ -21,7 +21,7 @@ record Report(Address from, Kind what, Address about, long atNanos) implements W
     SILENT,
     /** A member did not answer the agent's probe. */
     SUSPECTED,
-    /** The agent took a member for dead. */
+    /** The agent marked a member as failed. */
     FAILED
   }
 }

@@ -5,6 +5,6 @@ sealed interface Rumor permits News, Intent {
   /** Whether it may be applied before others. */
   boolean isUrgent();
 
-  /** Its kind, as metrics call it. */
+  /** Returns the metric label for this kind of rumor. */
   String word();
 }

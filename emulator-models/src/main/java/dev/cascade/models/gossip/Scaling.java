@@ -30,7 +30,7 @@ final class Scaling {
     return multiplier * digits;
   }
 
-  /** The shortest time from a suspicion to a death. */
+  /** The minimum suspicion timeout. */
   static long suspicionNanos(int multiplier, int members, long probeIntervalNanos) {
     double scale = Math.max(1, StrictMath.log10(Math.max(1, members)));
     long thousandths = (long) (scale * 1000);
@@ -50,10 +50,10 @@ final class Scaling {
   }
 
   /**
-   * Time from a suspicion to a death: it falls from the longest to the shortest with the logarithm
-   * of the confirmations, and is rounded down to milliseconds.
+   * The suspicion timeout: it falls from maximum to minimum with the logarithm of the
+   * confirmations, and is rounded down to milliseconds.
    *
-   * @param expected confirmations after which it is the shortest
+   * @param expected number of confirmations that give the minimum
    */
   static long suspicionNanos(int confirmations, int expected, long leastNanos, long mostNanos) {
     if (expected < 1) {

@@ -18,7 +18,7 @@ final class Sizes {
 
   private static final int NACK = 13;
 
-  /** With Serf's network coordinate of 130 B as payload. */
+  /** Size of an ack, including Serf's network coordinate of 130 B as payload. */
   private static final int ACK = 154;
 
   private static final int LONGEST_SHORT_NAME = 31;
@@ -48,7 +48,7 @@ final class Sizes {
         : 27 + name(news.member()) + name(news.from());
   }
 
-  /** Serf's message in one of memberlist's. */
+  /** Size of a Serf intent wrapped in a memberlist message. */
   static int intent(Intent intent) {
     return 21 + name(intent.member());
   }

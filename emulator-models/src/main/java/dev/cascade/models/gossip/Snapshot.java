@@ -9,10 +9,10 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
- * Serf's file of members (snapshot.go before v0.8.2), written in the path of member events. It gets
- * a line for each event. Once it is longer than a fixed size it is written anew, with a line for
- * each member that lives: in a large pool, at every event. Meanwhile events wait; when their queue
- * is full, so does the thread that learns of the next one.
+ * Serf's snapshot file (snapshot.go before v0.8.2), written inline with member events, one line
+ * each. Above a fixed size it is rewritten with one line per live member; in a large pool, every
+ * event causes a rewrite. Events queue meanwhile, and a full queue blocks the thread that produces
+ * them.
  */
 final class Snapshot {
   static final String NAME = "snapshot";
@@ -37,7 +37,7 @@ final class Snapshot {
         .cost(event -> file.isFull() ? new Cost(0, file.rewrite.toNanos()) : Cost.FREE);
   }
 
-  /** Whether the next line makes it too long. */
+  /** Whether the next line would exceed the size limit. */
   private boolean isFull() {
     return bytes + LINE_BYTES > limitBytes;
   }

@@ -11,7 +11,7 @@ import java.time.Duration;
 
 /** Agents neither send nor receive for a while, all at the same time. */
 final class StallAction implements Action<GossipConfig, StallAction.Parameters> {
-  /** The step's own keys. */
+  /** Parameters of the action. */
   record Parameters(
       @JsonPropertyDescription("Duration of a stall, in which agents neither send nor receive.")
           Duration stall,

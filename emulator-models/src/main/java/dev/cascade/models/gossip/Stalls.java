@@ -1,13 +1,13 @@
 package dev.cascade.models.gossip;
 
 /**
- * When an agent is stalled: it neither sends nor takes anything, while its own timers go on. That
- * is how the Lifeguard paper imitates members that are short of CPU.
+ * An agent's stall schedule. A stalled agent neither sends nor receives, but its timers keep
+ * running. The Lifeguard paper imitates CPU-starved members this way.
  *
- * @param startNanos of the first stall
- * @param stallNanos length of each
- * @param freeNanos from one to the next
- * @param endNanos after which none begins
+ * @param startNanos start of the first stall
+ * @param stallNanos length of each stall
+ * @param freeNanos gap between stalls
+ * @param endNanos time after which no stall begins
  */
 record Stalls(long startNanos, long stallNanos, long freeNanos, long endNanos) {
   static final Stalls NONE = new Stalls(0, 0, 1, 0);
@@ -16,7 +16,7 @@ record Stalls(long startNanos, long stallNanos, long freeNanos, long endNanos) {
     return nowNanos < overNanos(nowNanos);
   }
 
-  /** When the latest stall that has begun is over; before the first one, now. */
+  /** Returns the end of the most recently started stall; now if none has started. */
   long overNanos(long nowNanos) {
     if (nowNanos < startNanos) {
       return nowNanos;

@@ -4,7 +4,7 @@ import java.util.Locale;
 
 /** State of a member, as another one sees it. */
 enum State {
-  /** It answers, or somebody says that it does. */
+  /** The member answers probes, or is reported alive. */
   ALIVE,
   /** It did not answer a probe; it is declared dead unless it refutes that in time. */
   SUSPECT,

@@ -1,12 +1,12 @@
 package dev.cascade.models.gossip;
 
 /**
- * Knowledge of an agent from a member's {@link Intent}.
+ * A member's status according to the latest {@link Intent} that an agent has seen.
  *
- * @param time of the latest intent, on Serf's Lamport clock
- * @param isLeaving whether it was to leave
+ * @param time the intent's time on Serf's Lamport clock
+ * @param isLeaving whether it was a leave intent
  */
 record Status(long time, boolean isLeaving) {
-  /** Nothing was heard yet. */
+  /** No intent has been received yet. */
   static final Status NONE = new Status(0, false);
 }

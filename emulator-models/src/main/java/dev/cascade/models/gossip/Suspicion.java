@@ -3,11 +3,11 @@ package dev.cascade.models.gossip;
 import dev.cascade.node.Address;
 import org.jspecify.annotations.Nullable;
 
-/** One agent's suspicion of a member, and who else has told it of the same. */
+/** One agent's suspicion of a member, with the accusers that confirmed it. */
 final class Suspicion {
   final MemberRow about;
 
-  /** When the member is declared dead, if nobody says more. */
+  /** When the member is declared dead, unless a confirmation or refutation arrives. */
   long dueNanos;
 
   /** Its place in {@link Deadlines}. */
@@ -16,13 +16,13 @@ final class Suspicion {
   private final long sinceNanos;
   private final long leastNanos;
   private final long mostNanos;
-  private final @Nullable Address[] accusers; // as many as count
+  private final @Nullable Address[] accusers; // the first, plus the expected confirmations
   private int known;
 
   /**
-   * A suspicion that begins.
+   * Starts a suspicion.
    *
-   * @param expected confirmations after which it takes the least time
+   * @param expected number of confirmations that reduce the timeout to its minimum
    */
   Suspicion(
       MemberRow about,
@@ -45,7 +45,7 @@ final class Suspicion {
         sinceNanos + Scaling.suspicionNanos(known - 1, accusers.length - 1, leastNanos, mostNanos);
   }
 
-  /** Counts an accuser; false if it is known, or enough others are. */
+  /** Counts a confirmation; false if the accuser is a duplicate or there are enough already. */
   boolean confirm(Address accuser) {
     if (known == accusers.length) {
       return false;

@@ -4,8 +4,8 @@ import dev.cascade.node.Address;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Suspicion timers of one agent. Each confirmation by another accuser brings a death nearer, up to
- * the number that was expected (Lifeguard's local health aware suspicion).
+ * Suspicion timers of one agent. Each confirmation by a new accuser shortens the timeout, up to the
+ * expected number (Lifeguard's local health aware suspicion).
  */
 final class Suspicions {
   private final int agent;
@@ -22,7 +22,10 @@ final class Suspicions {
     deadlines.add(suspicion);
   }
 
-  /** Counts an accuser; false if it is known, or enough others are. */
+  /**
+   * Counts a confirmation; false if there is no suspicion, the accuser is a duplicate or there are
+   * enough already.
+   */
   boolean confirm(MemberRow member, Address accuser) {
     Suspicion suspicion = member.suspicion(agent);
     if (suspicion == null || !suspicion.confirm(accuser)) {
@@ -45,7 +48,7 @@ final class Suspicions {
     return deadlines.firstNanos();
   }
 
-  /** Takes out a member whose time is over; null if there is none. */
+  /** Removes an expired suspicion and returns its member; null if there is none. */
   @Nullable MemberRow takeDue(long nowNanos) {
     Suspicion first = deadlines.first();
     if (first == null || deadlines.firstNanos() > nowNanos) {

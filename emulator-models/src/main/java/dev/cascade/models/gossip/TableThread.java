@@ -33,7 +33,7 @@ final class TableThread extends AbstractBehavior<TableThread.Work> {
    * @param writeNanos the last part of that time, which no time-out shortens: memberlist encodes
    *     its whole table before it touches the connection again (sendLocalState, net.go, June 2018)
    * @param untilNanos when the connection ends, by the host's monotonic clock
-   * @param message that it is for
+   * @param message the message to handle afterwards
    */
   record Work(long nanos, long writeNanos, long untilNanos, WireMessage message) {}
 

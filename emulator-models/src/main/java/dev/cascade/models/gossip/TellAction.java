@@ -6,9 +6,9 @@ import dev.cascade.node.HostInfo;
 import dev.cascade.node.Operation;
 import java.time.Duration;
 
-/** Operators tell agents to do something that takes no further words. */
+/** An operator action that sends agents a command without parameters. */
 final class TellAction implements Action<GossipConfig, TellAction.Parameters> {
-  /** No keys of its own. */
+  /** The action takes no parameters. */
   record Parameters() {}
 
   private final String name;

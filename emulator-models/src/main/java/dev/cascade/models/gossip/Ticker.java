@@ -1,8 +1,8 @@
 package dev.cascade.models.gossip;
 
 /**
- * A ticker as Go has it: it ticks on a fixed grid, keeps one tick for a loop that is busy, and
- * loses all others.
+ * A Go-style ticker: ticks at a fixed rate, buffers one tick for a busy consumer, and drops the
+ * rest.
  */
 final class Ticker {
   private final long intervalNanos;
@@ -18,17 +18,17 @@ final class Ticker {
     this.nextNanos = startNanos + intervalNanos;
   }
 
-  /** The tick that its loop takes next; in the past if it was kept. */
+  /** Time of the next tick to consume; in the past if it is buffered. */
   long nextNanos() {
     return nextNanos;
   }
 
-  /** Takes the tick that was kept or is due. */
+  /** Consumes the buffered or current tick. */
   void take(long nowNanos) {
     nextNanos += intervalNanos * ((nowNanos - nextNanos) / intervalNanos + 1);
   }
 
-  /** Lets ticks pass that found nothing to do. */
+  /** Skips the ticks that passed while idle. */
   void skipTo(long nowNanos) {
     if (nextNanos <= nowNanos) {
       take(nowNanos);

@@ -13,9 +13,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One agent's member table, itself included, in the random order in which it probes. Dead members
- * stay until the order has been gone through once, then are forgotten without a trace: that is how
- * old news can bring them back.
+ * One agent's member table, including itself, in its random probe order. Dead members stay until a
+ * probe round ends and are then removed without a tombstone, so stale news can resurrect them.
  */
 final class View {
   private final Beliefs beliefs;
@@ -31,7 +30,7 @@ final class View {
   private int dead;
   private int bytes;
 
-  /** When members died, as long as they are still told so; oldest first. */
+  /** Death times of the members that still receive gossip, oldest first. */
   private final ArrayDeque<Death> deaths = new ArrayDeque<>();
 
   private final Map<MemberRow, Death> latestDeaths = new LinkedHashMap<>();
@@ -94,7 +93,7 @@ final class View {
     return alive() + failed.size();
   }
 
-  /** Those who died without a leave and have not returned. */
+  /** Returns the members that died without leaving and have not returned. */
   FailedMembers failed() {
     return failed;
   }
@@ -133,7 +132,7 @@ final class View {
     bytes += Sizes.entry(row.member);
   }
 
-  /** Goes on anywhere in the order, as an agent that has probed for long. */
+  /** Jumps to a random position in the probe order, to imitate a long-running agent. */
   void jump() {
     next = random.nextInt(size);
   }
@@ -156,7 +155,7 @@ final class View {
     return null;
   }
 
-  /** Forgets who has been dead for long, and shuffles the others. */
+  /** Removes long-dead members and shuffles the rest. */
   private void startOver(long nowNanos) {
     int kept = 0;
     for (int i = 0; i < size; i++) {
@@ -192,10 +191,10 @@ final class View {
   }
 
   /**
-   * Picks different members at random. As memberlist does, it gives up after three tries for each
-   * member there is.
+   * Picks distinct members at random. Like memberlist, it gives up after three tries per table
+   * entry.
    *
-   * @param isWanted of alive, suspect and just deceased members, chooses who may be picked
+   * @param isWanted filters the candidates: alive, suspect and recently dead members
    */
   List<Address> pick(int count, long nowNanos, Predicate<Belief> isWanted) {
     List<Address> picked = new ArrayList<>(count);
@@ -219,7 +218,7 @@ final class View {
     }
   }
 
-  /** All beliefs, in the order of the table: what agents exchange. */
+  /** Returns all beliefs in table order, for an exchange. */
   List<Belief> all() {
     Belief[] all = new Belief[size];
     for (int i = 0; i < size; i++) {

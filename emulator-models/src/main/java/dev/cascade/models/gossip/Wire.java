@@ -6,17 +6,20 @@ import dev.cascade.node.WireRequest;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What agents say to each other over connections. Each has the key that encrypts it, or null. */
+/**
+ * Messages that agents exchange over connections. Each names its encryption key, or null for plain
+ * text.
+ */
 final class Wire {
   private Wire() {}
 
   /** A ping for a member that does not answer datagrams. */
   record Ping(@Nullable String key, ReplyTo replyTo) implements WireRequest {}
 
-  /** The answer. */
+  /** The reply to a ping. */
   record Pong(@Nullable String key) implements WireMessage {}
 
-  /** A member's whole table; the answer is the other's. */
+  /** Sends a member's full table; the peer replies with its own. */
   record Push(Table table, ReplyTo replyTo) implements WireRequest {
     @Override
     public int sizeBytes() {
@@ -25,11 +28,11 @@ final class Wire {
   }
 
   /**
-   * All members that one knows.
+   * An agent's full member table.
    *
-   * @param sender the latest news of the one whose table it is
-   * @param intents the latest of each member that Serf has heard of
-   * @param sizeBytes before compression
+   * @param sender the sender's latest announcement about itself
+   * @param intents the latest known Serf intent of each member
+   * @param sizeBytes size before compression
    */
   record Table(
       News sender, List<Belief> members, List<Intent> intents, int sizeBytes, @Nullable String key)

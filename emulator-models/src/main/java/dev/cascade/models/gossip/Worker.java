@@ -15,16 +15,18 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
- * Applies an agent's news, does what is due, and answers pings over connections. Its mailbox,
- * unlike the socket's, is not filled by datagrams, so that no timer is lost.
+ * Applies an agent's news, runs its timers, and answers pings over connections. Datagrams fill the
+ * socket's mailbox, not this one, so no timer is lost.
  */
 final class Worker extends AbstractBehavior<WireMessage> {
   static final String NAME = "worker";
 
-  /** Between two attempts to join: Consul's retry_interval. */
+  /** Interval between join attempts: Consul's retry_interval. */
   private static final Duration UNTIL_NEXT_JOIN = Duration.ofSeconds(30);
 
-  /** For the intent to leave to be sent, and then for the leave: Serf's BroadcastTimeout. */
+  /**
+   * Time allowed to broadcast the leave intent, and again for the leave: Serf's BroadcastTimeout.
+   */
   private static final Duration UNTIL_TOLD = Duration.ofSeconds(5);
 
   private record Connected(long number, Outcome outcome) implements WireMessage {}
@@ -114,7 +116,9 @@ final class Worker extends AbstractBehavior<WireMessage> {
     return this;
   }
 
-  /** Each connection has a thread of its own, which a stall holds up, and no other. */
+  /**
+   * Defers work during a stall without blocking the worker, as each connection has its own thread.
+   */
   private Behavior<WireMessage> later(Runnable work) {
     agent.afterStall(work);
     return this;

@@ -8,15 +8,18 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * A path that one entry asks another for.
+ * A path that one entry requests from another.
  *
- * @param target who is asked
- * @param path for what
+ * @param target the entry that receives the request
+ * @param path the requested path
  */
 public record AskedPath(String target, String path) {
   private static final int SHOWN = 5;
 
-  /** Tells if the target answers nothing, or others things than this; unless nobody can tell. */
+  /**
+   * Reports a problem if the target does not serve this path; does nothing if its paths are
+   * unknown.
+   */
   public void check(String entry, Surroundings others) {
     List<String> served = others.offer(target).paths();
     if (served == null) {
@@ -37,7 +40,7 @@ public record AskedPath(String target, String path) {
     }
   }
 
-  /** Those who do answer, services of the target itself first. */
+  /** Suggests entries that serve paths, the target's own services first. */
   private String maybe(List<String> offering) {
     String some =
         offering.stream()

@@ -7,7 +7,7 @@ import dev.cascade.random.DurationText;
 import dev.cascade.random.RandomStream;
 import java.time.Duration;
 
-/** How long a client waits before it sends again: twice as long each time. */
+/** Exponential backoff: the wait doubles with each retry. */
 public record Backoff(
     @JsonPropertyDescription(
             "Maximum wait before the first retry; it doubles with each further retry.")
@@ -21,13 +21,13 @@ public record Backoff(
     @JsonProperty(defaultValue = "0s")
         @JsonPropertyDescription("Lower limit of every wait, whatever the jitter.")
         Duration min) {
-  /** How chance shortens a wait; names and formulas of Brooker, AWS Architecture Blog, 2015. */
+  /** Random reduction of a wait; names and formulas from Brooker, AWS Architecture Blog, 2015. */
   public enum Jitter {
-    /** Not at all: all who failed together come back together. */
+    /** No jitter: clients that failed together retry together. */
     NONE,
-    /** To anything from half of it. */
+    /** Uniform between half the wait and the full wait. */
     EQUAL,
-    /** To anything from nothing. */
+    /** Uniform between zero and the full wait. */
     FULL
   }
 
@@ -44,7 +44,7 @@ public record Backoff(
     }
   }
 
-  /** Waits that chance may shorten to nothing. */
+  /** Creates a backoff with no minimum wait. */
   public Backoff(Duration base, Duration max, Jitter jitter) {
     this(base, max, jitter, Duration.ZERO);
   }

@@ -5,8 +5,8 @@ import dev.cascade.node.WireMessage;
 import dev.cascade.node.WireRequest;
 
 /**
- * Opens a connection that stays open for one request after the other ({@link KeptRequest}). The
- * server answers when it closes the connection: its FIN.
+ * Opens a keep-alive connection for sequential requests ({@link KeptRequest}). The server replies
+ * only when it closes the connection; the reply is its FIN.
  *
  * @param replyTo the connection
  */
@@ -17,7 +17,7 @@ public record Connect(ReplyTo replyTo) implements WireRequest {
   /**
    * The client closes the connection.
    *
-   * @param connection that it opened
+   * @param connection the connection to close
    */
   public record Close(ReplyTo connection) implements WireMessage {}
 }

@@ -6,18 +6,18 @@ import org.jspecify.annotations.Nullable;
 
 /** How an attempt ended, as its client sees it. */
 public enum Ending {
-  /** The answer was one of the 200s or 300s. */
+  /** The status was 2xx or 3xx. */
   SUCCESS,
-  /** The answer was any other. */
+  /** The response had any other status. */
   ERROR,
   /** No answer came in time. */
   TIMEOUT,
-  /** Nobody took the connection. */
+  /** The connection was refused. */
   REFUSED,
   /** The server died before it answered. */
   RESET;
 
-  /** Reads an outcome. */
+  /** Classifies an outcome. */
   public static Ending of(Outcome outcome) {
     if (outcome instanceof Outcome.Reply reply) {
       return reply.message() instanceof HttpResponse http && http.succeeded() ? SUCCESS : ERROR;
@@ -29,7 +29,7 @@ public enum Ending {
     return TIMEOUT;
   }
 
-  /** What a client that retries makes of it; null if it never does. */
+  /** Returns the retryable failure for an outcome; null if the outcome is never retried. */
   public static @Nullable RetryOn failure(Outcome outcome) {
     return switch (of(outcome)) {
       case SUCCESS -> null;
@@ -45,7 +45,7 @@ public enum Ending {
     };
   }
 
-  /** The value of its label. */
+  /** Returns the metric label value. */
   public String label() {
     return name().toLowerCase(Locale.ROOT);
   }

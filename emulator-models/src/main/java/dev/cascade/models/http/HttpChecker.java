@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * The actor of an HTTP health check. Each product adds its schedule and its threshold rules, and
  * names the two messages, which traces and drop counters show.
  *
- * @param <D> message that a check is due
- * @param <R> message that a check has ended
+ * @param <D> message that triggers a check
+ * @param <R> message that carries a check's result
  */
 public abstract class HttpChecker<D extends HttpChecker.Command, R extends HttpChecker.Result>
     extends AbstractBehavior<HttpChecker.Command> {
@@ -65,7 +65,7 @@ public abstract class HttpChecker<D extends HttpChecker.Command, R extends HttpC
 
   protected abstract Behavior<Command> onResult(R result);
 
-  /** Asks a target on a connection of its own; {@link #onResult} gets the outcome. */
+  /** Sends a health check on a new connection; {@link #onResult} gets the outcome. */
   protected final void check(
       Address target, String path, Duration timeout, Function<Outcome, R> ended) {
     env.request(Purpose.HEALTH_CHECK, target, to -> new HttpRequest(path, to), timeout, ended);

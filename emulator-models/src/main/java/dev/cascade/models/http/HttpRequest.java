@@ -6,36 +6,37 @@ import dev.cascade.node.WireRequest;
 /**
  * A request on a connection of its own.
  *
- * @param path what is asked for, {@code /price}; no host name, as the address says whom it reaches
+ * @param path the requested path, such as {@code /price}; no host name, as the address identifies
+ *     the server
  * @param replyTo the connection
- * @param startNanos when a proxy opened the connection, by its own clock, as it writes into the
- *     header X-Request-Start; negative if nobody says
- * @param deadlineNanos when its client stops waiting, by the client's clock; negative if nobody
- *     says. gRPC's header grpc-timeout says how long it is until then, which does not count what
- *     the request spends under way and in the listen queue
- * @param key what is asked for of many alike, 0 or more; negative if nobody says. Caches, rows and
- *     partitions go by it
+ * @param startNanos when a proxy opened the connection, by its own clock, as in the header
+ *     X-Request-Start; negative if unset
+ * @param deadlineNanos when the client stops waiting, by the client's clock; negative if unset.
+ *     gRPC's grpc-timeout header is relative instead, so it misses the time spent in transit and in
+ *     the listen queue
+ * @param key the requested item, 0 or more; negative if unset. Selects the cache entry, row or
+ *     partition
  */
 public record HttpRequest(
     String path, ReplyTo replyTo, long startNanos, long deadlineNanos, long key)
     implements WireRequest {
-  /** A moment or a key that nobody said. */
+  /** Marks an unset time or key. */
   public static final long UNKNOWN = -1;
 
   /** Request line and headers, as a browser or a proxy sends them: a guess. */
   private static final int HEADER_BYTES = 500;
 
-  /** A request that does not say when it began or when it must end. */
+  /** Creates a request without start time, deadline or key. */
   public HttpRequest(String path, ReplyTo replyTo) {
     this(path, replyTo, UNKNOWN, UNKNOWN, UNKNOWN);
   }
 
-  /** A request without a key whose client waits until then. */
+  /** Returns a request with a deadline and no key. */
   public static HttpRequest until(long deadlineNanos, String path, ReplyTo replyTo) {
     return until(deadlineNanos, path, UNKNOWN, replyTo);
   }
 
-  /** A request whose client waits until then. */
+  /** Returns a request with a deadline and a key. */
   public static HttpRequest until(long deadlineNanos, String path, long key, ReplyTo replyTo) {
     return new HttpRequest(path, replyTo, UNKNOWN, deadlineNanos, key);
   }

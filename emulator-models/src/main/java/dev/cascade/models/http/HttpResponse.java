@@ -6,7 +6,7 @@ import dev.cascade.node.WireMessage;
  * The answer to a request.
  *
  * @param status as in RFC 9110: 200, 404, 503
- * @param bodyBytes what comes after the headers
+ * @param bodyBytes size of the body
  */
 public record HttpResponse(int status, int bodyBytes) implements WireMessage {
   /** Status line and headers: a guess. */
@@ -18,19 +18,19 @@ public record HttpResponse(int status, int bodyBytes) implements WireMessage {
   /** The request cannot be understood. */
   public static final HttpResponse BAD_REQUEST = new HttpResponse(400);
 
-  /** Nothing is there. */
+  /** The resource does not exist. */
   public static final HttpResponse NOT_FOUND = new HttpResponse(404);
 
-  /** The server could not do what was asked. */
+  /** The server failed to process the request. */
   public static final HttpResponse SERVER_ERROR = new HttpResponse(500);
 
-  /** What the server itself asked has failed. */
+  /** An upstream request failed. */
   public static final HttpResponse BAD_GATEWAY = new HttpResponse(502);
 
   /** The server has no capacity for it now. */
   public static final HttpResponse SERVICE_UNAVAILABLE = new HttpResponse(503);
 
-  /** What the server itself asked has not answered in time. */
+  /** An upstream request timed out. */
   public static final HttpResponse GATEWAY_TIMEOUT = new HttpResponse(504);
 
   /** An answer without a body. */
@@ -43,7 +43,7 @@ public record HttpResponse(int status, int bodyBytes) implements WireMessage {
     return HEADER_BYTES + bodyBytes;
   }
 
-  /** Whether a client takes it for a success: the 200s and 300s. */
+  /** Whether the status is 2xx or 3xx. */
   public boolean succeeded() {
     return status >= 200 && status < 400;
   }

@@ -16,18 +16,18 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The connections that one client keeps open to its servers. Each carries one request at a time, as
- * in HTTP/1.1. A request takes the idle connection that was used last, as in Envoy 1.31 ({@code
- * conn_pool_base.cc}) and nginx, or opens another; so there are never more than requests were open
- * at once.
+ * One client's pool of keep-alive connections. Each carries one request at a time, as in HTTP/1.1.
+ * A request takes the most recently used idle connection, as in Envoy 1.31 ({@code
+ * conn_pool_base.cc}) and nginx, or opens a new one, so connections to a server never exceed the
+ * peak of concurrent requests.
  *
- * <p>The client learns that a server has closed a connection when its FIN arrives. A request that
- * was sent before that meets a RST.
+ * <p>The client learns that a server has closed a connection when the FIN arrives. A request sent
+ * before then gets a RST.
  *
- * @param <C> what the client's actor understands
+ * @param <C> message type of the client's actor
  */
 public final class KeptConnections<C> {
-  /** No connection lives longer: keepalive_time of nginx 1.19.10. */
+  /** Maximum connection lifetime: keepalive_time of nginx 1.19.10. */
   private static final Duration MAX_AGE = Duration.ofHours(1);
 
   /** A connection as its client sees it. */
@@ -59,10 +59,10 @@ public final class KeptConnections<C> {
   private long opened;
 
   /**
-   * No connections yet.
+   * Creates an empty pool.
    *
-   * @param idleTimeout after which the client closes an idle connection
-   * @param toClient makes a message to the client's actor
+   * @param idleTimeout idle time after which the client closes a connection
+   * @param toClient wraps an event in a message to the client's actor
    */
   public KeptConnections(
       Env<C> env, TimerScheduler<C> timers, Duration idleTimeout, Function<Event, C> toClient) {
@@ -73,8 +73,8 @@ public final class KeptConnections<C> {
   }
 
   /**
-   * Sends a request on a connection. The client's actor calls {@link #release} with both when it
-   * handles the outcome.
+   * Sends a request on a pooled connection. The client's actor must pass the connection and the
+   * outcome to {@link #release}.
    *
    * @param whenDone turns the outcome into a message to the client's actor
    */
@@ -86,7 +86,7 @@ public final class KeptConnections<C> {
     request(Purpose.REQUEST, server, request, timeout, whenDone);
   }
 
-  /** The same for a request of another purpose. */
+  /** Sends a request with the given purpose on a pooled connection. */
   public void request(
       Purpose purpose,
       Address server,
@@ -111,7 +111,7 @@ public final class KeptConnections<C> {
   private Connection open(Address server) {
     Connection connection = new Connection(server);
     ReplyTo served = env.serving();
-    env.serve(null); // it outlives the request that needs it first
+    env.serve(null); // the connection outlives the request that opens it
     env.request(
         Purpose.CONNECTION,
         server,
@@ -127,7 +127,7 @@ public final class KeptConnections<C> {
     return connection;
   }
 
-  /** A request has ended: its connection is idle, or closed if there was no answer. */
+  /** Returns a connection to the pool after a request, or closes it if there was no reply. */
   public void release(Connection connection, Outcome outcome) {
     if (connection.closed) {
       return; // its FIN came first
@@ -143,7 +143,7 @@ public final class KeptConnections<C> {
     }
   }
 
-  /** Does what an event asks for. */
+  /** Handles an idle timeout or the end of a connection. */
   public void handle(Event event) {
     if (event instanceof IdleTimedOut timeout) {
       forget(timeout.connection());
@@ -158,7 +158,7 @@ public final class KeptConnections<C> {
     }
   }
 
-  /** Closes the idle connections to a server that is not asked any more. */
+  /** Closes the idle connections to a server that is no longer used. */
   public void closeIdle(Address server) {
     ArrayDeque<Connection> free = idle.remove(server);
     if (free != null) {

@@ -7,8 +7,8 @@ import dev.cascade.node.WireRequest;
  * A request on a connection that stays open. A server that has closed the connection answers with a
  * RST.
  *
- * @param request what is asked for
- * @param connection that a {@link Connect} opened
+ * @param request the HTTP request
+ * @param connection the connection that a {@link Connect} opened
  * @param first whether it is the first request of the connection: it may overtake the {@link
  *     Connect}
  */

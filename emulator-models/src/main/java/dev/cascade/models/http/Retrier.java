@@ -3,15 +3,15 @@ package dev.cascade.models.http;
 import dev.cascade.random.RandomStream;
 import org.jspecify.annotations.Nullable;
 
-/** Decides for one client whether a failed attempt is made again, and after which wait. */
+/** Decides for one client whether to retry a failed attempt, and after what delay. */
 public final class Retrier {
-  /** What becomes of a request after a failed attempt. */
+  /** The decision after a failed attempt. */
   public enum Verdict {
-    /** It has failed: it was tried often enough, or this is nothing to try again after. */
+    /** The request fails: retries are exhausted, or the failure is not retryable. */
     GIVE_UP,
-    /** It has failed only because the budget is spent. */
+    /** The request fails only because the retry budget is spent. */
     DENIED,
-    /** It is sent again after {@link #waitNanos}. */
+    /** The request is retried after {@link #waitNanos}. */
     RETRY
   }
 
@@ -22,8 +22,8 @@ public final class Retrier {
   /**
    * A client's retries.
    *
-   * @param retries null if there are none
-   * @param random of the back-off
+   * @param retries the retry policy; null for no retries
+   * @param random source of the backoff jitter
    */
   public Retrier(@Nullable Retries retries, RandomStream random) {
     this.retries = retries == null ? Retries.NONE : retries;
@@ -31,16 +31,16 @@ public final class Retrier {
     this.random = random;
   }
 
-  /** A request was made: not a retry of one. */
+  /** Credits the retry budget for a new request; do not call it for retries. */
   public void requested() {
     tokens.deposit();
   }
 
   /**
-   * Decides, and takes a token if it is to be sent again.
+   * Decides whether to retry, and takes a token if so.
    *
-   * @param retriesMade so far
-   * @param failure null if it is nothing that any client tries again after
+   * @param retriesMade number of retries so far
+   * @param failure the kind of failure; null if it is never retryable
    */
   public Verdict decide(int retriesMade, @Nullable RetryOn failure) {
     if (failure == null || retriesMade >= retries.max() || !retries.retriesOn(failure)) {

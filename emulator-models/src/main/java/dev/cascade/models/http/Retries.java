@@ -5,7 +5,7 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** When a client sends a request again that failed. */
+/** A client's retry policy. */
 @RecordBuilder
 public record Retries(
     @JsonPropertyDescription(
@@ -31,17 +31,17 @@ public record Retries(
     retryOn = List.copyOf(retryOn);
   }
 
-  /** At once, up to so often, after anything. */
+  /** Returns a policy that retries any failure immediately, up to {@code max} times. */
   public static Retries atOnce(int max) {
     return new Retries(max, null, null, List.of());
   }
 
-  /** The same with waits. */
+  /** Returns a copy with the given backoff. */
   public Retries backoff(Backoff newBackoff) {
     return RetriesCopy.of(this).backoff(newBackoff).build();
   }
 
-  /** The same with a budget. */
+  /** Returns a copy with the given budget. */
   public Retries budget(RetryBudget newBudget) {
     return RetriesCopy.of(this).budget(newBudget).build();
   }
@@ -51,7 +51,7 @@ public record Retries(
     return 1 + (budget == null ? max : Math.min(max, budget.ratio().value()));
   }
 
-  /** Whether a request is sent again after this. */
+  /** Whether the policy retries this failure. */
   public boolean retriesOn(RetryOn failure) {
     return retryOn.isEmpty() || retryOn.stream().anyMatch(setting -> setting.covers(failure));
   }

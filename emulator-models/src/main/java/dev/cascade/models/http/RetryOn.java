@@ -12,17 +12,22 @@ public enum RetryOn {
   TIMEOUT,
   /** The connection was refused. */
   CONNECT_FAILURE,
-  /** The server died before it answered; as a setting, any failure without an answer. */
+  /**
+   * The server died before it answered. As a setting, also covers timeouts and refused connections.
+   */
   RESET,
-  /** The server answered with 500 to 599; as a setting, any failure without an answer, too. */
+  /**
+   * The server answered with 500 to 599. As a setting, also covers resets, timeouts and refused
+   * connections.
+   */
   @JsonProperty("5xx")
   SERVER_ERROR,
-  /** The server died before it answered, and nothing else. */
+  /** Covers only a server that died before it answered. */
   DISCONNECT,
-  /** The server answered with 500 to 599, and nothing else. */
+  /** Covers only responses with status 500 to 599. */
   @JsonProperty("5xx-answer")
   SERVER_ERROR_ANSWER,
-  /** The client's own circuit breaker let nothing through. */
+  /** The client's circuit breaker rejected the request. */
   CIRCUIT_OPEN;
 
   /**

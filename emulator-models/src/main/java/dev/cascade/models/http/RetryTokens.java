@@ -7,13 +7,13 @@ public final class RetryTokens {
   private final @Nullable RetryBudget budget;
   private double tokens;
 
-  /** A full bucket, or one without a bottom if there is no budget. */
+  /** Creates a full bucket, or an unlimited one if there is no budget. */
   public RetryTokens(@Nullable RetryBudget budget) {
     this.budget = budget;
     this.tokens = budget == null ? 0 : budget.burst();
   }
 
-  /** A request was made: not a retry of one. */
+  /** Credits the bucket for a new request; do not call it for retries. */
   public void deposit() {
     if (budget != null) {
       tokens = Math.min(budget.burst(), tokens + budget.ratio().value());

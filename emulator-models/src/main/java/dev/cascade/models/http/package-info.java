@@ -1,4 +1,4 @@
-/** What HTTP clients, proxies and servers say to each other, the same for all models. */
+/** HTTP messages between clients, proxies and servers, shared by all models. */
 @NullMarked
 package dev.cascade.models.http;
 

@@ -17,8 +17,8 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
- * Watches all addresses of a service from outside. What it sees of an address is stored by way of
- * that address, as a point that a customer sends is: of one that takes nothing it cannot tell.
+ * Probes all addresses of a service from outside. It stores each result through the probed address,
+ * like a customer's data point, so it cannot report an address that accepts no traffic.
  */
 final class Canary extends AbstractBehavior<Canary.Command> implements SendBuffer.Fate {
   sealed interface Command {}

@@ -7,8 +7,8 @@ import dev.cascade.node.Guess;
 import java.time.Duration;
 
 /**
- * A canary: asks all addresses of the target now and then, and stores what it saw of each by way of
- * that address.
+ * Settings of a canary, which periodically probes all addresses of its target and stores each
+ * result through the probed address.
  */
 public record CanaryConfig(
     @JsonPropertyDescription("Topology entry whose addresses the canary probes.") String target,

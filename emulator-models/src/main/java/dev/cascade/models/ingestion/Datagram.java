@@ -3,10 +3,10 @@ package dev.cascade.models.ingestion;
 import dev.cascade.node.WireMessage;
 
 /**
- * A batch of measurements over UDP: nobody answers.
+ * A batch of measurements sent over UDP, without a reply.
  *
- * @param path the protocol, as that of a request
- * @param bytes of the payload
+ * @param path identifies the protocol, like a request's path
+ * @param bytes payload size
  */
 public record Datagram(String path, int bytes) implements WireMessage {
   private static final int HEADER_BYTES = 28; // IPv4 and UDP

@@ -18,8 +18,7 @@ import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 
 /**
- * A load-balancer node: its firewall first, then its proxy, which spreads what it takes in over the
- * servers in turn.
+ * A load-balancer node: a firewall in front of a proxy that forwards to the servers round-robin.
  */
 final class Gateway extends AbstractBehavior<WireMessage> {
   static final String PROCESS = "gateway";
@@ -106,7 +105,7 @@ final class Gateway extends AbstractBehavior<WireMessage> {
     return this;
   }
 
-  /** Nobody is told, as with any datagram; but it is counted. */
+  /** Counts a lost datagram; the sender is not notified. */
   private Behavior<WireMessage> onRelayed(Relayed relayed) {
     if (Ending.of(relayed.outcome()) != Ending.SUCCESS) {
       lost.increment();

@@ -12,7 +12,7 @@ import java.util.List;
 
 /** Load-balancer nodes with a firewall. */
 public final class GatewayModel implements Model<GatewayConfig> {
-  /** Where each node takes its traffic, and its health checks. */
+  /** The process that receives a node's traffic and health checks. */
   public static final String PROCESS = Gateway.PROCESS;
 
   private static final String TEMPLATE = "gateway";

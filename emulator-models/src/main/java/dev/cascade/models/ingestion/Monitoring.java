@@ -16,7 +16,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
-/** Evaluates the alarm rule over what was stored, and pages people. */
+/** Evaluates the alarm rule over the stored canary results, and pages operators. */
 final class Monitoring extends AbstractBehavior<WireMessage> {
   static final String PROCESS = "monitoring";
 
@@ -131,7 +131,7 @@ final class Monitoring extends AbstractBehavior<WireMessage> {
     env.metrics()
         .counter("monitoring_pages_total", "monitoring", env.host().entry(), "reason", reason)
         .increment();
-    if (!somebodyComes) { // who is on the way sees what was paged since, too
+    if (!somebodyComes) { // a responder already on the way also sees later pages
       somebodyComes = true;
       Duration reaction = Duration.ofNanos(config.reaction().sampleNanos(env.random("reaction")));
       timers.startSingleTimer("look", new LookDue(reason), reaction);

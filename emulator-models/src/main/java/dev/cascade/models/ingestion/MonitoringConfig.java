@@ -8,7 +8,7 @@ import dev.cascade.node.Ratio;
 import dev.cascade.random.DurationDistribution;
 import java.time.Duration;
 
-/** What was stored, an alarm rule over it, and the people who are paged. */
+/** Settings of the result store, its alarm rule and the paged operators. */
 public record MonitoringConfig(
     @JsonProperty(defaultValue = "/canary-ok")
         @JsonPropertyDescription("Path under which canaries store good results.")

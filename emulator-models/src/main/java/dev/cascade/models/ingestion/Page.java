@@ -3,12 +3,12 @@ package dev.cascade.models.ingestion;
 import dev.cascade.node.WireMessage;
 
 /**
- * Somebody is to be told.
+ * A request to page an operator.
  *
- * @param reason what has happened, in a word
+ * @param reason short identifier of the cause
  */
 public record Page(String reason) implements WireMessage {
-  /** A call of a web API of a pager service: a guess. */
+  /** Size of a request to a pager service's web API: a guess. */
   private static final int BYTES = 1_000;
 
   @Override

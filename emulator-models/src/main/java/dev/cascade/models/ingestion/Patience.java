@@ -6,7 +6,7 @@ import dev.cascade.node.Durations;
 import dev.cascade.node.Guess;
 import java.time.Duration;
 
-/** How long a client holds on to what it has not got rid of. */
+/** A client's timeout, backoff and buffering for unacknowledged data. */
 public record Patience(
     @Guess("a client's usual connect time-out")
         @JsonProperty(defaultValue = "5s")
@@ -39,9 +39,9 @@ public record Patience(
   }
 
   /**
-   * How long it waits before the next attempt.
+   * Returns the wait before the next attempt.
    *
-   * @param failures in a row; at least 1
+   * @param failures number of consecutive failures; at least 1
    */
   Duration waitAfter(int failures) {
     Duration wait = firstWait;

@@ -13,13 +13,13 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a client has not got rid of yet: one batch after the other, in order; one that fails is
- * tried again after a wait that doubles. What is older than the buffer allows is dropped.
+ * A client's queue of unacknowledged batches. Sends them one at a time, in order, retries failures
+ * with exponential backoff, and drops batches older than the buffer's age limit.
  *
- * @param <C> what the client understands
+ * @param <C> message type of the client
  */
 final class SendBuffer<C> {
-  /** A batch on its way. */
+  /** A queued or in-flight batch. */
   static final class Batch {
     private final String path;
     private final int points;
@@ -27,10 +27,10 @@ final class SendBuffer<C> {
     private boolean late;
 
     /**
-     * A new one.
+     * Creates a batch.
      *
-     * @param path that it is sent to
-     * @param points in it
+     * @param path the request path
+     * @param points number of data points
      */
     Batch(String path, int points, long madeNanos) {
       this.path = path;
@@ -47,22 +47,22 @@ final class SendBuffer<C> {
     }
   }
 
-  /** What becomes of batches, told in a turn of the client. */
+  /** Receives the outcome of each batch, in a turn of the client. */
   interface Fate {
-    /** Acknowledged at its first attempt, as were all before it. */
+    /** The batch was acknowledged at its first attempt, without waiting behind a failure. */
     void onTime(Batch batch);
 
-    /** Not so: it failed, or waits behind one that did. Told as soon as it is known. */
+    /** The batch failed, or waits behind one that did. Reported as soon as it is known. */
     void late(Batch batch);
 
-    /** A late one was acknowledged after all. */
+    /** A late batch was acknowledged. */
     void caughtUp(Batch batch);
 
-    /** Given up. */
+    /** The batch was dropped: it was too old, or the buffer was full. */
     void dropped(Batch batch);
   }
 
-  /** Batches of a client that wait at most, so that no buffer is without a bound. */
+  /** Maximum number of queued batches per buffer. */
   private static final int MAX_WAITING = 10_000;
 
   private final Env<C> env;
@@ -77,10 +77,10 @@ final class SendBuffer<C> {
   private int failures;
 
   /**
-   * An empty one.
+   * Creates an empty buffer.
    *
-   * @param later a message of the client's on which it runs what is in it
-   * @param wakeAfter has {@link #wake} called after so long
+   * @param later wraps a callback in a message that makes the client run it
+   * @param wakeAfter schedules a call of {@link #wake} after the given delay
    */
   SendBuffer(
       Env<C> env,
@@ -146,7 +146,7 @@ final class SendBuffer<C> {
     }
   }
 
-  /** It is time to try again. */
+  /** Drops expired batches and sends the next one, unless one is in flight. */
   void wake() {
     dropOld();
     if (sending == null && !waiting.isEmpty()) {

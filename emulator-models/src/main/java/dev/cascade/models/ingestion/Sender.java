@@ -13,7 +13,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
-/** A program that sends measurements: makes a batch every so often, and gets rid of it. */
+/** A program that sends a batch of measurements at a fixed interval. */
 final class Sender extends AbstractBehavior<Sender.Command> implements SendBuffer.Fate {
   sealed interface Command {}
 

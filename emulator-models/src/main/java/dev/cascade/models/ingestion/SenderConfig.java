@@ -9,8 +9,8 @@ import dev.cascade.node.Size;
 import java.time.Duration;
 
 /**
- * Customers' programs that send measurements over one protocol; each host asks one of the target's
- * addresses, as its resolver has told it, the first host the first.
+ * Settings of customer programs that send measurements over one protocol. Each host uses one of the
+ * target's addresses, assigned round-robin in host order as by a resolver.
  */
 public record SenderConfig(
     @JsonPropertyDescription("Topology entry that receives the measurements.") String target,

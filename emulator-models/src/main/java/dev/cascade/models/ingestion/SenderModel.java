@@ -45,7 +45,7 @@ public final class SenderModel implements Model<SenderConfig> {
     placement.replicas(TEMPLATE);
   }
 
-  /** Names of many addresses are given out in turn. */
+  /** Picks one of the entry's addresses by host number, like round-robin DNS. */
   static Address resolved(Boot boot, String entry) {
     List<Address> addresses = Upstream.of(boot, entry).addresses();
     String name = boot.host().name();

@@ -1,8 +1,8 @@
 /**
- * How measurements come into a monitoring service: senders over several protocols, load-balancer
- * nodes with a profile and a firewall, a canary whose results travel the same way, alarms over what
- * was stored, and people. It leaves out the values of measurements, parsing, and TLS; a batch is
- * one request, over a connection of its own.
+ * The ingestion path of a monitoring service: senders over several protocols, load-balancer nodes
+ * with a profile and a firewall, a canary whose results take the same path, alarms on the stored
+ * results, and paged operators. Not modelled: measurement values, parsing and TLS. Each batch is
+ * one request on its own connection.
  */
 @NullMarked
 package dev.cascade.models.ingestion;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.node.Ratio;
 
-/** How popular keys are; the laws and the names of the hotspot's parts are YCSB's. */
+/** The popularity distribution of keys; distributions and hotspot setting names follow YCSB. */
 public record KeyDistribution(
     @JsonPropertyDescription("Number of keys, 1 to 10000000. The most popular one is 0.") int count,
     @JsonProperty(defaultValue = "uniform")
@@ -26,17 +26,22 @@ public record KeyDistribution(
             "Share of the requests that go to hot keys in a hotspot distribution. The default is"
                 + " that of YCSB's documentation.")
         Ratio hotspotOpnFraction) {
-  /** How popular keys are. */
+  /** The shape of the distribution. */
   public enum Law {
-    /** All as much. */
+    /** All keys are equally likely. */
     UNIFORM,
-    /** By Zipf's law. */
+    /** Popularity follows Zipf's law. */
     ZIPF,
-    /** Some more than the others, and all of them alike. */
+    /**
+     * A hot set of keys gets a fixed share of the requests; uniform within the hot and cold sets.
+     */
     HOTSPOT
   }
 
-  /** What more keys cost is 8 bytes each, for a popularity that hardly differs. */
+  /**
+   * Maximum number of keys. More would cost 8 bytes each with Zipf's law, and barely change the
+   * distribution.
+   */
   public static final int MAX_COUNT = 10_000_000;
 
   public KeyDistribution {
@@ -50,27 +55,30 @@ public record KeyDistribution(
     }
   }
 
-  /** So many keys, each as likely. */
+  /** Returns a uniform distribution over {@code count} keys. */
   public static KeyDistribution uniform(int count) {
     return new KeyDistribution(count, Law.UNIFORM, 1, new Ratio(0.2), new Ratio(0.8));
   }
 
-  /** So many keys by Zipf's law. */
+  /** Returns a Zipf distribution over {@code count} keys. */
   public static KeyDistribution zipf(int count, double exponent) {
     return new KeyDistribution(count, Law.ZIPF, exponent, new Ratio(0.2), new Ratio(0.8));
   }
 
-  /** One key that this part of the requests asks for, among others that are all as likely. */
+  /**
+   * Returns a distribution in which one key gets {@code share} of the requests and the rest are
+   * uniform.
+   */
   public static KeyDistribution hotKey(int count, double share) {
     return new KeyDistribution(count, Law.HOTSPOT, 1, Ratio.ZERO, new Ratio(share));
   }
 
-  /** Keys that are hot; of the hotspot. */
+  /** Number of hot keys in a hotspot distribution. */
   int hot() {
     return Math.max(1, (int) Math.round(count * hotspotDataFraction.value()));
   }
 
-  /** The part of the requests that asks for the most popular key. */
+  /** Returns the share of requests for the most popular key. */
   public double hottest() {
     return switch (distribution) {
       case UNIFORM -> 1.0 / count;

@@ -3,13 +3,13 @@ package dev.cascade.models.keys;
 import dev.cascade.random.RandomStream;
 import java.util.Arrays;
 
-/** Draws keys, 0 the most popular. */
+/** Draws random keys; key 0 is the most popular. */
 public final class Keys {
   private final KeyDistribution config;
   private final int count;
-  private final double[] upTo; // the share of draws up to each key, of Zipf's law
+  private final double[] upTo; // cumulative probability by key, for Zipf's law
 
-  /** Keys of a distribution. */
+  /** Creates a sampler for a distribution. */
   public Keys(KeyDistribution config) {
     this.config = config;
     this.count = config.count();
@@ -24,7 +24,7 @@ public final class Keys {
     }
   }
 
-  /** One key. */
+  /** Draws one key. */
   public int draw(RandomStream random) {
     return switch (config.distribution()) {
       case UNIFORM -> random.nextInt(count);

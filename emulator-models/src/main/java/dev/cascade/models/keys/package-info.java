@@ -1,4 +1,4 @@
-/** What requests ask for: keys, and how popular they are. */
+/** Request keys and their popularity distributions. */
 @NullMarked
 package dev.cascade.models.keys;
 

@@ -1,9 +1,9 @@
 package dev.cascade.models.kinesis;
 
 /**
- * How far an application has done a shard; it survives the process, as a table of leases does.
+ * An application's progress in a shard; it survives a restart, as a lease table does.
  *
- * @param chunk and offset: where it goes on
- * @param ended whether it has done all of it, and the shard is closed
+ * @param chunk with {@code offset}, the position to resume from
+ * @param ended whether the shard is closed and fully processed
  */
 record Checkpoint(int shard, long chunk, int offset, boolean ended) {}

@@ -3,7 +3,7 @@ package dev.cascade.models.kinesis;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.Duration;
 
-/** Versions of the Kinesis Client Library by how they read when nothing else is configured. */
+/** Versions of the Kinesis Client Library, with their default read settings. */
 public enum ClientLibrary {
   /** Version 1: shared throughput, polled every second (KinesisClientLibConfiguration). */
   @JsonProperty("kcl-1")

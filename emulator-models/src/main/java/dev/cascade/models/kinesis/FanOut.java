@@ -1,6 +1,6 @@
 package dev.cascade.models.kinesis;
 
-/** How an application reads. */
+/** An application's read throughput mode. */
 public enum FanOut {
   /** It shares each shard's 2 MB/s and 5 calls a second with all others. */
   SHARED,

@@ -22,7 +22,7 @@ public record KinesisConfig(
         @JsonProperty(defaultValue = "30s")
         @JsonPropertyDescription("Time that a change of the number of shards takes.")
         Duration reshardTime) {
-  /** A slip of the hand beyond that; Amazon's own default is 500 in large regions. */
+  /** Upper bound that catches typos; Amazon's own default is 500 in large regions. */
   static final int MAX_SHARDS = 10_000;
 
   public KinesisConfig {
@@ -37,7 +37,7 @@ public record KinesisConfig(
     }
   }
 
-  /** A stream with so many shards. */
+  /** Returns a stream with the given shard count and default settings. */
   public static KinesisConfig of(int shards) {
     return new KinesisConfig(shards, Duration.ofHours(24), Duration.ofSeconds(30));
   }

@@ -18,8 +18,8 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
- * An application on one host: a thread for each shard that is its part. What comes of a shard when
- * it is split is done where the shard was, and not before all of that is done.
+ * A consumer application on one host, with one thread per assigned shard. After a split, the same
+ * host reads the child shards once it has finished the parent.
  */
 final class KinesisConsumer extends AbstractBehavior<WireMessage> {
   private record Listed(Outcome outcome) implements WireMessage {}
@@ -30,7 +30,7 @@ final class KinesisConsumer extends AbstractBehavior<WireMessage> {
     INSTANCE
   }
 
-  /** Until it asks for the shards again: a guess. */
+  /** Timeout and retry delay of ListShards: a guess. */
   private static final Duration RETRY = Duration.ofSeconds(1);
 
   private static final String PREFIX = "checkpoint/";
@@ -79,10 +79,10 @@ final class KinesisConsumer extends AbstractBehavior<WireMessage> {
   }
 
   /**
-   * An application's part on one host.
+   * Returns the consumer process for one host.
    *
-   * @param self which of its hosts this is, from 0
-   * @param members hosts that it has
+   * @param self index of this host, from 0
+   * @param members number of the application's hosts
    */
   static ProcessSpec<WireMessage> spec(
       String application, KinesisConsumerConfig config, Address stream, int self, int members) {

@@ -80,19 +80,19 @@ public record KinesisConsumerConfig(
         cores);
   }
 
-  /** The interval that holds, the library's if none is given. */
+  /** Returns the configured interval, or the library's default. */
   @Override
   public Duration pollInterval() {
     return pollInterval == null ? library.pollInterval() : pollInterval;
   }
 
-  /** The fan-out that holds, the library's if none is given. */
+  /** Returns the configured fan-out, or the library's default. */
   @Override
   public FanOut fanOut() {
     return fanOut == null ? library.fanOut() : fanOut;
   }
 
-  /** An application that shares, begins at the oldest record, and shows lines. */
+  /** An application that uses shared throughput, begins at the oldest record, and shows lines. */
   public static KinesisConsumerConfig of(String stream) {
     return new KinesisConsumerConfig(
         stream,
@@ -118,7 +118,7 @@ public record KinesisConsumerConfig(
         4);
   }
 
-  /** The same with another fan-out. */
+  /** Returns a copy with the given fan-out. */
   public KinesisConsumerConfig fanOut(FanOut newFanOut) {
     return KinesisConsumerConfigCopy.of(this).fanOut(newFanOut).build();
   }

@@ -11,9 +11,9 @@ import dev.cascade.node.Surroundings;
 import java.util.List;
 import java.util.Locale;
 
-/** A stream in shards. */
+/** Models a sharded Kinesis stream. */
 public final class KinesisModel implements Model<KinesisConfig> {
-  /** The process of its host. */
+  /** Process name of the stream server. */
   public static final String PROCESS = "stream";
 
   private static final String TEMPLATE = "stream";

@@ -1,9 +1,9 @@
 package dev.cascade.models.kinesis;
 
 /**
- * How often a shard may be read: an answer of b bytes is paid for by b / rate of time in which
- * calls are throttled. So 10 MB close it for 5 s, as documented. Time that a busy shard was open
- * and nobody called is not lost, up to a second: the limit is one of bytes in a second.
+ * A shard's read throughput limit: a response of b bytes throttles calls for b / rate seconds, so
+ * 10 MB block it for 5 s, as documented. Idle gaps shorter than a second are credited, because the
+ * limit is in bytes per second.
  */
 final class ReadLimit {
   private static final long FORGIVEN_NANOS = 1_000_000_000;
@@ -19,7 +19,7 @@ final class ReadLimit {
     return nowNanos >= openNanos;
   }
 
-  /** So many bytes were read. */
+  /** Charges a read against the limit. */
   void read(long bytes, long nowNanos) {
     long since = nowNanos - openNanos < FORGIVEN_NANOS ? openNanos : nowNanos;
     openNanos = since + Math.round(bytes * 1e9 / bytesPerSecond);

@@ -7,29 +7,29 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The records of one shard, as chunks of equal ones: 20 bytes a chunk, however many records it is.
- * What is equal and comes in the same second goes into one chunk, as long as nobody has got there.
+ * The records of one shard, stored as chunks of equal records at 20 bytes per chunk. Equal records
+ * that arrive in the same second share a chunk, unless a reader has already passed it.
  */
 final class ShardLog {
   /**
-   * Chunks that a shard keeps at most, whatever its retention says; the oldest go before their
-   * time. A structural bound, 80 MB of the machine that emulates.
+   * Maximum chunks per shard, regardless of retention; the oldest expire early. This caps a shard
+   * at 80 MB of emulator memory.
    */
   static final int MAX_CHUNKS = 1 << 22;
 
-  /** What all records of a chunk have in common. */
+  /** The distinct record forms (kind and lines per record); each chunk has one. */
   private final List<Records> forms = new ArrayList<>();
 
   private final Map<Records, Integer> formOf = new LinkedHashMap<>();
-  private final Map<Integer, Long> thisSecond = new LinkedHashMap<>(); // chunk of a form
+  private final Map<Integer, Long> thisSecond = new LinkedHashMap<>(); // open chunk by form
 
-  private int[] form = new int[64]; // by chunk, around
+  private int[] form = new int[64]; // ring buffer, by chunk
   private int[] count = new int[64];
-  private int[] second = new int[64]; // in which it came
+  private int[] second = new int[64]; // arrival time
   private long[] written = new long[64];
   private long start;
   private long end;
-  private long furthest; // the chunk that the first of the readers reads next
+  private long furthest; // next chunk of the most advanced reader
 
   /** The number of the oldest chunk. */
   long start() {
@@ -118,12 +118,12 @@ final class ShardLog {
     return oldest;
   }
 
-  /** A reader has got here: what is before it grows no more. */
+  /** Records a reader's position; earlier chunks accept no more records. */
   void reached(long chunk) {
     furthest = Math.max(furthest, chunk);
   }
 
-  /** Forgets all that nobody reads again. */
+  /** Discards the chunks before the given one. */
   void forget(long before) {
     start = Math.max(start, Math.min(before, end));
     if (start == end && form.length > 64) {

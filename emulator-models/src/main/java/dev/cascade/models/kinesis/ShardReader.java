@@ -16,13 +16,13 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
- * The thread of an application that does one shard: it asks for records, does them, says how far it
- * has got, and asks again no sooner than the poll interval after it last asked.
+ * A consumer thread for one shard: fetches records, processes them, reports a checkpoint, and polls
+ * again no sooner than one poll interval after its last request.
  */
 final class ShardReader extends AbstractBehavior<ShardReader.Command> {
   sealed interface Command {}
 
-  /** From now on it reads so. */
+  /** Switches the reader's fan-out mode. */
   record Use(FanOut fanOut) implements Command {}
 
   private enum PollDue implements Command {
@@ -31,15 +31,15 @@ final class ShardReader extends AbstractBehavior<ShardReader.Command> {
 
   private record Answered(Outcome outcome) implements Command {}
 
-  /** These records are done. */
+  /** The fetched records have been processed. */
   private record Done(Wire.Got got) implements Command {}
 
-  /** Retries of a throttled call, and how they wait: the AWS SDK's, 3 times 0.5 s doubled. */
+  /** Retries of a throttled call, as in the AWS SDK: 3, with a backoff that doubles from 0.5 s. */
   private static final int RETRIES = 3;
 
   private static final double RETRY_BASE_NANOS = 5e8;
 
-  /** After which an answer is not waited for: a guess. */
+  /** Timeout of GetRecords: a guess. */
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private final Env<Command> env;
@@ -56,7 +56,7 @@ final class ShardReader extends AbstractBehavior<ShardReader.Command> {
   private long askedNanos;
   private int retries;
 
-  /** What all readers of an application on one host have in common. */
+  /** State shared by all readers of an application on one host. */
   record Common(
       KinesisConsumerConfig config,
       String application,
@@ -84,7 +84,7 @@ final class ShardReader extends AbstractBehavior<ShardReader.Command> {
     long cpu = config.lineCpu().toNanos();
     long hold = config.lineHold().toNanos();
     env.costs(command -> command instanceof Done done ? cost(done.got(), cpu, hold) : Cost.FREE);
-    // Readers are started together, and then are as far apart as threads are in life.
+    // Readers start together; a random phase spreads them out like real threads.
     long phase = (long) (jitter.nextDouble() * config.pollInterval().toNanos());
     timers.startSingleTimer(PollDue.INSTANCE, Duration.ofNanos(phase));
   }

@@ -19,7 +19,7 @@ final class Shards {
   private final long retentionNanos;
   private final List<StreamShard> all = new ArrayList<>(); // by number
   private final TreeMap<Long, StreamShard> open = new TreeMap<>(); // by the first hash of its range
-  private long[] firstKeys = {}; // of the open shards, in order
+  private long[] firstKeys = {}; // first hash of each open shard, sorted
   private final TreeSet<String> applications = new TreeSet<>();
 
   Shards(int count, long retentionNanos) {
@@ -46,12 +46,12 @@ final class Shards {
     return shard;
   }
 
-  /** All of them, the closed ones too, by number. */
+  /** Returns all shards by number, including closed ones. */
   List<StreamShard> all() {
     return all;
   }
 
-  /** How many take records. */
+  /** Number of shards that accept records. */
   int openCount() {
     return open.size();
   }
@@ -60,19 +60,19 @@ final class Shards {
     return all.get(number);
   }
 
-  /** Those that were there at the start. */
+  /** Returns the numbers of the initial shards. */
   List<Integer> roots() {
     return all.stream().filter(shard -> shard.parent() < 0).map(StreamShard::number).toList();
   }
 
-  /** An application reads them from now on, if it does not yet. */
+  /** Registers an application with all shards, unless it is already registered. */
   void register(String application, InitialPosition from) {
     if (applications.add(application)) {
       all.forEach(shard -> shard.register(application, from));
     }
   }
 
-  /** Those that read, by name. */
+  /** Returns the names of the registered applications. */
   Set<String> applications() {
     return applications;
   }
@@ -83,7 +83,7 @@ final class Shards {
   }
 
   /**
-   * Puts equal records into the shards of their keys; how many found no room.
+   * Writes equal records to the shards of their keys; returns the number throttled.
    *
    * @param key their partition key's hash, or {@link PutRecords#RANDOM}
    */
@@ -108,8 +108,8 @@ final class Shards {
   }
 
   /**
-   * Splits the widest open shards in halves until there are so many. New records go to the halves;
-   * what a shard has is read from it as before.
+   * Halves the widest open shards until {@code count} are open. New records go to the children;
+   * existing records are still read from the parent.
    */
   void splitTo(int count) {
     while (open.size() < count) {

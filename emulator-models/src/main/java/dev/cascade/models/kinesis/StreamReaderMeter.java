@@ -8,7 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What is measured of an application on one host. */
+/** Metrics of a consumer application on one host. */
 final class StreamReaderMeter {
   static final List<MetricInfo> DOCUMENTATION =
       List.of(
@@ -42,7 +42,7 @@ final class StreamReaderMeter {
     this.lines = metrics.counter("kinesis_consumer_lines_total", "consumer", application);
   }
 
-  /** These are done. */
+  /** Counts processed records. */
   void done(Records records, long nowNanos) {
     lines.add(records.lines());
     if (shows) {
@@ -65,7 +65,7 @@ final class StreamReaderMeter {
     }
   }
 
-  /** Time goes on. */
+  /** Updates the age of the newest visible line. */
   void age(long nowNanos) {
     if (newestNanos != Long.MIN_VALUE) {
       metrics

@@ -22,8 +22,8 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
- * A stream. All of its shards are one process without CPU costs: what bounds them is what Amazon
- * gives a shard, not its machines.
+ * Serves all shards of a stream in one process without CPU costs: Amazon's per-shard quotas limit
+ * throughput, not its machines.
  */
 final class StreamServer extends AbstractBehavior<WireMessage> {
   /** How often lags are measured: a guess; CloudWatch has them each minute. */
@@ -52,7 +52,7 @@ final class StreamServer extends AbstractBehavior<WireMessage> {
   private final Metrics.Gauge open;
   private final Map<String, Reading> readings = new TreeMap<>();
 
-  /** What is measured of one application. */
+  /** Read metrics of one application. */
   private static final class Reading {
     private final Metrics.Counter bytes;
     private final Metrics.Counter throttled;
@@ -190,7 +190,7 @@ final class StreamServer extends AbstractBehavior<WireMessage> {
     return this;
   }
 
-  /** Metrics of an application; those of a new one begin now. */
+  /** Returns an application's metrics, registering the application if it is new. */
   private Reading reading(String application, InitialPosition from) {
     shards.register(application, from);
     return readings.computeIfAbsent(application, name -> new Reading(env.metrics(), stream, name));
@@ -203,7 +203,7 @@ final class StreamServer extends AbstractBehavior<WireMessage> {
     return this;
   }
 
-  /** No more than twice as many at once, as UpdateShardCount has it. */
+  /** Splits shards, at most doubling their number, as UpdateShardCount does. */
   private Behavior<WireMessage> onResharded(Resharded resharded) {
     shards.splitTo(Math.min(resharded.shards(), 2 * shards.openCount()));
     open.set(shards.openCount());

@@ -7,18 +7,18 @@ import java.util.List;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** One shard: what comes in, what is kept, and who has read how far. */
+/** One shard: its throughput limits, retained records and reader positions. */
 final class StreamShard {
-  /** How far one application has got. */
+  /** One application's read position. */
   private static final class Reader {
-    private long first; // chunk before which it reads nothing
+    private long first; // first chunk that it may read
     private long chunk;
-    private int offset; // records of the chunk that it has
-    private long records; // passed: done, or lost
+    private int offset; // records already consumed in that chunk
+    private long records; // processed or expired
     private long bytes;
     private long lostLines;
-    private Wire.@Nullable Got given; // that it has not said it has done
-    private final ReadLimit own = new ReadLimit(Limits.READ_BYTES); // of enhanced fan-out
+    private Wire.@Nullable Got given; // delivered, not yet acknowledged
+    private final ReadLimit own = new ReadLimit(Limits.READ_BYTES); // limit for enhanced fan-out
   }
 
   private final int number;
@@ -70,12 +70,12 @@ final class StreamShard {
     return keyTo;
   }
 
-  /** An application reads from the oldest record on, if it does not yet. */
+  /** Registers an application at the oldest record, unless it is already registered. */
   void register(String application) {
     register(application, InitialPosition.TRIM_HORIZON);
   }
 
-  /** An application reads from here on, if it does not yet. */
+  /** Registers an application at the given position, unless it is already registered. */
   void register(String application, InitialPosition from) {
     readers.computeIfAbsent(
         application,
@@ -91,7 +91,7 @@ final class StreamShard {
         });
   }
 
-  /** How much there is. */
+  /** A number of records and their total size. */
   record Amount(long records, long bytes) {}
 
   private Amount kept() {
@@ -104,9 +104,9 @@ final class StreamShard {
     return new Amount(records, bytes);
   }
 
-  // ---- in
+  // ---- writes
 
-  /** Takes as many of these records as its limits allow; how many. */
+  /** Accepts as many records as the write limits allow, and returns that number. */
   int put(Records some, long nowNanos) {
     int each = some.bytesEach();
     expire(nowNanos);
@@ -122,7 +122,7 @@ final class StreamShard {
     return taken;
   }
 
-  /** It takes nothing any more: these do. */
+  /** Closes the shard; new records go to the given children. */
   void close(List<Integer> newChildren) {
     children = List.copyOf(newChildren);
   }
@@ -131,10 +131,10 @@ final class StreamShard {
     return !children.isEmpty();
   }
 
-  // ---- out
+  // ---- reads
 
   /**
-   * What a call of GetRecords reads; null if it is throttled.
+   * Serves a GetRecords call; returns null if it is throttled.
    *
    * @param enhanced whether the application has enhanced fan-out
    */
@@ -151,7 +151,7 @@ final class StreamShard {
     }
     settle(reader, chunk, offset);
     expire(nowNanos);
-    chunk = reader.chunk; // it may have lost what it asked for
+    chunk = reader.chunk; // the requested position may have expired
     offset = reader.offset;
     forget();
     List<Records> records = new ArrayList<>();
@@ -182,12 +182,14 @@ final class StreamShard {
     return got;
   }
 
-  /** The application asks for what follows this: it has done what it was given before. */
+  /**
+   * Moves an application to the requested position, acknowledging the response that ended there.
+   */
   void settle(String application, long chunk, int offset) {
     settle(reader(application), chunk, offset);
   }
 
-  /** The application reads what follows on this shard: it has done all that it was given. */
+  /** Acknowledges an application's last response, because it has moved on to a child shard. */
   void finish(String application) {
     Wire.Got given = reader(application).given;
     if (given != null) {
@@ -211,15 +213,13 @@ final class StreamShard {
     reader.offset = offset;
   }
 
-  /** What an application has not done. */
+  /** Returns the records and bytes that an application has not processed. */
   Amount lag(String application) {
     Reader reader = reader(application);
     return new Amount(recordsIn - reader.records, bytesIn - reader.bytes);
   }
 
-  /**
-   * How long ago the oldest line was written that an application has not done; 0 if there is none.
-   */
+  /** Age of the oldest line that an application has not processed; 0 if there is none. */
   long ageNanos(String application, long nowNanos) {
     Reader reader = reader(application);
     long chunk = Math.max(reader.chunk, log.start());
@@ -227,7 +227,7 @@ final class StreamShard {
     return all ? 0 : Math.max(0, nowNanos - log.chunk(chunk).writtenNanos());
   }
 
-  /** Lines that an application will never read, since the last time this was asked. */
+  /** Returns the number of lines that expired unread for an application since the last call. */
   long takeLost(String application) {
     Reader reader = reader(application);
     long lost = reader.lostLines;
@@ -243,7 +243,9 @@ final class StreamShard {
     return reader;
   }
 
-  /** Deletes what is older than the retention; it is lost to who has not read it. */
+  /**
+   * Deletes records older than the retention, counting them as lost for readers that are behind.
+   */
   void expire(long nowNanos) {
     while (log.isOver(nowNanos - retentionNanos)) {
       long chunk = log.start();
@@ -262,7 +264,7 @@ final class StreamShard {
     }
   }
 
-  /** What all have read is not kept, as nobody reads it again. */
+  /** Discards the chunks that all readers have passed. */
   private void forget() {
     long first = log.end();
     for (Reader reader : readers.values()) {

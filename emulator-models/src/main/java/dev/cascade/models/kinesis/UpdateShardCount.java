@@ -9,7 +9,7 @@ import java.time.Duration;
 
 /** An operator asks for more shards. */
 final class UpdateShardCount implements Action<KinesisConfig, UpdateShardCount.Parameters> {
-  /** The step's own keys. */
+  /** Parameters of the action. */
   record Parameters(
       @JsonPropertyDescription(
               "Target number of open shards, 1 to 10000. One step at most doubles their number.")

@@ -9,7 +9,7 @@ import java.time.Duration;
 
 /** An operator gives an application enhanced fan-out, or takes it away. */
 final class UseFanOut implements Action<KinesisConsumerConfig, UseFanOut.Parameters> {
-  /** The step's own keys. */
+  /** Parameters of the action. */
   record Parameters(
       @JsonPropertyDescription(
               "Read throughput from now on: shared with other applications, or enhanced fan-out.")

@@ -6,7 +6,7 @@ import dev.cascade.node.WireMessage;
 import dev.cascade.node.WireRequest;
 import java.util.List;
 
-/** What applications and a stream say to each other. */
+/** Messages between consumer applications and a stream. */
 final class Wire {
   /** Headers of a request or an answer: a guess. */
   private static final int HEADER_BYTES = 500;
@@ -14,9 +14,9 @@ final class Wire {
   private Wire() {}
 
   /**
-   * An application asks for the shards that were there first; answered by {@link Shards}.
+   * Requests the stream's initial shards; answered by {@link Shards}.
    *
-   * @param from where it begins, if it has read nothing yet
+   * @param from start position of an application that has not read yet
    */
   record ListShards(String application, InitialPosition from, ReplyTo replyTo)
       implements WireRequest {
@@ -39,10 +39,10 @@ final class Wire {
   }
 
   /**
-   * A call of GetRecords; answered by {@link Got} or {@link Throttled}. What lies before its
-   * position the application has done.
+   * A GetRecords call; answered by {@link Got} or {@link Throttled}. It acknowledges all records
+   * before its position.
    *
-   * @param chunk and offset: where the iterator stands
+   * @param chunk with {@code offset}, the iterator's position
    * @param enhanced whether the application has enhanced fan-out
    */
   record GetRecords(
@@ -55,9 +55,9 @@ final class Wire {
   }
 
   /**
-   * Records, and where the next call goes on.
+   * Records, and the position for the next call.
    *
-   * @param children if the shard is closed and this is its end: where its records' successors are
+   * @param children the child shards if this is the end of a closed shard; otherwise empty
    */
   record Got(int shard, List<Records> records, long chunk, int offset, List<Integer> children)
       implements WireMessage {

@@ -20,8 +20,8 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps what is wanted and what is reported, and tells those who watch. It decides nothing: control
- * loops read it and write to it, and one disk keeps it over a crash, as etcd does.
+ * Stores desired and reported state, and notifies watchers. It makes no decisions: control loops
+ * read and write its state, which a disk preserves across crashes, as etcd does.
  */
 final class ApiServer extends AbstractBehavior<ApiServer.Command> {
   static final String PROCESS = "apiserver";
@@ -32,10 +32,10 @@ final class ApiServer extends AbstractBehavior<ApiServer.Command> {
   /** A small object of the API as JSON, or a call that names one: a guess. */
   static final int OBJECT_BYTES = 1_000;
 
-  /** What it understands. */
+  /** Messages to the API server. */
   sealed interface Command {}
 
-  /** From other processes. */
+  /** Messages from other processes. */
   sealed interface Wire extends Command, WireMessage {
     @Override
     default int sizeBytes() {
@@ -43,16 +43,16 @@ final class ApiServer extends AbstractBehavior<ApiServer.Command> {
     }
   }
 
-  /** A kubelet makes its node known, once in its life. */
+  /** A kubelet registers its node, once per kubelet process. */
   record RegisterNode(ClusterView.Machine machine) implements Wire {}
 
   /**
-   * A kubelet says how its node is.
+   * A kubelet's status report.
    *
-   * @param number grows with each report of this node's kubelets
-   * @param problem why it can run no pods; null if it can
-   * @param pods those that it has, also if they still stop
-   * @param readyPods those that pass their readiness probe
+   * @param number sequence number, increasing across kubelet restarts
+   * @param problem why the node cannot run pods; null if it can
+   * @param pods the node's pods, including terminating ones
+   * @param readyPods the pods that pass their readiness probe
    */
   record NodeStatus(
       Address kubelet,
@@ -67,10 +67,10 @@ final class ApiServer extends AbstractBehavior<ApiServer.Command> {
     }
   }
 
-  /** A proxy wants all services now, and those that change from now on. */
+  /** Requests all services for a proxy and subscribes it to changes. */
   record WatchServices(Address proxy) implements Wire {}
 
-  /** A control loop asks for everything. */
+  /** A control loop requests the full cluster state. */
   record GetCluster(ReplyTo replyTo) implements Wire, WireRequest {}
 
   record CreatePod(String deployment) implements Wire {}
@@ -82,17 +82,17 @@ final class ApiServer extends AbstractBehavior<ApiServer.Command> {
   /** Deletes all pods of a node. */
   record EvictPods(String node) implements Wire {}
 
-  /** A node was not heard for too long after its last report. */
+  /** Marks a node as lost because its reports timed out. */
   record LoseNode(String node, long lastReport) implements Wire {}
 
   record TaintNode(String node, ClusterView.Taint taint) implements Wire {}
 
   record UntaintNode(String node, ClusterView.Taint taint) implements Wire {}
 
-  /** A machine no longer exists: its node is forgotten, with its pods. */
+  /** Deletes a node and its pods because its machine no longer exists. */
   record DeleteNode(String node) implements Wire {}
 
-  /** An operator wants so many pods. */
+  /** Sets a deployment's replica count. */
   record ScaleDeployment(String deployment, int replicas) implements Wire {}
 
   /** An operator wants all pods of a deployment replaced. */
@@ -145,7 +145,7 @@ final class ApiServer extends AbstractBehavior<ApiServer.Command> {
   private Behavior<Command> onNodeStatus(NodeStatus status) {
     Optional<Node> node = state.node(status.kubelet().host());
     if (node.isEmpty()) {
-      return this; // deleted: a kubelet registers once, and this one goes on as it is
+      return this; // node deleted: its kubelet keeps running but does not register again
     }
     if (state.heard(status)) {
       String problem = status.problem();
@@ -245,7 +245,7 @@ final class ApiServer extends AbstractBehavior<ApiServer.Command> {
     env.send(node.kubelet(), new Kubelet.AssignedPods(state.revision(), state.podsOn(node.name())));
   }
 
-  /** Keeps what changed, and tells watchers whose services have other endpoints now. */
+  /** Persists the state, and notifies watchers of services whose endpoints changed. */
   private Behavior<Command> changed() {
     ClusterView view = state.view();
     env.disk(Disk.Lifetime.MACHINE).write(ETCD, view);

@@ -65,7 +65,7 @@ public record AutoscalerConfig(
     }
   }
 
-  /** An autoscaler that gives unready nodes, and machines that never join, back as usual. */
+  /** Creates settings with the default timeouts for unready nodes and machines that never join. */
   public AutoscalerConfig(
       String group,
       Duration interval,

@@ -4,14 +4,14 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/** How many pods fit where, by their requests alone. */
+/** Packs pods onto nodes by their CPU requests alone. */
 final class BinPacking {
   /** Requests are decimal fractions of a core: sums of them are not exact. */
   private static final double EPSILON = 1e-9;
 
   private final List<Double> free = new ArrayList<>();
 
-  /** Nodes with so many cores left. */
+  /** Creates a packing from each node's free cores. */
   BinPacking(List<Double> freeCores) {
     free.addAll(freeCores);
   }
@@ -20,7 +20,7 @@ final class BinPacking {
     return cores <= freeCores + EPSILON;
   }
 
-  /** Puts those pods that fit, the largest first, each on the first node with room. */
+  /** Places pods first-fit, largest first; returns the requests that did not fit. */
   List<Double> pack(List<Double> requests) {
     List<Double> left = new ArrayList<>();
     for (double cores : descending(requests)) {

@@ -14,11 +14,11 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
- * Has a scaling group grow when pods wait that would fit on new machines, and shrink when machines
- * are not needed. It knows requests, and nothing of load.
+ * Grows a scaling group when pending pods would fit on new machines, and shrinks it when machines
+ * are unneeded. It considers resource requests, not actual load.
  */
 final class ClusterAutoscaler extends AbstractBehavior<ClusterAutoscaler.Command> {
-  /** What it understands. */
+  /** Messages to the autoscaler. */
   sealed interface Command {}
 
   private enum LookDue implements Command {
@@ -83,7 +83,7 @@ final class ClusterAutoscaler extends AbstractBehavior<ClusterAutoscaler.Command
           config.interval(),
           outcome -> new Described(view, outcome));
     }
-    return this; // otherwise at the next look
+    return this; // on failure, the next poll retries
   }
 
   private Behavior<Command> onDescribed(Described described) {
@@ -101,7 +101,7 @@ final class ClusterAutoscaler extends AbstractBehavior<ClusterAutoscaler.Command
     List<String> overdue = provisioning.overdue(now);
     if (!overdue.isEmpty() && description.desired() > description.min()) {
       giveUp(overdue.get(0));
-      return; // what that changes is seen at the next look
+      return; // the next poll sees the effect
     }
     List<Node> leaving =
         view.nodes().stream()
@@ -127,7 +127,7 @@ final class ClusterAutoscaler extends AbstractBehavior<ClusterAutoscaler.Command
     env.send(group, new NodeGroup.Terminate(machine));
   }
 
-  /** A node that is not needed gets no new pods from now on, and loses those that it has. */
+  /** Taints an unneeded node and evicts its pods. */
   private void empty(String node) {
     scaleDown.removed(node);
     env.event("cluster-shrinks", "group", config.group(), "node", node);
@@ -138,14 +138,14 @@ final class ClusterAutoscaler extends AbstractBehavior<ClusterAutoscaler.Command
     env.send(apiServer, new ApiServer.EvictPods(node));
   }
 
-  /** Gives a machine back once its pods have stopped, or cannot say so. */
+  /** Terminates a machine once its pods have stopped or its node is not ready. */
   private void drain(ClusterView view, NodeGroup.Description description, Node node) {
     if (description.desired() <= description.min()) {
       env.send(apiServer, new ApiServer.UntaintNode(node.name(), Taint.TO_BE_DELETED));
     } else if (view.podsOn(node.name()).isEmpty() || !node.isReady()) {
       env.send(group, new NodeGroup.Terminate(node.name()));
     } else {
-      env.send(apiServer, new ApiServer.EvictPods(node.name())); // again, lest one was lost
+      env.send(apiServer, new ApiServer.EvictPods(node.name())); // in case one was lost
     }
   }
 }

@@ -38,7 +38,7 @@ public record ClusterConfig(
                 + " Scaling groups add their own.")
         NodeConfig node) {
 
-  /** Which of the nodes with room a pod goes to. */
+  /** How the scheduler ranks the nodes that have room for a pod. */
   public enum Scoring {
     /** The emptiest, which spreads pods; the scheduler's default. */
     LEAST_REQUESTED,
@@ -46,7 +46,7 @@ public record ClusterConfig(
     MOST_REQUESTED
   }
 
-  /** The control plane's clocks. */
+  /** Intervals, timeouts and rate limits of the control plane. */
   public record Control(
       @Guess("a loop that stands for a watch")
           @JsonProperty(defaultValue = "1s")
@@ -101,7 +101,7 @@ public record ClusterConfig(
             Duration.ofMinutes(5),
             Eviction.DEFAULT);
 
-    /** Clocks of a cluster with the usual limits on eviction. */
+    /** Creates settings with the default eviction limits and startup grace period. */
     public Control(
         Duration controllerInterval,
         Duration schedulerInterval,
@@ -180,7 +180,7 @@ public record ClusterConfig(
     }
   }
 
-  /** A deployment of a name; null if there is none. */
+  /** Returns the named deployment; null if there is none. */
   @Nullable DeploymentConfig deployment(@Nullable String name) {
     return deployments.stream()
         .filter(deployment -> deployment.name().equals(name))

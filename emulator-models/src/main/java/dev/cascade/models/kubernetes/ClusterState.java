@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
-/** The objects that the API server keeps, and what each report or decision changes of them. */
+/** The API server's objects and the operations that update them. */
 final class ClusterState {
   private final Map<String, DeploymentConfig> deployments = new TreeMap<>();
   private final Map<String, Integer> replicas = new TreeMap<>();
@@ -33,7 +33,7 @@ final class ClusterState {
     }
   }
 
-  /** Goes on from what was kept. */
+  /** Restores the persisted state. */
   void restore(ClusterView kept) {
     revision = kept.revision();
     replicas.putAll(kept.replicas());
@@ -65,7 +65,7 @@ final class ClusterState {
     return List.copyOf(nodes.values());
   }
 
-  /** A deployment; false if there is none of that name. */
+  /** Sets a deployment's replica count; false if there is no such deployment. */
   boolean scale(String deployment, int wanted) {
     if (!deployments.containsKey(deployment)) {
       return false;
@@ -103,7 +103,7 @@ final class ClusterState {
     }
   }
 
-  /** Deletes a pod: it is gone at once if it is bound nowhere, else when its kubelet says so. */
+  /** Deletes a pod: at once if it is pending, otherwise when its kubelet reports it gone. */
   void deletePod(String pod) {
     Pod known = pods.get(pod);
     if (known != null && known.isPending()) {
@@ -121,7 +121,7 @@ final class ClusterState {
     return revision != before;
   }
 
-  /** Binds a pod that is pending to a node that takes pods; anything else has been overtaken. */
+  /** Binds a pending pod to a schedulable node; false if the request is stale. */
   boolean bind(String pod, String node) {
     Pod known = pods.get(pod);
     Node target = nodes.get(node);
@@ -133,7 +133,7 @@ final class ClusterState {
     return true;
   }
 
-  /** A kubelet registered its machine; a node that is known keeps what is said of it. */
+  /** Registers a machine; a known node keeps its last report, condition and taints. */
   void register(Machine machine) {
     Node known = nodes.get(machine.name());
     update(
@@ -147,10 +147,10 @@ final class ClusterState {
   }
 
   /**
-   * A kubelet reported. It is not heard if its node is not registered, or if a later report came
-   * first. Pods of a node that is not ready are not ready either.
+   * Applies a kubelet's report, unless the node is unregistered or a later report arrived first.
+   * Pods of an unready node are unready too.
    *
-   * @return whether its node has become ready, or has a problem that it did not have
+   * @return whether the node's condition changed
    */
   boolean heard(ApiServer.NodeStatus status) {
     String name = status.kubelet().host();
@@ -178,9 +178,9 @@ final class ClusterState {
   }
 
   /**
-   * A node was not heard for too long: neither it nor its pods are ready.
+   * Marks a silent node and its pods as not ready.
    *
-   * @param lastReport its last report as the caller knows it; a later one has overtaken this
+   * @param lastReport the last report that the caller saw; a newer report voids the call
    */
   boolean lose(String node, long lastReport) {
     Node known = nodes.get(node);
@@ -194,7 +194,7 @@ final class ClusterState {
     return true;
   }
 
-  /** Taints a node; one that is ready again is not unreachable. */
+  /** Taints a node; ignores the unreachable taint if the node is ready again. */
   void taint(String node, Taint taint) {
     Node known = nodes.get(node);
     if (known != null && !(taint == Taint.UNREACHABLE && known.isReady())) {
@@ -233,7 +233,7 @@ final class ClusterState {
         .anyMatch(deployment -> !deployment.calledOf(List.of(service)).isEmpty());
   }
 
-  /** Where a service's requests may go. */
+  /** Returns the addresses of a service's ready pods. */
   List<Address> endpoints(String service) {
     return pods.endpoints(service);
   }
@@ -243,7 +243,7 @@ final class ClusterState {
     return pods.pending();
   }
 
-  /** What a node should run. */
+  /** Returns the pods that a node should run. */
   List<PodSpec> podsOn(String node) {
     List<PodSpec> specs = new ArrayList<>();
     for (Pod pod : pods.on(node)) {

@@ -10,12 +10,12 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the API server holds, as control loops read it and as its disk keeps it.
+ * A snapshot of the API server's state, read by control loops and stored on disk.
  *
  * @param revision grows with every change
- * @param replicas wanted for each deployment, in the order of their names
- * @param created pods ever made of each deployment, which number the next one
- * @param rollouts of each deployment so far: pods of an earlier one are to be replaced
+ * @param replicas desired pod count by deployment, sorted by name
+ * @param created number of pods ever created by deployment, used to number the next one
+ * @param rollouts rollout count by deployment; pods of earlier rollouts are replaced
  * @param nodes in the order of their names
  * @param pods in the order of their creation
  */
@@ -52,9 +52,9 @@ record ClusterView(
     UNREPORTED,
     /** Its kubelet says that it can run pods. */
     READY,
-    /** Its kubelet says that it cannot. */
+    /** Its kubelet reports that it cannot run pods. */
     NOT_READY,
-    /** It was not heard for too long. */
+    /** Its reports have timed out. */
     UNKNOWN
   }
 
@@ -62,18 +62,18 @@ record ClusterView(
   enum Taint {
     /** It is lost; pods that were there tolerate this for a while. */
     UNREACHABLE,
-    /** The autoscaler gives its machine back. */
+    /** The autoscaler is removing its machine. */
     TO_BE_DELETED
   }
 
   /**
-   * A machine that joined.
+   * A machine that joined the cluster.
    *
-   * @param kubelet who runs its pods
-   * @param zone of the machine; empty if it has none
+   * @param kubelet address of its kubelet
+   * @param zone its zone; empty if it has none
    * @param group the scaling group that it belongs to
-   * @param provider who knows whether the machine still exists, a {@link NodeGroup}; null if nobody
-   * @param cores that pods may request in all
+   * @param provider the {@link NodeGroup} to ask whether the machine still exists; null if none
+   * @param cores total allocatable cores
    */
   record Machine(
       Address kubelet, String zone, String group, @Nullable Address provider, double cores) {
@@ -83,7 +83,7 @@ record ClusterView(
   }
 
   /**
-   * A machine, and what is known of it.
+   * A machine and its status.
    *
    * @param lastReport the number of its kubelet's last report, 0 if there was none
    */
@@ -127,13 +127,13 @@ record ClusterView(
   }
 
   /**
-   * A pod that is wanted, or that still stops.
+   * An active or terminating pod.
    *
-   * @param cores that it requests
-   * @param node that it is bound to, or null while it is pending
+   * @param cores its CPU request
+   * @param node the node it is bound to; null while pending
    * @param ready whether its kubelet says that it may be sent requests
    * @param terminating whether it was deleted and its kubelet has not said that it is gone
-   * @param rollout of its deployment that made it
+   * @param rollout number of the rollout that created it
    */
   record Pod(
       String name,
@@ -165,8 +165,8 @@ record ClusterView(
   }
 
   /**
-   * The same cluster without nodes that will not stay: those to be deleted, and those whose machine
-   * their group gives back.
+   * Returns a copy without the nodes that are tainted for deletion or that the group no longer
+   * lists.
    */
   ClusterView withoutLeaving(String group, NodeGroup.Description description) {
     List<Node> staying =
@@ -184,12 +184,12 @@ record ClusterView(
     return pods.stream().filter(Pod::isPending).toList();
   }
 
-  /** Nodes that were heard of late. */
+  /** Number of ready nodes. */
   int readyNodes() {
     return (int) nodes.stream().filter(Node::isReady).count();
   }
 
-  /** Cores of a node that no pod requests; one that still stops has its own. */
+  /** Returns a node's unrequested cores; terminating pods still hold theirs. */
   double freeCores(Node node) {
     double free = node.cores();
     for (Pod pod : pods) {
@@ -200,7 +200,7 @@ record ClusterView(
     return free;
   }
 
-  /** Whether pods are bound to a node that were not deleted. */
+  /** Whether a node has pods that are not terminating. */
   boolean hasActivePods(String node) {
     return podsOn(node).stream().anyMatch(pod -> !pod.terminating());
   }

@@ -19,8 +19,8 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 
 /**
- * A node's container daemon: a line of calls, of the kubelet and of shippers that read containers'
- * logs, and a few threads that serve them.
+ * A node's container daemon: a small thread pool serving one queue of calls from the kubelet and
+ * from shippers that read container logs.
  */
 final class ContainerDaemon extends AbstractBehavior<WireMessage> {
   static final String PROCESS = "dockerd";
@@ -28,13 +28,10 @@ final class ContainerDaemon extends AbstractBehavior<WireMessage> {
   /** Calls that may wait; more are refused. */
   private static final int CALLS = 2000;
 
-  /**
-   * Wait of a call after which the daemon records that it is late: a third of what a kubelet puts
-   * up with.
-   */
+  /** Queue wait after which the daemon reports that it is late: a third of the kubelet's limit. */
   private static final Duration LATE = RuntimeHealth.ANSWER_LIMIT.dividedBy(3);
 
-  /** Containers that have been running all along. */
+  /** Registers containers that were running before the run began. */
   record Running(List<String> containers) implements WireMessage {
     Running {
       containers = List.copyOf(containers);
@@ -161,12 +158,12 @@ final class ContainerDaemon extends AbstractBehavior<WireMessage> {
     } else if (call instanceof RuntimeCall.Stop stop) {
       return config.stop().multipliedBy(stop.containers().size());
     } else if (call instanceof RuntimeCall.Inspect pod) {
-      // Its sandbox, too; both kinds are listed before (GetPodStatus, docker's shim).
+      // Includes the sandbox; both kinds are listed first (GetPodStatus, docker's shim).
       return config.inspect().multipliedBy(pod.containers() + 1).plus(list().multipliedBy(2));
     } else if (call instanceof RuntimeCall.ListContainers) {
       return list();
     }
-    return config.inspect(); // a version is as little
+    return config.inspect(); // a version call is as cheap as an inspect
   }
 
   private Duration list() {

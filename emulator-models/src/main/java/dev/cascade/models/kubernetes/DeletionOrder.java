@@ -9,17 +9,17 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Which pods of a deployment go first when there are too many: those bound to no node, then those
- * not ready, then those that share their node with most others, then the newest
- * (ActivePodsWithRanks in controller_utils.go).
+ * The order in which a deployment's surplus pods are deleted: pending pods, then unready ones, then
+ * those that share their node with most others, then the newest (ActivePodsWithRanks in
+ * controller_utils.go).
  */
 final class DeletionOrder {
   private DeletionOrder() {}
 
   /**
-   * Sorts pods, those to delete first.
+   * Sorts pods into deletion order.
    *
-   * @param pods of one deployment in the order of their creation
+   * @param pods one deployment's pods, in creation order
    */
   static List<Pod> of(List<Pod> pods) {
     Map<String, Integer> together = new TreeMap<>();

@@ -16,7 +16,7 @@ import java.util.TreeSet;
 import java.util.function.ToDoubleBiFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Equal pods, and the service of the same name that leads to them. */
+/** A deployment of identical pods, and the service of the same name that routes to them. */
 public record DeploymentConfig(
     @JsonPropertyDescription(
             "Name of the deployment and of its service. It may contain a-z, 0-9 and, inside, '-'.")
@@ -117,7 +117,7 @@ public record DeploymentConfig(
     }
   }
 
-  /** A deployment whose programs end when they are told to. */
+  /** Creates a deployment whose programs exit immediately on SIGTERM. */
   public DeploymentConfig(
       String name,
       int replicas,
@@ -149,12 +149,12 @@ public record DeploymentConfig(
         null);
   }
 
-  /** Whether its service is what a process of a node leads to, {@code kube-proxy/30080}. */
+  /** Whether a node process, such as {@code kube-proxy/30080}, is a NodePort of this service. */
   public boolean isAt(String process) {
     return nodePorts.stream().map(KubernetesNode::port).anyMatch(process::equals);
   }
 
-  /** Those of some services of the cluster that its server calls by their names, in order. */
+  /** Returns the given cluster services that the server calls by name, in order. */
   List<String> calledOf(Collection<String> services) {
     return server == null
         ? List.of()
@@ -162,15 +162,18 @@ public record DeploymentConfig(
   }
 
   /**
-   * From the deletion of a pod until it is killed.
+   * Time from a pod's deletion until it is killed.
    *
-   * @param usual grace period of its node
+   * @param usual the node's default grace period
    */
   Duration gracePeriod(Duration usual) {
     return terminationGracePeriod == null ? usual : terminationGracePeriod;
   }
 
-  /** The same where a program that heeds its SIGTERM at once ends before. */
+  /**
+   * Time from a pod's deletion to its end: the grace period, or a shorter preStop if the program
+   * exits on SIGTERM.
+   */
   Duration lifeAfterDeletion(Duration usual) {
     Duration grace = gracePeriod(usual);
     boolean endsAtOnce =
@@ -178,7 +181,7 @@ public record DeploymentConfig(
     return endsAtOnce && preStop.compareTo(grace) < 0 ? preStop : grace;
   }
 
-  /** Requests to others that its pods make for a request. */
+  /** Returns the downstream demands that an incoming demand causes. */
   List<Demand> demandsOnBehalf(Demand asked) {
     if (server != null) {
       return server.demandsOnBehalf(asked);
@@ -203,8 +206,8 @@ public record DeploymentConfig(
   }
 
   /**
-   * Requests a second that the pods at the start can serve, each with the cores that it requests;
-   * infinite if nobody can tell: there are none yet, or they pass requests on.
+   * Requests per second that the initial pods can serve with their requested cores; infinite if
+   * unknown, because there are no pods yet or they only proxy.
    */
   public double capacityPerSecond() {
     return server == null || replicas == 0

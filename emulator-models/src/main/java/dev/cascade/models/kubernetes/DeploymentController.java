@@ -17,9 +17,9 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
-/** Has pods made and deleted until there are as many as are wanted, and none to replace. */
+/** Creates and deletes pods until each deployment has its desired count and no outdated pods. */
 final class DeploymentController extends AbstractBehavior<DeploymentController.Command> {
-  /** What it understands. */
+  /** Messages to the controller. */
   sealed interface Command {}
 
   private enum LookDue implements Command {
@@ -76,7 +76,7 @@ final class DeploymentController extends AbstractBehavior<DeploymentController.C
         reconcile(wanted.getKey(), wanted.getValue(), view);
       }
     }
-    return this; // otherwise at the next look
+    return this; // on failure, the next poll retries
   }
 
   private void reconcile(String deployment, int wanted, ClusterView view) {

@@ -6,8 +6,8 @@ import dev.cascade.node.Rate;
 import dev.cascade.node.Ratio;
 
 /**
- * How fast lost nodes lose their pods. The defaults are those of kube-controller-manager, whose
- * flags have the same meaning.
+ * Mechanism and rate limits for evicting pods from lost nodes. The defaults are those of
+ * kube-controller-manager, whose flags have the same meaning.
  */
 public record Eviction(
     @JsonProperty(defaultValue = "taints")

@@ -28,7 +28,7 @@ final class EvictionQueue {
     nodes.remove(node);
   }
 
-  /** Whether a node waits that will get its turn. */
+  /** Whether nodes are queued and the eviction rate is above zero. */
   boolean isMoving() {
     return !nodes.isEmpty() && perSecond > 0;
   }
@@ -45,7 +45,7 @@ final class EvictionQueue {
     }
   }
 
-  /** The node whose turn it is, if there is a token for it. */
+  /** Removes the next node to evict, if a token is available. */
   Optional<String> poll(long nowNanos) {
     if (nodes.isEmpty() || !hasToken(nowNanos)) {
       return Optional.empty();

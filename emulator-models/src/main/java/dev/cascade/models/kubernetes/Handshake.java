@@ -5,18 +5,19 @@ import dev.cascade.node.WireMessage;
 import dev.cascade.node.WireRequest;
 
 /**
- * Asks a port of a node whether a connection that came in there was accepted. It goes the way of
- * that connection and is answered by the machine at its end, so that none comes if this is gone.
+ * Asks a node port whether a connection through it was accepted. The request follows that
+ * connection's route and the destination machine answers, so there is no reply if that machine is
+ * gone.
  *
- * @param connection that was opened earlier
- * @param hasArrived whether it is with the machine at the end
+ * @param connection the connection to check
+ * @param hasArrived whether the request has reached the destination machine
  */
 public record Handshake(ReplyTo connection, boolean hasArrived, ReplyTo replyTo)
     implements WireRequest {
-  /** The machine at the end of the connection is there. */
+  /** The connection's destination machine is up. */
   public record Accepted() implements WireMessage {}
 
-  /** A question about a connection that this client opened. */
+  /** Creates a check of a connection that this client opened. */
   public Handshake(ReplyTo connection, ReplyTo replyTo) {
     this(connection, false, replyTo);
   }

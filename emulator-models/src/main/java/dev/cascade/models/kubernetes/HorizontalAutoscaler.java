@@ -18,8 +18,8 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
- * Keeps as many pods of one deployment as their CPU use asks for: a HorizontalPodAutoscaler that
- * reads kubelets itself, without a metrics server between.
+ * Scales one deployment by its CPU use: a HorizontalPodAutoscaler that queries kubelets directly,
+ * without a metrics server.
  */
 final class HorizontalAutoscaler extends AbstractBehavior<HorizontalAutoscaler.Command> {
   /** Messages to the autoscaler. */
@@ -47,7 +47,7 @@ final class HorizontalAutoscaler extends AbstractBehavior<HorizontalAutoscaler.C
 
   private Map<String, Reading> before = new TreeMap<>(); // by pod
   private Map<String, Reading> now = new TreeMap<>();
-  private List<String> pods = List.of(); // that are ready
+  private List<String> pods = List.of(); // ready pods only
   private int replicas;
   private boolean hasStarted;
   private long sync;
@@ -111,7 +111,7 @@ final class HorizontalAutoscaler extends AbstractBehavior<HorizontalAutoscaler.C
   private Behavior<Command> onLooked(Looked looked) {
     if (!(looked.outcome() instanceof Outcome.Reply reply
         && reply.message() instanceof ClusterView view)) {
-      return this; // at the next look
+      return this; // the next sync retries
     }
     replicas = view.replicas().getOrDefault(deployment.name(), 0);
     List<Pod> serving =
@@ -133,7 +133,7 @@ final class HorizontalAutoscaler extends AbstractBehavior<HorizontalAutoscaler.C
       env.request(
           kubelet,
           Kubelet.ReadUsage::new,
-          config.syncPeriod().dividedBy(2), // all have told or are given up before the next
+          config.syncPeriod().dividedBy(2), // all answer or time out before the next sync
           outcome -> new Told(number, outcome));
     }
     return this;
@@ -141,7 +141,7 @@ final class HorizontalAutoscaler extends AbstractBehavior<HorizontalAutoscaler.C
 
   private Behavior<Command> onTold(Told told) {
     if (told.sync() != sync) {
-      return this; // the process stood still meanwhile
+      return this; // stale reply: the process was paused
     }
     if (told.outcome() instanceof Outcome.Reply reply
         && reply.message() instanceof PodUsage usage) {
@@ -155,7 +155,7 @@ final class HorizontalAutoscaler extends AbstractBehavior<HorizontalAutoscaler.C
 
   private void decide() {
     if (replicas == 0) {
-      return; // scaled to nothing by hand, which switches it off
+      return; // manual scaling to zero disables autoscaling
     }
     if (!hasStarted) {
       hasStarted = true;

@@ -15,22 +15,22 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
- * Keeps the rules of its node: a {@link NodePort} for each port of each service, and for the
- * address of each that pods call. Changes are gathered, and written at most once in a while.
+ * Maintains a node's forwarding rules: a {@link NodePort} for each service port, and one for each
+ * service that pods call by name. Changes are batched and written at a limited rate.
  */
 final class KubeProxy extends AbstractBehavior<KubeProxy.Command> {
   static final String PROCESS = "kube-proxy";
 
-  /** What it understands. */
+  /** Messages to the proxy. */
   sealed interface Command {}
 
-  /** From the API server. */
+  /** Messages from the API server. */
   sealed interface Wire extends Command, WireMessage {}
 
   /**
-   * Services as they are now: all of them, or those that changed.
+   * The current state of all services, or of the changed ones.
    *
-   * @param revision of the cluster that says so; what an older one says has been overtaken
+   * @param revision the cluster revision; older updates are ignored
    */
   record Services(long revision, List<Service> services) implements Wire {
     @Override
@@ -40,9 +40,9 @@ final class KubeProxy extends AbstractBehavior<KubeProxy.Command> {
   }
 
   /**
-   * A service and where its requests may go.
+   * A service and its endpoints.
    *
-   * @param ports at which every node takes connections for it
+   * @param ports the service's NodePorts, open on every node
    * @param isCalled whether pods call it by its name, for which every node then has rules
    */
   record Service(

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 final class Kubelet extends AbstractBehavior<Kubelet.Command> {
   static final String PROCESS = "kubelet";
 
-  /** As long as the scheduler may take to bind the pods that are there from the start. */
+  /** Time allowed for the scheduler to bind the initial pods. */
   private static final Duration FIRST_PODS = Duration.ofMinutes(1);
 
   /**
@@ -40,16 +40,16 @@ final class Kubelet extends AbstractBehavior<Kubelet.Command> {
   /** Serf's time to announce a leave, and memberlist's to spread it. */
   private static final Duration LEAVING = Duration.ofSeconds(10);
 
-  /** What it understands. */
+  /** Messages to the kubelet. */
   sealed interface Command {}
 
-  /** From the API server. */
+  /** Messages from the API server. */
   sealed interface Wire extends Command, WireMessage {}
 
   /**
    * All pods that this node should run.
    *
-   * @param revision of the cluster that says so; an older one has been overtaken
+   * @param revision the cluster revision; older assignments are ignored
    */
   record AssignedPods(long revision, List<PodSpec> pods) implements Wire {
     @Override
@@ -58,7 +58,7 @@ final class Kubelet extends AbstractBehavior<Kubelet.Command> {
     }
   }
 
-  /** Asks for what the pods use; answered by {@link PodUsage}. */
+  /** Requests the pods' CPU use; answered by {@link PodUsage}. */
   record ReadUsage(ReplyTo replyTo) implements Wire, WireRequest {
     @Override
     public int sizeBytes() {
@@ -131,7 +131,7 @@ final class Kubelet extends AbstractBehavior<Kubelet.Command> {
     this.runtime = config.runtime() == null ? null : new PodRuntime(env, config, config.runtime());
     this.bornNanos = env.monotonicNanos();
     this.probes = new PodProbes(env, bornNanos);
-    this.reports = bornNanos; // beyond those of the kubelet before
+    this.reports = bornNanos; // above the previous kubelet's report numbers
     timers.startTimerWithFixedDelay(StatusDue.INSTANCE, registerAfter, config.statusInterval());
     timers.startTimerWithFixedDelay(RelistDue.INSTANCE, config.relistInterval());
     adopt();
@@ -140,9 +140,9 @@ final class Kubelet extends AbstractBehavior<Kubelet.Command> {
   /**
    * A kubelet.
    *
-   * @param provider of the machine, if it can be asked
-   * @param programs makes what runs in pods
-   * @param registerAfter from its start to its first word
+   * @param provider the machine's node group; null if there is none to query
+   * @param programs factory of the pods' processes
+   * @param registerAfter delay from its start to its registration
    */
   static ProcessSpec<Command> spec(
       NodeConfig config,
@@ -158,7 +158,7 @@ final class Kubelet extends AbstractBehavior<Kubelet.Command> {
                         env, config, apiServer, provider, programs, registerAfter, timers)));
   }
 
-  /** The process that a pod is on its node. */
+  /** Returns a pod's process name on its node. */
   static String process(String pod) {
     return "pod-" + pod;
   }
@@ -204,7 +204,7 @@ final class Kubelet extends AbstractBehavior<Kubelet.Command> {
 
   private Behavior<Command> onAssignedPods(AssignedPods assigned) {
     if (assigned.revision() < revision) {
-      return this; // overtaken on the way
+      return this; // stale: a newer assignment arrived first
     }
     revision = assigned.revision();
     Map<String, PodSpec> wanted = new TreeMap<>();
@@ -263,7 +263,7 @@ final class Kubelet extends AbstractBehavior<Kubelet.Command> {
     }
   }
 
-  /** The program is to finish what it has; a look at the containers finds that it has ended. */
+  /** Asks the program to finish its open requests; a later relist detects its exit. */
   private Behavior<Command> onSigtermDue(SigtermDue due) {
     LocalPod pod = pods.get(due.pod());
     if (pod != null && pod.spec.template().server() != null) {
@@ -301,7 +301,7 @@ final class Kubelet extends AbstractBehavior<Kubelet.Command> {
     }
     pod.starting = false;
     if (pod.stopping || pod.attempt != due.attempt()) {
-      return this; // its end removes the container
+      return this; // stopping the pod removes the container
     }
     if (created.isDone()) {
       startNext(pod);
@@ -339,7 +339,10 @@ final class Kubelet extends AbstractBehavior<Kubelet.Command> {
     }
   }
 
-  /** Whether it had been running before the run began, so that its first start takes nothing. */
+  /**
+   * Whether the pod was running before the run began, so that its first start skips the daemon and
+   * startup work.
+   */
   private boolean isOld(LocalPod pod) {
     return pod.spec.isOld() && pod.attempt == 1 && env.monotonicNanos() < FIRST_PODS.toNanos();
   }
@@ -364,7 +367,7 @@ final class Kubelet extends AbstractBehavior<Kubelet.Command> {
     keep();
   }
 
-  /** The program listens. */
+  /** Marks the program as listening, and starts its waiting sidecars and probes. */
   private void began(LocalPod pod) {
     pod.running = true;
     pod.hasListened = true;
@@ -535,7 +538,7 @@ final class Kubelet extends AbstractBehavior<Kubelet.Command> {
     startAfter(pod.spec.name(), pod.backoff.next(env.monotonicNanos()));
   }
 
-  /** The process that a pod's container is now. */
+  /** Returns the process that currently runs in a pod's main container. */
   private static String runs(LocalPod pod) {
     return pod.startingUp ? pod.spec.startupProcess() : pod.process;
   }
@@ -559,7 +562,7 @@ final class Kubelet extends AbstractBehavior<Kubelet.Command> {
     return this;
   }
 
-  /** Reports how the node is, and before the API server knows it, that there is one. */
+  /** Reports the node's status, or registers the node if that is still pending. */
   private void report() {
     if (!isRegistered) {
       env.send(

@@ -28,13 +28,13 @@ import java.util.function.ToDoubleBiFunction;
 
 /** A cluster's control plane on a host of its own, and nodes. */
 public final class KubernetesModel implements Model<ClusterConfig> {
-  /** The word that scenarios use. */
+  /** The model's name in scenarios. */
   public static final String NAME = "kubernetes";
 
   private static final String CONTROL = "control";
   private static final String NODE = "node";
 
-  /** Nothing in the control plane is short of CPU: as many cores as it has processes. */
+  /** One core per control plane process, so that none is short of CPU. */
   private static final int CONTROL_CORES = 5;
 
   /** The host of an entry's control plane. */
@@ -121,7 +121,7 @@ public final class KubernetesModel implements Model<ClusterConfig> {
     }
   }
 
-  /** The target behind a name in pods: a service of their cluster, or else an entry. */
+  /** Resolves a name that pods use: to a service of their cluster, or else to an entry. */
   private static String target(String entry, ClusterConfig config, String name) {
     return config.deployment(name) == null ? name : Reference.name(entry, name);
   }
@@ -143,7 +143,7 @@ public final class KubernetesModel implements Model<ClusterConfig> {
     }
   }
 
-  /** Others ask for services at the nodes' ports; the entry itself is the API server. */
+  /** Only services, reached at node ports, offer paths; the entry itself is the API server. */
   @Override
   public Offer offer(String entry, ClusterConfig config, Surroundings others) {
     DeploymentConfig deployment = config.deployment(Reference.service(entry));

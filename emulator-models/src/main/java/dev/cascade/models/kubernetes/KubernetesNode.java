@@ -6,9 +6,9 @@ import dev.cascade.node.HostSpec;
 import java.time.Duration;
 import java.util.List;
 
-/** How a machine joins a cluster, whoever provides the machine. */
+/** Turns a machine from any provider into a cluster node. */
 public final class KubernetesNode {
-  /** What the names of its pods' processes begin with. */
+  /** The prefix of pod process names. */
   public static final String POD = Kubelet.process("");
 
   private KubernetesNode() {}
@@ -18,15 +18,15 @@ public final class KubernetesNode {
     return KubeProxy.PROCESS + "/" + number;
   }
 
-  /** The machine. */
+  /** Returns the node's host spec. */
   public static HostSpec host(NodeConfig config) {
     return HostSpec.cores(config.cores());
   }
 
   /**
-   * Starts what makes a machine a node. Those that are there from the start have registered long
-   * ago; one that was launched takes its time. If the machine's own entry of the topology serves,
-   * it is asked as a {@link NodeGroup} whether a machine that is silent still exists.
+   * Starts a node's processes. Initial nodes register at once; nodes launched later register after
+   * a delay. If the machine's own topology entry has a serving address, it is asked as a {@link
+   * NodeGroup} whether a silent machine still exists.
    *
    * @param cluster the entry of the topology that it joins
    */
@@ -35,9 +35,9 @@ public final class KubernetesNode {
   }
 
   /**
-   * The same for nodes that are many, and whose sidecars share their memory.
+   * Starts one of many nodes whose sidecars share data structures to save memory.
    *
-   * @param sidecars of all of them
+   * @param sidecars the factory shared by these nodes
    */
   static void boot(Boot boot, NodeConfig config, String cluster, Sidecars sidecars) {
     List<Address> control = boot.addresses(cluster);

@@ -21,16 +21,16 @@ final class LocalPod {
   /** When its program's container was started, whether the program listens yet or not. */
   long startedNanos;
 
-  /** Starts of its container so far; what was armed for an earlier one is late. */
+  /** Number of container starts so far; timers of earlier attempts are stale. */
   int attempt;
 
   /** Containers that have been started: first the sidecars, then the program. */
   int started;
 
-  /** Whether the node's daemon is starting one; its end waits for that. */
+  /** Whether the node's daemon is starting a container; stopping the pod waits for that. */
   boolean starting;
 
-  /** Whether its program works before it listens. */
+  /** Whether its program is doing startup work and does not listen yet. */
   boolean startingUp;
 
   /** Whether its startup probe has succeeded. */
@@ -42,13 +42,13 @@ final class LocalPod {
   boolean running;
   boolean ready;
 
-  /** Whether it is not wanted any more. */
+  /** Whether the pod is terminating. */
   boolean stopping;
 
   /** Whether only its agents are left, which tell their pool that they leave. */
   boolean leaving;
 
-  /** Whether its container got a SIGTERM because it failed its liveness probe. */
+  /** Whether its container got a SIGTERM because it failed its liveness or startup probe. */
   boolean killing;
 
   LocalPod(PodSpec spec, NodeConfig config, long nowNanos) {
@@ -58,7 +58,7 @@ final class LocalPod {
     this.backoff = new RestartBackoff(config.restartBackoff(), config.restartBackoffMax());
   }
 
-  /** How far its start has come, as metrics call it. */
+  /** Returns the pod's startup progress as a metric label. */
   String progress() {
     if (hasListened) {
       return "program";

@@ -8,14 +8,14 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The scheduler's decision: of the nodes that have room for a pod's requests, those with the best
- * score. What nodes really use plays no part.
+ * Selects the best-scoring nodes among those with room for a pod's requests. Actual node usage is
+ * ignored.
  */
 final class NodeChoice {
-  /** The best that one rule can say of a node (MaxNodeScore in the scheduler's framework). */
+  /** Maximum score from one rule (MaxNodeScore in the scheduler's framework). */
   static final long SCORE_MAX = 100;
 
-  /** What spreading counts for beside requests (default_plugins.go). */
+  /** Weight of the spread score relative to the request score (default_plugins.go). */
   private static final long WEIGHT_OF_SPREAD = 2;
 
   private static final long STEPS = 10;
@@ -90,8 +90,8 @@ final class NodeChoice {
   }
 
   /**
-   * In ten steps, as the scheduler had it until Kubernetes 1.16; a hundred make a difference only
-   * between nodes that are nearly alike.
+   * Scores requests in ten steps, as the scheduler did until Kubernetes 1.16; a hundred steps would
+   * only separate nearly equal nodes.
    */
   private long requestScore(Candidate candidate) {
     double freeShare = STEPS * candidate.free / candidate.node.cores();
@@ -100,7 +100,7 @@ final class NodeChoice {
     return SCORE_MAX / STEPS * (long) steps;
   }
 
-  /** A pod was put on a node; one that was deleted has its cores until it has stopped. */
+  /** Accounts for a pod on a node; a terminating pod holds its cores until it has stopped. */
   void take(Pod pod, String node) {
     Candidate candidate = nodes.get(node);
     if (candidate != null) {

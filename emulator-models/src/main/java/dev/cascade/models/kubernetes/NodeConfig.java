@@ -89,7 +89,7 @@ public record NodeConfig(
     }
   }
 
-  /** A machine whose containers start by themselves. */
+  /** Creates a node without a shared container daemon. */
   public NodeConfig(
       int cores,
       double allocatableCores,
@@ -134,7 +134,7 @@ public record NodeConfig(
         null);
   }
 
-  /** The same machine with a daemon that runs its containers. */
+  /** Returns a copy with a shared container daemon. */
   public NodeConfig with(RuntimeConfig daemon) {
     return NodeConfigCopy.of(this).runtime(daemon).build();
   }

@@ -5,11 +5,9 @@ import dev.cascade.node.WireMessage;
 import dev.cascade.node.WireRequest;
 import java.util.List;
 
-/**
- * What the autoscaler says to a scaling group, whoever provides it: its cloud provider interface.
- */
+/** The cloud provider interface: messages between the autoscaler and any scaling group. */
 public final class NodeGroup {
-  /** The model of entries that are such groups. */
+  /** The model name of scaling groups. */
   public static final String MODEL = "scaling-group";
 
   /** A call of a cloud's API, or its answer: a signed HTTP message; a guess. */
@@ -26,13 +24,13 @@ public final class NodeGroup {
   }
 
   /**
-   * A group as it is.
+   * The current state of a group.
    *
-   * @param desired machines that it is to have
-   * @param max that it may have
-   * @param min that it must have
-   * @param cores that pods may request on one of its machines
-   * @param instances those that were launched, in the order of their names
+   * @param desired target number of machines
+   * @param max maximum number of machines
+   * @param min minimum number of machines
+   * @param cores allocatable cores per machine
+   * @param instances the launched machines, sorted by name
    */
   public record Description(int desired, int min, int max, double cores, List<String> instances)
       implements WireMessage {
@@ -42,7 +40,7 @@ public final class NodeGroup {
     }
   }
 
-  /** The group is to have so many machines. */
+  /** Sets the group's desired number of machines. */
   public record SetDesired(int desired) implements WireMessage {
     @Override
     public int sizeBytes() {
@@ -50,7 +48,7 @@ public final class NodeGroup {
     }
   }
 
-  /** The group is to give this machine back, and to have one less. */
+  /** Terminates a machine and decrements the group's desired size. */
   public record Terminate(String instance) implements WireMessage {
     @Override
     public int sizeBytes() {

@@ -14,11 +14,12 @@ import java.util.stream.Collectors;
 
 /**
  * The rules of the node lifecycle controller (node_lifecycle_controller.go): which nodes are lost,
- * and when they lose their pods.
+ * and when their pods are evicted.
  *
- * <p>Heartbeats count from when this controller saw them, so that one that was away waits anew. A
- * lost node queues in its zone; one that is ready again leaves the queue. While all zones are fully
- * disrupted nobody is evicted, since the fault is then more likely the control plane's own.
+ * <p>Heartbeats are timed from when this controller saw them, so a restarted controller waits a
+ * full grace period. A lost node joins its zone's queue and leaves it when ready again. While all
+ * zones are fully disrupted no node is evicted, since the fault is then more likely in the control
+ * plane.
  */
 final class NodeLifecycle {
   private static final long NEVER = Long.MAX_VALUE;
@@ -31,7 +32,7 @@ final class NodeLifecycle {
     /** Since when its kubelet says that it is not ready. */
     long problemNanos = NEVER;
 
-    /** Whether it had its turn in the queue. */
+    /** Whether the eviction queue has processed the node. */
     boolean isEvicted;
 
     /** Whether its pods still tolerate its taint. */
@@ -69,7 +70,7 @@ final class NodeLifecycle {
     this.config = config;
   }
 
-  /** One pass over all nodes; returns what to tell the API server. */
+  /** Checks all nodes once; returns the requests for the API server. */
   List<ApiServer.Wire> monitor(ClusterView view, long nowNanos) {
     List<ApiServer.Wire> orders = new ArrayList<>();
     forgetNodesNotIn(view);
@@ -133,7 +134,7 @@ final class NodeLifecycle {
         : config.nodeMonitorGracePeriod();
   }
 
-  /** The node is not to be evicted, or no longer. */
+  /** Cancels any eviction of the node and removes its unreachable taint. */
   private void clear(Node node, List<ApiServer.Wire> orders) {
     Health health = healths.get(node.name());
     if (health != null) {
@@ -146,7 +147,7 @@ final class NodeLifecycle {
     }
   }
 
-  /** Taints are put on as soon as the queue allows; without them pods are waited for first. */
+  /** Queues a node for eviction: at once with taints, otherwise after the pod eviction timeout. */
   private void enqueue(
       ClusterView view, Node node, Health health, long nowNanos, List<ApiServer.Wire> orders) {
     long sinceNanos = Math.min(health.problemNanos, health.heardNanos);
@@ -161,7 +162,7 @@ final class NodeLifecycle {
     }
   }
 
-  /** Evicts the nodes whose turn has come; returns what to tell the API server. */
+  /** Evicts queued nodes as the rate limits allow; returns the requests for the API server. */
   List<ApiServer.Wire> evict(long nowNanos) {
     List<ApiServer.Wire> orders = new ArrayList<>();
     for (Zone zone : zones.values()) {

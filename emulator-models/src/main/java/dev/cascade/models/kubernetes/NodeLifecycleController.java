@@ -18,14 +18,16 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
- * Looks after nodes that are silent: by the rules of {@link NodeLifecycle} they lose their pods,
- * and those whose machine no longer exists are deleted.
+ * Handles silent nodes: evicts their pods by the rules of {@link NodeLifecycle}, and deletes nodes
+ * whose machine no longer exists.
  */
 final class NodeLifecycleController extends AbstractBehavior<NodeLifecycleController.Command> {
-  /** Between two looks at the queues (NodeEvictionPeriod in rate_limited_queue.go). */
+  /**
+   * Interval between polls of the eviction queues (NodeEvictionPeriod in rate_limited_queue.go).
+   */
   private static final Duration EVICTION_PERIOD = Duration.ofMillis(100);
 
-  /** What it understands. */
+  /** Messages to the controller. */
   sealed interface Command {}
 
   private enum LookDue implements Command {
@@ -98,7 +100,7 @@ final class NodeLifecycleController extends AbstractBehavior<NodeLifecycleContro
       askForMachines(view);
       evictWhileThereIsNeed();
     }
-    return this; // otherwise at the next look
+    return this; // on failure, the next poll retries
   }
 
   private void tell(ApiServer.Wire order) {
@@ -129,7 +131,7 @@ final class NodeLifecycleController extends AbstractBehavior<NodeLifecycleContro
     return this;
   }
 
-  /** Nodes that are lost for good are deleted, but only their provider knows which are. */
+  /** Asks the providers of silent nodes which machines still exist, to delete the other nodes. */
   private void askForMachines(ClusterView view) {
     Map<Address, List<String>> silent = new TreeMap<>();
     for (Node node : view.nodes()) {

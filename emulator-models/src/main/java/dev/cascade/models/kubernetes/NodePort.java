@@ -17,17 +17,17 @@ import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 
 /**
- * The rules for one port of a node, or for a service's own address: each connection goes to one
- * endpoint of the service, any with equal chance. It sees connections, not what is asked on them: a
- * health check is one like any other.
+ * The forwarding rules for a node port or a service's own address: each connection goes to a
+ * uniformly random endpoint. The rules do not inspect requests, so health checks are forwarded like
+ * any other connection.
  */
 final class NodePort extends AbstractBehavior<WireMessage> {
   /**
-   * The rules as they are written.
+   * The rules that kube-proxy installs.
    *
-   * @param service that the port belongs to
-   * @param endpoints that connections may go to from this node
-   * @param isElsewhere whether only other nodes have pods that the policy keeps connections from
+   * @param service the port's service
+   * @param endpoints the endpoints usable from this node
+   * @param isElsewhere whether all pods are on other nodes and the traffic policy excludes them
    */
   record Rules(String service, List<Address> endpoints, boolean isElsewhere)
       implements WireMessage {
@@ -39,7 +39,7 @@ final class NodePort extends AbstractBehavior<WireMessage> {
       return new Rules(service.name(), usable, usable.isEmpty() && !service.endpoints().isEmpty());
     }
 
-    /** Those of a service's own address, which leads to all of its pods. */
+    /** Returns the rules for a service's own address, which routes to all its pods. */
     static Rules toAll(KubeProxy.Service service) {
       return new Rules(service.name(), service.endpoints(), false);
     }
@@ -114,8 +114,8 @@ final class NodePort extends AbstractBehavior<WireMessage> {
   }
 
   /**
-   * Conntrack in one line: the same connection, whose SYN may come again, goes the same way, and
-   * different ones go anywhere with equal chance.
+   * Imitates conntrack with a hash: a retransmitted SYN reaches the same endpoint, and different
+   * connections spread uniformly.
    */
   static int pick(long salt, ReplyTo connection, int count) {
     long hash = Hash64.combine(salt ^ connection.client().hostKey(), connection.connection());

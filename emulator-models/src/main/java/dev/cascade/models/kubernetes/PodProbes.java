@@ -9,8 +9,8 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Has the containers of a node's pods probed: for their start alone until they have started, and
- * then for readiness and liveness.
+ * Runs the probes of a node's pods: only the startup probe until it passes, then readiness and
+ * liveness probes.
  */
 final class PodProbes {
   private final Env<Kubelet.Command> env;
@@ -26,7 +26,7 @@ final class PodProbes {
     this.bornNanos = bornNanos;
   }
 
-  /** The container of a pod's program runs, whether the program listens yet or not. */
+  /** Starts probing a pod's main container, whether or not its program listens yet. */
   void begin(LocalPod pod) {
     ProbeConfig startup = pod.spec.template().startupProbe();
     if (startup == null) {
@@ -37,7 +37,7 @@ final class PodProbes {
     }
   }
 
-  /** The program has started by its startup probe: it is probed for readiness at once. */
+  /** Switches from the passed startup probe to the other probes; readiness is probed at once. */
   void started(LocalPod pod) {
     stop(pod);
     probe(pod, Prober.Purpose.READINESS, pod.spec.template().readiness(), Duration.ZERO);
@@ -77,10 +77,10 @@ final class PodProbes {
   }
 
   /**
-   * A container that runs is probed at once (since Kubernetes 1.21), unless its pod came to a
-   * kubelet that had just started: then a random part of a period passes first, lest all pods are
-   * probed together (prober/worker.go). Probes for liveness keep the phase that they had before the
-   * container ran.
+   * Returns the delay to the first probe; null for a random phase. A running container is probed at
+   * once (since Kubernetes 1.21), unless its pod arrived at a newly started kubelet, which spreads
+   * probes over a period so that they do not coincide (prober/worker.go). Liveness probes keep the
+   * phase they had before the container ran.
    */
   private @Nullable Duration untilFirst(LocalPod pod, Prober.Purpose purpose, ProbeConfig probe) {
     boolean isSpread = pod.attempt == 1 && pod.arrivedNanos - bornNanos < probe.period().toNanos();

@@ -22,9 +22,9 @@ final class PodPrograms {
   /**
    * Programs of a node.
    *
-   * @param boot of the node, by which they find the other entries of the topology
-   * @param daemon that keeps the logs of the node's containers; null if there is none
-   * @param resync between two times that an ingress asks for all services
+   * @param boot the node's boot context, used to find other topology entries
+   * @param daemon the daemon that holds the containers' logs; null if there is none
+   * @param resync interval at which an ingress fetches all services
    */
   PodPrograms(
       Boot boot, Sidecars sidecars, @Nullable Address daemon, Address apiServer, Duration resync) {
@@ -52,14 +52,14 @@ final class PodPrograms {
     throw new IllegalStateException("The pod (" + pod.name() + ") has nothing to run.");
   }
 
-  /** A service of the cluster is asked through the rules of the pod's own node. */
+  /** Resolves a target; cluster services are reached through the local kube-proxy. */
   private Upstream upstream(PodSpec pod, String target) {
     return pod.services().contains(target)
         ? new Upstream(List.of(KubeProxy.service(boot.host().name(), target)), null)
         : Upstream.of(boot, target);
   }
 
-  /** The agent that sends what the node's pods log. */
+  /** The agent that ships the logs of the node's pods. */
   ProcessSpec<?> logAgent(LogConfig logs) {
     return LogAgent.spec(boot, logs);
   }

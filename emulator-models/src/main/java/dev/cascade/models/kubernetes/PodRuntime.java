@@ -13,7 +13,7 @@ import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.jspecify.annotations.Nullable;
 
-/** How a kubelet starts and ends containers where the pods of a node share a daemon. */
+/** Starts and stops a kubelet's containers through the node's shared daemon. */
 final class PodRuntime {
   /** Wait after a call that failed (backOffPeriod, kubelet.go). */
   static final Duration BACKOFF = Duration.ofSeconds(10);
@@ -37,13 +37,14 @@ final class PodRuntime {
   }
 
   /**
-   * Why the node is not ready; null if it is. Meanwhile its kubelet leaves all pods as they are.
+   * Why the node is not ready; null if it is ready. The kubelet does not start or stop pods while
+   * there is a problem.
    */
   @Nullable String problem() {
     return health.problem(env.monotonicNanos());
   }
 
-  /** The same for a report to the API server; an event records each change. */
+  /** Returns the problem to report to the API server, and emits an event when it changes. */
   @Nullable String reportedProblem() {
     String problem = problem();
     if (!Objects.equals(problem, reported)) {
@@ -61,7 +62,7 @@ final class PodRuntime {
   /**
    * Creates and starts the next container of a pod.
    *
-   * @param whenDone makes what the kubelet is told of whether it worked
+   * @param whenDone turns success or failure into a message to the kubelet
    */
   void startNext(LocalPod pod, Function<Boolean, Kubelet.Command> whenDone) {
     String container = pod.spec.processes().get(pod.started);
@@ -69,7 +70,7 @@ final class PodRuntime {
     ask(pod, to -> new RuntimeCall.Start(container, isProgram, to), whenDone);
   }
 
-  /** Tells the daemon of a pod that has been running all along. */
+  /** Registers a pod with the daemon as already running when the run began. */
   void adopt(LocalPod pod) {
     env.send(daemon, new ContainerDaemon.Running(pod.spec.processes()));
   }

@@ -4,12 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a kubelet needs to know to run a pod.
+ * The specification from which a kubelet runs a pod.
  *
  * @param name unique in the cluster
- * @param isOld whether it is one of those that were there before the run
- * @param template what it is made from
- * @param services of the cluster that its program calls by their names
+ * @param isOld whether the pod existed before the run began
+ * @param template the pod's deployment
+ * @param services the cluster services that its program calls by name
  */
 record PodSpec(String name, boolean isOld, DeploymentConfig template, List<String> services) {
   PodSpec {

@@ -16,7 +16,7 @@ final class PodTable {
   private final Map<String, Row> byName = new LinkedHashMap<>();
   private final Index<Pod> byNode = new Index<>();
   private final Index<Address> readyByService = new Index<>();
-  private @Nullable List<Pod> all; // until the next change
+  private @Nullable List<Pod> all; // cached until the next change
   private long created;
   private int pending;
 

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.node.Durations;
 import java.time.Duration;
 
-/** How a kubelet looks after a pod. The defaults are those of the Kubernetes API (V1Probe). */
+/** Settings of a kubelet's probe. The defaults are those of the Kubernetes API (V1Probe). */
 public record ProbeConfig(
     @JsonPropertyDescription("Path that the probe requests.") String path,
     @JsonProperty(defaultValue = "0s")

@@ -2,7 +2,7 @@ package dev.cascade.models.kubernetes;
 
 import org.jspecify.annotations.Nullable;
 
-/** What a run of probes says of a pod: it takes several in a row to change one's mind. */
+/** A probe's verdict on a pod, which changes only after a threshold of consecutive results. */
 final class ProbeState {
   private final ProbeConfig config;
   private @Nullable Boolean passing;
@@ -10,10 +10,9 @@ final class ProbeState {
   private int inRow;
 
   /**
-   * Nothing was probed yet.
+   * Creates the state before the first probe.
    *
-   * @param passing what is taken for granted until then: a pod is alive, but not ready; null if
-   *     nothing is
+   * @param passing the initial verdict: true for liveness, false for readiness, null for none
    */
   ProbeState(ProbeConfig config, @Nullable Boolean passing) {
     this.config = config;
@@ -21,9 +20,9 @@ final class ProbeState {
   }
 
   /**
-   * One more probe.
+   * Records a probe result.
    *
-   * @return whether this changed what is said of the pod
+   * @return whether the verdict changed
    */
   boolean probed(boolean success) {
     inRow = success == last ? inRow + 1 : 1;

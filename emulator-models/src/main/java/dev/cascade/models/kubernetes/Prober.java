@@ -21,13 +21,13 @@ final class Prober extends HttpChecker<Prober.ProbeDue, Prober.Probed> {
 
   record Probed(Outcome outcome) implements Result {}
 
-  /** What a probe is for. */
+  /** The kind of probe. */
   enum Purpose {
-    /** Whether the program has started; neither yes nor no before enough probes said so. */
+    /** Whether the program has started; undecided until a threshold is reached. */
     STARTUP(null),
-    /** Whether the pod may be sent requests; not before it has passed. */
+    /** Whether the pod may receive requests; initially false. */
     READINESS(false),
-    /** Whether the container may go on; it may until it has failed. */
+    /** Whether the container may keep running; initially true. */
     LIVENESS(true);
 
     private final @Nullable Boolean before;
@@ -93,7 +93,7 @@ final class Prober extends HttpChecker<Prober.ProbeDue, Prober.Probed> {
   @Override
   protected Behavior<Command> onDue(ProbeDue due) {
     if (isProbing) {
-      isDue = true; // once the last one has ended: a kubelet has one probe under way at a time
+      isDue = true; // deferred: a kubelet runs one such probe at a time
     } else {
       probe();
     }

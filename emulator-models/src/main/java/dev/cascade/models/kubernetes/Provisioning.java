@@ -13,7 +13,7 @@ final class Provisioning {
 
   private final Map<String, Long> awaitedSince = new TreeMap<>();
 
-  /** Waits for each machine at most so long. */
+  /** Creates a tracker that waits up to {@code max} for each machine. */
   Provisioning(Duration max) {
     this.maxNanos = max.toNanos();
   }
@@ -36,7 +36,7 @@ final class Provisioning {
     return awaitedSince.size() - overdue(nowNanos).size();
   }
 
-  /** Machines that had their time. */
+  /** Returns the machines that did not join in time. */
   List<String> overdue(long nowNanos) {
     return awaitedSince.entrySet().stream()
         .filter(machine -> nowNanos - machine.getValue() > maxNanos)

@@ -15,14 +15,14 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
- * The kubelet's view of its containers (its pod lifecycle event generator): it lists them, looks at
- * each pod that has changed, one after the other, waits a second, and begins again.
+ * The kubelet's pod lifecycle event generator: lists the containers, inspects each changed pod in
+ * turn, waits for the relist interval (1 s by default), and repeats.
  */
 final class Relister extends AbstractBehavior<WireMessage> {
-  /** Between two questions for the daemon's version (kubelet.go). */
+  /** Interval between version requests to the daemon (kubelet.go). */
   private static final Duration VERSION_INTERVAL = Duration.ofSeconds(5);
 
-  /** A pod's containers are others than before. */
+  /** A pod's containers have changed. */
   record Changed(String pod, int containers) implements WireMessage {}
 
   private enum ListDue implements WireMessage {
@@ -46,7 +46,7 @@ final class Relister extends AbstractBehavior<WireMessage> {
   private final Duration callTimeout;
   private final RuntimeHealth health;
   private final TreeMap<String, Changed> changed = new TreeMap<>();
-  private final TreeMap<String, Changed> looking = new TreeMap<>(); // of this round
+  private final TreeMap<String, Changed> looking = new TreeMap<>(); // to inspect this round
 
   private Relister(
       Env<WireMessage> env,
@@ -69,7 +69,7 @@ final class Relister extends AbstractBehavior<WireMessage> {
   /**
    * A thread of the kubelet.
    *
-   * @param health which it keeps, and the kubelet reads
+   * @param health updated by this thread and read by the kubelet
    */
   static ProcessSpec<WireMessage> spec(
       Address daemon, NodeConfig config, Duration callTimeout, RuntimeHealth health) {

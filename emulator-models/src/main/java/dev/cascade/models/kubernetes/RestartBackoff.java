@@ -3,11 +3,14 @@ package dev.cascade.models.kubernetes;
 import java.time.Duration;
 
 /**
- * How long a container waits before it is started again: not at all the first time, then twice as
- * long each time (the kubelet's CrashLoopBackOff). Long good times make it forget.
+ * The kubelet's CrashLoopBackOff: the first restart is immediate, then the wait doubles each time.
+ * It resets after a long time without restarts.
  */
 final class RestartBackoff {
-  /** It forgets after this many longest waits without a restart (client-go: backoff.go). */
+  /**
+   * The backoff resets after this multiple of the maximum wait without a restart (client-go:
+   * backoff.go).
+   */
   private static final int FORGETS_AFTER = 2;
 
   private final long firstNanos;
@@ -22,7 +25,7 @@ final class RestartBackoff {
     this.maxNanos = max.toNanos();
   }
 
-  /** The wait before the restart that follows an end at this time. */
+  /** Returns the restart delay for a container that exited at this time. */
   Duration next(long nowNanos) {
     boolean forgets = !hasRestarted || nowNanos - lastNanos > FORGETS_AFTER * maxNanos;
     long wait = forgets ? 0 : waitNanos;

@@ -8,7 +8,7 @@ import java.time.Duration;
 
 /** An operator replaces all pods of a deployment, as {@code kubectl rollout restart} does. */
 final class RollOutAction implements Action<ClusterConfig, RollOutAction.Parameters> {
-  /** The step's own keys. */
+  /** Parameters of the action. */
   record Parameters(
       @JsonPropertyDescription("Deployment whose pods are replaced.") String deployment) {}
 

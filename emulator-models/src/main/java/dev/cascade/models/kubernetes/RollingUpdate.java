@@ -25,25 +25,25 @@ public record RollingUpdate(
   /** Kubernetes' defaults. */
   public static final RollingUpdate DEFAULT = new RollingUpdate(new Ratio(0.25), new Ratio(0.25));
 
-  /** A hair's breadth is no pod: 20 % of 5 are 1, whatever doubles say. */
+  /** Tolerance for floating-point error, so that 20 % of 5 pods is exactly 1. */
   private static final double ROUNDING = 1e-9;
 
   private int surge(int wanted) {
     return (int) Math.ceil(maxSurge.value() * wanted - ROUNDING);
   }
 
-  /** With neither surge nor missing pods nothing could begin, so one may be missing. */
+  /** Maximum unavailable pods; at least 1 if the surge is 0, or the rollout could not begin. */
   private int unavailable(int wanted) {
     int missing = (int) Math.floor(maxUnavailable.value() * wanted + ROUNDING);
     return missing == 0 && surge(wanted) == 0 ? 1 : missing;
   }
 
   /**
-   * New pods to make now.
+   * Returns the number of pods to create now.
    *
-   * @param wanted pods in the end
-   * @param all that there are, old and new, those that were deleted left out
-   * @param old those that are to be replaced
+   * @param wanted the desired replica count
+   * @param all all old and new pods, except terminating ones
+   * @param old the pods to replace
    */
   int toCreate(int wanted, List<Pod> all, List<Pod> old) {
     int room = wanted + surge(wanted) - all.size();
@@ -51,8 +51,8 @@ public record RollingUpdate(
   }
 
   /**
-   * Old pods to delete now: first those that are not ready, then as many others as new ones have
-   * become ready for.
+   * Returns the old pods to delete now: unready ones first, then as many ready ones as
+   * maxUnavailable allows.
    */
   List<Pod> toDelete(int wanted, List<Pod> all, List<Pod> old) {
     int least = wanted - unavailable(wanted);

@@ -7,13 +7,13 @@ import java.util.List;
 
 /** Call of a kubelet to its node's container daemon, answered by {@link Done}. */
 sealed interface RuntimeCall extends WireRequest {
-  /** Are you there? */
+  /** Requests the daemon's version, as a health check. */
   record Version(ReplyTo replyTo) implements RuntimeCall {}
 
-  /** Which containers are there? */
+  /** Lists the containers. */
   record ListContainers(ReplyTo replyTo) implements RuntimeCall {}
 
-  /** How are the containers of this pod? */
+  /** Inspects a pod's containers. */
   record Inspect(String pod, int containers, ReplyTo replyTo) implements RuntimeCall {}
 
   /**
@@ -30,6 +30,6 @@ sealed interface RuntimeCall extends WireRequest {
     }
   }
 
-  /** It is done. */
+  /** The call has completed. */
   record Done() implements WireMessage {}
 }

@@ -7,8 +7,8 @@ import dev.cascade.node.Guess;
 import java.time.Duration;
 
 /**
- * The container daemon that all pods of a node share: Docker. What it does takes CPU time of the
- * node, so that it gets slower when pods need more.
+ * Settings of the container daemon (Docker) that a node's pods share. It uses the node's CPU, so it
+ * slows down when pods are busy.
  */
 public record RuntimeConfig(
     @Guess("no source")

@@ -3,31 +3,31 @@ package dev.cascade.models.kubernetes;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Whether a kubelet takes its node's container daemon for healthy (pleg/generic.go, runtime.go).
- */
+/** A kubelet's health check of its container daemon (pleg/generic.go, runtime.go). */
 final class RuntimeHealth {
-  /** Without a new list of containers for so long, the node is not ready (relistThreshold). */
+  /** Maximum age of the container list before the node is not ready (relistThreshold). */
   static final Duration RELIST_LIMIT = Duration.ofMinutes(3);
 
-  /** Nor without an answer for so long (maxWaitForContainerRuntime). */
+  /**
+   * Maximum time without a version reply before the node is not ready (maxWaitForContainerRuntime).
+   */
   static final Duration ANSWER_LIMIT = Duration.ofSeconds(30);
 
   private long relistNanos;
   private long answerNanos;
 
-  /** All is well at the start. */
+  /** Starts in the healthy state. */
   RuntimeHealth(long nowNanos) {
     relistNanos = nowNanos;
     answerNanos = nowNanos;
   }
 
-  /** A list of containers is complete that was asked for at this time. */
+  /** Records a completed container listing that was requested at this time. */
   void relisted(long sinceNanos) {
     relistNanos = sinceNanos;
   }
 
-  /** The daemon has told its version. */
+  /** Records the daemon's reply to a version request. */
   void answered(long nowNanos) {
     answerNanos = nowNanos;
   }

@@ -6,9 +6,9 @@ import dev.cascade.node.Address;
 import dev.cascade.node.Operation;
 import java.time.Duration;
 
-/** An operator asks for another number of pods; a deployment arrives when it had none. */
+/** An operator changes a deployment's replica count; scaling from zero models a new deployment. */
 final class ScaleAction implements Action<ClusterConfig, ScaleAction.Parameters> {
-  /** The step's own keys. */
+  /** Parameters of the action. */
   record Parameters(
       @JsonPropertyDescription("Deployment to scale.") String deployment,
       @JsonPropertyDescription("Number of pods wanted from now on.") int replicas) {

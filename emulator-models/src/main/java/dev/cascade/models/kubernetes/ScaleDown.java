@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Which machine of a group is not needed, and has not been for long enough. */
+/** Finds a group's machines that have been unneeded long enough to remove. */
 final class ScaleDown {
   private final AutoscalerConfig config;
   private final Map<String, Long> unneededSince = new TreeMap<>();
@@ -24,7 +24,7 @@ final class ScaleDown {
     grownNanos = nowNanos;
   }
 
-  /** Looks at the nodes of a group; one of them at a time may go. */
+  /** Updates which of a group's nodes are unneeded; returns at most one to remove. */
   Optional<String> candidate(
       ClusterView view, String group, NodeGroup.Description description, long nowNanos) {
     for (Node node : view.nodes()) {
@@ -53,7 +53,7 @@ final class ScaleDown {
     return since != null && nowNanos - since >= wait.toNanos();
   }
 
-  /** Too little is requested there, and that would fit elsewhere. */
+  /** Whether a node's requests are below the threshold and its pods fit on other nodes. */
   private boolean isUnneeded(ClusterView view, Node node) {
     double free = view.freeCores(node);
     if ((node.cores() - free) / node.cores() >= config.scaleDownThreshold()) {

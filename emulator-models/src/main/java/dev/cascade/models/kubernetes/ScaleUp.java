@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The autoscaler's arithmetic: how many more machines of a group the pods that wait would fill,
- * after what is free and what is on its way.
+ * Computes how many more machines the pending pods need, beyond free capacity and machines still
+ * being provisioned.
  */
 final class ScaleUp {
   private final ClusterView view;
@@ -21,7 +21,7 @@ final class ScaleUp {
   /**
    * How many machines the group should have.
    *
-   * @param upcoming those that it has and that have not joined yet
+   * @param upcoming number of launched machines that have not joined yet
    */
   int desired(NodeGroup.Description description, int upcoming) {
     List<Double> free = new ArrayList<>();

@@ -14,9 +14,9 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
-/** Binds pods that wait to nodes that have room for what they request. */
+/** Binds pending pods to nodes that have room for their requests. */
 final class Scheduler extends AbstractBehavior<Scheduler.Command> {
-  /** What it understands. */
+  /** Messages to the scheduler. */
   sealed interface Command {}
 
   private enum LookDue implements Command {
@@ -65,7 +65,7 @@ final class Scheduler extends AbstractBehavior<Scheduler.Command> {
         && !view.pending().isEmpty()) {
       schedule(view);
     }
-    return this; // otherwise at the next look
+    return this; // on failure, the next poll retries
   }
 
   private void schedule(ClusterView view) {

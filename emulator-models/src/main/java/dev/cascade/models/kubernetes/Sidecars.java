@@ -24,8 +24,8 @@ final class Sidecars {
   /**
    * A new container.
    *
-   * @param boot of its node
-   * @param daemon that keeps the logs of the node's containers; null if there is none
+   * @param boot the node's boot context
+   * @param daemon the daemon that holds the containers' logs; null if there is none
    */
   ProcessSpec<?> container(SidecarConfig sidecar, Boot boot, @Nullable Address daemon) {
     ShipperConfig shipper = sidecar.shipper();

@@ -1,11 +1,11 @@
 package dev.cascade.models.kubernetes;
 
-/** What a program does when its container is to stop. */
+/** A program's reaction to SIGTERM. */
 public enum Sigterm {
-  /** It ends at once, with the requests that it has; the default action of the signal. */
+  /** Exits at once, aborting open requests; the signal's default action. */
   EXIT,
-  /** It refuses new connections, serves the requests that it has, and ends. */
+  /** Refuses new connections, finishes open requests, then exits. */
   FINISH,
-  /** It serves on until it is killed, as uWSGI does, which takes the signal for a reload. */
+  /** Keeps serving until killed, like uWSGI, which treats the signal as a reload. */
   IGNORE
 }

@@ -7,7 +7,7 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
-/** Does a program's work before it listens, on as many threads as it has. */
+/** Runs a program's startup work on the configured number of threads. */
 final class Startup {
   private enum Done {
     INSTANCE
@@ -16,9 +16,9 @@ final class Startup {
   private Startup() {}
 
   /**
-   * The work, as a process that does nothing more when it is done.
+   * Returns a process that does the startup work and then idles.
    *
-   * @param whenDone called in its turn
+   * @param whenDone called in that process's turn when the work is done
    */
   static ProcessSpec<?> spec(StartupConfig config, Runnable whenDone) {
     return ProcessSpec.<Done>of(

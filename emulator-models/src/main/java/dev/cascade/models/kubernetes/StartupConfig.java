@@ -12,7 +12,7 @@ public record StartupConfig(
     @JsonProperty(defaultValue = "1")
         @JsonPropertyDescription("Number of threads that share the work equally, 1 to 1000.")
         int threads) {
-  /** Each has an actor; more than this is a slip of the hand. */
+  /** Upper bound that catches typos; each thread is an actor. */
   private static final int MAX_THREADS = 1000;
 
   public StartupConfig {

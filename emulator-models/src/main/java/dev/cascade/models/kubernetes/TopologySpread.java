@@ -11,15 +11,15 @@ import java.util.TreeSet;
  * 1.24 and later).
  */
 final class TopologySpread {
-  /** Difference between two nodes that the rule plays down (maxSkew). */
+  /** The maxSkew for nodes, which dampens score differences between them. */
   private static final int SKEW_OF_NODES = 3;
 
-  /** The same between two zones. */
+  /** The maxSkew for zones. */
   private static final int SKEW_OF_ZONES = 5;
 
   /** A node as this rule sees it. */
   interface Site {
-    /** Empty if the node has none. */
+    /** The node's zone; empty if it has none. */
     String zone();
 
     /** Pods of a deployment that the node has. */
