@@ -14,9 +14,9 @@ final class Alarm {
   }
 
   /**
-   * Takes in a check.
+   * Records the result of a check.
    *
-   * @return whether the alarm has begun or ended with it
+   * @return whether the alarm started or stopped firing
    */
   boolean checked(boolean succeeded) {
     boolean before = firing();

@@ -15,7 +15,7 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
-/** Checks hosts, each in a phase of its own, and fires alarms. */
+/** Checks each host at its own random phase and fires alarms. */
 final class Monitor extends HttpChecker<Monitor.CheckDue, Monitor.Checked> {
   record CheckDue(int target) implements Command {}
 

@@ -7,7 +7,7 @@ import dev.cascade.node.Guess;
 import java.time.Duration;
 import java.util.List;
 
-/** Who is checked, and when somebody is told. */
+/** Monitor settings: the hosts to check and the alarm threshold. */
 public record MonitorConfig(
     @JsonPropertyDescription("Entries whose hosts are checked, all that exist at the start.")
         List<String> targets,

@@ -1,4 +1,4 @@
-/** Health checks that tell people: an alarm fires when a host has failed several in a row. */
+/** Health checks with alarms: an alarm fires when a host fails several checks in a row. */
 @NullMarked
 package dev.cascade.models.alarms;
 

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Since when replicas are silent, and since when they are lost. */
+/** Tracks how long each replica has been silent or lost. */
 final class Absences {
   private final long unreachableNanos;
   private final long replaceNanos;
@@ -13,45 +13,45 @@ final class Absences {
   private final Map<Address, Long> lostSince = new TreeMap<>();
 
   /**
-   * Without replicas yet.
+   * Creates an empty tracker.
    *
-   * @param unreachableNanos after which a silent replica is lost
-   * @param replaceNanos after which a lost one is replaced
+   * @param unreachableNanos time after which a silent replica counts as lost
+   * @param replaceNanos time after which a lost replica is replaced
    */
   Absences(long unreachableNanos, long replaceNanos) {
     this.unreachableNanos = unreachableNanos;
     this.replaceNanos = replaceNanos;
   }
 
-  /** It has answered. */
+  /** Records a response from the replica. */
   void heard(Address replica, long nowNanos) {
     silentSince.put(replica, nowNanos);
     lostSince.remove(replica);
   }
 
-  /** It has left discovery. */
+  /** Records that the replica left discovery. */
   void lost(Address replica, long nowNanos) {
     lostSince.put(replica, nowNanos);
   }
 
-  /** It is gone for good. */
+  /** Stops tracking a terminated replica. */
   void forget(Address replica) {
     silentSince.remove(replica);
     lostSince.remove(replica);
   }
 
-  /** Begins to count anew: who hears nobody at all cannot tell who is silent. */
+  /** Restarts all timeouts, because an isolated autoscaler cannot tell which replicas are down. */
   void restart(long nowNanos) {
     silentSince.replaceAll((replica, since) -> nowNanos);
     lostSince.replaceAll((replica, since) -> nowNanos);
   }
 
-  /** Those of the serving replicas that have been silent for too long. */
+  /** Returns the serving replicas that have been silent for too long. */
   List<Address> unreachable(List<Address> serving, long nowNanos) {
     return late(serving, silentSince, unreachableNanos, nowNanos);
   }
 
-  /** Those of the lost replicas that have been lost for too long. */
+  /** Returns the replicas that have been lost for too long. */
   List<Address> toReplace(List<Address> lost, long nowNanos) {
     return late(lost, lostSince, replaceNanos, nowNanos);
   }

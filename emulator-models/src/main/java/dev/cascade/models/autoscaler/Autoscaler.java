@@ -23,20 +23,20 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
- * Asks the replicas of one service how busy they are, starts and ends hosts for them, and tells
- * those that watch where they serve. It knows of a replica only what that one's agent says: one
- * whose agent says nothing for long leaves discovery, and another takes its place.
+ * Polls the utilization of a service's replicas, launches and terminates their hosts, and publishes
+ * their addresses to watchers. It sees a replica only through its agent: if the agent is silent for
+ * too long, the replica leaves discovery and is replaced.
  */
 final class Autoscaler extends AbstractBehavior<WireMessage> {
   static final String PROCESS = "autoscaler";
 
-  /** The name under which the disk keeps the replicas. */
+  /** File that stores the replicas. */
   private static final String FILE = "replicas";
 
-  /** The name under which it keeps how often they have changed. */
+  /** File that stores the revision, a count of changes to the replicas. */
   private static final String REVISION = "revision";
 
-  // What it says to itself never crosses the network.
+  // Self-messages; they never cross the network.
 
   private enum SyncDue implements WireMessage {
     INSTANCE
@@ -57,7 +57,7 @@ final class Autoscaler extends AbstractBehavior<WireMessage> {
   private final Recommender recommender;
   private final Absences absences;
   private final Watchers watchers = new Watchers();
-  private final Map<Address, UsageAgent.Reading> readings = new TreeMap<>(); // the last of each
+  private final Map<Address, UsageAgent.Reading> readings = new TreeMap<>(); // latest per replica
   private final List<Double> measured = new ArrayList<>(); // in this sync
   private final Metrics.Gauge desired;
   private final Metrics.Gauge ready;
@@ -65,7 +65,7 @@ final class Autoscaler extends AbstractBehavior<WireMessage> {
 
   private long revision;
   private long sync;
-  private int silent; // that have not answered in this sync
+  private int silent; // responses outstanding in this sync
   private boolean heardAny; // in this sync
 
   private Autoscaler(
@@ -103,10 +103,10 @@ final class Autoscaler extends AbstractBehavior<WireMessage> {
   }
 
   /**
-   * An autoscaler as a process.
+   * Returns the process spec of an autoscaler.
    *
-   * @param zones that new replicas are dealt over in turn
-   * @param first where the service serves as this starts
+   * @param zones zones for new replicas, assigned round-robin
+   * @param first the service's addresses when the autoscaler starts
    */
   static ProcessSpec<WireMessage> spec(
       AutoscalerConfig config, List<String> zones, List<Address> first) {
@@ -126,7 +126,7 @@ final class Autoscaler extends AbstractBehavior<WireMessage> {
         .build();
   }
 
-  // ---- who wants to know, and who is new
+  // ---- watchers and registration
 
   private Behavior<WireMessage> onWatch(Watch watch) {
     watchers.heard(watch.watcher(), env.monotonicNanos());
@@ -140,7 +140,7 @@ final class Autoscaler extends AbstractBehavior<WireMessage> {
     return this;
   }
 
-  /** A replica serves that did not so far: it has started, or is back. */
+  /** Handles a replica that has started or recovered. */
   private void serves(Address server) {
     absences.heard(server, env.monotonicNanos());
     if (replicas.started(server)) {
@@ -153,7 +153,7 @@ final class Autoscaler extends AbstractBehavior<WireMessage> {
     }
   }
 
-  // ---- how busy they are
+  // ---- utilization
 
   private Behavior<WireMessage> onSyncDue(SyncDue due) {
     sync++;
@@ -166,7 +166,7 @@ final class Autoscaler extends AbstractBehavior<WireMessage> {
       env.request(
           Address.of(server.host(), UsageAgent.PROCESS),
           UsageAgent.Read::new,
-          config.syncPeriod().dividedBy(2), // all have told or are given up before the next
+          config.syncPeriod().dividedBy(2), // all requests end before the next sync
           outcome -> new Told(number, server, outcome));
     }
     return this;
@@ -174,7 +174,7 @@ final class Autoscaler extends AbstractBehavior<WireMessage> {
 
   private Behavior<WireMessage> onTold(Told told) {
     if (told.sync() != sync) {
-      return this; // the process stood still meanwhile
+      return this; // stale: the process was paused meanwhile
     }
     if (told.outcome() instanceof Outcome.Reply reply) {
       heardAny = true;
@@ -195,7 +195,7 @@ final class Autoscaler extends AbstractBehavior<WireMessage> {
   private void read(Address server, UsageAgent.Reading now) {
     if (!replicas.isServing(server)) {
       serves(server);
-      return; // what it did while it was away is no measure
+      return; // usage while out of discovery is not representative
     }
     absences.heard(server, env.monotonicNanos());
     UsageAgent.Reading before = readings.put(server, now);
@@ -204,7 +204,7 @@ final class Autoscaler extends AbstractBehavior<WireMessage> {
     }
   }
 
-  /** Whether a host began to count anew between two readings. */
+  /** Whether the host's counters were reset between two readings. */
   private static boolean hasBooted(UsageAgent.Reading before, UsageAgent.Reading now) {
     return now.cpuNanos() < before.cpuNanos() || now.busyNanos() < before.busyNanos();
   }
@@ -225,8 +225,8 @@ final class Autoscaler extends AbstractBehavior<WireMessage> {
   }
 
   /**
-   * Whether it hears neither replicas nor clients: then it is more likely lost itself. Kubernetes
-   * evicts no pods either while no node at all reports.
+   * Whether all replicas and clients are silent, which suggests that the autoscaler itself is
+   * isolated. Kubernetes likewise evicts no pods while no node reports.
    */
   private boolean isCutOff() {
     return !heardAny && watchers.current(env.monotonicNanos()).isEmpty();
@@ -257,7 +257,7 @@ final class Autoscaler extends AbstractBehavior<WireMessage> {
     return this;
   }
 
-  // ---- how many there are to be
+  // ---- desired replica count
 
   private void decide() {
     int now = replicas.size();
@@ -265,7 +265,7 @@ final class Autoscaler extends AbstractBehavior<WireMessage> {
     scale(now, recommender.next(env.monotonicNanos(), now, measured));
   }
 
-  // ---- replicas that come and go
+  // ---- adding and removing replicas
 
   private void scale(int from, int to) {
     if (from == to) {

@@ -8,8 +8,8 @@ import dev.cascade.node.Ratio;
 import java.time.Duration;
 
 /**
- * An autoscaler of one service. Words, defaults and rules are those of Kubernetes'
- * HorizontalPodAutoscaler, if nothing else is said.
+ * Autoscaler settings for one service. Names, defaults and rules follow Kubernetes'
+ * HorizontalPodAutoscaler unless noted.
  */
 public record AutoscalerConfig(
     @JsonPropertyDescription(

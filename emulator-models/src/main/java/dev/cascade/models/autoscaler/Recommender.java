@@ -3,7 +3,9 @@ package dev.cascade.models.autoscaler;
 import java.time.Duration;
 import java.util.List;
 
-/** How many replicas to go for, look after look: the formula, its window, and the bounds. */
+/**
+ * Recommends a replica count at each sync, applying the formula, stabilization window and bounds.
+ */
 public final class Recommender {
   private final ReplicaCalculator calculator;
   private final Stabilization stabilization;
@@ -13,9 +15,9 @@ public final class Recommender {
   /**
    * A recommender.
    *
-   * @param target utilization that is to be kept, 1 for all
-   * @param tolerance as far from 1 the ratio of utilization and target changes nothing
-   * @param downscaleStabilization for how long a higher number that was wanted still counts
+   * @param target target utilization; 1 is 100%
+   * @param tolerance largest deviation of utilization / target from 1 that causes no scaling
+   * @param downscaleStabilization how long an earlier, higher recommendation still applies
    */
   public Recommender(
       double target,
@@ -29,16 +31,16 @@ public final class Recommender {
     this.maxReplicas = maxReplicas;
   }
 
-  /** The replicas that there are as it starts: HPA's first recommendation, too. */
+  /** Records the initial replica count as the first recommendation, as the HPA does. */
   public void start(long nowNanos, int replicas) {
     stabilization.stable(nowNanos, replicas);
   }
 
   /**
-   * The number to go for now.
+   * Returns the recommended replica count.
    *
-   * @param replicas that there are, or will be when all have started
-   * @param measured the utilization of each that told it
+   * @param replicas current replica count, including starting replicas
+   * @param measured utilization of each replica that reported
    */
   public int next(long nowNanos, int replicas, List<Double> measured) {
     int wanted = calculator.desired(replicas, measured, replicas - measured.size());

@@ -4,13 +4,13 @@ import java.util.List;
 
 /** How many replicas the load needs: the HorizontalPodAutoscaler's formula. */
 final class ReplicaCalculator {
-  /** One decision does not make more of them than so many times as many …; Kubernetes'. */
+  /** Maximum growth factor per decision, as in Kubernetes. */
   private static final int SCALE_UP_FACTOR = 2;
 
-  /** … or this, if that is more; Kubernetes'. */
+  /** Replica count that one decision may always scale up to, as in Kubernetes. */
   private static final int SCALE_UP_MINIMUM = 4;
 
-  /** A hair's breadth is no replica: 55 % are 10 % more than 50 %, and no more. */
+  /** Absorbs floating-point error, so that 55% counts as exactly 10% above 50%. */
   private static final double ROUNDING = 1e-9;
 
   private final double target;
@@ -22,13 +22,13 @@ final class ReplicaCalculator {
   }
 
   /**
-   * The number wanted: ceil(replicas × utilization / target), with care for those that nothing is
-   * known of. Where the others are too busy they count as idle, and where the others are idle as
-   * fully used, so that ignorance makes neither more nor fewer.
+   * Returns the desired count, ceil(replicas × utilization / target). Replicas without a
+   * measurement count as idle when scaling up and as fully used when scaling down, so that missing
+   * data never causes scaling.
    *
-   * @param replicas that there are, or will be when all have started
-   * @param measured the utilization of each that told it
-   * @param unknown how many did not, or have not started yet
+   * @param replicas current replica count, including starting replicas
+   * @param measured utilization of each replica that reported
+   * @param unknown number of replicas that did not report or are still starting
    */
   int desired(int replicas, List<Double> measured, int unknown) {
     if (measured.isEmpty()) {
@@ -56,7 +56,7 @@ final class ReplicaCalculator {
     return (int) Math.ceil(replicas - ROUNDING);
   }
 
-  /** The most that one decision may want. */
+  /** Returns the highest replica count that one decision may reach. */
   static int limit(int replicas) {
     return Math.max(SCALE_UP_FACTOR * replicas, SCALE_UP_MINIMUM);
   }

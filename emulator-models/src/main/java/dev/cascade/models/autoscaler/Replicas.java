@@ -8,17 +8,17 @@ import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The replicas of one service: those that serve, that start, that are lost, and that are to go. */
+/** The replicas of one service by state: serving, starting, lost or being removed. */
 final class Replicas {
   private final String service;
   private final TreeMap<Integer, Address> serving = new TreeMap<>(); // by number
-  private final TreeMap<Integer, Address> lost = new TreeMap<>(); // served once, and do no more
+  private final TreeMap<Integer, Address> lost = new TreeMap<>(); // no longer serving
   private final TreeSet<Integer> starting = new TreeSet<>();
-  private final TreeSet<Integer> unwanted = new TreeSet<>(); // to go once they start or are back
+  private final TreeSet<Integer> unwanted = new TreeSet<>(); // drained once they start or recover
   private final TreeSet<Integer> draining = new TreeSet<>();
   private int last;
 
-  /** The replicas of the start, or those that an autoscaler finds that was started again. */
+  /** Starts from the initial replicas, or from those that a restarted autoscaler finds. */
   Replicas(String service, List<Address> first) {
     this.service = service;
     for (Address address : first) {
@@ -27,7 +27,7 @@ final class Replicas {
     last = serving.isEmpty() ? 0 : serving.lastKey();
   }
 
-  /** What is kept over a crash: what the addresses of the hosts alone do not tell. */
+  /** State that survives a crash, because host addresses alone do not reveal it. */
   record Kept(
       int last,
       List<Integer> starting,
@@ -44,7 +44,7 @@ final class Replicas {
         List.copyOf(lost.keySet()));
   }
 
-  /** Goes on from what was kept. */
+  /** Restores the persisted state. */
   void restore(Kept kept) {
     last = Math.max(last, kept.last());
     kept.draining().forEach(serving::remove);
@@ -69,7 +69,7 @@ final class Replicas {
     return service + "-" + number;
   }
 
-  /** Those that are to serve, now or when they have started, come back or been replaced. */
+  /** Returns the desired count: serving, starting, and lost but not yet replaced replicas. */
   int size() {
     return serving.size() + starting.size() + lost().size();
   }
@@ -86,7 +86,7 @@ final class Replicas {
     return serving.containsKey(number(address.host()));
   }
 
-  /** Those that do not serve any more, and have not been replaced. */
+  /** Returns the lost replicas that have not been replaced. */
   List<Address> lost() {
     return lost.entrySet().stream()
         .filter(replica -> !unwanted.contains(replica.getKey()))
@@ -94,7 +94,7 @@ final class Replicas {
         .toList();
   }
 
-  /** All that have served, but for those that drain. */
+  /** Returns the serving and lost replicas, but not the draining ones. */
   List<Address> known() {
     TreeMap<Integer, Address> all = new TreeMap<>(serving);
     all.putAll(lost);
@@ -105,7 +105,7 @@ final class Replicas {
     return List.copyOf(draining);
   }
 
-  /** Numbers one more, which starts now. */
+  /** Adds a starting replica and returns its number. */
   int start() {
     starting.add(++last);
     return last;
@@ -125,7 +125,7 @@ final class Replicas {
     return false;
   }
 
-  /** The number of a host that has started or is back but is to go: it drains from now on. */
+  /** Starts draining an unwanted host that has started or recovered, and returns its number. */
   OptionalInt startedInVain(Address address) {
     int number = number(address.host());
     if (!unwanted.remove(number)) {
@@ -136,7 +136,7 @@ final class Replicas {
     return OptionalInt.of(number);
   }
 
-  /** It serves no more; false if that is known. */
+  /** Marks a replica as lost; false if it was not serving. */
   boolean lose(Address address) {
     int number = number(address.host());
     if (serving.remove(number) == null) {
@@ -146,7 +146,7 @@ final class Replicas {
     return true;
   }
 
-  /** Another one takes the place of one that is lost, or that never started. */
+  /** Replaces a replica that is lost or never started; returns the new replica's number. */
   int replace(int number) {
     starting.remove(number);
     unwanted.add(number);
@@ -154,8 +154,8 @@ final class Replicas {
   }
 
   /**
-   * Takes so many away: those that start, those that are lost, and then the newest, as Kubernetes
-   * does; returns those that served.
+   * Removes {@code count} replicas in Kubernetes' order: starting, lost, then newest. Returns those
+   * that were serving.
    */
   List<Integer> remove(int count) {
     List<Integer> served = new ArrayList<>();
@@ -176,7 +176,7 @@ final class Replicas {
     return served;
   }
 
-  /** It is gone. */
+  /** Forgets a replica that has finished draining. */
   void gone(int number) {
     draining.remove(number);
   }

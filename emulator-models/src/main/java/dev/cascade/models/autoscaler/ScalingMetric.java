@@ -2,16 +2,16 @@ package dev.cascade.models.autoscaler;
 
 import dev.cascade.models.service.UsageAgent.Reading;
 
-/** What the load of a replica is measured by, as a share of what it has. */
+/** The metric for a replica's load, as a share of its capacity. */
 public enum ScalingMetric {
-  /** CPU time that its requests used, of its cores. */
+  /** CPU time used by requests, as a share of the cores. */
   CPU {
     @Override
     double between(Reading before, Reading now) {
       return share(now.cpuNanos() - before.cpuNanos(), before, now, now.cores());
     }
   },
-  /** Threads in use on average, or with the style async requests under way, of all. */
+  /** Average busy threads (in-flight requests with style async), as a share of all threads. */
   THREADS {
     @Override
     double between(Reading before, Reading now) {

@@ -3,21 +3,21 @@ package dev.cascade.models.autoscaler;
 import java.util.ArrayDeque;
 
 /**
- * What was wanted lately. The most of it counts, as with Kubernetes' {@code
- * stabilizeRecommendation}: replicas are taken away only if none of it would need them, and a spike
- * that was too short for one decision is still followed by the next ones.
+ * Window of recent recommendations. The highest applies, as in Kubernetes' {@code
+ * stabilizeRecommendation}: replicas are removed only if no recent recommendation needs them, and
+ * later decisions keep scaling up for a spike that one decision could not cover.
  */
 final class Stabilization {
   private record Wanted(long atNanos, int replicas) {}
 
   private final long windowNanos;
-  private final ArrayDeque<Wanted> lately = new ArrayDeque<>(); // one for each look in the window
+  private final ArrayDeque<Wanted> lately = new ArrayDeque<>(); // one per sync in the window
 
   Stabilization(long windowNanos) {
     this.windowNanos = windowNanos;
   }
 
-  /** What to go for, now that so many are wanted: the most that was wanted in the window. */
+  /** Records a recommendation and returns the highest in the window. */
   int stable(long nowNanos, int wanted) {
     lately.addLast(new Wanted(nowNanos, wanted));
     while (lately.getFirst().atNanos() < nowNanos - windowNanos) {

@@ -1,7 +1,7 @@
 /**
- * Keeps as many replicas of a service as its load needs, by the rules of Kubernetes'
- * HorizontalPodAutoscaler, and tells balancers and clients of them. It leaves out several metrics
- * at once, the CPU initialization period, and the behavior policies but for the oldest limit.
+ * Scales a service with its load by the rules of Kubernetes' HorizontalPodAutoscaler, and publishes
+ * the replicas to balancers and clients. Not modeled: multiple metrics, the CPU initialization
+ * period, and behavior policies other than the original scale-up limit.
  */
 @NullMarked
 package dev.cascade.models.autoscaler;

@@ -8,7 +8,7 @@ import java.time.Duration;
 
 /**
  * How a load balancer's nodes check targets. The defaults are those of AWS ("Health checks for
- * Application Load Balancer target groups"), but for what is said of {@code spread}.
+ * Application Load Balancer target groups"), except as noted for {@code spread}.
  */
 public record HealthCheckConfig(
     @JsonProperty(defaultValue = "true")

@@ -22,7 +22,9 @@ final class HealthChecker extends HttpChecker<HealthChecker.CheckDue, HealthChec
 
   record Checked(Outcome outcome) implements Result {}
 
-  /** What is checked, for whom, and how long after the hour the node begins its intervals. */
+  /**
+   * The target to check, its load balancer and group, and the phase of the node's check intervals.
+   */
   record Duty(String loadBalancer, String targetGroup, Address target, long phaseNanos) {}
 
   private final Duty duty;
@@ -68,7 +70,7 @@ final class HealthChecker extends HttpChecker<HealthChecker.CheckDue, HealthChec
             Behaviors.withTimers(timers -> new HealthChecker(env, duty, config, verdict, timers)));
   }
 
-  /** Each checker keeps its place in every interval of its node. */
+  /** Returns the delay until the checker's fixed offset in the interval next occurs. */
   static Duration untilPhase(long phaseNanos, long nowNanos, long intervalNanos) {
     return Duration.ofNanos(Math.floorMod(phaseNanos - nowNanos, intervalNanos));
   }

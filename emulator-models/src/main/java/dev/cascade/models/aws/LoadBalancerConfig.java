@@ -30,7 +30,7 @@ public record LoadBalancerConfig(
         @JsonProperty(defaultValue = "10s")
         @JsonPropertyDescription("Interval at which a node fetches the full list of targets.")
         Duration resync) {
-  /** AWS: targets for one load balancer. */
+  /** AWS's quota of targets per load balancer. */
   public static final int QUOTA = 1000;
 
   /** A target group. */
@@ -68,7 +68,7 @@ public record LoadBalancerConfig(
         targetGroups, healthCheck, QUOTA, Duration.ofSeconds(60), Duration.ofSeconds(10));
   }
 
-  /** Targets that may be registered. */
+  /** Returns the maximum number of registered targets. */
   int quota() {
     return targetsMax == 0 ? QUOTA : targetsMax;
   }

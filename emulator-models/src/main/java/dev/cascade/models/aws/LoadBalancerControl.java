@@ -13,23 +13,23 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 
-/** Knows the targets of a load balancer, and tells its nodes. */
+/** Tracks a load balancer's targets and publishes them to its nodes. */
 final class LoadBalancerControl extends AbstractBehavior<LoadBalancerControl.Command> {
   static final String PROCESS = "control";
 
-  /** The name under which the disk keeps the targets. */
+  /** File that stores the targets. */
   private static final String FILE = "targets";
 
   /** A call of an AWS API, or its answer: a signed HTTP message; a guess. */
   static final int CALL_BYTES = 1_000;
 
-  /** What it understands. */
+  /** Messages that this actor handles. */
   sealed interface Command {}
 
-  /** From other processes. */
+  /** Messages from other processes. */
   sealed interface Wire extends Command, WireMessage {}
 
-  /** A host is to be a target of all groups; answered by {@link Registration}. */
+  /** Registers a host as a target in all groups; answered by {@link Registration}. */
   record RegisterTarget(String host, ReplyTo replyTo) implements Wire, WireRequest {
     @Override
     public int sizeBytes() {
@@ -37,7 +37,7 @@ final class LoadBalancerControl extends AbstractBehavior<LoadBalancerControl.Com
     }
   }
 
-  /** A host is no target any more; answered by {@link Registration}. */
+  /** Deregisters a host; answered by {@link Registration}. */
   record DeregisterTarget(String host, ReplyTo replyTo) implements Wire, WireRequest {
     @Override
     public int sizeBytes() {
@@ -45,7 +45,7 @@ final class LoadBalancerControl extends AbstractBehavior<LoadBalancerControl.Com
     }
   }
 
-  /** A node of the load balancer wants all targets now, and again when they change. */
+  /** Subscribes a load balancer node to the target list and its changes. */
   record WatchTargets(Address node) implements Wire {
     @Override
     public int sizeBytes() {
@@ -53,7 +53,7 @@ final class LoadBalancerControl extends AbstractBehavior<LoadBalancerControl.Com
     }
   }
 
-  /** Whether it was done, or there are too many targets already. */
+  /** Result of a registration or deregistration; not done if the target quota is reached. */
   record Registration(boolean done) implements WireMessage {
     @Override
     public int sizeBytes() {
@@ -61,7 +61,7 @@ final class LoadBalancerControl extends AbstractBehavior<LoadBalancerControl.Com
     }
   }
 
-  /** What is kept over a crash. */
+  /** State that survives a crash. */
   private record Kept(long revision, List<String> hosts) {}
 
   private final Env<Command> env;

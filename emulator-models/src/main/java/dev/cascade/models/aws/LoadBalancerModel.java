@@ -15,21 +15,18 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.SortedMap;
 
-/**
- * A load balancer: its control on a host of its own, and in every zone as many nodes as the entry
- * has replicas.
- */
+/** A load balancer: one control plane host and, in each zone, one node per replica of the entry. */
 public final class LoadBalancerModel implements Model<LoadBalancerConfig> {
-  /** The word that scenarios use. */
+  /** The model's name in scenarios. */
   static final String NAME = "load-balancer";
 
   private static final String CONTROL = "control";
   private static final String NODE = "node";
 
-  /** A load balancer's nodes are never short of CPU: more of them are added before. */
+  /** Nodes never run short of CPU, because AWS adds nodes first. */
   private static final int CORES = 2;
 
-  /** Where an entry's targets are registered. */
+  /** Returns the address at which an entry's targets are registered. */
   static Address control(String entry) {
     return Address.of(entry + "-" + CONTROL, LoadBalancerControl.PROCESS);
   }
@@ -63,7 +60,7 @@ public final class LoadBalancerModel implements Model<LoadBalancerConfig> {
         CONTROL,
         HostSpec.cores(CORES),
         boot -> boot.start(LoadBalancerControl.PROCESS, LoadBalancerControl.spec(entry, config)));
-    placement.host(control.host(), "", CONTROL); // it is the provider's, and of no zone
+    placement.host(control.host(), "", CONTROL); // run by the provider, in no zone
     placement.template(
         NODE,
         HostSpec.cores(CORES),
@@ -138,7 +135,7 @@ public final class LoadBalancerModel implements Model<LoadBalancerConfig> {
         : new Offer(behind.stream().flatMap(pods -> pods.paths().stream()).distinct().toList());
   }
 
-  /** Requests go to target groups in turn: the weakest of those behind bounds them all. */
+  /** Requests go to target groups round-robin, so the weakest deployment limits the total. */
   @Override
   public double capacityPerSecond(String entry, LoadBalancerConfig config, Surroundings others) {
     List<DeploymentConfig> behind = behind(entry, config, others);
@@ -149,7 +146,7 @@ public final class LoadBalancerModel implements Model<LoadBalancerConfig> {
             .orElse(Double.POSITIVE_INFINITY);
   }
 
-  /** The deployments that its targets lead to, by the scaling groups that are attached. */
+  /** Returns the deployments behind the targets, found through the attached scaling groups. */
   private static List<DeploymentConfig> behind(
       String entry, LoadBalancerConfig config, Surroundings others) {
     SortedMap<String, ClusterConfig> clusters = others.configs(ClusterConfig.class);

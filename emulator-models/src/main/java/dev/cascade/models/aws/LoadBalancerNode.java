@@ -16,8 +16,8 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
- * One node of a load balancer, in one zone: takes requests, hands them to its target groups in
- * turn, and keeps these told which targets there are. What it thinks of their health is its own.
+ * One load balancer node, in one zone. It passes requests to its target groups round-robin and
+ * keeps their target lists current. Each node tracks target health independently.
  */
 final class LoadBalancerNode extends AbstractBehavior<WireMessage> {
   static final String PROCESS = "lb";
@@ -25,7 +25,7 @@ final class LoadBalancerNode extends AbstractBehavior<WireMessage> {
   /**
    * All targets, from the load balancer's control.
    *
-   * @param revision grows with every change; what an older one says has been overtaken
+   * @param revision increases with every change; older revisions are stale
    */
   record Targets(long revision, List<String> hosts) implements WireMessage {
     @Override
@@ -35,7 +35,7 @@ final class LoadBalancerNode extends AbstractBehavior<WireMessage> {
     }
   }
 
-  /** It is time to ask for all targets again; no such message ever crosses the network. */
+  /** Timer message to refetch all targets; it never crosses the network. */
   private record ListDue() implements WireMessage {}
 
   private final Env<WireMessage> env;

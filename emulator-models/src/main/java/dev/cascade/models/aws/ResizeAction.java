@@ -7,9 +7,9 @@ import dev.cascade.node.Address;
 import dev.cascade.node.Operation;
 import java.time.Duration;
 
-/** An operator asks for another number of instances. */
+/** Operator action that sets the desired number of instances. */
 final class ResizeAction implements Action<ScalingGroupConfig, ResizeAction.Parameters> {
-  /** The step's own keys. */
+  /** Parameters of the scenario step. */
   record Parameters(
       @JsonPropertyDescription(
               "Number of instances that the group should have, within its min and max.")
@@ -30,7 +30,7 @@ final class ResizeAction implements Action<ScalingGroupConfig, ResizeAction.Para
     return Parameters.class;
   }
 
-  /** As AWS does, which answers with a validation error. */
+  /** Rejects a count outside min and max, as AWS does with a validation error. */
   @Override
   public void check(ScalingGroupConfig config, Parameters parameters) {
     if (parameters.desired() < config.min() || parameters.desired() > config.max()) {

@@ -12,7 +12,7 @@ final class RoutingTable {
   private List<String> eligible = List.of();
   private int turn;
 
-  /** Adds a target, or says what it is taken for now. */
+  /** Adds a target or updates its health state. */
   void put(String target, TargetHealth.State state) {
     if (targets.put(target, state) != state) {
       refresh();
@@ -32,12 +32,12 @@ final class RoutingTable {
     return Collections.frequency(targets.values(), TargetHealth.State.HEALTHY);
   }
 
-  /** Whether requests go to targets that are not healthy, for want of others. */
+  /** Whether requests go to all targets because none is healthy. */
   boolean isFailingOpen() {
     return !targets.isEmpty() && healthy() == 0;
   }
 
-  /** Where the next request goes; nowhere if there are no targets. */
+  /** Returns the target of the next request; empty if there are no targets. */
   Optional<String> next() {
     if (eligible.isEmpty()) {
       return Optional.empty();

@@ -23,22 +23,22 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
- * Keeps as many instances as it should, and has each registered in every target group that is
- * attached, whether or not anything that a target group is for runs on it.
+ * Maintains the desired number of instances and registers each in every attached target group,
+ * whether or not it runs that group's workload.
  */
 final class ScalingGroup extends AbstractBehavior<WireMessage> {
   static final String PROCESS = "scaling-group";
 
-  /** What the boot of an instance is told, so that it knows that it is new. */
+  /** Boot parameter that marks an instance as newly launched. */
   private static final String LAUNCHED_BY = "launched-by";
 
-  /** The name under which the disk keeps the group. */
+  /** File that stores the group's state. */
   private static final String FILE = "group";
 
-  /** The name under which it keeps what is under way. */
+  /** File that stores the launches and drains in progress. */
   private static final String UNDER_WAY = "under-way";
 
-  // What the group says to itself never crosses the network; its wire messages are NodeGroup's.
+  // Self-messages never cross the network; the wire messages are in NodeGroup.
 
   private record InService(String instance) implements WireMessage {}
 
@@ -58,7 +58,7 @@ final class ScalingGroup extends AbstractBehavior<WireMessage> {
 
   private record StatusChecked(String instance, Outcome outcome) implements WireMessage {}
 
-  /** When instances will have booted, and when those given back end, in ns of the host's clock. */
+  /** Completion times of launches and drains, in nanoseconds on the host's clock. */
   private record UnderWay(Map<String, Long> launching, Map<String, Long> draining) {}
 
   private final Env<WireMessage> env;
@@ -95,7 +95,7 @@ final class ScalingGroup extends AbstractBehavior<WireMessage> {
     changed();
   }
 
-  /** Timers end with the process, but not what they were for. */
+  /** Resumes launches and drains after a restart, which lost their timers. */
   private void goOn(UnderWay kept) {
     launching.putAll(kept.launching());
     draining.putAll(kept.draining());
@@ -206,7 +206,7 @@ final class ScalingGroup extends AbstractBehavior<WireMessage> {
   }
 
   private Behavior<WireMessage> onRegistrationDue(RegistrationDue due) {
-    if (state.instances().contains(due.instance())) { // else it was given back meanwhile
+    if (state.instances().contains(due.instance())) { // else it was removed meanwhile
       ask(
           due.loadBalancer(),
           connection -> new LoadBalancerControl.RegisterTarget(due.instance(), connection),
@@ -279,12 +279,12 @@ final class ScalingGroup extends AbstractBehavior<WireMessage> {
 
   private Behavior<WireMessage> onStatusChecked(StatusChecked checked) {
     if (!(checked.outcome() instanceof Outcome.TimedOut)) {
-      checks.passed(checked.instance()); // a refusal comes from a machine that lives
+      checks.passed(checked.instance()); // a refusal proves that the machine is up
     }
     return this;
   }
 
-  /** Nothing is drained: the machine serves nobody. */
+  /** Replaces an instance without draining, since it serves no requests. */
   private void replace(String instance) {
     if (state.remove(instance)) {
       env.event("instance-unhealthy", "group", env.host().entry(), "instance", instance);

@@ -10,7 +10,7 @@ import java.util.List;
 
 /**
  * An Auto Scaling group whose instances are nodes of a Kubernetes cluster. The entry's replicas are
- * what it begins with.
+ * its initial size.
  */
 public record ScalingGroupConfig(
     @JsonPropertyDescription("Minimum number of instances.") int min,

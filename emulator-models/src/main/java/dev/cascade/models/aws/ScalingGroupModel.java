@@ -76,7 +76,7 @@ public final class ScalingGroupModel implements Model<ScalingGroupConfig> {
     }
   }
 
-  /** All groups of a cluster together must be able to reach what its autoscaler asks for. */
+  /** All groups of a cluster together must be able to reach its autoscaler's nodesMin. */
   private static void checkNodes(
       String entry, ScalingGroupConfig config, ClusterConfig cluster, Surroundings others) {
     AutoscalerConfig autoscaler = cluster.autoscaler();

@@ -16,7 +16,7 @@ final class ScalingGroupState {
   private int desired;
   private int launched;
 
-  /** A group that has its first instances, dealt over the zones in turn. */
+  /** Creates a group with its initial instances spread evenly over the zones. */
   ScalingGroupState(String name, int min, int max, int initial, List<String> zones) {
     this.name = name;
     this.min = min;
@@ -28,14 +28,14 @@ final class ScalingGroupState {
     }
   }
 
-  /** What is kept over a crash. */
+  /** State that survives a crash. */
   record Kept(int desired, int launched, Map<String, String> zoneOf) {}
 
   Kept kept() {
     return new Kept(desired, launched, new TreeMap<>(zoneOf));
   }
 
-  /** Goes on from what was kept. */
+  /** Restores the persisted state. */
   void restore(Kept kept) {
     desired = kept.desired();
     launched = kept.launched();
@@ -43,7 +43,7 @@ final class ScalingGroupState {
     zoneOf.putAll(kept.zoneOf());
   }
 
-  /** Sets how many there should be, within the bounds. */
+  /** Sets the desired count, clamped to min and max. */
   void desire(int wanted) {
     desired = Math.max(min, Math.min(max, wanted));
   }
@@ -52,7 +52,7 @@ final class ScalingGroupState {
     return desired;
   }
 
-  /** In the order of their names. */
+  /** Returns the instances, sorted by name. */
   List<String> instances() {
     return List.copyOf(zoneOf.keySet());
   }
@@ -91,7 +91,10 @@ final class ScalingGroupState {
     return names;
   }
 
-  /** Gives an instance back and wants one less; false if there is none of that name. */
+  /**
+   * Removes an instance and lowers the desired count; false if it is unknown or the group is at
+   * min.
+   */
   boolean terminate(String instance) {
     if (desired <= min || zoneOf.remove(instance) == null) {
       return false;
@@ -100,7 +103,7 @@ final class ScalingGroupState {
     return true;
   }
 
-  /** Takes an instance out that is to be replaced; false if there is none of that name. */
+  /** Removes an instance for replacement; false if it is unknown. */
   boolean remove(String instance) {
     return zoneOf.remove(instance) != null;
   }

@@ -12,10 +12,10 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 final class StatusCheck {
   static final String PROCESS = "status-check";
 
-  /** Is the machine there? */
+  /** A status check request. */
   record Check(ReplyTo replyTo) implements WireRequest {}
 
-  /** It is. */
+  /** The response to a status check. */
   record Passed() implements WireMessage {}
 
   private StatusCheck() {}

@@ -7,11 +7,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What rounds of status checks say of a group's instances.
+ * Finds a group's unhealthy instances from rounds of status checks.
  *
- * <p>Checks cross the network from one place, while those of EC2 come from beside the machine. So a
- * cut must not pass for dead machines: nobody is judged in a round that most do not answer, nor in
- * a zone of several instances that are all silent.
+ * <p>These checks cross the network from one host, whereas EC2's run next to the machine. To avoid
+ * mistaking a partition for dead machines, failures do not count in a round that most instances
+ * miss, or in a zone whose several instances are all silent.
  */
 final class StatusChecks {
   private final int failuresMax;
@@ -20,7 +20,7 @@ final class StatusChecks {
   private final TreeSet<String> silent = new TreeSet<>();
   private final Map<String, Integer> failures = new TreeMap<>();
 
-  /** An instance is unhealthy after so many failed checks in a row. */
+  /** An instance is unhealthy after {@code failuresMax} failed checks in a row. */
   StatusChecks(int failuresMax) {
     this.failuresMax = failuresMax;
   }

@@ -30,27 +30,27 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
  * for a target's answer are its open connections, bounded as {@link Env#request} says, and each
  * ends after the idleTimeout.
  *
- * <p>A connection and its request are one message here. So whether somebody has accepted it is
- * asked apart, by a {@link Handshake}, once it has taken long enough for a lost SYN to be sent
- * again. If no answer comes either, the request ends after the {@link #CONNECT_TIMEOUT}.
+ * <p>A connection and its request are one message here, so a separate {@link Handshake} tests
+ * whether the target accepted the connection, once a lost SYN would have been retransmitted. If
+ * that gets no response either, the request fails after the {@link #CONNECT_TIMEOUT}.
  */
 final class TargetGroup extends AbstractBehavior<TargetGroup.Command> {
-  /** Time that AWS gives a target to accept a connection; nobody can change it. */
+  /** Time that AWS gives a target to accept a connection; not configurable. */
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
 
   /**
-   * Linux sends the last SYN that can be accepted in time after so long. What is reached before,
-   * this one reaches too.
+   * Time of Linux's last SYN retransmission within the connect timeout. It reaches any target that
+   * became reachable earlier.
    */
   private static final Duration LAST_SYN = Duration.ofSeconds(7);
 
-  /** Linux sends a SYN again after a second; what is answered sooner needs no second look. */
+  /** Linux retransmits a SYN after one second; requests answered sooner need no handshake probe. */
   private static final Duration SUSPICIOUS = Duration.ofSeconds(1);
 
   private static final HttpResponse BAD_GATEWAY = new HttpResponse(502);
   private static final HttpResponse GATEWAY_TIMEOUT = new HttpResponse(504);
 
-  /** What it understands; all of it comes from its own node. */
+  /** Messages that this actor handles, all from its own node. */
   sealed interface Command {}
 
   /** A request has come in. */
@@ -59,7 +59,7 @@ final class TargetGroup extends AbstractBehavior<TargetGroup.Command> {
   /** These are the targets from now on. */
   record SetTargets(List<String> hosts) implements Command {}
 
-  /** A checker has another opinion. */
+  /** A checker reports a change in a target's health. */
   record Judged(String target, TargetHealth.State state) implements Command {}
 
   private record Answered(long number, Outcome outcome) implements Command {}
@@ -87,9 +87,9 @@ final class TargetGroup extends AbstractBehavior<TargetGroup.Command> {
 
   private final Map<String, Address> addresses = new TreeMap<>();
   private final Map<Integer, Metrics.Counter> answers = new TreeMap<>();
-  private final TreeMap<Long, Open> open = new TreeMap<>(); // by their numbers, which grow
+  private final TreeMap<Long, Open> open = new TreeMap<>(); // by increasing request number
   private long requests;
-  private long looked; // the last request whose connection was asked for
+  private long looked; // the last request probed with a handshake
   private int checkersMade;
   private boolean failingOpen;
 
@@ -186,7 +186,7 @@ final class TargetGroup extends AbstractBehavior<TargetGroup.Command> {
           Purpose.HEALTH_CHECK,
           address(one.target()),
           replyTo -> new Handshake(one.connection(), replyTo),
-          left.compareTo(SUSPICIOUS) < 0 ? SUSPICIOUS : left, // this process stood still
+          left.compareTo(SUSPICIOUS) < 0 ? SUSPICIOUS : left, // this process was paused
           outcome -> new Connected(number, outcome));
     }
     if (!open.isEmpty()) {
@@ -195,7 +195,7 @@ final class TargetGroup extends AbstractBehavior<TargetGroup.Command> {
     return this;
   }
 
-  /** Any answer will do, a refusal too: it comes from a machine that is there. */
+  /** Any response, even a refusal, proves that the machine is up. */
   private Behavior<Command> onConnected(Connected connected) {
     long number = connected.number();
     if (connected.outcome() instanceof Outcome.TimedOut && open.containsKey(number)) {

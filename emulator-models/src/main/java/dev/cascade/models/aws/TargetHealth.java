@@ -1,14 +1,14 @@
 package dev.cascade.models.aws;
 
-/** What one node thinks of one target. */
+/** The health of one target as seen by one node. */
 final class TargetHealth {
-  /** What a target is taken for. */
+  /** Health state of a target. */
   enum State {
     /** Not checked yet: gets no requests while others are healthy, and one success will do. */
     INITIAL,
     /** Gets requests. */
     HEALTHY,
-    /** Gets none, unless all are. */
+    /** Gets no requests, unless no target is healthy. */
     UNHEALTHY
   }
 
@@ -21,7 +21,7 @@ final class TargetHealth {
     this.config = config;
   }
 
-  /** One more check; returns what the target is taken for after it. */
+  /** Records a check and returns the resulting state. */
   State checked(boolean success) {
     successes = success ? successes + 1 : 0;
     failures = success ? 0 : failures + 1;

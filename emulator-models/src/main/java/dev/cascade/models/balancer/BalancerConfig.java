@@ -12,8 +12,8 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A proxy before the hosts of one entry; each replica is one, on a host of its own, and knows
- * nothing of the others.
+ * Settings of a proxy in front of one entry's hosts. Each replica is an independent proxy on its
+ * own host.
  */
 @RecordBuilder
 public record BalancerConfig(
@@ -138,7 +138,7 @@ public record BalancerConfig(
         null);
   }
 
-  /** A proxy that costs nothing and trusts all hosts. */
+  /** Returns a proxy without CPU cost, health checks or outlier detection. */
   public static BalancerConfig of(String target, LbPolicy lbPolicy) {
     return new BalancerConfig(
         target,
@@ -154,17 +154,20 @@ public record BalancerConfig(
         1);
   }
 
-  /** The same, comparing so many. */
+  /** Returns a copy that compares the given number of hosts. */
   public BalancerConfig choices(int newChoiceCount) {
     return BalancerConfigCopy.of(this).choiceCount(newChoiceCount).build();
   }
 
-  /** The same, looking at all. */
+  /** Returns a copy that compares all hosts. */
   public BalancerConfig fullScan() {
     return BalancerConfigCopy.of(this).selectionMethod(SelectionMethod.FULL_SCAN).build();
   }
 
-  /** The same with other ways to find bad hosts; null for none. */
+  /**
+   * Returns a copy with the given health check, outlier detection (null for none) and panic
+   * threshold.
+   */
   public BalancerConfig watching(
       @Nullable HealthCheck newCheck, @Nullable OutlierDetection newDetection, Ratio newPanic) {
     return BalancerConfigCopy.of(this)
@@ -174,7 +177,7 @@ public record BalancerConfig(
         .build();
   }
 
-  /** The same with other bounds for a request. */
+  /** Returns a copy with the given connection limit and request timeout. */
   public BalancerConfig bounds(int newMaxConnections, Duration newTimeout) {
     return BalancerConfigCopy.of(this)
         .maxConnections(newMaxConnections)
@@ -182,22 +185,22 @@ public record BalancerConfig(
         .build();
   }
 
-  /** The same with a limit for the requests open at each host. */
+  /** Returns a copy with a limit for the requests open at each host. */
   public BalancerConfig maxConnectionsPerHost(int newMaxConnectionsPerHost) {
     return BalancerConfigCopy.of(this).maxConnectionsPerHost(newMaxConnectionsPerHost).build();
   }
 
-  /** The same with connections that stay open until they were idle for so long. */
+  /** Returns a copy that keeps connections open, with the given idle timeout. */
   public BalancerConfig keepAlive(Duration newUpstreamIdleTimeout) {
     return BalancerConfigCopy.of(this).upstreamIdleTimeout(newUpstreamIdleTimeout).build();
   }
 
-  /** The same, looking its target's name up. */
+  /** Returns a copy that resolves its target through DNS. */
   public BalancerConfig dns(Dns newDns) {
     return BalancerConfigCopy.of(this).dns(newDns).build();
   }
 
-  /** The same at another cost of a request. */
+  /** Returns a copy with the given CPU time per request. */
   public BalancerConfig costing(DurationDistribution newCpu) {
     return BalancerConfigCopy.of(this).cpu(newCpu).build();
   }

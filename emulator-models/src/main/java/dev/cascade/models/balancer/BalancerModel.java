@@ -57,7 +57,7 @@ public final class BalancerModel implements Model<BalancerConfig> {
     return List.of(
         config.upstreamIdleTimeout() == null
             ? Reference.to(config.target())
-            : Reference.to(config.target(), "service")); // nobody else keeps connections open
+            : Reference.to(config.target(), "service")); // only services keep connections open
   }
 
   @Override
@@ -107,7 +107,7 @@ public final class BalancerModel implements Model<BalancerConfig> {
         new Demand(config.target(), asked.path(), asked.perSecond(), asked.perSecondIfAllFail()));
   }
 
-  /** Its own, or that of those behind it. */
+  /** Returns the lower of the proxies' capacity and the target's. */
   @Override
   public double capacityPerSecond(String entry, BalancerConfig config, Surroundings others) {
     return Math.min(

@@ -1,14 +1,14 @@
 package dev.cascade.models.balancer;
 
-/** What the health checks of one host say of it. */
+/** The health of one host according to active checks. */
 final class CheckedHealth {
   /** How a check ended. */
   enum Result {
     /** 200 to 299. */
     SUCCESS,
-    /** Any other answer: the host itself says that it is not well. */
+    /** Any other status: the host reports itself unhealthy. */
     BAD_ANSWER,
-    /** None: a time-out, or a connection that broke or was refused. */
+    /** No response: a timeout, or a reset or refused connection. */
     NO_ANSWER
   }
 
@@ -18,12 +18,12 @@ final class CheckedHealth {
   private int successes;
   private int failures;
 
-  /** Of a host that was never checked: it is not healthy. */
+  /** A host is unhealthy until it passes a check. */
   CheckedHealth(HealthCheck config) {
     this.config = config;
   }
 
-  /** One more check; returns whether the host is healthy after it. */
+  /** Records a check; returns whether the host is healthy after it. */
   boolean checked(Result result) {
     successes = result == Result.SUCCESS ? successes + 1 : 0;
     failures = result == Result.SUCCESS ? 0 : failures + 1;

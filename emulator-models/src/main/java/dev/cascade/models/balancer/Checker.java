@@ -20,7 +20,7 @@ final class Checker extends HttpChecker<Checker.CheckDue, Checker.Checked> {
 
   record Checked(Outcome outcome) implements Result {}
 
-  /** Whom every check is told, in the checker's turn. */
+  /** Receives the result of each check; called from the checker actor. */
   interface Report {
     void checked(CheckedHealth.Result result, boolean healthy);
   }

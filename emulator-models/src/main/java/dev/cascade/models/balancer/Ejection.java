@@ -2,7 +2,7 @@ package dev.cascade.models.balancer;
 
 /** One host as outlier detection sees it. */
 final class Ejection {
-  /** One of three hosts is a third of them, however doubles round. */
+  /** Absorbs floating-point error, so that one of three hosts counts as exactly a third. */
   private static final double ROUNDING = 1e-9;
 
   private final OutlierDetection config;
@@ -10,10 +10,10 @@ final class Ejection {
   private int multiplier;
   private boolean ejected;
   private long sinceNanos;
-  private long unejectedNanos; // the last time
+  private long unejectedNanos; // when the last ejection ended
   private int ended; // requests in this interval
   private int succeeded;
-  private int requests; // in the last one
+  private int requests; // in the previous interval
   private int successes;
 
   Ejection(OutlierDetection config) {
@@ -33,7 +33,7 @@ final class Ejection {
     ended++;
     succeeded += failure ? 0 : 1;
     if (ejected) {
-      return false; // asked in a panic, or before the ejection: it changes nothing
+      return false; // sent in panic mode or before the ejection: ignored
     }
     failures = failure ? failures + 1 : 0;
     if (failures < config.consecutive5xx()) {
@@ -43,7 +43,7 @@ final class Ejection {
     return true;
   }
 
-  /** Ejects it; the longer, the more often it was. */
+  /** Ejects the host; repeated ejections last longer. */
   void eject(long nowNanos) {
     ejected = true;
     sinceNanos = nowNanos;
@@ -60,9 +60,9 @@ final class Ejection {
   }
 
   /**
-   * An interval has passed.
+   * Closes the current interval.
    *
-   * @return whether it comes back now
+   * @return whether the host's ejection ends now
    */
   boolean swept(long nowNanos) {
     requests = ended;
@@ -88,19 +88,19 @@ final class Ejection {
     return requests;
   }
 
-  /** The part of these that did not fail. */
+  /** Returns the share of the previous interval's requests that succeeded. */
   double successRate() {
     return requests == 0 ? 1 : (double) successes / requests;
   }
 
-  /** Brings it back. */
+  /** Ends the ejection. */
   void uneject(long nowNanos) {
     ejected = false;
     failures = 0;
     unejectedNanos = nowNanos;
   }
 
-  /** Whether one more of so many hosts may be ejected while some are. */
+  /** Whether the ejection limit allows one more host to be ejected. */
   boolean mayEject(int ejectedNow, int hosts) {
     return (config.alwaysEjectOneHost() && ejectedNow == 0)
         || (ejectedNow + 1.0) / hosts <= config.maxEjectionPercent().value() + ROUNDING;

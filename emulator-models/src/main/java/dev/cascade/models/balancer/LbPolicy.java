@@ -1,11 +1,11 @@
 package dev.cascade.models.balancer;
 
-/** Which of the hosts that may be asked is asked next; Envoy's words. */
+/** Policy that selects the next host among the eligible ones; names follow Envoy. */
 public enum LbPolicy {
-  /** One after the other; each proxy begins anywhere. */
+  /** Hosts in turn; each proxy starts at a random one. */
   ROUND_ROBIN,
-  /** The one with the fewest requests that this proxy has open there, of some or of all. */
+  /** The host with the fewest open requests from this proxy, among a sample or all hosts. */
   LEAST_REQUEST,
-  /** Any, each as likely. */
+  /** A uniformly random host. */
   RANDOM
 }

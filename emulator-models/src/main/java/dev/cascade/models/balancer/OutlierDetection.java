@@ -7,10 +7,7 @@ import dev.cascade.node.Ratio;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 
-/**
- * When a proxy stops to ask a host because of how its requests end there. Words, defaults and rules
- * are those of Envoy 1.31.
- */
+/** Settings for ejecting hosts whose requests fail. Names, defaults and rules follow Envoy 1.31. */
 @RecordBuilder
 public record OutlierDetection(
     @JsonProperty(defaultValue = "5")
@@ -88,7 +85,7 @@ public record OutlierDetection(
     }
   }
 
-  /** Envoy's defaults for what the earlier release did not have. */
+  /** Uses Envoy's defaults for alwaysEjectOneHost and the success rate settings. */
   public OutlierDetection(
       int consecutive5xx,
       Duration interval,
@@ -109,7 +106,7 @@ public record OutlierDetection(
         1.9);
   }
 
-  /** The same where one host may always be ejected. */
+  /** Returns a copy that may always eject one host. */
   public OutlierDetection alwaysEjectingOneHost() {
     return OutlierDetectionCopy.of(this).alwaysEjectOneHost(true).build();
   }

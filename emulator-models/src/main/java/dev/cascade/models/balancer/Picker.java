@@ -4,7 +4,7 @@ import dev.cascade.random.RandomStream;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Picks the host that is asked next. */
+/** Picks the host for the next request. */
 final class Picker {
   private final BalancerConfig config;
   private final RandomStream random;
@@ -17,7 +17,7 @@ final class Picker {
     this.turn = config.lbPolicy() == LbPolicy.ROUND_ROBIN ? random.nextInt(1 << 20) : 0;
   }
 
-  /** One of these; null if there is none. */
+  /** Picks one of the hosts; null if the list is empty. */
   @Nullable UpstreamHost pick(List<UpstreamHost> hosts) {
     if (hosts.isEmpty()) {
       return null;
@@ -53,7 +53,7 @@ final class Picker {
         least = host;
         asFew = 1;
       } else if (host.open == least.open && random.nextInt(++asFew) == 0) {
-        least = host; // each of those so far is it with the same chance
+        least = host; // reservoir sampling: each tied host is equally likely
       }
     }
     return least;

@@ -28,17 +28,17 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A proxy with one event loop: takes requests one after the other, each for some CPU, and has as
- * many open at the hosts behind it as these bound. What it thinks of the hosts is its own.
+ * A proxy with one event loop: it spends CPU time on each request in turn and keeps upstream
+ * requests open up to the connection limits. Each proxy tracks host health independently.
  */
 final class Proxy extends AbstractBehavior<WireMessage> {
-  /** Where it serves. */
+  /** Name of the proxy's process. */
   static final String PROCESS = "proxy";
 
   /** Connections that wait for the event loop: Linux's net.core.somaxconn since 5.4. */
   private static final int BACKLOG = 4096;
 
-  // What the proxy says to itself never crosses the network.
+  // Self-messages; they never cross the network.
 
   private record Moved(List<Address> hosts) implements WireMessage {}
 
@@ -48,7 +48,7 @@ final class Proxy extends AbstractBehavior<WireMessage> {
   private record Answered(HttpRequest request, UpstreamHost host, long sinceNanos, Outcome outcome)
       implements WireMessage {}
 
-  /** The same on a connection that stays open. */
+  /** A request's outcome on a keep-alive connection. */
   private record AnsweredOn(KeptConnections.Connection connection, Answered answered)
       implements WireMessage {}
 
@@ -104,7 +104,7 @@ final class Proxy extends AbstractBehavior<WireMessage> {
         ProcessSpec.of(
             env ->
                 Behaviors.withTimers(timers -> new Proxy(env, balancer, config, upstream, timers)));
-    // An event loop hears what is ready on open connections between two that it accepts.
+    // An event loop handles ready connections before it accepts the next one.
     return spec.mailbox(BACKLOG, Overflow.DROP_NEWEST)
         .lanes(message -> message instanceof HttpRequest ? 1 : 0);
   }
@@ -197,7 +197,7 @@ final class Proxy extends AbstractBehavior<WireMessage> {
     return this;
   }
 
-  /** What the client is told; Envoy's codes. */
+  /** Maps an upstream outcome to the client's response, with Envoy's status codes. */
   private static HttpResponse response(Outcome outcome) {
     if (outcome instanceof Outcome.Reply reply
         && reply.message() instanceof HttpResponse response) {
@@ -218,7 +218,7 @@ final class Proxy extends AbstractBehavior<WireMessage> {
   private void judge(UpstreamHost host, boolean failure) {
     Ejection ejection = host.ejection;
     if (ejection == null || cluster.hosts().get(host.address) != host) {
-      return; // nobody judges, or it has gone meanwhile
+      return; // no outlier detection, or the host was removed
     }
     if (ejection.ended(failure)) {
       eject(host, ejection);
@@ -316,13 +316,13 @@ final class Proxy extends AbstractBehavior<WireMessage> {
     if (check != null) {
       ActorRef<WireMessage> self = getContext().getSelf();
       Checker.Report report = (result, healthy) -> self.tell(new Checked(address, result, healthy));
-      // A host may come back while the checker of its first life still stops.
+      // A host may be added again while its old checker is still stopping.
       String name = "check-" + address.host() + "-" + checkersMade++;
       checkers.put(address, env.spawn(name, Checker.spec(check, address, report)));
     }
   }
 
-  /** What is open there goes on to its end. */
+  /** Removes a host; its open requests run to completion. */
   private void remove(Address address) {
     cluster.remove(address);
     if (connections != null) {

@@ -13,7 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The instruments of one proxy, and its journal. */
+/** The metrics and events of one proxy. */
 final class ProxyMeter {
   static final List<MetricInfo> DOCUMENTATION =
       List.of(

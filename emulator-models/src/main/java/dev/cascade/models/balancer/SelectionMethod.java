@@ -1,9 +1,9 @@
 package dev.cascade.models.balancer;
 
-/** Among which hosts least-request looks for the least; Envoy's words. */
+/** Selects the hosts that least-request compares; names follow Envoy. */
 public enum SelectionMethod {
-  /** Among as many as {@code choiceCount} says, each drawn from all: one may be drawn twice. */
+  /** Compares {@code choiceCount} random hosts, drawn with replacement. */
   N_CHOICES,
-  /** Among all; of those that have as few, any. */
+  /** Compares all hosts and breaks ties at random. */
   FULL_SCAN
 }

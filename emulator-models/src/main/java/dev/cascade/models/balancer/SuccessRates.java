@@ -7,10 +7,10 @@ final class SuccessRates {
   private SuccessRates() {}
 
   /**
-   * The hosts to eject after an interval: of those with enough requests, if they are enough, the
-   * ones whose rate lies so many standard deviations below the mean of all.
+   * Returns the hosts whose success rate is more than successRateStdevFactor standard deviations
+   * below the mean. Only hosts with enough requests count, and there must be enough such hosts.
    *
-   * @param hosts that are not ejected
+   * @param hosts the hosts that are not ejected
    */
   static List<UpstreamHost> outliers(OutlierDetection config, List<UpstreamHost> hosts) {
     List<UpstreamHost> judged =

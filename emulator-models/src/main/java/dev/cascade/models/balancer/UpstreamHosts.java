@@ -6,14 +6,16 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The hosts behind a proxy, and which of them may be asked. */
+/** The hosts behind a proxy, and which of them are eligible for requests. */
 final class UpstreamHosts {
   private final double panicThreshold;
   private final TreeMap<Address, UpstreamHost> hosts = new TreeMap<>();
-  private @Nullable List<UpstreamHost> eligible; // null until somebody asks
+  private @Nullable List<UpstreamHost> eligible; // computed lazily
   private int healthy;
 
-  /** Without hosts yet; asks all of them while less than this share is healthy. */
+  /**
+   * Creates an empty set; all hosts are eligible while the healthy share is below the threshold.
+   */
   UpstreamHosts(double panicThreshold) {
     this.panicThreshold = panicThreshold;
   }
@@ -37,9 +39,9 @@ final class UpstreamHosts {
   }
 
   /**
-   * Looks again whether a host is healthy, as something about it may have changed.
+   * Re-evaluates a host's health.
    *
-   * @return whether it has
+   * @return whether its health changed
    */
   boolean review(UpstreamHost host) {
     boolean isHealthy = host.isHealthy();
@@ -52,7 +54,7 @@ final class UpstreamHosts {
     return true;
   }
 
-  /** Those that may be asked, in the order of their addresses. */
+  /** Returns the hosts that may receive requests, sorted by address. */
   List<UpstreamHost> eligible() {
     if (eligible == null) {
       eligible =
@@ -71,9 +73,7 @@ final class UpstreamHosts {
     return (int) hosts.values().stream().filter(UpstreamHost::isEjected).count();
   }
 
-  /**
-   * Whether so few are healthy that all are asked: better some bad answers than all load on few.
-   */
+  /** Whether so few hosts are healthy that all are used, to avoid overloading the healthy ones. */
   boolean isPanic() {
     return !hosts.isEmpty() && (double) healthy / hosts.size() < panicThreshold;
   }

@@ -6,17 +6,17 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Who of a group gets which partitions; Kafka's partition.assignment.strategy. */
+/** Assigns partitions to a group's members; Kafka's partition.assignment.strategy. */
 public enum Assignor {
-  /** Neighbours, in the order of the members' names. */
+  /** Contiguous ranges of partitions, in the order of the members' names. */
   RANGE,
-  /** As evenly, and each keeps what it has as far as that allows. */
+  /** An even assignment in which members keep their partitions where possible. */
   STICKY;
 
   /**
    * The partitions of each member.
    *
-   * @param before what members had, those included that have gone
+   * @param before the previous assignment, including members that have left
    */
   SortedMap<String, List<Integer>> assign(
       List<String> members, int partitions, SortedMap<String, List<Integer>> before) {

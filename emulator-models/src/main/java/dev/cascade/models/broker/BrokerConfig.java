@@ -8,7 +8,10 @@ import dev.cascade.random.DurationDistribution;
 import java.time.Duration;
 import java.util.List;
 
-/** Brokers; each replica is one, and the first coordinates all groups. */
+/**
+ * Broker settings. Each replica is one broker; without replicated topics, the first coordinates all
+ * groups.
+ */
 public record BrokerConfig(
     @JsonPropertyDescription("Topics that producers publish to and consumers read.")
         List<Topic> topics,

@@ -11,7 +11,7 @@ final class BrokerMeter {
   private final String broker;
   private final TreeMap<String, Metrics.Counter> counters = new TreeMap<>();
   private final TreeMap<String, Metrics.Gauge> gauges = new TreeMap<>();
-  private final TreeMap<String, Long> sent = new TreeMap<>(); // up to which offset, to each group
+  private final TreeMap<String, Long> sent = new TreeMap<>(); // end offset by partition and group
 
   BrokerMeter(Metrics metrics, String broker) {
     this.metrics = metrics;

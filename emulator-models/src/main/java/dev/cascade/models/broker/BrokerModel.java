@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 
 /** Brokers on hosts of their own. */
 public final class BrokerModel implements Model<BrokerConfig> {
-  /** The process at which each host serves. */
+  /** Name of the server process on each host. */
   public static final String PROCESS = "broker";
 
   private static final String TEMPLATE = "broker";
@@ -77,7 +77,9 @@ public final class BrokerModel implements Model<BrokerConfig> {
             : BrokerServer.spec(entry, config, brokers, self));
   }
 
-  /** Whether the brokers of an entry have replicas, so that clients ask them who leads. */
+  /**
+   * Whether the brokers of an entry have replicas, so that clients ask them for partition leaders.
+   */
   static boolean isReplicated(Boot boot, String entry) {
     return !boot.addresses(entry + "/" + CONTROLLER).isEmpty();
   }
@@ -210,7 +212,9 @@ public final class BrokerModel implements Model<BrokerConfig> {
         topic.recordSize().bytes());
   }
 
-  /** The first broker has as many copies of each topic's partitions as any other. */
+  /**
+   * Estimates the disk utilization of the first broker, taken to have the most partition copies.
+   */
   @Override
   public List<Utilization> utilization(
       String entry, BrokerConfig config, List<Demand> asked, Surroundings others) {

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.apache.pekko.actor.typed.ActorRef;
 
-/** What the I/O threads of one broker do. */
+/** Request handling on the I/O threads of one broker. */
 final class BrokerServer implements WorkerPool.Service<WireRequest> {
   private static final List<WorkerPool.Kind> KINDS =
       List.of(
@@ -61,11 +61,11 @@ final class BrokerServer implements WorkerPool.Service<WireRequest> {
   }
 
   /**
-   * A broker as a process.
+   * Returns the process spec of a broker.
    *
-   * @param broker the label that its metrics have in common with its replicas'
-   * @param brokers all of them, in order
-   * @param self which of them this is
+   * @param broker metric label shared by all brokers of the entry
+   * @param brokers all brokers, in order
+   * @param self index of this broker
    */
   static ProcessSpec<WireRequest> spec(
       String broker, BrokerConfig config, List<Address> brokers, int self) {

@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What a group has committed, as it stands on its coordinator's disk.
+ * A group's committed offsets, as stored on its coordinator's disk.
  *
- * @param topic that the group reads; empty if it has committed nothing
+ * @param topic the topic that the group reads; empty if it has committed nothing
  * @param offsets the next record of each partition
  */
 record CommittedOffsets(String topic, Map<Integer, Long> offsets) {

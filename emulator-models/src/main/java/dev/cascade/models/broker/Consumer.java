@@ -21,8 +21,8 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
- * One member of a group: it processes the records of its partitions, and commits how far it has
- * come, so that whoever has them after the next rebalance goes on from there.
+ * One member of a group: it processes the records of its partitions, and commits its offsets, so
+ * that their owner after the next rebalance resumes there.
  *
  * <pre>
  * state       message or timer      what happens                                       next state
@@ -69,19 +69,19 @@ final class Consumer extends AbstractBehavior<Consumer.Command> {
 
   private record BrokersFound(Outcome outcome) implements Command {}
 
-  /** The child has done a record. */
+  /** The child has processed a record. */
   private record Done(Item item) implements Command {}
 
   /** A record. */
   private record Item(int partition, long offset, long appendedNanos) {}
 
-  /** Where the member stands. */
+  /** State of the member. */
   private enum State {
-    /** It waits for its part. */
+    /** Waits for its assignment. */
     JOINING,
     /** It waits for records. */
     WAITING,
-    /** Its child is at work. */
+    /** The child is processing records. */
     PROCESSING
   }
 
@@ -107,8 +107,8 @@ final class Consumer extends AbstractBehavior<Consumer.Command> {
   private final TreeMap<Integer, Long> next = new TreeMap<>(); // to be fetched, by partition
   private final TreeMap<Integer, Long> done = new TreeMap<>(); // to be committed
   private final ArrayDeque<Item> buffer = new ArrayDeque<>(); // fetched
-  private final ArrayDeque<Item> batch = new ArrayDeque<>(); // under way
-  private final TreeSet<Integer> fetching = new TreeSet<>(); // brokers that are asked
+  private final ArrayDeque<Item> batch = new ArrayDeque<>(); // being processed
+  private final TreeSet<Integer> fetching = new TreeSet<>(); // brokers with a fetch in flight
 
   private Consumer(
       Env<Command> env,
@@ -140,7 +140,7 @@ final class Consumer extends AbstractBehavior<Consumer.Command> {
         env -> Behaviors.withTimers(timers -> new Consumer(env, timers, config, group, routes)));
   }
 
-  /** The thread that does records, one after the other. */
+  /** The thread that processes records sequentially. */
   private static final class Processor extends AbstractBehavior<Item> {
     private final java.util.function.Consumer<Item> whenDone;
 
@@ -242,7 +242,7 @@ final class Consumer extends AbstractBehavior<Consumer.Command> {
 
   private Behavior<Command> onBeatAnswered(BeatAnswered answered) {
     findBrokersUnless(isFromCoordinator(answered.outcome()));
-    if (answered.generation() == generation) { // else it speaks of an earlier part
+    if (answered.generation() == generation) { // else it refers to an earlier generation
       heed(code(answered.outcome()));
     }
     return this;
@@ -259,14 +259,14 @@ final class Consumer extends AbstractBehavior<Consumer.Command> {
     }
   }
 
-  /** An answer that did not come says nothing. */
+  /** Returns the response's error code; NONE if there was no response. */
   private static Wire.Code code(Outcome outcome) {
     return outcome instanceof Outcome.Reply reply && reply.message() instanceof Wire.Answer answer
         ? answer.code()
         : Wire.Code.NONE;
   }
 
-  /** Its partitions are somebody else's: what it has done and not committed is done again. */
+  /** Gives up all partitions; uncommitted records will be processed again. */
   private void lose() {
     generation = -1;
     mustJoin = true;
@@ -395,7 +395,7 @@ final class Consumer extends AbstractBehavior<Consumer.Command> {
 
   // ---- records
 
-  /** Asks each broker for records of those partitions of which none are left. */
+  /** Fetches from each leader the partitions that have no buffered records. */
   private void fetch() {
     TreeSet<Integer> buffered = new TreeSet<>();
     buffer.forEach(item -> buffered.add(item.partition()));

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A group of consumers: as many members as the entry has replicas, each on a host of its own.
- * Defaults are those of Kafka 3's consumer where nothing else is said.
+ * Defaults are those of Kafka 3's consumer unless noted.
  */
 @RecordBuilder
 public record ConsumerConfig(
@@ -162,8 +162,8 @@ public record ConsumerConfig(
   }
 
   /**
-   * Consumers that hold each record for so long, with Kafka's defaults but for one: they begin at
-   * the oldest record, so that a test finds all that it publishes.
+   * Returns consumers with the given hold time per record and Kafka's defaults, except that they
+   * begin at the oldest record, so that a test reads everything it publishes.
    */
   public static ConsumerConfig of(String broker, String topic, DurationDistribution hold) {
     return new ConsumerConfig(
@@ -184,7 +184,7 @@ public record ConsumerConfig(
         4);
   }
 
-  /** The same with other batches. */
+  /** Returns a copy with the given batch size and poll interval limits. */
   public ConsumerConfig poll(int newRecords, Duration newInterval) {
     return ConsumerConfigCopy.of(this)
         .maxPollRecords(newRecords)
@@ -192,17 +192,17 @@ public record ConsumerConfig(
         .build();
   }
 
-  /** The same with other assignments. */
+  /** Returns a copy with the given assignment strategy. */
   public ConsumerConfig assignor(Assignor newAssignor) {
     return ConsumerConfigCopy.of(this).partitionAssignmentStrategy(newAssignor).build();
   }
 
-  /** The same with another position where nothing was committed, or retention deleted it. */
+  /** Returns a copy with the given reset policy for missing or deleted offsets. */
   public ConsumerConfig autoOffsetReset(AutoOffsetReset newReset) {
     return ConsumerConfigCopy.of(this).autoOffsetReset(newReset).build();
   }
 
-  /** The same with members that keep their place over a restart. */
+  /** Returns a copy whose members keep their partitions across a restart. */
   public ConsumerConfig withStaticMembership() {
     return ConsumerConfigCopy.of(this).staticMembership(true).build();
   }

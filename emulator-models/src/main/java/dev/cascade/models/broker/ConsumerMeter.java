@@ -4,7 +4,7 @@ import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Metrics;
 import java.util.List;
 
-/** What is measured of one consumer. */
+/** The metrics of one consumer. */
 final class ConsumerMeter {
   private static final String[] LABELS = {"group", "topic"};
 

@@ -198,7 +198,7 @@ final class Controller extends AbstractBehavior<Controller.Command> {
     return this;
   }
 
-  // ---- what brokers learn
+  // ---- metadata for brokers
 
   private void publish(long before) {
     List<Integer> alive = IntStream.range(0, brokers).filter(leadership::isAlive).boxed().toList();

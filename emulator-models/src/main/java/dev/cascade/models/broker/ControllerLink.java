@@ -76,10 +76,10 @@ final class ControllerLink extends AbstractBehavior<ControllerLink.Command> {
   }
 
   /**
-   * A link.
+   * Returns the process spec of a controller link.
    *
    * @param first the metadata of a new cluster
-   * @param learn takes metadata over
+   * @param learn applies new metadata
    */
   static ProcessSpec<Command> spec(
       BrokerConfig config,

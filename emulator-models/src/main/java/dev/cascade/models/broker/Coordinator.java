@@ -17,9 +17,9 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
- * Coordinates groups: all of them on the first broker, or those that fall to a broker with
- * replicas. A store keeps their offsets, members and generations, so that a restart rebalances
- * nobody. It works out the parts itself, where in Kafka one of the members does.
+ * Coordinates consumer groups: all on the first broker or, with replication, those mapped to this
+ * broker. A store persists offsets, members and generations, so a restart causes no rebalance. The
+ * coordinator computes assignments itself, whereas in Kafka a member does.
  */
 final class Coordinator extends AbstractBehavior<Coordinator.Command> {
   sealed interface Command {}
@@ -27,7 +27,7 @@ final class Coordinator extends AbstractBehavior<Coordinator.Command> {
   /** A request that an I/O thread took up. */
   record Asked(Wire.ToCoordinator request) implements Command {}
 
-  /** Partitions of {@code __consumer_offsets} have other leaders. */
+  /** Partitions of {@code __consumer_offsets} have new leaders. */
   enum Moved implements Command {
     INSTANCE
   }
@@ -66,7 +66,7 @@ final class Coordinator extends AbstractBehavior<Coordinator.Command> {
     load();
   }
 
-  /** Members have a whole session from now on, as in Kafka's onGroupLoaded. */
+  /** Loads stored groups and restarts their session timeouts, as Kafka's onGroupLoaded does. */
   private void load() {
     for (String name : store.groups()) {
       if (groups.containsKey(name)) {
@@ -180,7 +180,7 @@ final class Coordinator extends AbstractBehavior<Coordinator.Command> {
     }
   }
 
-  /** Waits for the other members, or not, after one has come or gone. */
+  /** Starts or completes a rebalance after a member joins or leaves. */
   private void begin(String name, GroupState group, boolean begins) {
     if (group.phase() != GroupState.Phase.PREPARING_REBALANCE) {
       return;

@@ -16,9 +16,9 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
- * Says how far groups lag, as exporters beside a Kafka cluster do: where each partition ends, less
- * what was committed. It runs on the first broker, which has the commits, or beside the controller
- * of brokers with replicas, and asks all of them.
+ * Reports consumer lag, as exporters beside a Kafka cluster do: each partition's end offset minus
+ * the committed offset. It runs on the first broker, which has the commits, or beside the
+ * controller of brokers with replicas, and asks all of them.
  */
 final class Exporter extends AbstractBehavior<Exporter.Command> {
   sealed interface Command {}
@@ -29,7 +29,7 @@ final class Exporter extends AbstractBehavior<Exporter.Command> {
 
   private record Answered(Outcome outcome) implements Command {}
 
-  /** How often it asks: a guess; Prometheus's default is a minute, many scrape every 15 s. */
+  /** Polling interval: a guess; Prometheus's default is a minute, many scrape every 15 s. */
   private static final Duration INTERVAL = Duration.ofSeconds(5);
 
   private final Env<Command> env;
@@ -38,7 +38,7 @@ final class Exporter extends AbstractBehavior<Exporter.Command> {
   private final List<Address> brokers;
   private final boolean isReplicated;
 
-  private final TreeMap<String, CommittedOffsets> seen = new TreeMap<>(); // of replicated groups
+  private final TreeMap<String, CommittedOffsets> seen = new TreeMap<>(); // only with replication
 
   private Exporter(
       Env<Command> env,

@@ -22,13 +22,13 @@ final class Followers {
 
   private PartitionState state;
   private long knownVersion;
-  private long awaitedVersion; // from which on metadata has what the controller was asked for
-  private List<Integer> asked; // in-sync replicas that the controller was asked for, or the state's
+  private long awaitedVersion; // first metadata version that includes the requested ISR
+  private List<Integer> asked; // the ISR requested from the controller, else the current one
 
   /**
    * The followers of a new leader.
    *
-   * @param epochStart where the leader's copy ended when it became one
+   * @param epochStart the leader's log end offset when it became leader
    */
   Followers(PartitionState state, long epochStart, long now) {
     this.state = state;
@@ -48,10 +48,10 @@ final class Followers {
   }
 
   /**
-   * The controller tells the state of the partition. The in-sync replicas that it was asked for
-   * count, too, until it tells a state that takes the request into account.
+   * Applies the controller's state of the partition. Requested in-sync replicas also count until a
+   * state reflects the request.
    *
-   * @param version of the controller's metadata
+   * @param version version of the controller's metadata
    */
   void decided(PartitionState newState, long version) {
     state = newState;
@@ -72,7 +72,7 @@ final class Followers {
     }
   }
 
-  /** The controller was asked for other in-sync replicas, and has not answered yet. */
+  /** Records a pending request to the controller to change the in-sync replicas. */
   void ask(List<Integer> isr) {
     asked = isr;
     awaitedVersion = Long.MAX_VALUE;
@@ -84,7 +84,7 @@ final class Followers {
     settle();
   }
 
-  /** A follower asks for what comes after its end. */
+  /** Records a follower's fetch from its log end offset. */
   void fetched(int broker, long end, long leaderEnd, long now) {
     Follower follower = followers.get(broker);
     if (follower == null) {
@@ -100,7 +100,9 @@ final class Followers {
     follower.leaderEndThen = leaderEnd;
   }
 
-  /** The end of what all in-sync replicas have, those asked for included; it never goes back. */
+  /**
+   * Returns the offset reached by all current and requested in-sync replicas; it never decreases.
+   */
   long highWatermark(long before, long leaderEnd) {
     long mark = leaderEnd;
     for (var entry : followers.entrySet()) {
@@ -111,13 +113,13 @@ final class Followers {
     return Math.max(before, mark);
   }
 
-  /** The in-sync replicas, and those followers that have what all of them have. */
+  /** Returns the in-sync replicas plus the followers that have reached the high watermark. */
   List<Integer> withCaughtUp(long highWatermark) {
     return those(
         (replica, follower) -> state.isr().contains(replica) || mayJoin(follower, highWatermark));
   }
 
-  /** The in-sync replicas without followers that have not caught up for so long. */
+  /** The in-sync replicas without followers that have not caught up within {@code lagNanosMax}. */
   List<Integer> withoutLaggards(long leaderEnd, long now, long lagNanosMax) {
     return those(
         (replica, follower) ->
@@ -140,7 +142,7 @@ final class Followers {
     return follower.fetchNanos > 0 && follower.end >= highWatermark && follower.end >= epochStart;
   }
 
-  /** Whether the controller is being asked. */
+  /** Whether a change of the in-sync replicas is pending. */
   boolean isAsking() {
     return !asked.equals(state.isr());
   }

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A record of {@code __consumer_offsets}: a group's members, or its offsets.
  *
- * @param offset its own place in the partition
+ * @param offset this record's offset in the partition
  * @param members null if the record holds offsets
  * @param committed null if the record holds members
  */

@@ -9,13 +9,13 @@ import org.jspecify.annotations.Nullable;
 
 /** One group as its coordinator knows it. States and rules are those of Kafka's GroupMetadata. */
 final class GroupState {
-  /** Whether members have their parts. */
+  /** Rebalance state of the group. */
   enum Phase {
-    /** Nobody is in it. */
+    /** The group has no members. */
     EMPTY,
-    /** It waits until all have joined again. */
+    /** The group waits for all members to rejoin. */
     PREPARING_REBALANCE,
-    /** All have their parts. */
+    /** All members have their assignments. */
     STABLE
   }
 
@@ -37,7 +37,7 @@ final class GroupState {
   /** A group without members. */
   GroupState() {}
 
-  /** A group as it was written: its members have their parts and need not join again. */
+  /** Restores a stored group; members keep their assignments and need not rejoin. */
   GroupState(StoredGroup stored) {
     for (Wire.JoinGroup wishes : stored.members()) {
       Member member = new Member(wishes);
@@ -67,7 +67,7 @@ final class GroupState {
     return List.copyOf(members.navigableKeySet());
   }
 
-  /** What a member who has not joined again may still wait for, in nanoseconds. */
+  /** Returns how long a rebalance waits for members to rejoin, in nanoseconds. */
   long rebalanceNanos() {
     return members.values().stream()
         .mapToLong(member -> member.wishes.rebalanceNanos())
@@ -93,8 +93,8 @@ final class GroupState {
   }
 
   /**
-   * The part of a static member that has restarted, if the group needs no rebalance. Kafka's static
-   * members have a group.instance.id; here their names lack the time at which they started.
+   * The assignment of a static member that has restarted, if the group needs no rebalance. Kafka's
+   * static members have a group.instance.id; here their names lack the time at which they started.
    */
   @Nullable Part returning(Wire.JoinGroup wish) {
     Member member = members.get(wish.member());
@@ -111,12 +111,12 @@ final class GroupState {
     return initial;
   }
 
-  /** Whether nobody is waited for. */
+  /** Whether all members have joined this rebalance. */
   boolean allHaveJoined() {
     return members.values().stream().allMatch(member -> member.joins);
   }
 
-  /** Connections of members that wait for their parts. */
+  /** Connections of members that wait for their assignments. */
   List<ReplyTo> joining() {
     return members.values().stream()
         .filter(member -> member.joins)
@@ -124,7 +124,7 @@ final class GroupState {
         .toList();
   }
 
-  /** A member goes, or is gone; true if a rebalance begins with it. */
+  /** Removes a member; true if that starts a rebalance. */
   boolean remove(String name) {
     if (members.remove(name) == null) {
       return false;
@@ -139,7 +139,7 @@ final class GroupState {
     return begins;
   }
 
-  /** What a member is told who says that it is there, or that it has done records. */
+  /** Returns the response code for a member's heartbeat or commit. */
   Wire.Code codeFor(String name, int itsGeneration, boolean commits) {
     Member member = members.get(name);
     if (member == null) {
@@ -153,16 +153,16 @@ final class GroupState {
         : Wire.Code.NONE;
   }
 
-  /** How long a member may be silent; null if it waits for its part, or is not known. */
+  /** Returns a member's session timeout; null if it awaits its assignment or is unknown. */
   @Nullable Long sessionNanos(String name) {
     Member member = members.get(name);
     return member == null || member.joins ? null : member.wishes.sessionNanos();
   }
 
-  /** A member's new part. */
+  /** A member's new assignment. */
   record Part(ReplyTo replyTo, String topic, List<Integer> partitions) {}
 
-  /** Ends the rebalance without those who have not joined; returns the members' parts. */
+  /** Ends the rebalance, drops members that have not rejoined, and returns the assignments. */
   List<Part> complete(int partitions) {
     members.values().removeIf(member -> !member.joins);
     if (members.isEmpty()) {

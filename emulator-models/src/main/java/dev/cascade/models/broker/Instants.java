@@ -5,7 +5,7 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** Moments in nanoseconds, eight bytes each: a value, which nobody can change. */
+/** An immutable array of nanosecond timestamps, eight bytes each. */
 final class Instants {
   private final long[] nanos;
 
@@ -13,7 +13,7 @@ final class Instants {
     this.nanos = own;
   }
 
-  /** These, as they are now. */
+  /** Copies the given timestamps. */
   @JsonCreator
   static Instants of(long... nanos) {
     return new Instants(nanos.clone());

@@ -10,8 +10,8 @@ import java.util.function.UnaryOperator;
 /**
  * Elects the partitions' leaders, by the rules of Kafka's controller (ReplicationControlManager and
  * PartitionChangeBuilder, 4.0): a new leader is the first replica that is in sync and alive. The
- * last in-sync replica stays one when it dies, so that nobody else may lead unless the topic allows
- * an unclean election.
+ * last in-sync replica stays in the ISR when it dies, so that no other replica may lead unless the
+ * topic allows an unclean election.
  */
 final class LeaderElection {
   private final TreeMap<String, PartitionState> partitions = new TreeMap<>();
@@ -58,12 +58,12 @@ final class LeaderElection {
         .count();
   }
 
-  /** Leaders so far that were not in sync. */
+  /** Returns how many out-of-sync replicas have been elected leader. */
   int uncleanElections() {
     return uncleanElections;
   }
 
-  /** A broker is there, and may lead. */
+  /** Marks a broker as alive and eligible to lead. */
   void unfence(int broker) {
     if (alive.add(broker)) {
       change(state -> state.leader() == PartitionState.NO_LEADER ? elect(state) : state);
@@ -106,7 +106,7 @@ final class LeaderElection {
   }
 
   /**
-   * A leader asks for other in-sync replicas; false if it is none any more, or asks for a dead one.
+   * Changes the in-sync replicas; false if the requester no longer leads or lists a dead broker.
    */
   boolean alter(String key, int leader, int leaderEpoch, List<Integer> isr) {
     PartitionState state = partitions.get(key);

@@ -4,9 +4,9 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The records of one partition: when each was appended. Offsets go on for ever. It is a value: what
- * is appended or deleted makes another, which shares the memory of this one. A log that another was
- * made of keeps its records until the next is appended to that one, and is then to be forgotten.
+ * The append times of one partition's records. Offsets grow without bound. Appending or deleting
+ * returns a new log that shares memory with this one. The old log stays valid only until the next
+ * append to the new one.
  */
 final class PartitionLog {
   /**
@@ -18,16 +18,16 @@ final class PartitionLog {
   private static final int FIRST_CAPACITY = 64;
 
   /**
-   * What a log keeps.
+   * Retention limits of a log.
    *
    * @param recordBytes size of a record
-   * @param nanos how old a record becomes
-   * @param bytes how many there are at most
+   * @param nanos maximum age of a record
+   * @param bytes maximum size of the log
    */
   private record Retention(int recordBytes, long nanos, long bytes) {}
 
   private final Retention retention;
-  private final long[] appended; // by offset, around; slots outside of start to end are free
+  private final long[] appended; // ring buffer by offset; slots outside start to end are free
   private final long start;
   private final long end;
 
@@ -38,7 +38,7 @@ final class PartitionLog {
     this.end = end;
   }
 
-  /** Without records. */
+  /** Returns an empty log. */
   static PartitionLog empty(Topic topic) {
     long bytes = topic.retentionBytes() == null ? Long.MAX_VALUE : topic.retentionBytes().bytes();
     return new PartitionLog(
@@ -66,12 +66,12 @@ final class PartitionLog {
     return appended[(int) (offset % appended.length)];
   }
 
-  /** With one more record, and without those that go for it. */
+  /** Returns the log with one more record, after applying retention. */
   PartitionLog append(long now) {
     return append(now, 1);
   }
 
-  /** The same with several records that come together. */
+  /** Returns the log with a batch of records appended, after applying retention. */
   PartitionLog append(long now, int records) {
     long newEnd = end + records;
     long[] room = newEnd - start > appended.length ? roomFor(newEnd - start) : appended;
@@ -84,7 +84,7 @@ final class PartitionLog {
     return new PartitionLog(retention, room, first, newEnd).retain(now);
   }
 
-  /** With the records of another log that follow this one's end, as a follower copies them. */
+  /** Returns the log with records copied from the leader appended. */
   PartitionLog append(Instants records) {
     PartitionLog longer = this;
     for (int i = 0; i < records.count(); i++) {
@@ -93,12 +93,12 @@ final class PartitionLog {
     return longer;
   }
 
-  /** Without records at all, and the next one at this offset. */
+  /** Returns an empty log that starts at the given offset. */
   PartitionLog restartAt(long offset) {
     return new PartitionLog(retention, new long[FIRST_CAPACITY], offset, offset);
   }
 
-  /** Without the records from an offset on. */
+  /** Returns the log truncated to the given end offset. */
   PartitionLog truncate(long newEnd) {
     return newEnd >= end
         ? this
@@ -120,7 +120,7 @@ final class PartitionLog {
     return more;
   }
 
-  /** Without what is too old or too much. */
+  /** Returns the log without the records that exceed the retention time or size. */
   PartitionLog retain(long now) {
     long first = Math.max(start, end - retention.bytes() / retention.recordBytes());
     while (first < end && now - at(first) > retention.nanos()) {
@@ -142,7 +142,7 @@ final class PartitionLog {
     return read(from, reset, maxBytes, end);
   }
 
-  /** The same before a limit, beyond which consumers may not read yet. */
+  /** Reads records from a position up to the limit that is visible to consumers. */
   Wire.@Nullable Records read(
       Wire.Position from, AutoOffsetReset reset, long maxBytes, long limit) {
     long first = position(from.offset(), reset, limit);

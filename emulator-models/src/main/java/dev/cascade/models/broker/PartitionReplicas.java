@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The copies of partitions on one broker, and who leads them as far as this broker knows. */
+/** The partition replicas on one broker, and the partition leaders known to it. */
 final class PartitionReplicas {
   /** A leader's reason not to take a record; Kafka's error codes. */
   enum Refusal {
@@ -23,7 +23,7 @@ final class PartitionReplicas {
   private final BrokerMeter meter;
   private final TreeMap<String, Topic> topics = new TreeMap<>();
 
-  private final TreeMap<String, PartitionState> states = new TreeMap<>(); // of all partitions
+  private final TreeMap<String, PartitionState> states = new TreeMap<>(); // all partitions, by key
   private final TreeMap<String, ReplicaLog> logs = new TreeMap<>();
   private final TreeMap<String, Followers> led = new TreeMap<>();
 
@@ -46,7 +46,7 @@ final class PartitionReplicas {
 
   // ---- leaders
 
-  /** Takes over what the controller has decided. */
+  /** Applies metadata from the controller. */
   void learn(ReplicaWire.Metadata metadata) {
     long now = env.monotonicNanos();
     for (PartitionState state : metadata.partitions()) {
@@ -94,7 +94,7 @@ final class PartitionReplicas {
 
   // ---- logs
 
-  /** A copy is a file that a crash of the process leaves. */
+  /** Returns a replica's log, stored in a file that survives a process crash. */
   private ReplicaLog log(PartitionState state) {
     String key = state.key();
     ReplicaLog log = logs.get(key);
@@ -184,7 +184,7 @@ final class PartitionReplicas {
     return state;
   }
 
-  /** A producer was told that the records before an offset are there. */
+  /** Marks the records before the offset as acknowledged to producers. */
   void acknowledged(String key, long offset) {
     ReplicaLog log = logs.get(key);
     if (log != null) {
@@ -192,7 +192,7 @@ final class PartitionReplicas {
     }
   }
 
-  /** The end of what all in-sync replicas have, worked out anew. */
+  /** Recomputes and returns the high watermark. */
   long advance(String key) {
     ReplicaLog log = logs.get(key);
     Followers followers = led.get(key);
@@ -214,7 +214,7 @@ final class PartitionReplicas {
         .allMatch(place -> leads(PartitionState.key(fetch.topic(), place.partition())));
   }
 
-  /** Records for a consumer, up to what all in-sync replicas have. */
+  /** Reads records for a consumer, up to the high watermark. */
   Wire.Fetched read(Wire.Fetch fetch) {
     List<Wire.Records> all = new ArrayList<>();
     for (Wire.Position position : fetch.positions()) {
@@ -239,7 +239,7 @@ final class PartitionReplicas {
     return known == null ? 0 : (int) known.recordSize().bytes();
   }
 
-  /** The end of what consumers may read, of each partition of a topic that this broker leads. */
+  /** Returns the high watermark of each of a topic's partitions that this broker leads. */
   List<Wire.Position> ends(String topic) {
     return led(topic).stream()
         .map(
@@ -249,7 +249,7 @@ final class PartitionReplicas {
 
   // ---- followers
 
-  /** Notes how far a follower is. */
+  /** Records a follower's progress. */
   void fetched(ReplicaWire.FetchCopy fetch) {
     for (ReplicaWire.CopyEnd end : fetch.ends()) {
       Followers followers = led.get(end.key());
@@ -315,7 +315,7 @@ final class PartitionReplicas {
             .toList());
   }
 
-  /** The in-sync replicas of partitions that this broker leads and that should be others. */
+  /** Returns the in-sync replica changes to request for the partitions that this broker leads. */
   List<PartitionState> otherInSync(boolean laggardsToo) {
     List<PartitionState> wanted = new ArrayList<>();
     long now = env.monotonicNanos();
@@ -338,7 +338,7 @@ final class PartitionReplicas {
     return wanted;
   }
 
-  /** The controller took the in-sync replicas that it was asked for. */
+  /** The controller accepted the requested in-sync replicas. */
   void accepted(String key, long version) {
     Followers followers = led.get(key);
     if (followers != null) {
@@ -346,7 +346,7 @@ final class PartitionReplicas {
     }
   }
 
-  /** The controller did not take the in-sync replicas that it was asked for. */
+  /** The controller did not accept the requested in-sync replicas. */
   void refused(String key) {
     Followers followers = led.get(key);
     if (followers != null) {
@@ -354,7 +354,7 @@ final class PartitionReplicas {
     }
   }
 
-  /** The ends of the copies whose leader is a certain other broker. */
+  /** Returns the end offsets of the local replicas that follow the given leader. */
   List<ReplicaWire.CopyEnd> ends(int leader) {
     List<ReplicaWire.CopyEnd> ends = new ArrayList<>();
     for (PartitionState state : states.values()) {
@@ -384,7 +384,7 @@ final class PartitionReplicas {
     }
   }
 
-  /** Producers take these records for written, and they are not. */
+  /** Counts lost records that producers consider written. */
   void lost(String topic, long records) {
     meter.counter("broker_records_lost_total", "topic", topic).add(records);
   }

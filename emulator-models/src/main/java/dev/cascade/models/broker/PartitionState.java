@@ -4,7 +4,7 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 
 /**
- * One partition as the controller decides on it.
+ * The state of one partition, as decided by the controller.
  *
  * @param replicas brokers that have a copy, the preferred leader first
  * @param isr those of them that are in sync; never empty

@@ -36,7 +36,7 @@ final class Partitions {
         .orElseGet(() -> PartitionLog.empty(topic));
   }
 
-  /** What a crash leaves is what was written last. */
+  /** Persists the log; the last write survives a crash. */
   private void write(String topic, int partition, PartitionLog log) {
     String file = key(topic, partition);
     disk.write(file, log);
@@ -84,7 +84,7 @@ final class Partitions {
     return ends;
   }
 
-  /** Whether any of the partitions has a record that was not read, or not the position. */
+  /** Whether any fetched partition has unread records or an invalid position. */
   boolean has(Wire.Fetch fetch) {
     for (Wire.Position position : fetch.positions()) {
       PartitionLog log = log(fetch.topic(), position.partition());

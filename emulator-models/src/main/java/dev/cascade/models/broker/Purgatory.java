@@ -9,7 +9,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
-/** Where fetches wait that found no records; Kafka's word. One for each consumer's connection. */
+/** Holds fetches that found no records, one per consumer connection; the name is Kafka's. */
 final class Purgatory extends AbstractBehavior<Purgatory.Command> {
   sealed interface Command {}
 

@@ -16,8 +16,8 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
- * Copies what one other broker leads, one fetch after the other: Kafka's ReplicaFetcherThread, of
- * which num.replica.fetchers, 1, serves each source.
+ * Replicates the partitions that one other broker leads, one fetch at a time, like Kafka's
+ * ReplicaFetcherThread with num.replica.fetchers=1.
  */
 final class ReplicaFetcher extends AbstractBehavior<ReplicaFetcher.Command> {
   sealed interface Command {}
@@ -40,7 +40,7 @@ final class ReplicaFetcher extends AbstractBehavior<ReplicaFetcher.Command> {
   private final int leader;
   private final Address address;
 
-  private final TreeMap<String, Long> delayed = new TreeMap<>(); // until when, after an error
+  private final TreeMap<String, Long> delayed = new TreeMap<>(); // end of backoff after an error
   private boolean isFetching;
 
   private ReplicaFetcher(
@@ -71,10 +71,10 @@ final class ReplicaFetcher extends AbstractBehavior<ReplicaFetcher.Command> {
   }
 
   /**
-   * A fetcher.
+   * Returns the process spec of a fetcher.
    *
-   * @param leader the broker that it follows, at this address
-   * @param diskNanos how long a write of so many bytes takes
+   * @param leader index of the broker to follow
+   * @param diskNanos maps a write's size in bytes to its duration
    */
   static ProcessSpec<Command> spec(
       PartitionReplicas replicas,

@@ -10,10 +10,10 @@ import java.util.List;
  * value, and shares memory as {@link PartitionLog} does.
  *
  * @param epochs leaders' epochs and their first offsets, oldest first
- * @param highWatermark the end of what all in-sync replicas have, as far as this broker knows:
- *     consumers read no further
- * @param acknowledged the records that this broker told producers it had, when it last led
- * @param groups what a partition of {@code __consumer_offsets} says; else empty
+ * @param highWatermark the offset that all in-sync replicas are known to have reached; consumers
+ *     read no further
+ * @param acknowledged the records that this broker acknowledged to producers when it last led
+ * @param groups group records if this is a partition of {@code __consumer_offsets}; else empty
  */
 @RecordBuilder
 record ReplicaLog(
@@ -67,17 +67,17 @@ record ReplicaLog(
     return ReplicaLogCopy.of(this).epochs(all).acknowledged(told).build();
   }
 
-  /** With records from producers. */
+  /** Returns the log with producers' records appended. */
   ReplicaLog append(long now, int records) {
     return with(log.append(now, records));
   }
 
-  /** With a group's record. */
+  /** Returns the log with a group record appended. */
   ReplicaLog append(long now, GroupRecord record) {
     return with(log.append(now, 1)).withGroups(List.of(record));
   }
 
-  /** With records that the leader sent: those that follow this copy's end. */
+  /** Returns the log with a batch from the leader appended. */
   ReplicaLog copy(ReplicaWire.Batch batch) {
     PartitionLog before = batch.first() == end() ? log : log.restartAt(batch.first());
     PartitionLog longer = before.append(batch.appendedNanos());
@@ -91,7 +91,7 @@ record ReplicaLog(
     return ReplicaLogCopy.of(this).log(longer).build();
   }
 
-  /** Compacted: a record goes when a later one that replaces it is on all in-sync replicas. */
+  /** Adds group records and drops those whose replacement is on all in-sync replicas. */
   private ReplicaLog withGroups(List<GroupRecord> more) {
     if (more.isEmpty()) {
       return this;
@@ -112,12 +112,12 @@ record ReplicaLog(
     return ReplicaLogCopy.of(this).highWatermark(newMark).build();
   }
 
-  /** A producer was told that all records before an offset are there. */
+  /** Marks the records before the offset as acknowledged to producers. */
   ReplicaLog acknowledge(long offset) {
     return ReplicaLogCopy.of(this).acknowledged(acknowledged.until(offset)).build();
   }
 
-  /** The log without what retention deletes. */
+  /** Returns the log after applying retention. */
   ReplicaLog retain(long now) {
     PartitionLog kept = log.retain(now);
     return kept == log ? this : with(kept);
@@ -126,9 +126,10 @@ record ReplicaLog(
   /**
    * Compares a follower's copy with this one.
    *
-   * @param epoch of the follower's last record
-   * @param offset the end of its copy
-   * @return the end of what both have; the offset itself if the copy is a part of this one
+   * @param epoch epoch of the follower's last record
+   * @param offset the follower's log end offset
+   * @return the end of the common prefix; the offset itself if the follower's log is a prefix of
+   *     this one
    */
   long commonEnd(int epoch, long offset) {
     long endOfEpoch = end();
@@ -139,7 +140,7 @@ record ReplicaLog(
   }
 
   /**
-   * Whether a follower's copy is a part of this one. It is not if its last record comes from an
+   * Whether a follower's copy is a prefix of this one. It is not if its last record comes from an
    * epoch that this copy never saw.
    */
   boolean covers(int epoch, long offset) {
@@ -150,7 +151,7 @@ record ReplicaLog(
     return epochs.stream().anyMatch(one -> one.epoch() == epoch);
   }
 
-  /** Without the records from an offset on, and without those of epochs that the leader lacks. */
+  /** Returns the log truncated at the offset, or earlier at an epoch that the leader lacks. */
   ReplicaLog truncate(long offset, List<EpochStart> leaders) {
     long known =
         epochs.stream()

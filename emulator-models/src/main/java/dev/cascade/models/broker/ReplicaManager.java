@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Answers producers, consumers and followers of the partitions that a broker leads, at once or when
- * there is something to say: Kafka's ReplicaManager with its purgatories. One request waits for
- * each open connection, so that connections bound their number.
+ * the response is ready: Kafka's ReplicaManager with its purgatories. One request waits for each
+ * open connection, so that connections bound their number.
  */
 final class ReplicaManager extends AbstractBehavior<ReplicaManager.Command> {
   sealed interface Command {}
@@ -35,7 +35,7 @@ final class ReplicaManager extends AbstractBehavior<ReplicaManager.Command> {
       Consumer<PartitionReplicas.@Nullable Refusal> done)
       implements Command {}
 
-  /** A record whose producer waits for no acknowledgement, to the leader wherever that is. */
+  /** Sends a record to the partition's leader for a producer that awaits no acknowledgement. */
   record Send(String topic, int partition, int bytes) implements Command {}
 
   private record Sent(String topic, Outcome outcome) implements Command {}
@@ -46,7 +46,7 @@ final class ReplicaManager extends AbstractBehavior<ReplicaManager.Command> {
   /** A follower's fetch. */
   record Copy(ReplicaWire.FetchCopy fetch) implements Command {}
 
-  /** The controller has decided. */
+  /** New metadata from the controller. */
   record Learn(ReplicaWire.Metadata metadata) implements Command {}
 
   private enum IsrCheckDue implements Command {
@@ -61,7 +61,7 @@ final class ReplicaManager extends AbstractBehavior<ReplicaManager.Command> {
   private record Awaited(
       String partition, long end, Consumer<PartitionReplicas.@Nullable Refusal> done) {}
 
-  /** Kafka's request.timeout.ms of producers, which the broker waits, too. */
+  /** Kafka producers' request.timeout.ms, which also limits the broker's wait. */
   private static final Duration PRODUCE_TIMEOUT = Duration.ofSeconds(30);
 
   private static final Duration CONTROLLER_TIMEOUT = Duration.ofSeconds(30);
@@ -102,7 +102,7 @@ final class ReplicaManager extends AbstractBehavior<ReplicaManager.Command> {
   }
 
   /**
-   * A manager.
+   * Returns the process spec of a replica manager.
    *
    * @param whenLearned called after each change of leaders
    */
@@ -236,13 +236,13 @@ final class ReplicaManager extends AbstractBehavior<ReplicaManager.Command> {
     from.remove(number);
   }
 
-  /** All in-sync replicas may have more than before: producers and consumers wait for that. */
+  /** Advances the high watermark and answers the producers and consumers that wait for it. */
   private void advanced(String key) {
     if (!replicas.leads(key)) {
       return;
     }
     long mark = replicas.advance(key);
-    // Who came later waits for a later end.
+    // Later requests wait for higher offsets.
     for (var oldest = produces.first(key);
         oldest != null && oldest.getValue().end() <= mark;
         oldest = produces.first(key)) {

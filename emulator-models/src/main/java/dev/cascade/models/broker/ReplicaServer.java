@@ -54,7 +54,7 @@ final class ReplicaServer implements WorkerPool.Service<WireRequest> {
     ReplicaPlacement layout = new ReplicaPlacement(config, brokers.size());
     this.replicas = new PartitionReplicas(env, broker, config, layout.topics(), self);
     List<ActorRef<ReplicaFetcher.Command>> fetchers = new ArrayList<>();
-    List<ActorRef<Coordinator.Command>> coordinators = new ArrayList<>(); // one, once it is there
+    List<ActorRef<Coordinator.Command>> coordinators = new ArrayList<>(); // holds one, once spawned
     this.manager =
         env.spawn(
             "replicas",
@@ -98,11 +98,11 @@ final class ReplicaServer implements WorkerPool.Service<WireRequest> {
   }
 
   /**
-   * A broker as a process.
+   * Returns the process spec of a broker.
    *
-   * @param broker the label that its metrics have in common with its replicas'
-   * @param brokers all of them, in order
-   * @param self which of them this is
+   * @param broker metric label shared by all brokers of the entry
+   * @param brokers all brokers, in order
+   * @param self index of this broker
    */
   static ProcessSpec<WireRequest> spec(
       String broker, BrokerConfig config, List<Address> brokers, int self, Address controller) {
@@ -270,7 +270,7 @@ final class ReplicaServer implements WorkerPool.Service<WireRequest> {
         .increment();
   }
 
-  /** By the key's hash; without a key those that this broker leads have a turn each. */
+  /** Picks the partition by key hash or, without a key, round-robin over those led here. */
   private int partition(HttpRequest request, Topic topic) {
     if (request.key() != HttpRequest.UNKNOWN) {
       return (int) Long.remainderUnsigned(Hash64.mix(request.key()), topic.partitions());

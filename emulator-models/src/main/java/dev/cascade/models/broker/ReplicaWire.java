@@ -58,7 +58,7 @@ final class ReplicaWire {
     }
   }
 
-  /** A leader asks for other in-sync replicas; Kafka's AlterPartition. */
+  /** A leader asks to change the in-sync replicas; Kafka's AlterPartition. */
   record AlterPartition(
       String partition, int leader, int leaderEpoch, List<Integer> isr, ReplyTo replyTo)
       implements ToController {
@@ -81,8 +81,8 @@ final class ReplicaWire {
   /**
    * The end of a follower's copy.
    *
-   * @param leaderEpoch of the leader that it follows
-   * @param lastEpoch of its last record
+   * @param leaderEpoch epoch of the leader that it follows
+   * @param lastEpoch epoch of the follower's last record
    */
   record CopyEnd(String topic, int partition, int leaderEpoch, long offset, int lastEpoch) {
     String key() {
@@ -105,10 +105,10 @@ final class ReplicaWire {
   /**
    * Records that a follower appends to one partition, or the offset that it truncates to.
    *
-   * @param truncateTo the end of what both copies have, if the follower has more; then no records
-   *     come with it, and it is not negative
+   * @param truncateTo end of the common prefix if the follower must truncate, in which case the
+   *     batch has no records; else negative
    * @param first offset of the first record
-   * @param epochs all that the leader's copy has
+   * @param epochs all epochs in the leader's log
    */
   record Batch(
       String topic,
@@ -170,7 +170,7 @@ final class ReplicaWire {
   /**
    * Brokers by number.
    *
-   * @param leaders of each partition of the topic, or {@link PartitionState#NO_LEADER}
+   * @param leaders leader of each partition of the topic, or {@link PartitionState#NO_LEADER}
    */
   record Brokers(List<Integer> leaders, int coordinator) implements WireMessage {
     Brokers {

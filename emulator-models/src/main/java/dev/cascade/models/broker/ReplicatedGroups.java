@@ -6,8 +6,8 @@ import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /**
- * Groups in {@code __consumer_offsets}: the leader of a group's partition coordinates it, and what
- * it writes is on other brokers, too.
+ * Groups in {@code __consumer_offsets}: the leader of a group's partition coordinates it, and its
+ * writes are replicated to other brokers.
  */
 record ReplicatedGroups(
     PartitionReplicas replicas, ActorRef<ReplicaManager.Command> manager, int partitions)

@@ -13,7 +13,7 @@ final class Routes {
   private final boolean change;
 
   private ReplicaWire.@Nullable Brokers found;
-  private int next; // to be asked
+  private int next; // index of the broker to query
 
   Routes(List<Address> brokers, boolean change) {
     this.brokers = brokers;
@@ -35,7 +35,7 @@ final class Routes {
     found = newBrokers;
   }
 
-  /** The number of a partition's leader; negative if nobody knows it. */
+  /** The number of a partition's leader; negative if unknown. */
   int leader(int partition) {
     if (!change) {
       return partition % brokers.size();
@@ -49,7 +49,7 @@ final class Routes {
     return brokers.get(number);
   }
 
-  /** The coordinator; any broker if nobody knows it, which will say so. */
+  /** Returns the coordinator or, if it is unknown, any broker, which may answer NOT_COORDINATOR. */
   Address coordinator() {
     if (!change) {
       return brokers.get(0);

@@ -92,12 +92,12 @@ public record Topic(
     return new Topic(name, partitions, new Size(1_000), Duration.ofDays(7), null);
   }
 
-  /** The same keeping less. */
+  /** Returns a copy with the given retention limits. */
   public Topic retention(Duration newRetention, @Nullable Size newBytes) {
     return TopicCopy.of(this).retention(newRetention).retentionBytes(newBytes).build();
   }
 
-  /** The same with replicas. */
+  /** Returns a copy with replicas. */
   public Topic replicas(int newFactor, Acks newAcks, int newMinInsync) {
     return TopicCopy.of(this)
         .replicationFactor(newFactor)
@@ -106,7 +106,7 @@ public record Topic(
         .build();
   }
 
-  /** The same where a replica that is not in sync may lead. */
+  /** Returns a copy that allows unclean leader election. */
   public Topic unclean() {
     return TopicCopy.of(this).uncleanLeaderElection(true).build();
   }

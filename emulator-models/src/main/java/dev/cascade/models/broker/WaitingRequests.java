@@ -8,8 +8,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Requests that wait for something to happen to partitions, by number and by partition, so that a
- * record costs only those whom it concerns. The older ones come first.
+ * Waiting requests, oldest first, indexed by number and by partition so that an append touches only
+ * the requests for its partition.
  */
 final class WaitingRequests<T> {
   private final Function<T, Collection<String>> partitions;
@@ -17,9 +17,10 @@ final class WaitingRequests<T> {
   private final TreeMap<String, TreeMap<Long, T>> byPartition = new TreeMap<>();
 
   /**
-   * None yet.
+   * Creates an empty index.
    *
-   * @param partitions the keys of those that a request waits for, see {@link PartitionState#key}
+   * @param partitions returns the keys of the partitions that a request waits for, see {@link
+   *     PartitionState#key}
    */
   WaitingRequests(Function<T, Collection<String>> partitions) {
     this.partitions = partitions;
@@ -46,19 +47,19 @@ final class WaitingRequests<T> {
     return request;
   }
 
-  /** The oldest one that waits for a partition; null if none does. */
+  /** Returns the oldest request that waits for a partition; null if none does. */
   Map.@Nullable Entry<Long, T> first(String partition) {
     TreeMap<Long, T> requests = byPartition.get(partition);
     return requests == null ? null : requests.firstEntry();
   }
 
-  /** All that wait for a partition now; they can be taken out while the list is read. */
+  /** Returns a copy of the requests waiting for a partition, safe to iterate during removal. */
   List<Map.Entry<Long, T>> of(String partition) {
     TreeMap<Long, T> requests = byPartition.get(partition);
     return requests == null ? List.of() : copy(requests);
   }
 
-  /** All that wait now; they can be taken out while the list is read. */
+  /** Returns a copy of all waiting requests, safe to iterate during removal. */
   List<Map.Entry<Long, T>> all() {
     return copy(all);
   }

@@ -5,7 +5,7 @@ import dev.cascade.node.WireMessage;
 import dev.cascade.node.WireRequest;
 import java.util.List;
 
-/** What consumers and brokers say to each other, beside the requests of HTTP that publish. */
+/** Messages between consumers and brokers, excluding the HTTP requests that publish. */
 final class Wire {
   /** Headers of a request or an answer: a guess. */
   private static final int HEADER_BYTES = 100;
@@ -24,11 +24,11 @@ final class Wire {
   /**
    * Asks for records, and waits for them.
    *
-   * @param reset where to go on if a partition does not have a position; a consumer of Kafka asks
-   *     for that with a request of its own (ListOffsets)
+   * @param reset where to resume if a position is invalid; a Kafka consumer uses a separate request
+   *     (ListOffsets) for that
    * @param positions the next record of each partition that this broker leads
-   * @param maxBytes of each partition
-   * @param maxWaitNanos after which the answer comes without records
+   * @param maxBytes size limit per partition
+   * @param maxWaitNanos time after which the broker responds without records
    */
   record Fetch(
       String group,
@@ -59,8 +59,8 @@ final class Wire {
   /**
    * Records of one partition.
    *
-   * @param first the offset of the first of them, another than what was asked for if the partition
-   *     does not have that; there may be no records then
+   * @param first offset of the first record; if the requested offset is invalid, this differs and
+   *     there may be no records
    * @param appendedNanos when each was appended, by the broker's clock
    */
   record Records(int partition, long first, Instants appendedNanos) {}
@@ -78,7 +78,7 @@ final class Wire {
     }
   }
 
-  /** Asks where the partitions end that a broker leads. */
+  /** Requests the end offsets of the partitions that a broker leads. */
   record ListOffsets(String topic, ReplyTo replyTo) implements WireRequest {
     @Override
     public int sizeBytes() {
@@ -86,7 +86,7 @@ final class Wire {
     }
   }
 
-  /** Where they end: the offset of the next record. */
+  /** End offsets: the offset of each partition's next record. */
   record Ends(String topic, List<Position> positions) implements WireMessage {
     Ends {
       positions = List.copyOf(positions);
@@ -98,7 +98,7 @@ final class Wire {
     }
   }
 
-  /** What a member wants of its group's coordinator. */
+  /** A member's request to its group's coordinator. */
   sealed interface ToCoordinator extends WireRequest {
     String group();
 
@@ -110,7 +110,7 @@ final class Wire {
     }
   }
 
-  /** Wants to be in the group. The answer comes when all others have said so, too. */
+  /** Joins the group; the response comes when all other members have joined too. */
   record JoinGroup(
       String group,
       String member,
@@ -121,11 +121,11 @@ final class Wire {
       ReplyTo replyTo)
       implements ToCoordinator {}
 
-  /** Is still there. */
+  /** Renews the member's session. */
   record Heartbeat(String group, String member, int generation, ReplyTo replyTo)
       implements ToCoordinator {}
 
-  /** Has done all records before these positions. */
+  /** Commits all records before these positions. */
   record CommitOffsets(
       String group, String member, int generation, List<Position> positions, ReplyTo replyTo)
       implements ToCoordinator {
@@ -134,14 +134,14 @@ final class Wire {
     }
   }
 
-  /** Is going. */
+  /** Leaves the group. */
   record LeaveGroup(String group, String member, ReplyTo replyTo) implements ToCoordinator {}
 
   /**
-   * A member's part.
+   * A member's assignment.
    *
    * @param generation how often the group has been rebalanced
-   * @param positions where to go on in each of the member's partitions
+   * @param positions where to resume in each of the member's partitions
    */
   record Joined(int generation, List<Position> positions) implements WireMessage {
     Joined {
@@ -154,12 +154,12 @@ final class Wire {
     }
   }
 
-  /** The answer to anything else that a member says; Kafka's error codes. */
+  /** Result of a member's other requests; Kafka's error codes. */
   enum Code {
     NONE,
-    /** The member must join again, after it has done what it has. */
+    /** The member must rejoin after its current batch. */
     REBALANCE_IN_PROGRESS,
-    /** The group went on without the member. */
+    /** The group has rebalanced without the member. */
     ILLEGAL_GENERATION,
     /** The group does not know the member any more. */
     UNKNOWN_MEMBER_ID,

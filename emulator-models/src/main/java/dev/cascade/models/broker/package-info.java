@@ -1,7 +1,7 @@
 /**
  * A broker whose topics are split into partitions, and the groups of consumers that read them, in
- * Kafka's words. Partitions may have replicas, whose leaders a controller elects. It leaves out
- * transactions, compaction of topics, and producers that buffer.
+ * Kafka's terminology. Partitions may have replicas, whose leaders a controller elects. It leaves
+ * out transactions, compaction of topics, and producers that buffer.
  */
 @NullMarked
 package dev.cascade.models.broker;

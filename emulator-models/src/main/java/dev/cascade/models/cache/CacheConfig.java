@@ -73,14 +73,16 @@ public record CacheConfig(
     }
   }
 
-  /** A cache to look aside at, with the defaults but for its memory. */
+  /**
+   * Returns a look-aside cache with the given memory and eviction policy, and defaults otherwise.
+   */
   public static CacheConfig of(Size maxMemory, Eviction eviction) {
     DurationDistribution cpu = DurationDistribution.constant(Duration.ofNanos(10_000));
     return new CacheConfig(
         maxMemory, eviction, new Size(60), cpu, cpu, 4, QueueSpec.of(1024), 4, null);
   }
 
-  /** The same, reading through. */
+  /** Returns a copy that reads through to the given origin. */
   public CacheConfig origin(Origin newOrigin) {
     return CacheConfigCopy.of(this).origin(newOrigin).build();
   }

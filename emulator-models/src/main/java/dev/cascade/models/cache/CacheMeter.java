@@ -6,7 +6,7 @@ import dev.cascade.node.WorkerPool;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What is measured of one cache server. */
+/** The metrics of one cache server. */
 final class CacheMeter {
   static final List<MetricInfo> DOCUMENTATION =
       Stream.concat(

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Cache servers on hosts of their own. */
 public final class CacheModel implements Model<CacheConfig> {
-  /** The process at which each host serves. */
+  /** Name of the server process on each host. */
   public static final String PROCESS = "cache";
 
   private static final String TEMPLATE = "cache";
@@ -111,7 +111,7 @@ public final class CacheModel implements Model<CacheConfig> {
     return List.of(new Utilization("threads", cpu / threads));
   }
 
-  /** An origin is asked for whatever is missing: at worst for all. */
+  /** The origin receives the misses: in the worst case, every request. */
   @Override
   public List<Demand> demandsOnBehalf(CacheConfig config, Demand asked) {
     return config.origin() == null

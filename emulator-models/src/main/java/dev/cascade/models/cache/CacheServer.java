@@ -19,7 +19,7 @@ import java.util.List;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.jspecify.annotations.Nullable;
 
-/** What the threads of one cache server do. */
+/** Request handling on the threads of one cache server. */
 final class CacheServer implements WorkerPool.Service<WireRequest> {
   private static final List<WorkerPool.Kind> KINDS =
       List.of(WorkerPool.Kind.of("get"), WorkerPool.Kind.of("set"));
@@ -51,7 +51,7 @@ final class CacheServer implements WorkerPool.Service<WireRequest> {
   }
 
   private ActorRef<Fetcher.Command> fetcher(String cache, Origin origin, Upstream upstream) {
-    // Requests that wait, and as many items that are fetched though nobody waits.
+    // Room for the waiting requests plus as many background refreshes.
     int fetches = 2 * origin.maxFetching();
     ActorRef<CallClient.Command> client =
         env.spawn(
@@ -73,10 +73,10 @@ final class CacheServer implements WorkerPool.Service<WireRequest> {
   }
 
   /**
-   * A server as a process.
+   * Returns the process spec of a server.
    *
-   * @param cache the label that its metrics have in common with its replicas'
-   * @param upstream where it reads through to; null if it does not
+   * @param cache metric label shared by all replicas
+   * @param upstream the origin's addresses; null for a look-aside cache
    */
   static ProcessSpec<WireRequest> spec(
       String cache, CacheConfig config, @Nullable Upstream upstream) {
@@ -118,7 +118,7 @@ final class CacheServer implements WorkerPool.Service<WireRequest> {
     }
   }
 
-  /** A request of HTTP's is answered with the item, or with that of its origin. */
+  /** Serves an HTTP request from the cache or, on a miss, from the origin. */
   private void serve(HttpRequest request, Env<?> thread) {
     long asked = request.key() == HttpRequest.UNKNOWN ? 0 : request.key();
     long key = Hash64.combine(Hash64.of(request.path()), asked);

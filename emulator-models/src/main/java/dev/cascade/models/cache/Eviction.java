@@ -2,17 +2,15 @@ package dev.cascade.models.cache;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** Which item goes when a new one needs its room; Redis's maxmemory-policy. */
+/** Eviction policy of a full cache; Redis's maxmemory-policy. */
 public enum Eviction {
-  /**
-   * The one that was asked for least recently; Redis takes the oldest of five, here it is exact.
-   */
+  /** Evicts the least recently used item: exact here, whereas Redis samples five. */
   @JsonProperty("allkeys-lru")
   LRU,
-  /** Any. */
+  /** Evicts a random item. */
   @JsonProperty("allkeys-random")
   RANDOM,
-  /** None: the new one is not stored. */
+  /** Evicts nothing; the new item is not stored. */
   @JsonProperty("noeviction")
   NONE
 }

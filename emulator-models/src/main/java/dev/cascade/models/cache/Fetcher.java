@@ -27,30 +27,30 @@ final class Fetcher extends AbstractBehavior<Fetcher.Command> {
   /**
    * A request waits for an item.
    *
-   * @param item under which the cache keeps it
-   * @param key what the request asked for
+   * @param item the item's cache key
+   * @param key the request's key
    */
   record Fetch(long item, long key, HttpRequest request) implements Command {}
 
-  /** An item is fetched anew for which nobody waits. */
+  /** Refreshes an item in the background. */
   record Refresh(long item, long key) implements Command {}
 
   private record Fetched(Flight flight, CallEnding ending) implements Command {}
 
   private record LockTimedOut(Flight flight, Waiter waiter) implements Command {}
 
-  /** Takes what was fetched. */
+  /** Receives fetched items. */
   interface Sink {
     void put(long item, long lifeNanos);
 
-    /** It was not to be had: who asks next may try again. */
+    /** Reports a failed fetch, so that the next request may try again. */
     void failed(long item);
   }
 
   /**
    * A request that waits.
    *
-   * @param number among this process's
+   * @param number sequence number within this process
    */
   private record Waiter(long number, HttpRequest request) {}
 
@@ -59,7 +59,7 @@ final class Fetcher extends AbstractBehavior<Fetcher.Command> {
     final long item;
     final long key;
     final long sinceNanos;
-    final boolean isKept; // in the cache, once it is there; nginx keeps nothing past the lock
+    final boolean isKept; // whether to cache the result; nginx does not after a lock timeout
     final List<Waiter> waiting = new ArrayList<>(1);
 
     Flight(long item, long key, long sinceNanos, boolean isKept) {
@@ -146,11 +146,11 @@ final class Fetcher extends AbstractBehavior<Fetcher.Command> {
     return this;
   }
 
-  /** It has waited for another one's answer for too long, and asks for one of its own. */
+  /** Starts a separate fetch for a request whose cache lock timed out. */
   private Behavior<Command> onLockTimedOut(LockTimedOut timeout) {
     Flight flight = timeout.flight();
     Waiter waiter = timeout.waiter();
-    if (flight.waiting.remove(waiter)) { // else it came in the same instant
+    if (flight.waiting.remove(waiter)) { // else the response came in the same instant
       Flight own = new Flight(flight.item, flight.key, env.monotonicNanos(), false);
       own.waiting.add(waiter);
       env.serve(waiter.request().replyTo());

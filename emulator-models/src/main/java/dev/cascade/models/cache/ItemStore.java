@@ -7,8 +7,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * The items of one cache server. One that has expired keeps its room until somebody asks for it or
- * it is evicted, as in memcached without its crawler.
+ * The items of one cache server. An expired item occupies memory until it is requested or evicted,
+ * as in memcached without its crawler.
  */
 final class ItemStore {
   private static final int NOBODY = -1;
@@ -21,8 +21,8 @@ final class ItemStore {
   private final Map<Long, Integer> slots = new LinkedHashMap<>();
   private long[] keys = new long[64];
   private long[] expires = new long[64];
-  private boolean[] lease = new boolean[64]; // a place for an item that somebody makes
-  private boolean[] told = new boolean[64]; // somebody makes it anew
+  private boolean[] lease = new boolean[64]; // placeholder while a client holds the lease
+  private boolean[] told = new boolean[64]; // a client is refreshing the item
   private int[] valueBytes = new int[64];
   private int[] newer = new int[64];
   private int[] older = new int[64];
@@ -33,10 +33,10 @@ final class ItemStore {
   private long evictions;
 
   /**
-   * An empty one.
+   * Creates an empty store.
    *
-   * @param overheadBytes what an item needs besides its value
-   * @param random chooses what is evicted, if chance does
+   * @param overheadBytes memory that an item needs besides its value
+   * @param random picks the victims of random eviction
    */
   ItemStore(long maxBytes, int overheadBytes, Eviction eviction, RandomStream random) {
     this.maxBytes = maxBytes;
@@ -53,7 +53,7 @@ final class ItemStore {
     return bytes;
   }
 
-  /** Items that had to go so far. */
+  /** Returns the number of items evicted so far. */
   long evictions() {
     return evictions;
   }
@@ -91,7 +91,7 @@ final class ItemStore {
   }
 
   /**
-   * Puts an item in until it expires, in place of the one before.
+   * Stores an item until it expires, replacing any previous one.
    *
    * @return false if there is no room for it
    */
@@ -118,7 +118,7 @@ final class ItemStore {
     return true;
   }
 
-  /** Who was to make an item anew could not: the next who asks is told to. */
+  /** Records a failed refresh, so that the next reader is chosen to refresh the item. */
   void failed(long key) {
     Integer slot = slots.get(key);
     if (slot != null) {

@@ -10,7 +10,7 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** Where a cache reads through to, as nginx and Varnish do. */
+/** The origin of a read-through cache, as in nginx and Varnish. */
 @RecordBuilder
 public record Origin(
     @JsonPropertyDescription("Call by which the cache asks the origin.") Call call,
@@ -101,17 +101,17 @@ public record Origin(
         maxFetching);
   }
 
-  /** An origin that each miss asks on its own. */
+  /** Returns an origin without a cache lock: every miss fetches separately. */
   public static Origin of(Call call, @Nullable Duration ttl) {
     return new Origin(call, ttl, Ratio.ZERO, null, false, new Size(1_000), 512);
   }
 
-  /** The same where those that miss an item wait for the first of them. */
+  /** Returns a copy in which concurrent misses of an item wait for the first fetch. */
   public Origin locked() {
     return locked(cacheLockTimeout, cacheLockAge);
   }
 
-  /** The same where they wait for so long, and for a request that is no older than that. */
+  /** Returns a copy with a cache lock of the given timeout and maximum age. */
   public Origin locked(Duration newTimeout, Duration newAge) {
     return OriginCopy.of(this)
         .cacheLock(true)

@@ -2,6 +2,6 @@ package dev.cascade.models.call;
 
 /** A user of a connection pool that may wait for a connection. */
 interface Borrower {
-  /** It has a connection from now on; called in the turn of the actor that gave it back. */
+  /** Grants a connection to this borrower; called from the actor that released it. */
   void granted();
 }

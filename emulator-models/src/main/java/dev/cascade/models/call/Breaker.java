@@ -13,26 +13,26 @@ import org.jspecify.annotations.Nullable;
  *   HALF_OPEN  --enough have ended, few of them failed-->      CLOSED
  * </pre>
  *
- * <p>Enough are the {@code minimumNumberOfCalls}, or all that are permitted if those are fewer, as
+ * <p>"Enough" means {@code minimumNumberOfCalls}, or all that are permitted if those are fewer, as
  * in resilience4j 2 ({@code CircuitBreakerMetrics}).
  *
- * <p>What was permitted in an earlier state is not judged in a later one; resilience4j counts it.
+ * <p>Attempts permitted in an earlier state do not count in a later one, unlike in resilience4j.
  */
 final class Breaker {
   /** Whether attempts are let through. */
   enum State {
-    /** All are. */
+    /** All attempts are permitted. */
     CLOSED,
-    /** A few are. */
+    /** A few trial attempts are permitted. */
     HALF_OPEN,
-    /** None is. */
+    /** No attempt is permitted. */
     OPEN
   }
 
   /**
    * Allows one attempt.
    *
-   * @param period the stay in a state that it was given in
+   * @param period number of state changes when the permit was issued
    */
   record Permit(long period) {}
 
@@ -41,7 +41,7 @@ final class Breaker {
   private State state = State.CLOSED;
   private long period;
   private long openUntilNanos;
-  private int permitted; // in this stay in HALF_OPEN
+  private int permitted; // since entering HALF_OPEN
   private Window window;
 
   Breaker(CircuitBreaker config) {
@@ -73,7 +73,7 @@ final class Breaker {
     return new Permit(period);
   }
 
-  /** The attempt was never made, so that another may be. */
+  /** Releases an unused permit for another attempt. */
   void release(Permit permit) {
     if (permit.period() == period && state == State.HALF_OPEN) {
       permitted--;
@@ -109,7 +109,7 @@ final class Breaker {
     window = new Window(windowSize);
   }
 
-  /** The last attempts of a stay in a state. */
+  /** Sliding window of the attempts since the last state change. */
   private static final class Window {
     private final boolean[] failed;
     private int size;

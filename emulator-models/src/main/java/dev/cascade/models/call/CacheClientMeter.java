@@ -6,7 +6,7 @@ import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Metrics;
 import java.util.List;
 
-/** What is measured of a call's cache in one server process. */
+/** The metrics of a call's cache client in one server process. */
 final class CacheClientMeter {
   private static final String[] LABELS = {"service", "call", "cache"};
 

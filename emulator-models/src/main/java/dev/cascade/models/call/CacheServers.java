@@ -6,19 +6,19 @@ import java.util.List;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The cache servers as one client knows them: who has which key, and who is left out. */
+/** One client's view of the cache servers: key ownership and ejected servers. */
 final class CacheServers {
   private final Caching config;
   private final ServerRing ring;
   private final TreeMap<String, Integer> failures = new TreeMap<>(); // in a row
-  private final TreeMap<String, Long> out = new TreeMap<>(); // until when
+  private final TreeMap<String, Long> out = new TreeMap<>(); // end time of each ejection
 
   CacheServers(Caching config, List<Address> servers) {
     this.config = config;
     this.ring = new ServerRing(servers, config.distribution());
   }
 
-  /** The server of a key; null if all are left out. */
+  /** The server of a key; null if all are ejected. */
   @Nullable Address of(long key, long now) {
     out.entrySet()
         .removeIf(
@@ -36,7 +36,7 @@ final class CacheServers {
     failures.remove(server.toString());
   }
 
-  /** Counts a failure; true if the server is left out from now on. */
+  /** Counts a failure; true if the server is ejected from now on. */
   boolean failed(Address server, long now) {
     String name = server.toString();
     int inARow = failures.merge(name, 1, Integer::sum);

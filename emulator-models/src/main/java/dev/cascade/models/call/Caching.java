@@ -13,8 +13,8 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The cache that a call asks before its target (look-aside). What it misses is asked of the target
- * and then put in; a cache that does not answer counts as a miss.
+ * A look-aside cache that a call checks before its target. Missed items are fetched from the target
+ * and stored; no response from the cache counts as a miss.
  */
 @RecordBuilder
 public record Caching(
@@ -101,7 +101,7 @@ public record Caching(
     }
   }
 
-  /** A cache whose items live for so long; null if they do not expire. */
+  /** Returns default settings with the given time to live; null means that items never expire. */
   public static Caching of(String target, @Nullable Duration ttl) {
     return new Caching(
         target,
@@ -119,17 +119,17 @@ public record Caching(
         Duration.ofSeconds(30));
   }
 
-  /** The same with another fate of those that miss together. */
+  /** Returns a copy with the given coalescing of concurrent misses. */
   public Caching coalescing(Coalescing newCoalescing) {
     return CachingCopy.of(this).coalescing(newCoalescing).build();
   }
 
-  /** The same, giving out items for longer while they are fetched anew. */
+  /** Returns a copy that serves stale items for the given time while refreshing them. */
   public Caching staleWhileRevalidate(Duration newStale) {
     return CachingCopy.of(this).staleWhileRevalidate(newStale).build();
   }
 
-  /** The same on several servers, of which those that fail are left out. */
+  /** Returns a copy that ejects failing servers, with the given key distribution and timeout. */
   public Caching ejecting(ServerRing.Distribution newDistribution, Duration newTimeout) {
     return CachingCopy.of(this)
         .timeout(newTimeout)
@@ -138,12 +138,12 @@ public record Caching(
         .build();
   }
 
-  /** How long a new item may be given out, stale or not, in nanoseconds. */
+  /** How long a new item may be served, stale or not, in nanoseconds. */
   long lifeNanos(RandomStream random) {
     return lifeNanos(ttl, ttlJitter, staleWhileRevalidate, random);
   }
 
-  /** The same for a ttl, its jitter and the time that follows it. */
+  /** Returns an item's lifetime in nanoseconds: the jittered ttl plus the stale period. */
   public static long lifeNanos(
       @Nullable Duration ttl, Ratio jitter, @Nullable Duration stale, RandomStream random) {
     if (ttl == null) {

@@ -15,8 +15,8 @@ import java.util.function.ToDoubleBiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call of a server's to another entry of the topology. Each has a client of its own in each
- * server process: connections, breaker and retry budget are not shared with other calls.
+ * A server's call to another entry of the topology. Each has a client of its own in each server
+ * process: connections, breaker and retry budget are not shared with other calls.
  */
 public record Call(
     @JsonPropertyDescription(
@@ -69,8 +69,8 @@ public record Call(
                 + " once if absent.")
         @Nullable Dns dns) {
   /**
-   * Limit of all attempts together unless told otherwise: that of Envoy's routes. The default of a
-   * single attempt stands at {@code timeout}.
+   * Default timeout for all attempts together, as in Envoy's routes. The per-attempt default is
+   * declared on {@code timeout}.
    */
   public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(15);
 
@@ -132,7 +132,7 @@ public record Call(
     }
   }
 
-  /** The entry that it asks; only services keep connections open. */
+  /** Returns the reference to the target; only services keep connections open. */
   public Reference reference() {
     return idleTimeout() == null ? Reference.to(target) : Reference.to(target, "service");
   }
@@ -143,7 +143,7 @@ public record Call(
   }
 
   /**
-   * Requests to its target, and to the cache before that, that follow from requests to its
+   * Returns the demand on the target and the cache that results from demand on the calling
    * endpoint.
    */
   public List<Demand> demandsFor(Demand asked) {
@@ -159,7 +159,7 @@ public record Call(
   }
 
   /**
-   * Seconds that it adds to a request on average if nobody has to wait and a cache has the item.
+   * Returns the mean seconds that the call adds to a request, assuming no queueing or cache misses.
    *
    * @param answers seconds until a target answers a request for a path
    */
@@ -167,7 +167,7 @@ public record Call(
     return cache == null ? share.value() * answers.applyAsDouble(target, path) : 0;
   }
 
-  /** A call that nothing but a time-out protects. */
+  /** Returns a call protected only by a timeout. */
   public static Call of(String target, String path, Duration timeout) {
     return new Call(
         target, target, path, new Ratio(1), false, timeout, null, null, null, null, false);
@@ -206,7 +206,7 @@ public record Call(
         null);
   }
 
-  /** A call that no cache is asked before. */
+  /** Creates a call without a cache. */
   public Call(
       String name,
       String target,
@@ -243,52 +243,52 @@ public record Call(
     return timeout.compareTo(DEFAULT_TIMEOUT) > 0 ? timeout : DEFAULT_TIMEOUT;
   }
 
-  /** The same with another limit for all attempts together. */
+  /** Returns a copy with the given timeout for all attempts together. */
   public Call totalTimeout(Duration newTotalTimeout) {
     return with(parts -> parts.totalTimeout = newTotalTimeout);
   }
 
-  /** The same, asking a cache first. */
+  /** Returns a copy that checks the given cache first. */
   public Call cache(Caching newCache) {
     return with(parts -> parts.cache = newCache);
   }
 
-  /** The same, looking its target's name up. */
+  /** Returns a copy that resolves its target through DNS. */
   public Call dns(Dns newDns) {
     return with(parts -> parts.dns = newDns);
   }
 
-  /** The same with retries. */
+  /** Returns a copy with retries. */
   public Call retries(Retries newRetries) {
     return with(parts -> parts.retries = newRetries);
   }
 
-  /** The same with another bound for its connections. */
+  /** Returns a copy with the given connection pool. */
   public Call connectionPool(ConnectionPool newPool) {
     return with(parts -> parts.connectionPool = newPool);
   }
 
-  /** The same with a breaker. */
+  /** Returns a copy with a breaker. */
   public Call circuitBreaker(CircuitBreaker newBreaker) {
     return with(parts -> parts.circuitBreaker = newBreaker);
   }
 
-  /** The same, asking twice. */
+  /** Returns a copy with the given hedging policy. */
   public Call hedging(Hedging newHedging) {
     return with(parts -> parts.hedging = newHedging);
   }
 
-  /** The same as one that the server can do without. */
+  /** Returns a copy whose failure does not fail the request. */
   public Call optional() {
     return with(parts -> parts.fallback = true);
   }
 
-  /** The same as one that the server can do without at a cost. */
+  /** Returns an optional copy whose fallback has the given cost. */
   public Call optional(FallbackCost newCost) {
     return optional().with(parts -> parts.fallbackCost = newCost);
   }
 
-  /** The same, beside the call before it. */
+  /** Returns a renamed copy that runs in parallel with the previous call. */
   public Call beside(String newName) {
     return with(
         parts -> {
@@ -302,12 +302,12 @@ public record Call(
     return connectionPool != null && pool.equals(connectionPool.name());
   }
 
-  /** How often one call may ask, the first time included. */
+  /** Returns the maximum number of attempts, including the first. */
   public int maxAttempts() {
     return hedging != null ? hedging.maxAttempts() : 1 + (retries == null ? 0 : retries.max());
   }
 
-  /** The same but for what is changed. */
+  /** Returns a modified copy. */
   private Call with(Consumer<Parts> change) {
     Parts parts = new Parts(this);
     change.accept(parts);

@@ -30,20 +30,20 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The client of one call in one server process, which all its threads share. An attempt asks the
- * breaker, then for a connection, then the target; a call makes as many as its retries or its
- * hedging allow. Its own work costs no CPU.
+ * The client of one call in one server process, which all its threads share. An attempt gets a
+ * breaker permit and a connection, then sends its request; a call makes as many as its retries or
+ * its hedging allow. Its own work costs no CPU.
  */
 public final class CallClient extends AbstractBehavior<CallClient.Command> {
-  /** What it understands. */
+  /** Messages that this actor handles. */
   public sealed interface Command {}
 
   /**
    * A thread makes the call.
    *
    * @param deadlineNanos when the thread's own caller stops waiting; negative if that is not known
-   * @param key what it asks for of many alike; negative if nobody says
-   * @param then takes the ending
+   * @param key key of the requested item; negative if there is none
+   * @param then receives the call's result
    * @param held whether it uses the connection that the thread's transaction holds
    */
   public record Make(long deadlineNanos, long key, Consumer<CallEnding> then, boolean held)
@@ -81,10 +81,10 @@ public final class CallClient extends AbstractBehavior<CallClient.Command> {
     final long key;
     final Consumer<CallEnding> then;
     final boolean held; // the connection is that of a transaction
-    final @Nullable ReplyTo served; // whose request the thread serves
-    final List<Attempt> attempts = new ArrayList<>(1); // that have not ended
+    final @Nullable ReplyTo served; // the request that the thread serves
+    final List<Attempt> attempts = new ArrayList<>(1); // still open
     int attemptsMade;
-    boolean asked; // the target, at least once
+    boolean asked; // whether any request was sent to the target
     boolean ended;
 
     Open(long number, long startNanos, Duration limit, Make make, @Nullable ReplyTo served) {
@@ -99,7 +99,7 @@ public final class CallClient extends AbstractBehavior<CallClient.Command> {
     }
   }
 
-  /** One time that a call asks. */
+  /** One attempt of a call. */
   private final class Attempt implements Borrower {
     final Open call;
     final int number;
@@ -183,10 +183,10 @@ public final class CallClient extends AbstractBehavior<CallClient.Command> {
   /**
    * The client as a child of its server.
    *
-   * @param service the label that its metrics have in common with its replicas'
+   * @param service metric label shared by all replicas
    * @param process the server's name on its host
-   * @param threads calls that there may be at once
-   * @param upstream whom it asks
+   * @param threads maximum number of concurrent calls
+   * @param upstream the target's addresses
    * @param shared the pool that it shares with other calls; null if it has its own
    */
   public static ProcessSpec<Command> spec(
@@ -203,8 +203,8 @@ public final class CallClient extends AbstractBehavior<CallClient.Command> {
               return Behaviors.withTimers(
                   timers -> new CallClient(env, timers, call, upstream, shared, meter));
             });
-    // Room for a call of each thread, all its timers, and the end of each connection, should the
-    // program stand still.
+    // Room for each thread's call, its timers and connection close events, in case the process is
+    // paused.
     int each = (call.idleTimeout() == null ? 3 : 5) + Hedging.MAX_ATTEMPTS;
     return spec.mailbox(threads * each + 1, Overflow.DROP_NEWEST);
   }
@@ -333,7 +333,7 @@ public final class CallClient extends AbstractBehavior<CallClient.Command> {
     noteConnections();
   }
 
-  /** The breaker lets nothing through: only a retry that waits before may find it otherwise. */
+  /** Handles a denied permit: only a retry with backoff can find the breaker in another state. */
   private void failFast(Open call) {
     if (config.retries() == null || config.retries().backoff() == null) {
       endUnlessOthersRun(call, CallEnding.CIRCUIT_OPEN);
@@ -364,7 +364,7 @@ public final class CallClient extends AbstractBehavior<CallClient.Command> {
   private void send(Attempt attempt) {
     attempt.connected = true;
     meter.attempted();
-    ReplyTo before = env.serving(); // another, maybe, who gave its connection back
+    ReplyTo before = env.serving(); // may be the request that released the connection
     env.serve(attempt.call.served);
     Address target = targetsRandom.pick(targets);
     Function<ReplyTo, HttpRequest> request =
@@ -410,9 +410,9 @@ public final class CallClient extends AbstractBehavior<CallClient.Command> {
   }
 
   /**
-   * A call has one attempt less; makes another one, or gives up.
+   * Handles a failed attempt: starts another or gives up.
    *
-   * @param outcome null if the attempt never left
+   * @param outcome null if the attempt was never sent
    */
   private void fail(Attempt attempt, CallEnding ending, @Nullable Outcome outcome) {
     Open call = attempt.call;
@@ -435,13 +435,13 @@ public final class CallClient extends AbstractBehavior<CallClient.Command> {
   }
 
   /**
-   * Tries again after a failed attempt, or ends the call as that ended.
+   * Retries a failed attempt, or ends the call with that attempt's result.
    *
-   * @param failure null if it is nothing that any client tries again after
+   * @param failure null if the failure is never retryable
    */
   private void retry(Open call, CallEnding last, @Nullable RetryOn failure) {
     if (env.monotonicNanos() >= call.limitNanos) {
-      end(call, last); // nor does it cost a token of the budget
+      end(call, last); // without spending a token of the retry budget
       return;
     }
     switch (retrier.decide(call.attemptsMade - 1, failure)) {
@@ -476,7 +476,7 @@ public final class CallClient extends AbstractBehavior<CallClient.Command> {
   private void end(Open call, CallEnding ending) {
     call.ended = true;
     timers.cancel("hedge " + call.number);
-    // Those that wait go first, lest they are given the connections of the others.
+    // Dequeue waiting attempts first, so that they do not get the released connections.
     call.attempts.forEach(this::leave);
     call.attempts.forEach(this::disconnect);
     call.attempts.clear();
@@ -487,7 +487,7 @@ public final class CallClient extends AbstractBehavior<CallClient.Command> {
 
   // ---- connections and the breaker
 
-  /** Stops waiting for a connection, as nobody needs it any more. */
+  /** Cancels an attempt's wait for a connection. */
   private void leave(Attempt attempt) {
     if (!attempt.pending) {
       return;
@@ -500,7 +500,7 @@ public final class CallClient extends AbstractBehavior<CallClient.Command> {
     }
   }
 
-  /** Closes the attempt's connection. Its answer, when it comes, still tells the breaker. */
+  /** Releases the attempt's connection. A late response is still recorded by the breaker. */
   private void disconnect(Attempt attempt) {
     if (!attempt.connected) {
       return;

@@ -6,24 +6,24 @@ import java.util.Locale;
 
 /** How a call ended, or an attempt of it. */
 public enum CallEnding {
-  /** The answer was one of the 200s or 300s. */
+  /** The response status was 2xx or 3xx. */
   SUCCESS,
-  /** The answer was any other. */
+  /** The response had any other status. */
   ERROR,
   /** No answer came in time. */
   TIMEOUT,
-  /** Nobody took the connection. */
+  /** The connection was refused. */
   REFUSED,
   /** The server died before it answered. */
   RESET,
-  /** No connection was free, and too many waited for one, or this one too long. */
+  /** No connection was free, and the pending queue was full or the wait timed out. */
   OVERFLOW,
   /** The circuit breaker let nothing through. */
   CIRCUIT_OPEN,
-  /** Its own caller had stopped waiting before it was made. */
+  /** The caller's deadline passed before the attempt was made. */
   DEADLINE;
 
-  /** What an attempt's ending is. */
+  /** Converts an attempt's result. */
   static CallEnding of(Ending ending) {
     return switch (ending) {
       case SUCCESS -> SUCCESS;
@@ -34,7 +34,7 @@ public enum CallEnding {
     };
   }
 
-  /** What the server answers whose call ended so, if it cannot do without; Envoy's codes. */
+  /** Returns the server's response when a required call ends this way; Envoy's status codes. */
   public HttpResponse response() {
     return switch (this) {
       case SUCCESS -> HttpResponse.OK;
@@ -44,7 +44,7 @@ public enum CallEnding {
     };
   }
 
-  /** The value of its label. */
+  /** Returns the metric label value. */
   String label() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** What is measured of one call in one server process. */
+/** The metrics of one call in one server process. */
 final class CallMeter {
   private static final String[] LABELS = {"service", "call", "target", "path"};
 

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.node.Ratio;
 import java.time.Duration;
 
-/** When a client stops to ask. Words and defaults are resilience4j's, with its window of counts. */
+/** Circuit breaker settings. Names and defaults follow resilience4j's count-based window. */
 public record CircuitBreaker(
     @JsonProperty(defaultValue = "50%")
         @JsonPropertyDescription(
@@ -33,7 +33,7 @@ public record CircuitBreaker(
             "Maximum number of attempts that a half-open breaker lets through; their failure rate"
                 + " closes it or opens it again. The default is resilience4j's.")
         int permittedNumberOfCallsInHalfOpenState) {
-  /** A window beyond this is a slip of the hand: it would remember hours. */
+  /** A larger window is probably a typo: it would span hours. */
   private static final int MAX_WINDOW = 1_000_000;
 
   public CircuitBreaker {

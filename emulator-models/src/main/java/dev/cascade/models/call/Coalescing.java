@@ -1,11 +1,13 @@
 package dev.cascade.models.call;
 
-/** What becomes of requests that miss the same item while one of them already asks for it. */
+/** Policy for requests that miss an item while another request is fetching it. */
 public enum Coalescing {
-  /** Each asks on its own: a hot item that expires sends all of them to its origin. */
+  /** Each request fetches separately: when a hot item expires, all of them hit the origin. */
   NONE,
-  /** Those of one process wait for the first; Go's singleflight, nginx's proxy_cache_lock. */
+  /** Requests in one process wait for the first; Go's singleflight, nginx's proxy_cache_lock. */
   SINGLE_FLIGHT,
-  /** The cache gives one of all processes a lease, and the others ask again a little later. */
+  /**
+   * The cache grants a lease to one client across all processes; the others retry shortly after.
+   */
   LEASE
 }

@@ -8,7 +8,7 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Bounds the connections of one call of one server process, or of several that share a pool. Words
+ * Bounds the connections of one call of one server process, or of several that share a pool. Names
  * and defaults are those of Envoy's circuit_breakers.
  */
 @RecordBuilder
@@ -72,17 +72,17 @@ public record ConnectionPool(
     this(maxConnections, maxPendingRequests, pendingTimeout, null, null);
   }
 
-  /** The same, shared by the calls that name it. */
+  /** Returns a copy that is shared by all calls using this name. */
   public ConnectionPool named(String newName) {
     return ConnectionPoolCopy.of(this).name(newName).build();
   }
 
-  /** The same, keeping connections open for the next request. */
+  /** Returns a copy that keeps connections open, with the given idle timeout. */
   public ConnectionPool idleTimeout(Duration newTimeout) {
     return ConnectionPoolCopy.of(this).idleTimeout(newTimeout).build();
   }
 
-  /** So many connections, and nobody waits for one. */
+  /** Returns a pool of the given size without a pending queue. */
   public static ConnectionPool withoutPending(int maxConnections) {
     return new ConnectionPool(maxConnections, 0, null);
   }

@@ -4,18 +4,18 @@ import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The connections of one client, and who waits for one, the oldest first.
+ * The connections of one client and the FIFO queue of waiting borrowers.
  *
- * @param <A> who uses or waits for a connection
+ * @param <A> the borrower type
  */
 final class Connections<A> {
-  /** What became of a wish for a connection. */
+  /** Result of a connection request. */
   enum Grant {
-    /** It has one. */
+    /** A connection was granted. */
     TAKEN,
-    /** It waits for one. */
+    /** The borrower is queued. */
     PENDING,
-    /** It has none, and may not wait. */
+    /** No connection is free and the queue is full. */
     OVERFLOW
   }
 
@@ -29,9 +29,9 @@ final class Connections<A> {
     this.maxPending = pool == null ? 0 : pool.maxPendingRequests();
   }
 
-  /** Wishes for a connection. */
+  /** Requests a connection. */
   Grant acquire(A user) {
-    if (inUse < maxConnections) { // then nobody waits: whoever gives one back hands it on
+    if (inUse < maxConnections) { // the queue is empty, as release() hands over to waiters
       inUse++;
       return Grant.TAKEN;
     }
@@ -42,7 +42,7 @@ final class Connections<A> {
     return Grant.PENDING;
   }
 
-  /** Gives a connection back, and tells who has it next; null if nobody waits. */
+  /** Releases a connection and returns its next borrower; null if none is waiting. */
   @Nullable A release() {
     A next = pending.poll();
     if (next == null) {

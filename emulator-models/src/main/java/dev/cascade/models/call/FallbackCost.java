@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.random.DurationDistribution;
 
-/** What it costs a server to do without an answer: to compute a default, or to read an old copy. */
+/** The cost to a server of a fallback, such as computing a default or reading an old copy. */
 public record FallbackCost(
     @JsonProperty(defaultValue = "0s")
         @JsonPropertyDescription(

@@ -5,8 +5,8 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import java.time.Duration;
 
 /**
- * Asks again before an answer has come, and takes the first success. Words are gRPC's, and so is
- * the rule that a failure brings the next attempt at once.
+ * Hedging policy: sends further attempts before a response arrives and takes the first success.
+ * Names follow gRPC, as does the rule that a failure starts the next attempt at once.
  */
 public record Hedging(
     @JsonProperty(defaultValue = "2")
@@ -17,7 +17,7 @@ public record Hedging(
             "Delay between the start of one attempt and the start of the next. A failure starts the"
                 + " next at once.")
         Duration hedgingDelay) {
-  /** As many as gRPC allows. */
+  /** The attempt limit of gRPC. */
   public static final int MAX_ATTEMPTS = 5;
 
   public Hedging {

@@ -26,11 +26,11 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
- * Asks a cache before a call is made, and puts in what the call brought. One in each server process
- * for each call that has a cache; its own work costs no CPU.
+ * Checks a cache before a call and stores the call's result. One in each server process for each
+ * call that has a cache; its own work costs no CPU.
  */
 public final class LookAside extends AbstractBehavior<LookAside.Command> {
-  /** What it understands. */
+  /** Messages that this actor handles. */
   public sealed interface Command permits CallClient.Make, Looked, LeaseWaited, Fetched, Put {}
 
   private record Looked(Lookup lookup, Address server, Outcome outcome) implements Command {}
@@ -44,8 +44,8 @@ public final class LookAside extends AbstractBehavior<LookAside.Command> {
   /**
    * A call that looks for its item.
    *
-   * @param number among this client's
-   * @param giveUpNanos when it stops to wait for another one's lease
+   * @param number sequence number within this client
+   * @param giveUpNanos deadline for waiting on another client's lease
    */
   private record Lookup(long number, long item, CallClient.Make make, long giveUpNanos) {}
 
@@ -53,8 +53,8 @@ public final class LookAside extends AbstractBehavior<LookAside.Command> {
   private record Flight(long item, List<CallClient.Make> waiting) {}
 
   /**
-   * Items that one process fetches anew at once: more are left stale. A guess far beyond any use,
-   * so that no queue is without a bound.
+   * Limit of concurrent refreshes per process; further items stay stale. A guess far above real
+   * use, only there to bound the queue.
    */
   public static final int MAX_REFRESHES = 1_000;
 
@@ -96,9 +96,9 @@ public final class LookAside extends AbstractBehavior<LookAside.Command> {
   /**
    * The client as a child of its server.
    *
-   * @param service the label that its metrics have in common with its replicas'
-   * @param threads that may call at once
-   * @param servers of the cache
+   * @param service metric label shared by all replicas
+   * @param threads maximum number of concurrent calls
+   * @param servers the cache servers
    * @param origin makes the call itself
    */
   public static ProcessSpec<Command> spec(
@@ -113,7 +113,7 @@ public final class LookAside extends AbstractBehavior<LookAside.Command> {
             env ->
                 Behaviors.withTimers(
                     timers -> new LookAside(env, timers, service, call, config, servers, origin)));
-    // Room for a call of each thread, its timer and its fetch, should the program stand still.
+    // Room for a call of each thread, its timer and its fetch, in case the process is paused.
     return spec.mailbox(3 * threads + MAX_REFRESHES + 1, Overflow.DROP_NEWEST);
   }
 
@@ -260,7 +260,7 @@ public final class LookAside extends AbstractBehavior<LookAside.Command> {
     fetch(flight, lookup.make().deadlineNanos(), lookup.make().key());
   }
 
-  /** Fetches an item anew that was given out; nobody waits for it. */
+  /** Refreshes a stale item in the background. */
   private void refresh(Lookup lookup) {
     if (refreshing == MAX_REFRESHES) {
       env.dropped(lookup.make(), "refreshes");

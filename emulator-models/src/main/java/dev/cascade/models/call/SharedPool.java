@@ -15,9 +15,9 @@ public final class SharedPool {
   /**
    * An empty pool.
    *
-   * @param service the label that its metrics have in common with its replicas'
+   * @param service metric label shared by all replicas
    * @param process the server's name on its host
-   * @param name of the pool
+   * @param name the pool's name
    */
   public SharedPool(
       Env<?> env, String service, String process, String name, ConnectionPool config) {

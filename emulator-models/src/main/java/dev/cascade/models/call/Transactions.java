@@ -48,7 +48,7 @@ public final class Transactions extends AbstractBehavior<Transactions.Command> {
      * A transaction that has not begun.
      *
      * @param deadlineNanos when its request's client stops waiting; negative if that is not known
-     * @param then learns whether it has a connection
+     * @param then receives whether a connection was granted
      */
     public Transaction(long deadlineNanos, Consumer<Boolean> then) {
       this.deadlineNanos = deadlineNanos;
@@ -88,9 +88,9 @@ public final class Transactions extends AbstractBehavior<Transactions.Command> {
   /**
    * The transactions of a pool as a child of its server.
    *
-   * @param service the label that its metrics have in common with its replicas'
-   * @param name of the pool
-   * @param threads transactions that there may be at once
+   * @param service metric label shared by all replicas
+   * @param name the pool's name
+   * @param threads maximum number of concurrent transactions
    */
   public static ProcessSpec<Command> spec(
       SharedPool pool, String service, String name, int threads) {
@@ -98,7 +98,7 @@ public final class Transactions extends AbstractBehavior<Transactions.Command> {
         ProcessSpec.of(
             env ->
                 Behaviors.withTimers(timers -> new Transactions(env, timers, pool, service, name)));
-    // Each thread has one transaction, with up to four messages, should the program stand still.
+    // Each thread has one transaction, with up to four messages, in case the process is paused.
     return spec.mailbox(4 * threads, Overflow.DROP_NEWEST);
   }
 
@@ -148,7 +148,7 @@ public final class Transactions extends AbstractBehavior<Transactions.Command> {
 
   private Behavior<Command> onGranted(Granted granted) {
     timers.cancel(granted.transaction());
-    env.serve(granted.transaction().served); // not the one whose connection it was
+    env.serve(granted.transaction().served); // not the request that released the connection
     granted.transaction().then.accept(true);
     return this;
   }

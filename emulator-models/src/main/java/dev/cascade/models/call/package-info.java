@@ -1,7 +1,7 @@
 /**
- * How a server calls others: a client library with connections, time-outs, retries, a circuit
- * breaker and hedging. It leaves out connections that stay open between calls, so that a new one
- * costs what any request costs, and rate limiters. Words are Envoy's, gRPC's and resilience4j's.
+ * A server's client library, with connection pools, timeouts, retries, a circuit breaker and
+ * hedging. Without keep-alive, opening a connection is part of a request's cost. Rate limiters are
+ * not modeled. Names follow Envoy, gRPC and resilience4j.
  */
 @NullMarked
 package dev.cascade.models.call;

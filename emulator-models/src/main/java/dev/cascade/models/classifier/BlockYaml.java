@@ -8,12 +8,12 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the part of YAML that a classifier is written in: mappings and sequences in block style, of
- * plain words. Any beginning of such a file is read, or not, as YAML's own rules have it: a test
- * compares with a YAML library, byte by byte.
+ * Parses the YAML subset that classifiers use: block mappings and sequences of plain scalars. Every
+ * prefix of such a file is accepted or rejected as YAML specifies; a test compares with a YAML
+ * library, byte by byte.
  */
 final class BlockYaml {
-  /** What is read breaks the rules. */
+  /** Signals invalid YAML. */
   private static final class Broken extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -51,10 +51,10 @@ final class BlockYaml {
   }
 
   /**
-   * Reads a file: mappings become maps in their order, sequences lists, words strings, and what is
-   * left out null, also for an empty file.
+   * Parses a file into ordered maps, lists and strings; omitted values and an empty file become
+   * null.
    *
-   * @return nothing if it breaks the rules
+   * @return empty if the YAML is invalid
    */
   static Optional<Document> read(String text) {
     BlockYaml yaml = new BlockYaml(text);
@@ -67,7 +67,7 @@ final class BlockYaml {
     }
   }
 
-  /** What a file holds; nothing if it is empty. */
+  /** A parsed file; the root is null if the file is empty. */
   record Document(@Nullable Object root) {}
 
   private void require(boolean kept) {
@@ -80,7 +80,7 @@ final class BlockYaml {
     return at < lines.size() ? lines.get(at) : null;
   }
 
-  /** What stands deeper than its parent, if anything. */
+  /** Parses the node indented deeper than its parent, if any. */
   private @Nullable Object node(int parent) {
     Line line = peek();
     if (line == null || line.indent() <= parent) {
@@ -105,7 +105,7 @@ final class BlockYaml {
     return map;
   }
 
-  /** The value of a key with nothing behind it: a sequence may stand as far left as its key. */
+  /** Parses a value that starts on the next line; a sequence may have its key's indentation. */
   private @Nullable Object value(int indent) {
     Line line = peek();
     return line != null && line.indent() == indent && line.isItem()
@@ -136,7 +136,7 @@ final class BlockYaml {
     if (line.colon() < 0) {
       return wordsOn(rest, indent);
     }
-    // One key of a mapping behind a dash; more of them are not written.
+    // A single-key mapping after a dash; classifiers never write more keys there.
     Map<String, @Nullable Object> map = new LinkedHashMap<>();
     String words = rest.substring(line.colon() + 1).strip();
     map.put(
@@ -150,7 +150,7 @@ final class BlockYaml {
     return wordsOn(first.text(), parent);
   }
 
-  /** Words go on in the next lines that stand deeper, which must then have no key. */
+  /** Continues a plain scalar over deeper-indented lines, which must contain no key. */
   private String wordsOn(String first, int parent) {
     require(!first.contains(": ") && !first.endsWith(":"));
     require(

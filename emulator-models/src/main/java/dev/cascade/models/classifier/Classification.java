@@ -12,11 +12,11 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a classifier says, or what one understands of a part of it: a part that can be read is
- * believed, as nothing tells that the rest is missing.
+ * The contents of a classifier file. A truncated file that parses is trusted, because nothing shows
+ * that the rest is missing.
  *
- * @param revision how often it was changed; -1 if nothing is said
- * @param defaultProfile which counts where no other is said; empty if nothing is said
+ * @param revision number of changes so far; -1 if absent
+ * @param defaultProfile profile of entries that specify none; empty if absent
  * @param nodes by name
  * @param services the profile that each needs, by name
  */
@@ -33,7 +33,9 @@ public record Classification(
 
   // ---- as a file
 
-  /** The file, in the order of names: what comes first in it is all that the start of it tells. */
+  /**
+   * Returns the file's text, sorted by name; the order decides which entries a truncated read sees.
+   */
   public String text() {
     StringBuilder text = new StringBuilder(nodes.size() * 400);
     text.append("revision: ").append(revision).append('\n');
@@ -54,7 +56,7 @@ public record Classification(
     return text.toString();
   }
 
-  /** Reads a file; nothing if it is no YAML, or no mapping: an empty file tells nothing. */
+  /** Parses a file; empty if it is invalid YAML, not a mapping, or empty. */
   public static Optional<Classification> parse(String text) {
     Map<String, @Nullable Object> root =
         BlockYaml.read(text).map(document -> mapping(document.root())).orElse(Map.of());
@@ -98,7 +100,7 @@ public record Classification(
     return node instanceof String word ? word : "";
   }
 
-  // ---- what it means
+  // ---- queries
 
   /** The profile that a service needs. */
   public String profileOf(String service) {
@@ -122,9 +124,7 @@ public record Classification(
     return names;
   }
 
-  /**
-   * How many of these nodes it would take traffic from, as it has others that it takes for right.
-   */
+  /** Returns how many serving nodes would lose their traffic to other candidates. */
   public int wouldMove(String service, Collection<String> serving) {
     List<String> candidates = candidates(service);
     return candidates.isEmpty()
@@ -132,7 +132,7 @@ public record Classification(
         : (int) serving.stream().filter(node -> !candidates.contains(node)).count();
   }
 
-  /** The same, one change later. */
+  /** Returns the next revision, with the node's release updated. */
   public Classification changed(String node, String release) {
     Map<String, NodeEntry> newNodes = new TreeMap<>(nodes);
     NodeEntry entry = newNodes.get(node);

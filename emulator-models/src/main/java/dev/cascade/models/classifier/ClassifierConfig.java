@@ -46,7 +46,7 @@ public record ClassifierConfig(
         @JsonPropertyDescription(
             "Method by which jobs write the file. in-place: readers without a lock may see a part of it; rename: they see the old file or the new one.")
         WriteBy writeBy) {
-  /** What is installed nearly everywhere: names of the length that they have in the field. */
+  /** Commonly installed classes, with names of realistic length. */
   private static final String[] TREE = {
     "base::packages",
     "base::users",
@@ -112,9 +112,9 @@ public record ClassifierConfig(
       @JsonPropertyDescription("Profile that the service's nodes must have.") String profile) {}
 
   /**
-   * What the file says at first.
+   * Returns the file's initial contents.
    *
-   * @param hosts of an entry of the topology, by its name
+   * @param hosts maps a topology entry's name to its hosts
    */
   public Classification initial(Function<String, List<String>> hosts) {
     Map<String, NodeEntry> entries = new TreeMap<>();

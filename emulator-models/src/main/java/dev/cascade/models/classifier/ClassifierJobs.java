@@ -12,9 +12,9 @@ import java.util.Optional;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 
-/** The program that has the jobs of one host. */
+/** The process that runs one host's jobs. */
 final class ClassifierJobs extends AbstractBehavior<ClassifierJobs.Command> {
-  /** It is told nothing: its children do all the work. */
+  /** This actor has no messages: its children do all the work. */
   interface Command {}
 
   static final List<MetricInfo> METRICS =

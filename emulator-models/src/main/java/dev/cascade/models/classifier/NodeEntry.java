@@ -4,12 +4,12 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 
 /**
- * What the classifier says of a node.
+ * A node's entry in the classifier.
  *
- * @param classes what is installed on it, in the order in which it is
- * @param profile which configuration it has; empty if nothing is said, and the default counts
- * @param state {@code active}, or anything else; empty if nothing is said
- * @param release what was deployed there last; empty if nothing is said
+ * @param classes installed classes, in installation order
+ * @param profile configuration profile; empty if the default applies
+ * @param state {@code active}, or anything else; empty if absent
+ * @param release the release deployed last; empty if absent
  */
 @RecordBuilder
 public record NodeEntry(List<String> classes, String profile, String state, String release) {

@@ -52,7 +52,7 @@ final class ReadJob extends AbstractBehavior<ReadJob.Command> {
   /**
    * A reader as a child.
    *
-   * @param seen gets what was read, in the reader's turn
+   * @param seen receives the text read; called from the reader actor
    */
   static ProcessSpec<Command> spec(
       ClassifierConfig config,

@@ -4,23 +4,23 @@ import java.util.Collection;
 import java.util.Locale;
 import java.util.Optional;
 
-/** What one reading of a classifier is worth. */
+/** Result of one read of the classifier file. */
 enum ReadingVerdict {
-  /** It is a file that somebody had written to its end. */
+  /** A completely written file. */
   WHOLE,
-  /** It is no YAML, or empty: who reads it knows. */
+  /** Invalid YAML or an empty file, which the reader detects. */
   UNPARSABLE,
-  /** A part that can be read, and would move nothing. */
+  /** A partial file that parses and would move no traffic. */
   HARMLESS,
-  /** A part that can be read, and says that traffic goes to the wrong nodes. */
+  /** A partial file that parses and would move traffic away from the correct nodes. */
   HARMFUL;
 
   /**
    * Judges one reading.
    *
-   * @param text nothing if the file could not be opened
-   * @param whole whether that is what somebody wrote
-   * @param serving the nodes that the service's traffic goes to, rightly
+   * @param text empty if the file could not be opened
+   * @param whole whether the text is a completely written file
+   * @param serving the nodes that should receive the service's traffic
    */
   static ReadingVerdict of(
       Optional<String> text, boolean whole, String service, Collection<String> serving) {

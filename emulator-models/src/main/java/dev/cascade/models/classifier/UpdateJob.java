@@ -13,10 +13,10 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /** A job that changes the classifier now and then, one change after the other. */
 public final class UpdateJob extends AbstractBehavior<UpdateJob.Command> {
-  /** What it understands. */
+  /** Messages that this actor handles. */
   public sealed interface Command {}
 
-  /** Somebody wants a change now; it is made after the one under way. */
+  /** Requests a change now, or after the change in progress. */
   public enum ChangeNow implements Command {
     INSTANCE
   }
@@ -27,9 +27,9 @@ public final class UpdateJob extends AbstractBehavior<UpdateJob.Command> {
 
   private record GoOn(Runnable next) implements Command {}
 
-  /** Who is told when the job has work, in its turn. */
+  /** Listener for the job's activity; called from the job actor. */
   public interface Watch {
-    /** It begins with a change (1), or has ended one (-1). */
+    /** Reports that a change has started (1) or ended (-1). */
     void working(int change);
   }
 
@@ -63,7 +63,7 @@ public final class UpdateJob extends AbstractBehavior<UpdateJob.Command> {
     await();
   }
 
-  /** A job as a child of the program that has it. */
+  /** Returns the spec of a job, to be spawned as a child. */
   public static ProcessSpec<Command> spec(
       ClassifierConfig config, DiskConfig disk, Updates updates, Watch watch) {
     return ProcessSpec.of(

@@ -13,9 +13,9 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Changes of a classifier's entries by the jobs of one program, and how many were lost: each change
- * counts the revision up by one, so that it is behind the changes by those that another overwrote.
- * A program that starts again goes on from the revision that it reads first.
+ * Applies the classifier updates of one program's jobs and counts lost updates. Each update
+ * increments the revision, so the revision trails the update count by the number overwritten. A
+ * restarted program continues from the first revision that it reads.
  */
 public final class Updates {
   /** Texts that are remembered: more than there can be jobs that write at once. */
@@ -23,7 +23,7 @@ public final class Updates {
 
   private static final long NOT_READ = -1;
 
-  /** What is measured. */
+  /** The metrics of updates. */
   public static final List<MetricInfo> METRICS =
       List.of(
           MetricInfo.counter(
@@ -36,7 +36,7 @@ public final class Updates {
               "Written changes that another job overwrote without having read them.",
               "classifier"));
 
-  /** What is recorded. */
+  /** The events of updates. */
   public static final List<EventInfo> EVENTS =
       List.of(
           new EventInfo(
@@ -50,12 +50,12 @@ public final class Updates {
   private final Metrics.Gauge lost;
   private final ArrayDeque<String> texts = new ArrayDeque<>();
   private long count;
-  private long base = NOT_READ; // the revision before all that is counted
+  private long base = NOT_READ; // the revision before the counted updates
 
   /**
-   * Those of one program.
+   * Creates the tracker for one program.
    *
-   * @param installed what the file holds at first
+   * @param installed the file's initial contents
    */
   public Updates(ClassifierConfig config, Env<?> env, String installed) {
     this.config = config;
@@ -115,7 +115,7 @@ public final class Updates {
     return Optional.of(text);
   }
 
-  /** Whether that is all of what a job wrote lately, or is about to write. */
+  /** Whether the text is a complete file that a job wrote recently or is about to write. */
   boolean wrote(String text) {
     return texts.contains(text);
   }
@@ -126,7 +126,9 @@ public final class Updates {
     Classification.parse(text).ifPresent(now -> lost.set((double) lost(now.revision())));
   }
 
-  /** A revision ahead of all changes has some of a job that was killed, or gave up, meanwhile. */
+  /**
+   * Counts lost updates; a revision ahead of the count includes writes of killed or aborted jobs.
+   */
   private long lost(long revision) {
     base = Math.max(base, revision - count);
     return base + count - revision;

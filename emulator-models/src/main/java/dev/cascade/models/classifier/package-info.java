@@ -1,7 +1,7 @@
 /**
- * An external node classifier kept in a file, as Puppet's is: which nodes there are, of which
- * classes and profile, and which profile each service needs. Jobs change it, others read it. It
- * leaves out everything else that such a file says, and programs that compute it.
+ * A file-based external node classifier, as in Puppet: it lists nodes with their classes and
+ * profile, and the profile that each service needs. Some jobs change it while others read it. Not
+ * modeled: other contents of such files, and programs that generate them.
  */
 @NullMarked
 package dev.cascade.models.classifier;

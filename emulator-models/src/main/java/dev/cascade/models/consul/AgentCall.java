@@ -4,7 +4,7 @@ import dev.cascade.node.ReplyTo;
 import dev.cascade.node.WireRequest;
 
 /**
- * Calls to the agent of a host, as instances make that start or stop there; answered by {@link
+ * Calls to the agent of a host, made by instances that start or stop there; answered by {@link
  * ConsulReply.Done} before the catalog has the change.
  */
 public sealed interface AgentCall extends WireRequest {

@@ -8,21 +8,24 @@ import java.util.List;
 
 /** When an agent compares its services with the catalog (agent/ae/ae.go, Consul 1.2.3). */
 final class AntiEntropy {
-  /** Shortest time between two full syncs; a random part of as much again comes on top. */
+  /**
+   * Minimum time between two full syncs; random jitter of up to the same time, scaled by pool size,
+   * is added.
+   */
   private static final Duration INTERVAL = Duration.ofSeconds(60);
 
-  /** The same after one that failed. */
+  /** Minimum time until a failed full sync is retried, with jitter added likewise. */
   private static final Duration RETRY = Duration.ofSeconds(15);
 
   /** Longest time from the first sight of a server to the first sync. */
   private static final Duration SERVER_UP = Duration.ofSeconds(3);
 
-  /** Members of the pool above which the random part grows, so that servers are not overrun. */
+  /** Pool size above which the jitter grows, to avoid overloading the servers. */
   private static final int SCALE_THRESHOLD = 128;
 
   private AntiEntropy() {}
 
-  /** Factor of the random part: 1 up to 128 members, one more for each doubling. */
+  /** Jitter factor: 1 up to 128 members, one more for each doubling. */
   static int scale(int members) {
     int scale = 1;
     for (long limit = SCALE_THRESHOLD; limit < members; limit *= 2) {

@@ -13,13 +13,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Nodes with their serfHealth check, and the services that are registered on them. */
 final class Catalog {
-  /** State of the serfHealth check, which the leader sets by what gossip says. */
+  /** State of the serfHealth check, which the leader sets from gossip membership. */
   enum Health {
-    /** Nobody has set it: the node was registered by its agent, or by hand. */
+    /** Not set: the node was registered by its agent, or by hand. */
     UNCHECKED,
     /** The node lives. */
     PASSING,
-    /** It is taken for dead, and none of its services is healthy. */
+    /** The node is considered dead, and none of its services is healthy. */
     CRITICAL
   }
 
@@ -96,7 +96,7 @@ final class Catalog {
     }
   }
 
-  /** Takes a node out of the numbers before it changes, and back in after. */
+  /** Adjusts the counters for a node: by -1 before a change and +1 after it. */
   private void count(Node node, int by) {
     if (node.health == Health.CRITICAL) {
       critical += by;
@@ -138,7 +138,7 @@ final class Catalog {
     return of == null ? Collections.emptySortedSet() : Collections.unmodifiableSortedSet(of);
   }
 
-  /** The nodes on which a service is registered, but for critical ones. */
+  /** The nodes on which a service is registered, except critical ones. */
   List<String> healthyNodesOf(String service) {
     return nodesOf(service).stream().filter(node -> health(node) != Health.CRITICAL).toList();
   }
@@ -153,7 +153,7 @@ final class Catalog {
     return Fields.join(fields);
   }
 
-  /** Becomes what {@link #snapshot} once wrote. */
+  /** Restores the state from a {@link #snapshot}. */
   void restore(String state) {
     nodes.clear();
     instances.clear();

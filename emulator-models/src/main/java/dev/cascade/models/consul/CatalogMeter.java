@@ -4,7 +4,7 @@ import dev.cascade.node.Metrics;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Shows what a server's catalog and sessions hold. */
+/** Publishes gauges of a server's catalog and sessions. */
 final class CatalogMeter {
   private final Metrics metrics;
   private final String service;

@@ -23,7 +23,7 @@ public final class ClientAgents {
    * Agents of an entry; to be made once when it is placed.
    *
    * @param servers entry of their servers, whose pool they join
-   * @param services that each registers
+   * @param services services that each agent registers
    */
   public ClientAgents(String entry, String servers, GossipConfig gossip, List<String> services) {
     this.entry = entry;
@@ -68,13 +68,13 @@ public final class ClientAgents {
     return Address.of(host, ConsulModel.PROCESS);
   }
 
-  /** Reports entries that agents cannot join, and servers that are none. */
+  /** Reports entries that agents cannot join, and a server entry without replicas. */
   public static void check(String entry, String servers, GossipConfig gossip, Surroundings others) {
     Agents.check(entry, gossip, others);
     checkServers(entry, servers, others);
   }
 
-  /** Reports an entry of servers that has none. */
+  /** Reports a server entry without replicas. */
   public static void checkServers(String entry, String servers, Surroundings others) {
     boolean isThere = others.configs(ConsulModelConfig.class).containsKey(servers);
     if (isThere && others.replicas(servers) == 0) {

@@ -24,8 +24,8 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
- * The part of a client agent that registers the services of its host. It tells changes at once, and
- * compares its own list with the catalog's now and then.
+ * The part of a client agent that registers the services of its host. It sends changes at once, and
+ * compares its own list with the catalog's periodically.
  */
 final class ConsulAgent extends AbstractBehavior<WireMessage> {
   static final List<MetricInfo> METRICS =
@@ -40,10 +40,10 @@ final class ConsulAgent extends AbstractBehavior<WireMessage> {
               "Services that agents registered or removed in the catalog.",
               "entry"));
 
-  /** The process of its gossip, where that is its child. */
+  /** Name of the gossip child process of an agent in a container. */
   private static final String GOSSIP = "serf";
 
-  /** Longer than a server holds a call while nobody leads. */
+  /** Longer than a server holds a call while there is no leader. */
   @Guess("the servers' leaderlessHold and a little more")
   private static final Duration CALL_LIMIT = Duration.ofSeconds(10);
 
@@ -54,7 +54,7 @@ final class ConsulAgent extends AbstractBehavior<WireMessage> {
     }
   }
 
-  /** To end. */
+  /** Stops the agent. */
   record Stop() implements WireMessage {}
 
   private record SyncDue() implements WireMessage {}
@@ -78,7 +78,9 @@ final class ConsulAgent extends AbstractBehavior<WireMessage> {
   private boolean isFull;
   private boolean isFullDue;
 
-  /** Whether gossip takes every server for dead: it calls none then (client_serf.go, nodeFail). */
+  /**
+   * Whether gossip considers all servers dead, so that none is called (client_serf.go, nodeFail).
+   */
   private boolean isCutOff;
 
   private int members;
@@ -107,8 +109,8 @@ final class ConsulAgent extends AbstractBehavior<WireMessage> {
   /**
    * The agent of a host.
    *
-   * @param members of its pool, as far as it is told before it asks
-   * @param services of the host
+   * @param members assumed pool size until gossip reports the real one
+   * @param services the host's services
    */
   static ProcessSpec<WireMessage> spec(List<Address> servers, int members, List<String> services) {
     return ProcessSpec.of(
@@ -123,7 +125,7 @@ final class ConsulAgent extends AbstractBehavior<WireMessage> {
   /**
    * An agent in a container, on a host that it may share with others.
    *
-   * @param gossip its part in the pool
+   * @param gossip the agent's gossip process
    */
   static ProcessSpec<WireMessage> container(
       List<Address> servers, ProcessSpec<WireMessage> gossip, List<String> services) {
@@ -137,7 +139,7 @@ final class ConsulAgent extends AbstractBehavior<WireMessage> {
                 }));
   }
 
-  /** Address at which an agent in a container takes commands for its part in the pool. */
+  /** Address at which an agent in a container takes gossip commands. */
   static Address desk(Address agent) {
     return Agents.desk(agent.child(GOSSIP));
   }
@@ -218,7 +220,7 @@ final class ConsulAgent extends AbstractBehavior<WireMessage> {
   private Behavior<WireMessage> onCompared(Compared compared) {
     if (compared.outcome() instanceof Outcome.Reply reply
         && reply.message() instanceof ConsulReply.Names names) {
-      repairs.clear(); // what has changed meanwhile is among the differences
+      repairs.clear(); // the comparison includes changes made meanwhile
       repairs.addAll(AntiEntropy.repairs(services, names.names()));
       repairNext();
     } else {

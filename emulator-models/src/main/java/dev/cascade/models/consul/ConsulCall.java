@@ -5,15 +5,15 @@ import dev.cascade.node.ReplyTo;
 import java.time.Duration;
 import java.util.List;
 
-/** What clients ask of any server; answered by {@link ConsulReply}. */
+/** A client's request to any server; answered by {@link ConsulReply}. */
 public sealed interface ConsulCall extends LeaderCall {
   /** Consul's default lock-delay (documentation, "Sessions and distributed locks"). */
   Duration LOCK_DELAY = Duration.ofSeconds(15);
 
-  /** The key, or what the keys begin with; the node, service or session that it is about. */
+  /** The key, key prefix, node, service or session that the call concerns. */
   String key();
 
-  /** The word for its kind, as metrics have it. */
+  /** The operation's name in metrics. */
   String op();
 
   @Override
@@ -23,7 +23,7 @@ public sealed interface ConsulCall extends LeaderCall {
 
   /** {@code GET /v1/kv/<key>}. */
   record Get(String key, boolean forwarded, ReplyTo replyTo) implements ConsulCall {
-    /** A client's. */
+    /** Creates a client's request, not yet forwarded. */
     public Get(String key, ReplyTo replyTo) {
       this(key, false, replyTo);
     }
@@ -46,7 +46,7 @@ public sealed interface ConsulCall extends LeaderCall {
 
   /** {@code GET /v1/kv/<key>?recurse}. */
   record ListKeys(String key, boolean forwarded, ReplyTo replyTo) implements ConsulCall {
-    /** A client's. */
+    /** Creates a client's request, not yet forwarded. */
     public ListKeys(String prefix, ReplyTo replyTo) {
       this(prefix, false, replyTo);
     }
@@ -69,7 +69,7 @@ public sealed interface ConsulCall extends LeaderCall {
 
   /** {@code PUT /v1/kv/<key>}. */
   record Put(String key, String value, boolean forwarded, ReplyTo replyTo) implements ConsulCall {
-    /** A client's. */
+    /** Creates a client's request, not yet forwarded. */
     public Put(String key, String value, ReplyTo replyTo) {
       this(key, value, false, replyTo);
     }
@@ -97,7 +97,7 @@ public sealed interface ConsulCall extends LeaderCall {
 
   /** {@code DELETE /v1/kv/<key>}. */
   record Delete(String key, boolean forwarded, ReplyTo replyTo) implements ConsulCall {
-    /** A client's. */
+    /** Creates a client's request, not yet forwarded. */
     public Delete(String key, ReplyTo replyTo) {
       this(key, false, replyTo);
     }
@@ -160,10 +160,11 @@ public sealed interface ConsulCall extends LeaderCall {
 
   /**
    * Creates a session on a node whose serfHealth is passing; answered by {@link
-   * ConsulReply.Session}. It ends with that health, or if nobody renews it.
+   * ConsulReply.Session}. The session ends if that check fails or the session is not renewed.
    *
-   * @param ttl from 10 s to a day, of which servers wait twice as long; zero for none
-   * @param lockDelay for which nobody can acquire a lock that the session lost; a minute at most
+   * @param ttl 10 s to a day, or zero for none; servers wait twice this long
+   * @param lockDelay time during which a lock that the session lost cannot be acquired; at most a
+   *     minute
    * @param deletesKeys whether keys that it holds are deleted when it ends; else they are released
    */
   static Change createSession(
@@ -197,10 +198,7 @@ public sealed interface ConsulCall extends LeaderCall {
     return new Change(Change.Operation.ACQUIRE, List.of(key, value, session), false, replyTo);
   }
 
-  /**
-   * {@code GET /v1/kv/<key>} by those who want to know who holds it; answered by {@link
-   * ConsulReply.Lock}.
-   */
+  /** {@code GET /v1/kv/<key>}: reads a key's lock holder; answered by {@link ConsulReply.Lock}. */
   static Query readLock(String key, ReplyTo replyTo) {
     return new Query(Query.Question.LOCK, key, false, replyTo);
   }
@@ -213,7 +211,7 @@ public sealed interface ConsulCall extends LeaderCall {
   /**
    * A write to the catalog, to sessions or to locks.
    *
-   * @param arguments of the operation, what it is about first
+   * @param arguments the operation's arguments, subject first
    */
   record Change(Operation operation, List<String> arguments, boolean forwarded, ReplyTo replyTo)
       implements ConsulCall {
@@ -235,7 +233,7 @@ public sealed interface ConsulCall extends LeaderCall {
         this.word = word;
       }
 
-      /** The operation of a word. */
+      /** Returns the operation with the given name. */
       static Operation of(String word) {
         for (Operation operation : values()) {
           if (operation.word.equals(word)) {

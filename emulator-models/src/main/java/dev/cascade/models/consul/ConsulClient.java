@@ -27,7 +27,7 @@ public final class ConsulClient {
       long deadlineNanos,
       int serversLeft) {}
 
-  /** Calls that a client has open: a guess, eight times those of Vault's storage. */
+  /** Limit of open calls per client: a guess, eight times that of Vault's storage. */
   private static final int OPEN_MOST = 1000;
 
   private final Env<WireMessage> env;
@@ -72,7 +72,7 @@ public final class ConsulClient {
         outcome -> new Answered(number, outcome));
   }
 
-  /** Takes an answer. */
+  /** Handles a response. */
   public void on(Answered answered) {
     Open request = open.remove(answered.call());
     if (request == null) {

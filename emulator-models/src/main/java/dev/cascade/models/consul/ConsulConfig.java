@@ -36,7 +36,7 @@ public record ConsulConfig(
         @JsonProperty(defaultValue = "2ms")
         @JsonPropertyDescription("Time that the disk takes to make a write durable.")
         Duration sync) {
-  /** What it is unless told otherwise. */
+  /** The default settings. */
   public static final ConsulConfig DEFAULT =
       new ConsulConfig(
           5, Duration.ofSeconds(7), 1000, 16_384, Duration.ofNanos(100_000), Duration.ofMillis(2));
@@ -61,10 +61,10 @@ public record ConsulConfig(
   }
 
   /**
-   * The clocks of hashicorp/raft: heartbeat and election time-out 1 s, lease 500 ms, commit 50 ms
+   * The timing of hashicorp/raft: heartbeat and election time-out 1 s, lease 500 ms, commit 50 ms
    * (DefaultConfig in its config.go), heartbeats after a tenth to a fifth of their time-out (its
-   * replication.go). The commit time-out and the batch of 64 are not stretched. When the log is cut
-   * five eighths of it stay: its TrailingLogs (config.go), 10,240, of Consul's 16,384.
+   * replication.go). The commit time-out and the batch of 64 are not multiplied. When the log is
+   * compacted, five eighths of it stay: its TrailingLogs (config.go), 10,240, of Consul's 16,384.
    */
   public RaftTiming timing() {
     Duration timeout = Duration.ofSeconds(raftMultiplier);

@@ -17,7 +17,7 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
  * idle    lock()                        waiting
  * waiting the key is free, and acquired held      Owner.acquired
  * waiting any call fails                idle      Owner.failed
- * held    the key has another session,  held      Owner.lost, who has to unlock()
+ * held    the key has another session,  held      Owner.lost, owner must unlock()
  *         or too many reads failed
  * held    unlock()                      idle
  * </pre>
@@ -31,10 +31,10 @@ public final class ConsulLock {
     /** The attempt to get the lock has ended. */
     void failed(String reason);
 
-    /** The lock is no longer held, or nobody can tell whether it is. */
+    /** The lock is no longer held, or its state is unknown. */
     void lost();
 
-    /** Another holds the lock, and has written this value. */
+    /** Another session holds the lock and has written this value. */
     void heldBy(String value);
   }
 
@@ -81,7 +81,7 @@ public final class ConsulLock {
   /**
    * A lock that is not held yet; one for each actor.
    *
-   * @param callTimeout of each call
+   * @param callTimeout timeout of each call
    */
   public ConsulLock(
       Env<WireMessage> env,
@@ -112,7 +112,7 @@ public final class ConsulLock {
         this::onSession);
   }
 
-  /** Gives the lock back, or the attempt to get it up. */
+  /** Releases the lock, or abandons the attempt to acquire it. */
   public void unlock() {
     String old = session;
     String written = value;
@@ -127,7 +127,7 @@ public final class ConsulLock {
   }
 
   private void end() {
-    attempt++; // answers and timers of before mean nothing any more
+    attempt++; // invalidates earlier responses and timers
     phase = Phase.IDLE;
     session = "";
     timers.cancel(RenewDue.class);

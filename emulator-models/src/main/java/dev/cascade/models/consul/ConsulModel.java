@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 
 /** Consul servers that are members of a gossip pool, and keep the catalog of it. */
 public final class ConsulModel implements Model<ConsulModelConfig> {
-  /** The word that scenarios use. */
+  /** The model's name in scenarios. */
   public static final String NAME = "consul";
 
   /** The process of a server, and of a client agent. */

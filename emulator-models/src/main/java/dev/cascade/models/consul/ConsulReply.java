@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** What servers answer. */
+/** A server's response. */
 public sealed interface ConsulReply extends WireMessage {
   /** 200: the value of a key. */
   record Value(String value) implements ConsulReply {}
@@ -30,7 +30,7 @@ public sealed interface ConsulReply extends WireMessage {
   /**
    * 200: a key and its lock.
    *
-   * @param session that holds it; empty if none does
+   * @param session the session that holds the lock; empty if none does
    */
   record Lock(String value, String session) implements ConsulReply {}
 
@@ -44,6 +44,6 @@ public sealed interface ConsulReply extends WireMessage {
     }
   }
 
-  /** 500: it could not be done, or nobody knows whether it was. */
+  /** 500: the call failed or its result is unknown. */
   record Failed(String reason) implements ConsulReply {}
 }

@@ -27,12 +27,9 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A Consul server: it answers for the keys, the catalog and the sessions that it shares with the
- * others.
- */
+/** A Consul server: it serves the keys, catalog and sessions replicated among the servers. */
 public final class ConsulServer extends AbstractBehavior<WireMessage> {
-  /** What each server counts. */
+  /** The metrics of each server. */
   public static final List<MetricInfo> METRICS =
       Stream.concat(
               RaftNode.METRICS.stream(),
@@ -47,7 +44,7 @@ public final class ConsulServer extends AbstractBehavior<WireMessage> {
                       "status")))
           .toList();
 
-  /** What is worth knowing. */
+  /** The events of each server. */
   public static final List<EventInfo> EVENTS = RaftNode.EVENTS;
 
   /** Further metrics of a server with a catalog. */
@@ -137,7 +134,7 @@ public final class ConsulServer extends AbstractBehavior<WireMessage> {
   /**
    * The program of a server.
    *
-   * @param service the name of the cluster, as metrics have it
+   * @param service the cluster's name in metrics
    * @param servers all servers, the one on this host included, in the same order everywhere
    */
   public static Program program(String service, ConsulConfig config, List<Address> servers) {
@@ -145,7 +142,7 @@ public final class ConsulServer extends AbstractBehavior<WireMessage> {
   }
 
   /**
-   * The program of a server that may keep its catalog by what gossip says.
+   * The program of a server that may reconcile its catalog with gossip membership.
    *
    * @param isMember whether there is a gossip agent on its host
    */
@@ -161,7 +158,7 @@ public final class ConsulServer extends AbstractBehavior<WireMessage> {
             timers -> new ConsulServer(env, timers, exec, config, catalog, isMember, setup));
   }
 
-  /** What is written waits for the disk; the rest is in memory. */
+  /** Writes wait for the disk; other messages are handled in memory. */
   private Cost cost(WireMessage message) {
     boolean writes =
         (message instanceof RaftMessage.Append append && !append.entries().isEmpty())

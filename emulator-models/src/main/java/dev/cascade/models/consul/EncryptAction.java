@@ -18,10 +18,10 @@ import org.jspecify.annotations.Nullable;
  * @param <C> configuration of a model with Consul on its hosts
  */
 final class EncryptAction<C> implements Action<C, EncryptAction.Parameters> {
-  /** Longer than an election with Consul's default clocks, so that two of three servers run. */
+  /** Longer than an election with Consul's default timeouts, so that two of three servers run. */
   static final Duration SERVERS_GAP = Duration.ofSeconds(30);
 
-  /** The step's own keys. */
+  /** Parameters of the scenario step. */
   record Parameters(
       @JsonPropertyDescription("Name of the new gossip key.") String key,
       @JsonProperty(defaultValue = "true")

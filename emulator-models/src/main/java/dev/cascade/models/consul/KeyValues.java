@@ -41,7 +41,7 @@ final class KeyValues {
     return fields;
   }
 
-  /** Becomes what {@link #all} once told. */
+  /** Restores the store from the output of {@link #all}. */
   void restore(List<String> fields) {
     values.clear();
     for (int i = 0; i < fields.size(); i += 2) {

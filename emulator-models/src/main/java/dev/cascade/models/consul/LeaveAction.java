@@ -9,7 +9,7 @@ import java.time.Duration;
 
 /** Operators let agents leave: {@code consul leave}. */
 final class LeaveAction implements Action<ConsulAgentConfig, LeaveAction.Parameters> {
-  /** No keys of its own. */
+  /** The step has no parameters. */
   record Parameters() {}
 
   @Override
@@ -30,7 +30,7 @@ final class LeaveAction implements Action<ConsulAgentConfig, LeaveAction.Paramet
   @Override
   public void perform(Operation<ConsulAgentConfig> operation, Parameters parameters) {
     for (HostInfo host : operation.hosts()) {
-      // First the part that would register the services again.
+      // Stop the sync process first, or it would register the services again.
       operation.command(
           Address.of(host.name(), ConsulModel.PROCESS), new ConsulAgent.Stop(), Duration.ZERO);
       operation.command(Agents.desk(host.name()), Agents.leave(), Duration.ZERO);

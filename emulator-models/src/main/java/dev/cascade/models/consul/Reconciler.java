@@ -103,7 +103,8 @@ final class Reconciler extends AbstractBehavior<WireMessage> {
   /**
    * The loop of a server.
    *
-   * @param catalog of the server, whose process it shares; only writes go through the server
+   * @param catalog the server's catalog, read directly in the same process; only writes go through
+   *     the server
    */
   static ProcessSpec<WireMessage> spec(
       CatalogConfig config, Address server, Catalog catalog, String service) {
@@ -168,7 +169,7 @@ final class Reconciler extends AbstractBehavior<WireMessage> {
     return goOn();
   }
 
-  /** Does what comes next, until it has to wait for something. */
+  /** Processes pending work until it must wait for a response. */
   private Behavior<WireMessage> goOn() {
     while (isLeader && !isWaiting) {
       if (!pass.isEmpty()) {
@@ -226,7 +227,7 @@ final class Reconciler extends AbstractBehavior<WireMessage> {
     return goOn();
   }
 
-  /** Writes what gossip says of a node into the catalog, if that is news there. */
+  /** Writes a node's gossip state to the catalog if it differs. */
   private void write(Sighting about) {
     Catalog.Health health = catalog.health(about.node());
     String node = about.node();
@@ -251,7 +252,7 @@ final class Reconciler extends AbstractBehavior<WireMessage> {
 
   private void write(Sighting about, Function<ReplyTo, ConsulCall.Change> change) {
     isWaiting = true;
-    // As if another server had handed it on: if this one does not lead any more, nobody shall.
+    // Marked as forwarded, so that the write fails if this server no longer leads.
     env.request(
         server,
         to -> change.apply(to).forwardedOver(to),

@@ -26,10 +26,10 @@ final class ServerState implements StateMachine {
   private final Consumer<Sessions.Session> whenEnded;
 
   /**
-   * Holds nothing yet.
+   * Creates an empty state.
    *
    * @param clockNanos this server's monotonic clock, by which lock-delays end
-   * @param whenEnded is told of each session that ends
+   * @param whenEnded called for each session that ends
    */
   ServerState(LongSupplier clockNanos, Consumer<Sessions.Session> whenEnded) {
     this.clockNanos = clockNanos;
@@ -154,8 +154,8 @@ final class ServerState implements StateMachine {
   }
 
   /**
-   * Keys and values in turn, which are even; where there is more, the catalog and the sessions and
-   * an empty text come before them, which makes the number odd.
+   * Serializes alternating keys and values, an even number of fields. If there are nodes, the
+   * catalog, the sessions and an empty field come first, making the number odd.
    */
   @Override
   public String snapshot() {

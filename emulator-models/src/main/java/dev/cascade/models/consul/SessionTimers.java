@@ -8,16 +8,16 @@ import java.util.TreeSet;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
- * The leader's clocks of sessions with a TTL. They are in its memory only: a new leader gives each
- * session its full time again.
+ * The leader's expiry timers for sessions with a TTL. They are in its memory only: a new leader
+ * gives each session its full time again.
  */
 final class SessionTimers {
   /** The leader waits for twice the TTL (SessionTTLMultiplier, agent/structs/structs.go). */
   private static final int TTL_MULTIPLIER = 2;
 
   /**
-   * Until a write that failed is tried again (invalidateRetryBase, agent/consul/session_ttl.go,
-   * which waits twice as long each time, and gives up after six).
+   * Delay before a failed write is retried (invalidateRetryBase, agent/consul/session_ttl.go, which
+   * waits twice as long each time, and gives up after six).
    */
   private static final Duration RETRY = Duration.ofSeconds(10);
 
@@ -27,7 +27,7 @@ final class SessionTimers {
   /** Messages of the leader to itself about a session. */
   sealed interface Notice extends WireMessage {}
 
-  /** Nobody has renewed it in time. */
+  /** The session was not renewed in time. */
   private record Expired(String session) implements Notice {}
 
   private record Destroyed(String session, Outcome outcome) implements Notice {}
@@ -43,7 +43,7 @@ final class SessionTimers {
     this.sessions = sessions;
   }
 
-  /** Begins to keep the time of all sessions, or stops it. */
+  /** Starts all session timers on gaining leadership, or stops them on losing it. */
   void lead(boolean isLeader) {
     running.forEach(session -> timers.cancel(new Expired(session)));
     running.clear();
@@ -52,7 +52,7 @@ final class SessionTimers {
     }
   }
 
-  /** Gives a session its full time; tells whether there is such a session. */
+  /** Restarts a session's timer; returns whether the session exists. */
   boolean renew(String id) {
     Sessions.Session session = sessions.get(id);
     if (session != null && session.ttlNanos() > 0) {

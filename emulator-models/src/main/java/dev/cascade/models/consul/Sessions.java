@@ -24,9 +24,9 @@ final class Sessions {
   /**
    * One session.
    *
-   * @param node whose serfHealth it depends on
+   * @param node the node whose serfHealth the session depends on
    * @param ttlNanos how long it lives unless it is renewed; 0 for ever
-   * @param lockDelayNanos for which nobody can acquire a key that it held
+   * @param lockDelayNanos time after the session ends during which its keys cannot be acquired
    * @param deletesKeys whether its keys are deleted when it ends, rather than released
    */
   record Session(String id, String node, long ttlNanos, long lockDelayNanos, boolean deletesKeys) {}
@@ -101,7 +101,7 @@ final class Sessions {
     return session.deletesKeys() ? held : List.of();
   }
 
-  /** Whether a key was lost by a session so recently that nobody can acquire it. */
+  /** Whether the key's lock-delay is still running. */
   boolean isDelayed(String key, long nowNanos) {
     return delays.getOrDefault(key, Long.MIN_VALUE) > nowNanos;
   }
@@ -111,12 +111,12 @@ final class Sessions {
     return holders.getOrDefault(key, "");
   }
 
-  /** Locks a key; tells whether the session holds it now. */
+  /** Locks a key; returns whether the session holds it now. */
   boolean acquire(String key, String session) {
     return session.equals(holders.computeIfAbsent(key, free -> session));
   }
 
-  /** Unlocks a key; tells whether the session held it. */
+  /** Unlocks a key; returns whether the session held it. */
   boolean release(String key, String session) {
     return holders.remove(key, session);
   }
@@ -146,7 +146,7 @@ final class Sessions {
     return Fields.join(Fields.join(all), Fields.join(locks));
   }
 
-  /** Becomes what {@link #snapshot} once wrote. */
+  /** Restores the state from a {@link #snapshot}. */
   void restore(String state) {
     sessions.clear();
     byNode.clear();

@@ -10,7 +10,7 @@ import java.util.List;
 
 /** Operators start and stop services on hosts, and tell the agents. */
 final class SetServicesAction implements Action<ConsulAgentConfig, SetServicesAction.Parameters> {
-  /** The step's own keys. */
+  /** Parameters of the scenario step. */
   record Parameters(
       @JsonPropertyDescription(
               "Names of all services that the agents register from now on; omit to remove all.")

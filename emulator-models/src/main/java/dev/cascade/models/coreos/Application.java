@@ -18,13 +18,13 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.jspecify.annotations.Nullable;
 
-/** An application: one thread that answers requests, and says in etcd where it does. */
+/** A single-threaded application that serves requests and announces its address in etcd. */
 final class Application extends AbstractBehavior<WireMessage> {
   private enum AnnounceDue implements WireMessage {
     INSTANCE
   }
 
-  /** An etcd client's: a call is given up after it. */
+  /** Timeout of an etcd client's call. */
   private static final Duration PATIENCE = Duration.ofSeconds(5);
 
   private final Env<WireMessage> env;
@@ -53,8 +53,8 @@ final class Application extends AbstractBehavior<WireMessage> {
   /**
    * The program.
    *
-   * @param etcd its members; if there are none, it says nothing
-   * @param key whose value is to tell where it serves
+   * @param etcd the etcd members; if empty, the application does not announce itself
+   * @param key the etcd key for the application's address
    */
   static Program program(ApplicationConfig config, List<Address> etcd, String key) {
     return (env, exec) ->
@@ -85,7 +85,7 @@ final class Application extends AbstractBehavior<WireMessage> {
             new EtcdCall.Put(
                 key, env.self().toString(), config.ttl().toNanos(), EtcdCall.Condition.NONE, 0, to),
         answer -> {
-          // The next one comes soon; its key lives longer than that.
+          // No retry: the next announcement comes before the key expires.
         });
     return this;
   }

@@ -6,7 +6,7 @@ import dev.cascade.node.Durations;
 import dev.cascade.node.Guess;
 import java.time.Duration;
 
-/** An application that serves HTTP, and says in etcd that it does. */
+/** An application that serves HTTP and announces itself in etcd. */
 public record ApplicationConfig(
     @Guess("a small request")
         @JsonProperty(defaultValue = "2ms")

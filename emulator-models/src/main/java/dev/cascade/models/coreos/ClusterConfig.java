@@ -5,7 +5,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.models.etcd.EtcdConfig;
 import dev.cascade.models.fleet.FleetConfig;
 
-/** What makes machines a cluster. */
+/** Settings of etcd and fleet, which join the machines into a cluster. */
 public record ClusterConfig(
     @JsonProperty(defaultValue = "3")
         @JsonPropertyDescription("Number of machines that run etcd. They are the first ones.")

@@ -26,11 +26,11 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
-/** Somebody's shell on a machine: runs one command after the other. */
+/** An operator's shell on a machine; it runs commands sequentially. */
 final class Console extends AbstractBehavior<WireMessage> {
   static final String PROCESS = "console";
 
-  /** What is typed, one after the other. */
+  /** Commands to run in order. */
   record Type(List<ShellCommand> commands) implements WireMessage {
     Type {
       commands = List.copyOf(commands);
@@ -39,12 +39,12 @@ final class Console extends AbstractBehavior<WireMessage> {
 
   private record Done(ShellCommand command, Outcome outcome) implements WireMessage {}
 
-  /** After which a command that does not come back is interrupted: a guess. */
+  /** Timeout of a command: a guess. */
   private static final Duration PATIENCE = Duration.ofMinutes(1);
 
   private static final String PROVISIONED = "provisioned";
 
-  /** Commands that may wait; more than anybody types. */
+  /** Limit of queued commands; far above normal use. */
   private static final int LINES = 1_000;
 
   private final Env<WireMessage> env;
@@ -76,8 +76,8 @@ final class Console extends AbstractBehavior<WireMessage> {
   /**
    * A console.
    *
-   * @param provision what is typed after the first boot
-   * @param fleetctl submits and starts the units whose names begin so
+   * @param provision commands to run after the first boot
+   * @param fleetctl submits and starts the units with a given name prefix
    */
   static ProcessSpec<WireMessage> spec(
       List<Provision> provision,

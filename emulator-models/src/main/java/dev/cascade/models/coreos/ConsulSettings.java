@@ -12,9 +12,11 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** A key of Consul, asked of one server after the other. */
+/** Settings stored in a Consul key; reads try the servers in order. */
 final class ConsulSettings implements Settings, KeyValueWriter {
-  /** Until the next server is asked; each holds a call for 7 s while nobody leads. */
+  /**
+   * Timeout before the next server is tried; each holds a call for 7 s while there is no leader.
+   */
   private static final Duration PATIENCE = Duration.ofSeconds(9);
 
   private final List<Address> servers;

@@ -45,7 +45,7 @@ public record DaemonConfig(
     this(restart, restartSec, startLimit, idleLine, ignoresSigpipe, FatalWrite.TENTH);
   }
 
-  /** A unit of this kind. */
+  /** Applies these settings to a unit file. */
   UnitFile unit(UnitFile file) {
     return file.restart(restart, restartSec, startLimit)
         .logs(ignoresSigpipe ? UnitFile.Language.IGNORES_SIGPIPE : fatalWrite.language(), idleLine);

@@ -7,7 +7,7 @@ import dev.cascade.node.Disk;
 import dev.cascade.node.Env;
 import java.util.List;
 
-/** What is on a machine's disk when it is delivered. */
+/** Writes the initial contents of a new machine's disk. */
 final class Factory {
   private static final String DELIVERED = "delivered";
 

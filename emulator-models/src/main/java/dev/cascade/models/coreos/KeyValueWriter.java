@@ -5,10 +5,10 @@ import dev.cascade.node.Outcome;
 import dev.cascade.node.WireMessage;
 import java.util.function.Function;
 
-/** How a person at a console writes a key of the key-value store. */
+/** Writes to the key-value store on behalf of a console. */
 @FunctionalInterface
 interface KeyValueWriter {
-  /** Writes it; exactly one message comes to the console when that is over. */
+  /** Writes a key; the console receives exactly one message on completion. */
   void put(
       Env<WireMessage> env,
       String key,

@@ -8,7 +8,7 @@ import dev.cascade.node.Guess;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Machines, and the units that there are files of. */
+/** Settings of the machines and their systemd units. */
 public record MachineConfig(
     @Guess("a middling instance")
         @JsonProperty(defaultValue = "4")
@@ -35,9 +35,9 @@ public record MachineConfig(
   }
 
   /**
-   * Checks what somebody is to type on these machines.
+   * Validates a console command.
    *
-   * @throws IllegalArgumentException if it is about something that they do not have
+   * @throws IllegalArgumentException if it refers to something that the machines do not have
    */
   void check(ShellCommand command) {
     new UnitReferences(units, cluster != null).check(command);

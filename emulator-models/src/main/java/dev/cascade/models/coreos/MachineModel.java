@@ -41,7 +41,7 @@ public final class MachineModel implements Model<MachineConfig> {
   /** A machine that runs etcd. */
   private static final String MEMBER = "member";
 
-  /** Any other. */
+  /** A machine that does not run etcd. */
   private static final String MACHINE = "machine";
 
   @Override
@@ -130,7 +130,7 @@ public final class MachineModel implements Model<MachineConfig> {
         Console.spec(provision, keyValues, prefix -> fleetctl(boot, units, prefix)));
   }
 
-  /** Nobody listens; commands that would come here are refused when a scenario is loaded. */
+  /** Refuses the write, as there is no Consul; scenario loading already rejects such commands. */
   private static void nowhere(
       Env<WireMessage> env,
       String key,
@@ -139,7 +139,7 @@ public final class MachineModel implements Model<MachineConfig> {
     env.context().getSelf().tell(whenDone.apply(new Outcome.Refused()));
   }
 
-  /** A person's fleetctl: units whose names begin so are submitted and started. */
+  /** Returns a fleetctl process that submits and starts the units with the given name prefix. */
   private static ProcessSpec<WireMessage> fleetctl(Boot boot, UnitFiles units, String prefix) {
     List<Address> etcd = boot.addresses(boot.host().entry());
     List<FleetUnit> meant =
@@ -158,7 +158,7 @@ public final class MachineModel implements Model<MachineConfig> {
         .toList();
   }
 
-  /** Its applications are asked by front ends; the machine itself answers nothing. */
+  /** Front ends call the applications; the machine itself serves nothing. */
   @Override
   public Offer offer(String entry, MachineConfig config, Surroundings others) {
     return Offer.NOTHING;

@@ -21,7 +21,7 @@ public record Provision(
     commands.forEach(ShellCommand::parse);
   }
 
-  /** What they mean. */
+  /** Returns the parsed commands. */
   List<ShellCommand> parsed() {
     return commands.stream().map(ShellCommand::parse).toList();
   }

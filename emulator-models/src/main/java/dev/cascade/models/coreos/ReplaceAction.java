@@ -12,9 +12,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.TreeMap;
 
-/** Machines are drained, thrown away and delivered anew, one after the other. */
+/** Operator action that drains, terminates and relaunches machines one by one. */
 final class ReplaceAction implements Action<MachineConfig, ReplaceAction.Parameters> {
-  /** The step's own keys. */
+  /** Parameters of the scenario step. */
   record Parameters(
       @JsonPropertyDescription("Machines that are not replaced.") List<String> except,
       @JsonPropertyDescription(

@@ -9,9 +9,9 @@ import dev.cascade.node.Operation;
 import java.time.Duration;
 import java.util.List;
 
-/** Somebody runs commands on machines, one machine after the other. */
+/** Operator action that runs commands on one machine after the other. */
 final class RunAction implements Action<MachineConfig, RunAction.Parameters> {
-  /** The step's own keys. */
+  /** Parameters of the scenario step. */
   record Parameters(
       @JsonPropertyDescription(
               "Command lines that each machine's console runs, one after the other.")

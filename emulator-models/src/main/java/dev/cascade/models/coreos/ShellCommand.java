@@ -7,13 +7,12 @@ import java.util.Locale;
 /**
  * A command line.
  *
- * @param verb what is done
- * @param object to what: a unit, a container, a key, the beginning of units' names; empty if the
- *     verb says it all
- * @param value of a key; empty otherwise
+ * @param verb the operation
+ * @param object a unit, container, key or unit name prefix; empty if the verb takes no argument
+ * @param value the value to write to a key; empty otherwise
  */
 record ShellCommand(Verb verb, String object, String value) {
-  /** What can be typed. */
+  /** The supported commands. */
   enum Verb {
     START("systemctl start"),
     STOP("systemctl stop"),
@@ -33,7 +32,7 @@ record ShellCommand(Verb verb, String object, String value) {
     }
   }
 
-  /** As it is typed. */
+  /** Returns the command line as typed. */
   String text() {
     return (verb.text + " " + object + " " + value).strip();
   }
@@ -41,7 +40,7 @@ record ShellCommand(Verb verb, String object, String value) {
   /**
    * Reads a command line.
    *
-   * @throws IllegalArgumentException if it is none of those that consoles know
+   * @throws IllegalArgumentException if the command is not supported
    */
   static ShellCommand parse(String line) {
     Verb found = null;

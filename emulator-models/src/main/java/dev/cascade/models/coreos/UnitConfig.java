@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Units that are all alike, and what they run: one of consul, registry and application. */
+/** A set of identical units that run one of consul, registry and application. */
 public record UnitConfig(
     @JsonPropertyDescription(
             "Name of the unit. If there are several, each name ends with a number, such as app-1.")
@@ -84,11 +84,11 @@ public record UnitConfig(
         @JsonPropertyDescription(
             "BindsTo=docker.service: the unit also stops when the daemon ends by itself, and systemd does not start it again for that.")
         boolean bindsToDocker) {
-  /** What a machine is for, as CoreOS's documentation divides clusters. */
+  /** A machine's role in a cluster, as in CoreOS's documentation. */
   public enum Role {
-    /** It runs etcd. */
+    /** A machine that runs etcd. */
     CENTRAL,
-    /** Any other. */
+    /** A machine that does not run etcd. */
     WORKER
   }
 
@@ -183,7 +183,7 @@ public record UnitConfig(
     }
   }
 
-  /** The names of all of them. */
+  /** Returns the names of all instances. */
   List<String> instances() {
     List<String> names = new ArrayList<>();
     for (int i = 1; i <= count; i++) {
@@ -192,12 +192,12 @@ public record UnitConfig(
     return names;
   }
 
-  /** The container of one of them, and the process that it is. */
+  /** Returns an instance's container name, which is also its process name. */
   String container(String instance) {
     return container == null ? instance : container;
   }
 
-  /** The image of one of them. */
+  /** Returns an instance's image name. */
   String image(int index) {
     return images == 1 ? name : name + "-" + (index % images + 1);
   }

@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The unit files of a machine, and what its images hold: a configuration spelled out. */
+/** Expands a machine's configuration into unit files and images. */
 final class UnitFiles {
   static final String ETCD = "etcd";
   static final String FLEET = "fleet";
@@ -65,7 +65,7 @@ final class UnitFiles {
     }
   }
 
-  /** What the processes are called, or begin with, that systemd and docker start. */
+  /** Returns the names or name prefixes of the processes that systemd and docker start. */
   static List<String> processes(MachineConfig config) {
     List<String> names = new ArrayList<>(List.of(Journald.PROCESS, Dockerd.PROCESS));
     if (config.cluster() != null) {
@@ -104,17 +104,17 @@ final class UnitFiles {
     }
   }
 
-  /** All that the machine has files of. */
+  /** Returns all unit files of the machine. */
   List<UnitFile> files() {
     return files;
   }
 
-  /** What it starts as it boots. */
+  /** Returns the units that start at boot. */
   List<String> enabled() {
     return enabled;
   }
 
-  /** The images that it has from the beginning. */
+  /** Returns the preinstalled images. */
   List<String> installed() {
     return installed;
   }
@@ -206,7 +206,7 @@ final class UnitFiles {
         : new ConsulSettings(addresses(named(from.consul())), from.key());
   }
 
-  /** Where its image comes from; it never comes from itself if nothing else is said. */
+  /** Returns the registry of the unit's image, or an unused address if none is configured. */
   private Address registry(UnitConfig unit) {
     String from = unit.from();
     if (from == null) {
@@ -231,7 +231,7 @@ final class UnitFiles {
         .orElse(null);
   }
 
-  /** What fleet is told of the units that are its own. */
+  /** Returns the definitions of the units that fleet manages. */
   List<FleetUnit> fleetUnits() {
     List<FleetUnit> all = new ArrayList<>();
     for (UnitConfig unit : config.units()) {
@@ -247,7 +247,7 @@ final class UnitFiles {
     return all;
   }
 
-  /** Where units that are pinned serve. */
+  /** Returns the addresses of a pinned unit's instances. */
   List<Address> addresses(UnitConfig unit) {
     List<String> names = unit.instances();
     List<Address> addresses = new ArrayList<>();

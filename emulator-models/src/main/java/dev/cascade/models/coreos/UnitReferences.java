@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Whether units and commands speak of units that there are. */
+/** Checks that units and commands refer only to existing units. */
 final class UnitReferences {
   private final List<UnitConfig> units;
   private final boolean cluster;
@@ -18,9 +18,9 @@ final class UnitReferences {
   }
 
   /**
-   * Checks what a unit says of others.
+   * Validates a unit's references to other units.
    *
-   * @throws IllegalArgumentException if one of them is not there, or cannot be found
+   * @throws IllegalArgumentException if a referenced unit does not exist or has no fixed address
    */
   void check(UnitConfig unit) {
     if (units.stream().filter(other -> other.name().equals(unit.name())).count() > 1) {
@@ -62,9 +62,9 @@ final class UnitReferences {
   }
 
   /**
-   * Checks what somebody is to type.
+   * Validates a console command.
    *
-   * @throws IllegalArgumentException if it is about something that is not there
+   * @throws IllegalArgumentException if it refers to something that the machines do not have
    */
   void check(ShellCommand command) {
     switch (command.verb()) {
@@ -84,7 +84,7 @@ final class UnitReferences {
         }
       }
       case REMOVE_CONTAINER, LIST_CONTAINERS, DELETE_JOURNALS -> {
-        // What is not there, docker says.
+        // Docker reports missing containers at run time.
       }
     }
   }

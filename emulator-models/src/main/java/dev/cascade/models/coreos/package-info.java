@@ -1,7 +1,6 @@
 /**
- * Machines as CoreOS made them around 2016: systemd, journald, docker, and what runs on top; the
- * consoles of those who look after them. It is where programs, units and images meet, which know
- * nothing of each other.
+ * CoreOS machines of around 2016: systemd, journald, docker, their workloads and operator consoles.
+ * This package wires together the otherwise independent programs, units and images.
  */
 @NullMarked
 package dev.cascade.models.coreos;

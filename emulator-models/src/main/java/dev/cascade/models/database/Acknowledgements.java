@@ -18,7 +18,7 @@ final class Acknowledgements<Q> {
   private final Map<String, Integer> reached = new TreeMap<>(); // by replica
   private final ArrayDeque<Waiting<Q>> waiting = new ArrayDeque<>();
 
-  /** Needs so many replicas for each commit. */
+  /** Requires {@code needed} replicas to acknowledge each commit. */
   Acknowledgements(int needed) {
     this.needed = needed;
   }
@@ -49,7 +49,7 @@ final class Acknowledgements<Q> {
     return released;
   }
 
-  /** Forgets how far replicas are, as another primary begins. */
+  /** Clears the replicas' positions when the primary changes. */
   void forget() {
     reached.clear();
   }

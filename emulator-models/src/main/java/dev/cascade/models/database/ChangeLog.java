@@ -8,10 +8,13 @@ import java.util.List;
  * one, which shares the memory of this one where it can.
  */
 final class ChangeLog {
-  /** Changes that a log holds; a full one takes no more writes. A guess, hours of most loads. */
+  /**
+   * Maximum number of changes in a log; a full one takes no more writes. A guess, hours of most
+   * loads.
+   */
   static final int MAX_CHANGES = 10_000_000;
 
-  private final List<Change> changes; // may hold more, of a log that was made from this one
+  private final List<Change> changes; // may also hold changes of a log derived from this one
   private final int size;
 
   private ChangeLog(List<Change> changes, int size) {
@@ -53,7 +56,7 @@ final class ChangeLog {
     return end >= size ? this : new ChangeLog(changes, end);
   }
 
-  /** Up to so many changes from a position on. */
+  /** Returns up to {@code max} changes starting at a position. */
   List<Change> read(int from, int max) {
     return List.copyOf(changes.subList(from, Math.min(size, from + max)));
   }

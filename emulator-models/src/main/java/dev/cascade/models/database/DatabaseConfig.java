@@ -82,7 +82,7 @@ public record DatabaseConfig(
     this(maxConnections, queue, queries, cores, cpuDiscipline, apply, null);
   }
 
-  /** The same with replication by a log. */
+  /** Returns a copy with replication by a log. */
   public DatabaseConfig replication(ReplicationConfig newReplication) {
     return DatabaseConfigCopy.of(this).replication(newReplication).build();
   }

@@ -20,12 +20,12 @@ import java.util.Map;
 
 /** A primary and its replicas, on hosts of their own. */
 public final class DatabaseModel implements Model<DatabaseConfig> {
-  /** The process at which each host serves. */
+  /** Name of the server process on each host. */
   public static final String PROCESS = "database";
 
   private static final String TEMPLATE = "database";
 
-  /** The template of the first host where replicas fetch a log: the writer at first. */
+  /** Template of the first host, the initial writer, with log replication. */
   private static final String PRIMARY_TEMPLATE = "primary";
 
   private static final Member.Peers ALONE = new Member.Peers(List.of(), null);

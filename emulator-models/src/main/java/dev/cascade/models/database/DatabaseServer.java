@@ -23,14 +23,14 @@ import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.jspecify.annotations.Nullable;
 
-/** What the connections of one database host do with queries. */
+/** Query handling on the connections of one database host. */
 final class DatabaseServer implements WorkerPool.Service<HttpRequest> {
   private static final String UNKNOWN = "unknown";
 
   /**
-   * One host among the others of its database.
+   * A host's role in its database.
    *
-   * @param primary who does all writes; null if this host is it
+   * @param primary the host that handles all writes; null if that is this host
    * @param replicas where it sends its changes; none if this host is no primary
    */
   record Role(@Nullable Address primary, List<Address> replicas) {
@@ -100,7 +100,10 @@ final class DatabaseServer implements WorkerPool.Service<HttpRequest> {
         store, env.spawn(Member.NAME, Member.spec(database, config, replication, peers, store)));
   }
 
-  /** Which rows each query locks that says so, by its path: the same for all hosts. */
+  /**
+   * Returns the row distribution of each query that locks random rows, by path; shared by all
+   * hosts.
+   */
   static Map<String, Keys> rows(DatabaseConfig config) {
     Map<String, Keys> rows = new LinkedHashMap<>();
     for (Query query : config.queries()) {
@@ -126,11 +129,11 @@ final class DatabaseServer implements WorkerPool.Service<HttpRequest> {
   }
 
   /**
-   * A server as a process.
+   * Returns the process spec of a server.
    *
-   * @param rows of {@link #rows}
-   * @param role of a host without a log
-   * @param peers of a host with one
+   * @param rows the result of {@link #rows}
+   * @param role the host's role, used without log replication
+   * @param peers the database's hosts, used with log replication
    */
   static ProcessSpec<HttpRequest> spec(
       String database,
@@ -206,7 +209,7 @@ final class DatabaseServer implements WorkerPool.Service<HttpRequest> {
       return Cost.FREE;
     }
     long cpu = kind.query().cpu().sampleNanos(kind.cpu());
-    // A query with a lock has its hold after it was granted.
+    // A locking query spends its hold time after the lock is granted.
     return new Cost(cpu, kind.query().lock() == null ? hold(kind) : 0);
   }
 

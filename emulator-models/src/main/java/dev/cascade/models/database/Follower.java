@@ -29,7 +29,7 @@ final class Follower {
   /**
    * A fetch ended.
    *
-   * @param number of the fetch: an older one is one from another primary
+   * @param number sequence number of the fetch; older numbers belong to a previous primary
    */
   record Fetched(long number, Outcome outcome) implements WireMessage {}
 
@@ -41,7 +41,8 @@ final class Follower {
   /**
    * The applier has spent the time that one change takes.
    *
-   * @param discards of the log before that; the change may be among those discarded since
+   * @param discards number of log truncations when applying began; a later one may have removed the
+   *     change
    */
   record ChangeApplied(long discards) implements WireMessage {}
 
@@ -118,7 +119,7 @@ final class Follower {
 
   void onFetched(Fetched fetched) {
     if (fetched.number() != fetches) {
-      return; // an answer of the primary before
+      return; // a response from the previous primary
     }
     if (fetched.outcome() instanceof Outcome.Reply reply
         && reply.message() instanceof Changes changes) {
@@ -146,7 +147,7 @@ final class Follower {
     }
   }
 
-  /** The host is primary now, and lags behind nobody. */
+  /** Resets the lag, as the host is now primary. */
   void promoted() {
     lag.set(0);
   }

@@ -17,9 +17,9 @@ final class LockManager extends AbstractBehavior<LockManager.Command> {
   sealed interface Command {}
 
   /**
-   * A query wants a row for so long.
+   * Requests a row lock for the given hold time.
    *
-   * @param then takes whether it had it
+   * @param then receives true after the lock was held, or false on timeout
    */
   record Lock(LockTable.Row row, long holdNanos, Duration timeout, Consumer<Boolean> then)
       implements Command {}

@@ -6,13 +6,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Exclusive locks: each has one holder, and whoever wants it too waits, first in, first out.
+ * Exclusive row locks, each with one holder and a FIFO queue of waiters.
  *
- * @param <Q> who holds and waits: a query
+ * @param <Q> the type of query that holds or awaits a lock
  */
 final class LockTable<Q> {
   /**
-   * What is locked.
+   * A lockable row.
    *
    * @param key the row's number in its table
    */
@@ -21,7 +21,7 @@ final class LockTable<Q> {
   private final Map<Row, ArrayDeque<Q>> waiting = new LinkedHashMap<>();
   private int waitingInAll;
 
-  /** Takes a lock; false if somebody holds it, so that the query waits. */
+  /** Acquires a lock; false if it is held, in which case the query is queued. */
   boolean acquire(Row row, Q query) {
     ArrayDeque<Q> line = waiting.get(row);
     if (line == null) {
@@ -33,7 +33,7 @@ final class LockTable<Q> {
     return false;
   }
 
-  /** Gives a lock up, and tells who holds it next; null if nobody waits. */
+  /** Releases a lock and returns its next holder; null if none is waiting. */
   @Nullable Q release(Row row) {
     ArrayDeque<Q> line = waiting.get(row);
     if (line == null) {

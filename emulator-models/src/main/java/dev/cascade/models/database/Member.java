@@ -53,13 +53,13 @@ final class Member extends AbstractBehavior<WireMessage> {
           List.of("writes"),
           "A former primary discarded writes that the new primary never had.");
 
-  /** Its name below the queue of the pool that queries go to. */
+  /** Name of this actor, a child of the query pool's queue. */
   static final String NAME = "member";
 
   /**
    * The hosts of one database.
    *
-   * @param hosts in their order; the first one is primary at first
+   * @param hosts the database's hosts in order, starting with the initial primary
    * @param monitor null if the first one stays primary
    */
   record Peers(List<String> hosts, @Nullable Address monitor) {
@@ -71,7 +71,7 @@ final class Member extends AbstractBehavior<WireMessage> {
   /**
    * A query commits a change.
    *
-   * @param then takes whether its client can be told that it succeeded
+   * @param then receives whether the commit can be acknowledged to the client
    */
   record Commit(Row row, Consumer<Boolean> then) implements WireMessage {}
 
@@ -79,7 +79,7 @@ final class Member extends AbstractBehavior<WireMessage> {
     INSTANCE
   }
 
-  /** The monitor has answered a heartbeat that was sent then, or not. */
+  /** Outcome of the heartbeat sent at {@code sentNanos}. */
   private record Answered(long sentNanos, Outcome outcome) implements WireMessage {}
 
   private enum LeaseOver implements WireMessage {
@@ -131,7 +131,7 @@ final class Member extends AbstractBehavior<WireMessage> {
   /**
    * A member as a child of the process that queries go to.
    *
-   * @param store which queries use, too
+   * @param store the row store, shared with queries
    */
   static ProcessSpec<WireMessage> spec(
       String database,
@@ -145,7 +145,7 @@ final class Member extends AbstractBehavior<WireMessage> {
                 Behaviors.withTimers(
                     timers ->
                         new Member(env, timers, database, config, replication, peers, store)));
-    // Room for a commit of each connection, beside what hosts say to each other.
+    // Room for one commit per connection, plus replication messages.
     return spec.mailbox(
         config.maxConnections() + ProcessSpec.DEFAULT_CAPACITY, Overflow.DROP_NEWEST);
   }
@@ -249,7 +249,7 @@ final class Member extends AbstractBehavior<WireMessage> {
     return this;
   }
 
-  // ---- what the monitor says
+  // ---- messages from the monitor
 
   private Behavior<WireMessage> onHeartbeatDue() {
     Address monitor = peers.monitor();
@@ -290,7 +290,7 @@ final class Member extends AbstractBehavior<WireMessage> {
   private Behavior<WireMessage> onStanding(Standing standing) {
     String leader = standing.primary();
     if (isOut || standing.term() < store.term() || leader == null) {
-      return this; // overtaken, or nobody leads yet
+      return this; // stale, or there is no primary yet
     }
     if (leader.equals(env.host().name())) {
       if (standing.term() > store.term() || store.access() != Access.READ_WRITE) {
@@ -315,7 +315,7 @@ final class Member extends AbstractBehavior<WireMessage> {
       store.become(term, true, Access.READ_ONLY);
     }
     awaitsPromotion = true;
-    holdLease(heartbeatNanos); // the monitor had that one, or would not name this host
+    holdLease(heartbeatNanos); // the monitor received it, or would not name this host
     promoteIfReady();
   }
 
@@ -339,7 +339,7 @@ final class Member extends AbstractBehavior<WireMessage> {
     return onHeartbeatDue(); // others can follow
   }
 
-  /** Follows another primary, without what that one never had. */
+  /** Follows a new primary and discards the changes that it lacks. */
   private void join(Standing standing, String leader) {
     boolean wasPrimary = store.isPrimary();
     if (wasPrimary) {
@@ -364,8 +364,8 @@ final class Member extends AbstractBehavior<WireMessage> {
   // ---- the lease
 
   /**
-   * The monitor replaces no primary from which it has a heartbeat of this moment or later, until
-   * the detection time is over.
+   * Renews the lease: the monitor replaces no primary within the detection time of its last
+   * heartbeat.
    */
   private void holdLease(long sinceNanos) {
     if (failover != null && failover.fencing()) {
@@ -383,7 +383,7 @@ final class Member extends AbstractBehavior<WireMessage> {
   private void demote(String reason) {
     awaitsPromotion = false;
     timers.cancel(PromotionOver.INSTANCE);
-    sender.stop(); // replicas may have gone on asking since the last time
+    sender.stop(); // replicas may have kept fetching since the last demotion
     if (store.access() == Access.READ_WRITE) {
       allow(Access.READ_ONLY);
       env.event(DEMOTED.name(), "reason", reason);

@@ -25,10 +25,10 @@ final class Monitor extends AbstractBehavior<WireMessage> {
   /** The process, on a host of its own. */
   static final String PROCESS = "monitor";
 
-  /** The name of the primary. */
+  /** The service name that resolves to the primary. */
   static final String WRITER = "writer";
 
-  /** The name of all replicas. */
+  /** The service name that resolves to the replicas. */
   static final String READER = "reader";
 
   static final EventInfo ELECTED =
@@ -60,7 +60,7 @@ final class Monitor extends AbstractBehavior<WireMessage> {
   private final ActorRef<WireMessage> writer;
   private final ActorRef<WireMessage> readers;
 
-  private boolean heardNobody; // in an election that is over
+  private boolean heardNobody; // the last election ended without candidates
 
   private Monitor(
       Env<WireMessage> env,
@@ -85,7 +85,7 @@ final class Monitor extends AbstractBehavior<WireMessage> {
   /**
    * A monitor as a process.
    *
-   * @param hosts of the database, the first primary first
+   * @param hosts the database's hosts in order, starting with the initial primary
    */
   static ProcessSpec<WireMessage> spec(FailoverConfig config, List<String> hosts) {
     return ProcessSpec.of(

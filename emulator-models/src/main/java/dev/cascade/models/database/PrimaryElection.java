@@ -10,14 +10,14 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The monitor's decisions: which host is primary, and since which change.
+ * The monitor's election state: the primary and the log position at which each term began.
  *
- * <p>A primary leads while its heartbeats come. Then an election begins: all hosts report, and the
- * one with the newest log is named. Others follow it as soon as it takes writes.
+ * <p>When the primary's heartbeats stop, an election begins: all hosts report, and the one with the
+ * newest log wins. The others follow it as soon as it takes writes.
  */
 final class PrimaryElection {
   /**
-   * What the monitor's disk keeps.
+   * State persisted on the monitor's disk.
    *
    * @param starts the log position at which each term began
    * @param out former primaries that must not join again
@@ -50,10 +50,10 @@ final class PrimaryElection {
   private boolean electing;
 
   /**
-   * Leadership of the first host.
+   * Starts with the first host as primary.
    *
-   * @param hosts of the database, in their order
-   * @param detectionNanos after which a silent host counts as dead
+   * @param hosts the database's hosts in order, starting with the initial primary
+   * @param detectionNanos time after which a silent host counts as dead
    * @param rejoin whether a former primary may follow the new one
    */
   PrimaryElection(List<String> hosts, long detectionNanos, boolean rejoin) {
@@ -91,7 +91,7 @@ final class PrimaryElection {
   /**
    * Takes a heartbeat.
    *
-   * @return whether others can follow the primary now that could not before
+   * @return whether the new primary has just become ready for followers
    */
   boolean heard(Heartbeat heartbeat, long nowNanos) {
     reports.put(heartbeat.host(), new Report(heartbeat, nowNanos, true));

@@ -58,7 +58,7 @@ public record Query(
     this(name, path, cpu, hold, lock, write, null, false);
   }
 
-  /** The same for a row of a table. */
+  /** Returns a copy that accesses a row of the given table. */
   public Query table(String newTable, boolean newMustExist) {
     return QueryCopy.of(this).table(newTable).mustExist(newMustExist).build();
   }

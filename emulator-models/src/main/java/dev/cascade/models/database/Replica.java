@@ -14,11 +14,11 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
 
 /**
  * Applies the primary's changes on another host, one after the other, as PostgreSQL's start-up
- * process and MySQL's SQL thread do. What it has not applied waits in its mailbox, its relay log.
+ * process and MySQL's SQL thread do. Unapplied changes wait in its mailbox, its relay log.
  */
 final class Replica extends AbstractBehavior<Replica.Change> {
   /**
-   * One change of the primary's.
+   * A change committed by the primary.
    *
    * @param committedNanos when it was committed, by the primary's clock
    */
@@ -27,7 +27,7 @@ final class Replica extends AbstractBehavior<Replica.Change> {
   /** The process. */
   static final String PROCESS = "replica";
 
-  /** Changes that a relay log holds; what comes then is lost. A guess, hours of most loads. */
+  /** Capacity of the relay log; further changes are lost. A guess, hours of most loads. */
   private static final int RELAY_LOG = 10_000_000;
 
   private final Env<Change> env;

@@ -19,7 +19,7 @@ final class ReplicationWire {
   /**
    * A replica asks the primary for changes, and waits for them. It acknowledges those that it has.
    *
-   * @param term of the primary that it means
+   * @param term term of the primary that the replica follows
    * @param received changes in its log
    * @param applied changes that its queries see
    */
@@ -34,7 +34,7 @@ final class ReplicationWire {
   /**
    * The answer to a {@link Fetch}.
    *
-   * @param changes that follow the replica's last one; none if there were none for a while
+   * @param changes the changes after the replica's last one; empty if the wait timed out
    */
   record Changes(List<Change> changes) implements WireMessage {
     Changes {
@@ -58,7 +58,7 @@ final class ReplicationWire {
   /**
    * A host reports to the monitor.
    *
-   * @param term in which it took its role
+   * @param term the term in which the host took its role
    * @param received changes in its log
    * @param start changes that were in its log when it took its role
    * @param writable whether it takes writes
@@ -75,7 +75,7 @@ final class ReplicationWire {
   /**
    * The monitor names the primary.
    *
-   * @param term which grows with each election
+   * @param term increases with each election
    * @param primary its host; null while there is none that others could follow
    * @param fork the position from which on the receiver's log may differ from the primary's
    */

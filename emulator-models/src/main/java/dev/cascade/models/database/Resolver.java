@@ -78,7 +78,7 @@ final class Resolver extends AbstractBehavior<WireMessage> {
           new Endpoints(Math.max(current.revision() + 1, env.nowNanos()), resolve.addresses());
       cached.keySet().retainAll(clients.current(env.monotonicNanos()));
       for (Address client : cached.keySet()) {
-        if (!timers.isTimerActive(client)) { // else it asks again anyway, and gets this
+        if (!timers.isTimerActive(client)) { // else its pending expiry picks up this change
           timers.startSingleTimer(
               client,
               new Expired(client),

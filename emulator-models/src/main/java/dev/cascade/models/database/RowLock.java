@@ -37,7 +37,7 @@ public record RowLock(
             "Timeout after which a query stops waiting for the lock. The default is InnoDB's"
                 + " innodb_lock_wait_timeout; PostgreSQL waits forever.")
         Duration timeout) {
-  /** A table of more rows costs 8 bytes each for nothing: their popularity hardly differs. */
+  /** Row limit: more rows cost 8 bytes each and hardly differ in popularity. */
   private static final int MAX_KEYS = 1_000_000;
 
   public RowLock {
@@ -60,24 +60,24 @@ public record RowLock(
     }
   }
 
-  /** A lock on one of so many rows, each as likely, with InnoDB's time-out. */
+  /** Returns a lock on one of {@code keys} equally likely rows, with InnoDB's timeout. */
   public static RowLock uniform(int keys) {
     return new RowLock("rows", keys, KeyDistribution.Law.UNIFORM, 1, Duration.ofSeconds(50));
   }
 
-  /** A lock on the row that the request's key says, with InnoDB's time-out. */
+  /** A lock on the row that the request's key selects, with InnoDB's time-out. */
   public static RowLock ofRequest() {
     return new RowLock("rows", null, KeyDistribution.Law.UNIFORM, 1, Duration.ofSeconds(50));
   }
 
-  /** How popular rows are; null if the request says which one it wants. */
+  /** Returns the popularity distribution of rows; null if the request selects the row. */
   @Nullable KeyDistribution drawn() {
     return keys == null
         ? null
         : new KeyDistribution(keys, distribution, exponent, Ratio.ZERO, Ratio.ZERO);
   }
 
-  /** The same with another time-out. */
+  /** Returns a copy with another time-out. */
   public RowLock timeout(Duration newTimeout) {
     return RowLockCopy.of(this).timeout(newTimeout).build();
   }

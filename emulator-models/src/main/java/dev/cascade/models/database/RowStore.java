@@ -22,19 +22,19 @@ final class RowStore {
   }
 
   /**
-   * What the disk keeps.
+   * State persisted on disk.
    *
-   * @param term in which the host took its role; terms number the primaries
+   * @param term the term in which the host took its role; terms number the primaries
    * @param primary whether that role was the primary's
    * @param start changes that the log held then
    * @param applied changes that queries see
-   * @param answered changes whose clients got an answer, as far as this host was primary
+   * @param answered changes that this host acknowledged to clients as primary
    */
   private record Kept(
       long term, boolean primary, int start, ChangeLog log, int applied, int answered) {}
 
   private final Disk disk;
-  private final Map<Row, Integer> rows = new LinkedHashMap<>(); // and the change that made each
+  private final Map<Row, Integer> rows = new LinkedHashMap<>(); // position of first write
   private final StaleReads reads = new StaleReads();
   private final boolean recovered;
 
@@ -140,7 +140,7 @@ final class RowStore {
   /**
    * Applies the next change.
    *
-   * @return reads that it shows to have been stale
+   * @return the number of reads found to have been stale
    */
   int apply() {
     Change change = log.get(applied);
@@ -154,7 +154,7 @@ final class RowStore {
     applied++;
   }
 
-  /** The clients of all changes before this one have their answers. */
+  /** Marks all changes before the position as acknowledged to clients. */
   void answered(int end) {
     if (end > answered) {
       answered = end;
@@ -165,7 +165,7 @@ final class RowStore {
   /**
    * Discards the changes from a position on, as another primary never had them.
    *
-   * @return discarded writes of this host as primary whose clients were told that they succeeded
+   * @return the number of discarded writes that this host had acknowledged as primary
    */
   int discard(int end) {
     int lost = Math.max(0, answered - end);

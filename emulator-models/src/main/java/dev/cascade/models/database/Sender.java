@@ -71,7 +71,7 @@ final class Sender {
   /**
    * Commits a change.
    *
-   * @param then takes whether the client can be told that it succeeded
+   * @param then receives whether the commit can be acknowledged to the client
    */
   void commit(Change change, Consumer<Boolean> then) {
     store.commit(change);
@@ -107,7 +107,7 @@ final class Sender {
     if (fetch.received() < store.log().size()) {
       answer(fetch);
     } else {
-      parked.put(fetch.replica(), fetch); // one before it has timed out at the replica
+      parked.put(fetch.replica(), fetch); // any earlier fetch has timed out at the replica
       timers.startSingleTimer(
           "fetch " + fetch.replica(), new FetchWaited(fetch.replica()), FETCH_WAIT);
     }
@@ -171,7 +171,7 @@ final class Sender {
     env.event(SYNCHRONOUS.name(), "mode", newWaits ? "synchronous" : "asynchronous");
   }
 
-  /** The host is no primary any more: whoever waits is told so. */
+  /** Fails all waiting commits and fetches, as the host is no longer primary. */
   void stop() {
     acknowledgements.release(Integer.MAX_VALUE).forEach(then -> then.accept(false));
     acknowledgements.forget();

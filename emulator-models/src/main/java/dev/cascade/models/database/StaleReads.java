@@ -11,7 +11,9 @@ import java.util.Map;
  * reads until then.
  */
 final class StaleReads {
-  /** Reads that it remembers; more push out the oldest, which then count as fresh. A guess. */
+  /**
+   * Maximum number of tracked reads; more push out the oldest, which then count as fresh. A guess.
+   */
   private static final int MAX_READS = 100_000;
 
   private record Read(Row row, long nanos) {}

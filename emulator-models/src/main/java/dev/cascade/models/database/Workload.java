@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.TreeMap;
 
 /**
- * What queries need of a database, worked out from its configuration alone. Its primary is the
- * busiest host: it does all writes, and its share of the reads.
+ * Estimates a database's utilization from its configuration alone. Its primary is the busiest host:
+ * it does all writes, and its share of the reads.
  *
  * @param asked queries a second, by path
  * @param hosts the primary and its replicas

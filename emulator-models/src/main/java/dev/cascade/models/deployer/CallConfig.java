@@ -6,7 +6,7 @@ import dev.cascade.node.Durations;
 import dev.cascade.node.Guess;
 import java.time.Duration;
 
-/** How the engine calls others. */
+/** Timeout and retry settings of the deployment engine's calls. */
 public record CallConfig(
     @Guess("an impatient client; Spinnaker's services wait for 60 s")
         @JsonProperty(defaultValue = "10s")

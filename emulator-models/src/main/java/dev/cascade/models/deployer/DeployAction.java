@@ -9,9 +9,9 @@ import dev.cascade.node.Suggestion;
 import java.time.Duration;
 import java.util.List;
 
-/** People start deployments. */
+/** Operator action that starts deployments. */
 final class DeployAction implements Action<DeployerConfig, DeployAction.Parameters> {
-  /** The step's own keys. */
+  /** Parameters of the scenario step. */
   record Parameters(
       @JsonPropertyDescription("Clusters to deploy; omit to deploy all.") List<String> clusters) {
     Parameters {

@@ -27,25 +27,25 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
- * The engine: it replaces the instance of a cluster by a new one on another node, one call after
- * the other, and takes the new one away again if a call gives up.
+ * The deployment engine: it replaces a cluster's instance with a new one on another node through a
+ * sequence of calls, and removes the new instance if a call finally fails.
  */
 final class Deployer extends AbstractBehavior<WireMessage> {
-  /** A deployment that people ask for. */
+  /** Requests a deployment. */
   record Deploy(String cluster) implements WireMessage {}
 
   private enum ArrivalDue implements WireMessage {
     INSTANCE
   }
 
-  /** The next try, or an instance's start, is over. */
+  /** The retry pause or the instance's start time has elapsed. */
   private record CallDue(long deployment) implements WireMessage {}
 
   private record TokenAnswered(long deployment, Outcome outcome) implements WireMessage {}
 
   private record InstanceStarted(long deployment, Outcome outcome) implements WireMessage {}
 
-  /** Nobody waits for it: an agent that is gone has no instance any more. */
+  /** Outcome of a removal; ignored, because a dead agent has no instance anyway. */
   private record InstanceRemoved() implements WireMessage {}
 
   private final Env<WireMessage> env;

@@ -64,7 +64,7 @@ final class Deployment {
         : failures >= calls.tries() ? Next.OUT_OF_TRIES : Next.TRY_AGAIN;
   }
 
-  /** An answer has come, but not yet the one that is waited for. */
+  /** Handles a response that shows no healthy instance yet. */
   Next notYet(long nowNanos) {
     failures = 0;
     return isLate(nowNanos) ? Next.OUT_OF_BUDGET : Next.TRY_AGAIN;

@@ -24,7 +24,7 @@ final class DeploymentQueue {
     return (startsNow || waiting.size() < capacity) && waiting.add(cluster);
   }
 
-  /** The first that can start, which then runs; null if none can. */
+  /** Starts and returns the first waiting deployment that can run; null if none can. */
   @Nullable String start() {
     if (running.size() < concurrency) {
       for (Iterator<String> next = waiting.iterator(); next.hasNext(); ) {

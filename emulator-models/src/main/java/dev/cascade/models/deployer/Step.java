@@ -15,6 +15,6 @@ enum Step {
   /** Asks Consul until the instance is healthy there. */
   WAIT_HEALTHY;
 
-  /** The word that metrics and events have as the reason of a failure. */
+  /** The failure reason in metrics and events. */
   final String word = name().toLowerCase(Locale.ROOT).replace('_', '-');
 }

@@ -1,6 +1,6 @@
 /**
- * A deployment engine in Spinnaker's words: it starts instances of clusters, and calls Consul and
- * Vault for each.
+ * A deployment engine in Spinnaker's terminology: it starts instances of clusters, and calls Consul
+ * and Vault for each.
  *
  * <p>It leaves out pipelines, judgements and canaries, images, and traffic.
  */

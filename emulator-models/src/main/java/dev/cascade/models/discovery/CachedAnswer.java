@@ -4,7 +4,7 @@ import dev.cascade.node.Address;
 import java.util.List;
 
 /**
- * The addresses behind a name as three places have them: the name server, a caching resolver that
+ * The addresses behind a name as held in three places: the name server, a caching resolver that
  * asks it, and the client that asks the resolver.
  */
 final class CachedAnswer {
@@ -37,7 +37,7 @@ final class CachedAnswer {
     }
   }
 
-  /** The client's own time has passed: it asks the resolver anew. */
+  /** The client's fixed cache time has elapsed: it queries the resolver again. */
   void answerExpired() {
     answer = record;
   }

@@ -36,7 +36,7 @@ public record Dns(
   public enum ClientCache {
     /** Until its time to live has passed, as Envoy with respect_dns_ttl and nginx's resolver do. */
     RESPECT_TTL,
-    /** For a time of its own, as a JVM does. */
+    /** For a fixed time, as a JVM does. */
     FIXED,
     /** Until its process starts anew, as nginx does with a plain name in proxy_pass. */
     FOREVER
@@ -65,7 +65,7 @@ public record Dns(
     return new Dns(ttl, ClientCache.RESPECT_TTL, null);
   }
 
-  /** A client that keeps an answer for a time of its own. */
+  /** A client that keeps an answer for a fixed time. */
   public static Dns fixed(Duration ttl, Duration clientCacheTime) {
     return new Dns(ttl, ClientCache.FIXED, clientCacheTime);
   }
@@ -75,7 +75,7 @@ public record Dns(
     return new Dns(Duration.ofSeconds(60), ClientCache.FOREVER, null);
   }
 
-  /** The time for which a client with a fixed one keeps an answer. */
+  /** Returns the cache time that applies with {@code clientCache: fixed}. */
   Duration fixedTime() {
     return clientCacheTime == null ? JVM_CACHE_TIME : clientCacheTime;
   }

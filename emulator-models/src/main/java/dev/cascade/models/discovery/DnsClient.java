@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * record has expired.
  */
 public final class DnsClient extends AbstractBehavior<DnsClient.Command> {
-  /** What it understands. */
+  /** Messages that this actor handles. */
   public sealed interface Command {}
 
   private record Moved(List<Address> addresses) implements Command {}
@@ -82,8 +82,8 @@ public final class DnsClient extends AbstractBehavior<DnsClient.Command> {
   /**
    * A lookup as a child of the client.
    *
-   * @param target the name
-   * @param told takes the addresses with each new answer, in the child's turn
+   * @param target the name to resolve
+   * @param told receives the addresses of each new answer; called from the child actor
    */
   static ProcessSpec<Command> spec(
       Dns dns, String target, Address registry, Consumer<List<Address>> told) {
@@ -138,7 +138,9 @@ public final class DnsClient extends AbstractBehavior<DnsClient.Command> {
     stale.set(now.isStale() ? 1 : 0);
   }
 
-  /** Hosts of a scenario boot together; those of a data center did so at different times. */
+  /**
+   * Starts the timers at random phases, because emulated hosts boot together and real ones do not.
+   */
   private void startTimers() {
     if (dns.clientCache() != Dns.ClientCache.FOREVER && !dns.ttl().isZero()) {
       timers.startTimerWithFixedDelay(RecordExpired.INSTANCE, partOf(dns.ttl()), dns.ttl());

@@ -5,9 +5,9 @@ import dev.cascade.node.WireMessage;
 import java.util.List;
 
 /**
- * Where an entry serves now; what a registry tells those that watch it.
+ * An entry's current addresses, sent by a registry to its watchers.
  *
- * @param revision grows with every change; what an older one says has been overtaken
+ * @param revision increases with every change; older revisions are stale
  */
 public record Endpoints(long revision, List<Address> addresses) implements WireMessage {
   /** Address, port and state of one endpoint, as an EndpointSlice writes them: a guess. */

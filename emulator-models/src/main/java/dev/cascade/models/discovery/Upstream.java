@@ -8,10 +8,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a client's configuration file says of an entry that it asks.
+ * A client's boot-time configuration for a target entry.
  *
- * @param addresses at which it serves as the client boots; at least one
- * @param registry which knows where it serves later; null if that never changes
+ * @param addresses the entry's addresses when the client boots; at least one
+ * @param registry publishes later address changes; null if the addresses never change
  */
 public record Upstream(List<Address> addresses, @Nullable Address registry) {
   public Upstream {
@@ -19,9 +19,9 @@ public record Upstream(List<Address> addresses, @Nullable Address registry) {
   }
 
   /**
-   * What a host finds as it boots.
+   * Looks up an entry when a host boots.
    *
-   * @throws IllegalStateException if the entry serves nowhere
+   * @throws IllegalStateException if the entry has no addresses
    */
   public static Upstream of(Boot boot, String entry) {
     List<Address> addresses = boot.addresses(entry);
@@ -35,11 +35,11 @@ public record Upstream(List<Address> addresses, @Nullable Address registry) {
   }
 
   /**
-   * Starts a child that keeps the client informed where the entry serves, if that ever changes.
+   * Starts a child that reports changes of the entry's addresses, if they can change.
    *
    * @param entry its name
    * @param dns how the client looks the name up; null if each change is sent to it
-   * @param told takes the addresses, in the child's turn
+   * @param told receives the addresses; called from the child actor
    */
   public void watch(Env<?> env, String entry, @Nullable Dns dns, Consumer<List<Address>> told) {
     if (registry == null) {

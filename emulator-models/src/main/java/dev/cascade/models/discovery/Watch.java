@@ -4,12 +4,12 @@ import dev.cascade.node.Address;
 import dev.cascade.node.WireMessage;
 
 /**
- * A client wants to know where an entry serves, now and whenever that changes.
+ * Subscribes a client to an entry's current addresses and their changes.
  *
- * @param watcher whom {@link Endpoints} are sent to
+ * @param watcher the recipient of {@link Endpoints}
  */
 public record Watch(Address watcher) implements WireMessage {
-  /** A call of a discovery API without what it tells: a guess. */
+  /** Size of a discovery API call without its payload: a guess. */
   static final int BYTES = 500;
 
   @Override

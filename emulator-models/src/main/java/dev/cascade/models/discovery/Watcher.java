@@ -13,11 +13,11 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
-/** Keeps its parent told where an entry serves. */
+/** Reports an entry's current addresses to its parent. */
 public final class Watcher extends AbstractBehavior<WireMessage> {
   /**
-   * Between two times that it asks for all endpoints, as either message may be lost: a guess. A
-   * client behind a registry that it cannot reach goes on with what it knows.
+   * Interval between requests for all endpoints, in case a message is lost: a guess. A client that
+   * cannot reach its registry keeps the last known addresses.
    */
   static final Duration RESYNC = Duration.ofSeconds(10);
 
@@ -46,8 +46,8 @@ public final class Watcher extends AbstractBehavior<WireMessage> {
   /**
    * A watcher as a child of the client.
    *
-   * @param told takes the addresses whenever they change, in the watcher's turn; never none, as a
-   *     client that knows of no server could not even find out that there is none
+   * @param told receives each address update, called from the watcher actor; the list is never
+   *     empty, because a client needs an address even to find that no server is up
    */
   public static ProcessSpec<WireMessage> spec(Address registry, Consumer<List<Address>> told) {
     return ProcessSpec.of(
@@ -63,7 +63,7 @@ public final class Watcher extends AbstractBehavior<WireMessage> {
   }
 
   private Behavior<WireMessage> onEndpoints(Endpoints endpoints) {
-    // The same ones again are told too: a full mailbox may have dropped what was told before.
+    // Repeat the same revision too: a full mailbox may have dropped the earlier update.
     if (endpoints.revision() >= revision) {
       revision = endpoints.revision();
       if (!endpoints.addresses().isEmpty()) {

@@ -5,18 +5,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Who wants to know of replicas, until it has not asked for long: then its host is gone. */
+/** The subscribers to address changes; one that stays silent for long is presumed gone. */
 public final class Watchers {
-  private static final int MISSED = 3; // asks in a row: none is missed so often but by an outage
+  private static final int MISSED = 3; // resyncs in a row; only an outage loses that many
 
   private final Map<Address, Long> heardNanos = new TreeMap<>();
 
-  /** A watcher asks, by the monotonic clock of who is asked. */
+  /** Records a watcher's request, timed by the registry's monotonic clock. */
   public void heard(Address watcher, long nowNanos) {
     heardNanos.put(watcher, nowNanos);
   }
 
-  /** Those who have asked lately, in the order of their addresses; others are forgotten. */
+  /** Returns the recently active watchers, sorted by address, and forgets the others. */
   public List<Address> current(long nowNanos) {
     long silentSince = nowNanos - Watcher.RESYNC.multipliedBy(MISSED).toNanos();
     heardNanos.values().removeIf(heard -> heard < silentSince);

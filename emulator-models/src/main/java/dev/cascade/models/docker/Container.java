@@ -3,15 +3,15 @@ package dev.cascade.models.docker;
 import io.soabase.recordbuilder.core.RecordBuilder;
 
 /**
- * A container as its daemon has it on the disk.
+ * A container's record on its daemon's disk.
  *
- * @param name which nobody else can have
- * @param image what it runs
+ * @param name name, unique within the daemon
+ * @param image the image that it runs
  * @param volume whether its files are in a volume
  * @param autoRemove whether the daemon removes it when it has ended
- * @param life which of those that had this name
- * @param state what it does
- * @param code its exit status; meaningless before
+ * @param life incarnation number, which distinguishes containers of the same name
+ * @param state lifecycle state
+ * @param code exit status; valid only after exit
  */
 @RecordBuilder
 record Container(
@@ -22,7 +22,7 @@ record Container(
     long life,
     State state,
     int code) {
-  /** What a container does. */
+  /** Lifecycle state of a container. */
   enum State {
     CREATED,
     RUNNING,
@@ -52,7 +52,7 @@ record Container(
     return state == State.RUNNING;
   }
 
-  /** As it is written down. */
+  /** Serializes the container for the disk. */
   String text() {
     return String.join(
         " ",
@@ -64,7 +64,7 @@ record Container(
         Integer.toString(code));
   }
 
-  /** What was written down. */
+  /** Parses a serialized container. */
   static Container parse(String name, String text) {
     String[] words = text.split(" ", -1);
     return new Container(

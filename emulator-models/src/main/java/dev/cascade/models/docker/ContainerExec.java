@@ -11,7 +11,7 @@ import dev.cascade.node.ProcessSpec;
 import dev.cascade.node.WireMessage;
 import java.time.Duration;
 
-/** What a daemon does for the program in a container. */
+/** Provides storage, logging and exit handling to the program in a container. */
 final class ContainerExec implements Exec {
   private final Env<WireMessage> env;
   private final Container container;
@@ -29,7 +29,7 @@ final class ContainerExec implements Exec {
     return "files/" + name + "/";
   }
 
-  /** The process that a container is on its host; its name is the container's. */
+  /** Returns the spec of a container's host process, which has the container's name. */
   static ProcessSpec<WireMessage> spec(Container container, Image image, Address daemon) {
     return ProcessSpec.of(
         env -> {

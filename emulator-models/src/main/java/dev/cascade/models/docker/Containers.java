@@ -25,7 +25,7 @@ final class Containers {
     }
   }
 
-  /** Where an image is marked as there. */
+  /** Returns the file that marks an image as present. */
   static String image(String name) {
     return IMAGES + name;
   }
@@ -62,7 +62,7 @@ final class Containers {
     storage.write(CONTAINERS + container.name(), container.text());
   }
 
-  /** Its name is free again, and its file system is gone; a volume stays. */
+  /** Removes a container and its file system, freeing its name; a volume stays. */
   void remove(String name) {
     byName.remove(name);
     storage.delete(CONTAINERS + name);

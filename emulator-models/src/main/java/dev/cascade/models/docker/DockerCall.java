@@ -3,9 +3,9 @@ package dev.cascade.models.docker;
 import dev.cascade.node.ReplyTo;
 import dev.cascade.node.WireRequest;
 
-/** What clients ask of a Docker daemon. */
+/** A client's request to a Docker daemon. */
 public sealed interface DockerCall extends WireRequest {
-  /** The socket at which it is asked, on its own host. */
+  /** The daemon's local socket. */
   String SOCKET = "docker.socket";
 
   /** The container or image that it is about; empty if it is about none. */
@@ -17,7 +17,7 @@ public sealed interface DockerCall extends WireRequest {
   }
 
   /**
-   * Make a container of an image that is there; its name is taken from then on.
+   * Creates a container from a local image and reserves its name.
    *
    * @param volume whether its files are in a volume, which outlives it
    * @param autoRemove whether the daemon removes it when it has ended
@@ -25,26 +25,26 @@ public sealed interface DockerCall extends WireRequest {
   record Create(String name, String image, boolean volume, boolean autoRemove, ReplyTo replyTo)
       implements DockerCall {}
 
-  /** Start it. */
+  /** Starts a container. */
   record Start(String name, ReplyTo replyTo) implements DockerCall {}
 
-  /** Send me what it writes, and answer when it has ended. */
+  /** Streams a container's output and responds when it exits. */
   record Attach(String name, ReplyTo replyTo) implements DockerCall {}
 
-  /** End it. */
+  /** Kills a container. */
   record Kill(String name, ReplyTo replyTo) implements DockerCall {}
 
   /**
-   * Remove it with its files, so that its name is free.
+   * Removes a container and its files, freeing its name.
    *
-   * @param force even if it runs
+   * @param force whether to remove it even if it is running
    */
   record Remove(String name, boolean force, ReplyTo replyTo) implements DockerCall {}
 
-  /** Have the image here. */
+  /** Pulls an image. */
   record Pull(String name, ReplyTo replyTo) implements DockerCall {}
 
-  /** Which containers are there? */
+  /** Lists the containers. */
   record ListContainers(ReplyTo replyTo) implements DockerCall {
     @Override
     public String name() {

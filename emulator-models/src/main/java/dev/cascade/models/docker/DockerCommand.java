@@ -14,7 +14,7 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
 
 /** The command line for a call that is one request: {@code docker pull}, {@code docker rm}. */
 public final class DockerCommand extends AbstractBehavior<WireMessage> {
-  /** The client waits as long as it takes; this is longer than any run has been. */
+  /** The real client has no timeout; this is longer than any run so far. */
   static final Duration PATIENCE = Duration.ofHours(24);
 
   private record Answered(Outcome outcome) implements WireMessage {}

@@ -90,9 +90,9 @@ public record DockerConfig(
         @JsonPropertyDescription(
             "Restart= of the daemon's unit. Without a restart, the next connection to its socket starts it. CoreOS has on-failure since May 2017 (coreos-overlay, app-emulation/docker/files/docker.service).")
         Restart restart) {
-  /** Who removes a container that has ended, if it was run with --rm. */
+  /** The process that removes an exited container that was run with --rm. */
   public enum RemoveBy {
-    /** The process that ran it, if it still is there and reaches the daemon. */
+    /** The client that ran it, if it is still alive and can reach the daemon. */
     CLIENT,
     /** The daemon. */
     DAEMON

@@ -7,7 +7,7 @@ import dev.cascade.node.WireMessage;
 import java.util.List;
 import java.util.Locale;
 
-/** What a daemon's decisions leave behind for people: metrics and events. */
+/** The metrics and events of a Docker daemon. */
 public final class DockerLog {
   public static final List<MetricInfo> METRICS =
       List.of(
@@ -59,7 +59,7 @@ public final class DockerLog {
     this.env = env;
   }
 
-  /** The word for a call. */
+  /** Returns a call's name in metrics and logs. */
   static String kind(DockerCall call) {
     return call.getClass().getSimpleName().toLowerCase(Locale.ROOT);
   }

@@ -3,15 +3,15 @@ package dev.cascade.models.docker;
 import dev.cascade.node.WireMessage;
 import java.util.List;
 
-/** What a Docker daemon answers. */
+/** A Docker daemon's response. */
 public sealed interface DockerReply extends WireMessage {
-  /** It is done. */
+  /** The call succeeded. */
   record Done() implements DockerReply {}
 
   /** The container has ended. */
   record Exited(int code) implements DockerReply {}
 
-  /** Containers by name, with their states. */
+  /** The names of all containers. */
   record Containers(List<String> names) implements DockerReply {
     public Containers {
       names = List.copyOf(names);
@@ -19,10 +19,10 @@ public sealed interface DockerReply extends WireMessage {
   }
 
   /**
-   * It was not done.
+   * The call failed.
    *
-   * @param status as in HTTP: 404 no such container or image, 409 the name is taken or it runs, 500
-   *     the registry did not give it
+   * @param status as in HTTP: 404 no such container or image, 409 the name is taken or the
+   *     container is running, 500 the pull failed
    */
   record Failed(int status) implements DockerReply {}
 }

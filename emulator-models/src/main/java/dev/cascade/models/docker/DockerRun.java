@@ -14,12 +14,12 @@ import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 
 /**
- * The command line {@code docker run --rm --name X}: makes the container, attaches to it, starts
- * it, writes what it writes, and when it has ended, removes it. If the stream breaks, as the daemon
- * has died, it asks once for the removal and ends. If it is killed itself, nobody removes anything.
+ * The command {@code docker run --rm --name X}: creates the container, attaches to it, starts it,
+ * relays its output and removes it on exit. If the daemon dies and breaks the stream, the client
+ * requests removal once and exits. A killed client removes nothing.
  */
 public final class DockerRun extends AbstractBehavior<WireMessage> {
-  /** The exit status of {@code docker run} if the daemon would not do it. */
+  /** The exit status of {@code docker run} if the daemon cannot run the container. */
   public static final int DAEMON_ERROR = 125;
 
   private record Told(Step step, Outcome outcome) implements WireMessage {}
@@ -42,12 +42,12 @@ public final class DockerRun extends AbstractBehavior<WireMessage> {
   private int code;
 
   /**
-   * What is run.
+   * Arguments of {@code docker run}.
    *
-   * @param name the container's
-   * @param image of which it is made; it is pulled if it is not there
+   * @param name the container's name
+   * @param image the container's image, pulled if missing
    * @param volume whether its files outlive it
-   * @param removeBy who removes it
+   * @param removeBy the process that removes the container
    */
   public record Run(String name, String image, boolean volume, DockerConfig.RemoveBy removeBy) {}
 
@@ -119,7 +119,7 @@ public final class DockerRun extends AbstractBehavior<WireMessage> {
         }
       }
       case KILL -> {
-        // Its end is what it waits for.
+        // Nothing to do: the attach call reports the exit.
       }
       case WAIT -> ended(told.outcome());
       case REMOVE -> exec.exit(code);
@@ -148,7 +148,7 @@ public final class DockerRun extends AbstractBehavior<WireMessage> {
       remove(exit.code());
     } else {
       exec.log("docker: unexpected EOF."); // the stream broke: the daemon has died
-      remove(Dockerd.KILLED); // what the next one says that it did (docker 1.10, api/client/run.go)
+      remove(Dockerd.KILLED); // as the next daemon reports (docker 1.10, api/client/run.go)
     }
   }
 

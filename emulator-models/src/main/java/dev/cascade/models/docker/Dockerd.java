@@ -21,7 +21,7 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
- * The daemon: what it knows of containers is on the disk, what it knows of clients dies with it.
+ * The daemon: container state persists on disk, while client state is lost when it dies.
  *
  * <pre>
  *   –         create   created    unless the name is taken
@@ -32,13 +32,15 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
  * </pre>
  */
 public final class Dockerd extends AbstractBehavior<WireMessage> {
-  /** Its unit and its process. */
+  /** Name of the daemon's unit and process. */
   public static final String PROCESS = "docker";
 
   /** The exit status of a container that was killed. */
   static final int KILLED = 137;
 
-  /** Between two looks for containers that a fault has ended; others tell it at once. */
+  /**
+   * Polling interval for containers killed by a fault; other containers report their exit at once.
+   */
   private static final Duration LOOK = Duration.ofSeconds(1);
 
   private enum Load implements WireMessage {
@@ -49,7 +51,7 @@ public final class Dockerd extends AbstractBehavior<WireMessage> {
     INSTANCE
   }
 
-  /** Something that one of its threads has finished. */
+  /** A callback to run when background work has finished. */
   record Later(Runnable then) implements WireMessage {}
 
   private final Env<WireMessage> env;
@@ -81,13 +83,13 @@ public final class Dockerd extends AbstractBehavior<WireMessage> {
         new Pulls(env, timers, config, name -> images.apply(name).registry(), containers::hasImage);
     this.log = new DockerLog(env);
     env.costs(this::cost);
-    env.context().getSelf().tell(Load.INSTANCE); // what comes now, waits until that is done
+    env.context().getSelf().tell(Load.INSTANCE); // later messages wait until loading is done
   }
 
   /**
    * The program.
    *
-   * @param images what names of images stand for
+   * @param images resolves image names
    */
   public static Program program(DockerConfig config, Function<String, Image> images) {
     return new Program() {
@@ -136,7 +138,7 @@ public final class Dockerd extends AbstractBehavior<WireMessage> {
     return Cost.FREE;
   }
 
-  /** Without live-restore what it finds running is killed: it cannot be attached to again. */
+  /** Without live-restore, kills containers found running, as they cannot be reattached. */
   private Behavior<WireMessage> onLoad() {
     for (Container container : containers.all()) {
       if (container.isRunning()
@@ -151,8 +153,8 @@ public final class Dockerd extends AbstractBehavior<WireMessage> {
   }
 
   /**
-   * One that has ended by itself has told so before it was gone: whoever is missing in two looks,
-   * never will.
+   * Treats a container missing in two polls as killed; a normal exit would have been reported by
+   * then.
    */
   private Behavior<WireMessage> onLookDue() {
     for (Container container : containers.all()) {
@@ -279,7 +281,7 @@ public final class Dockerd extends AbstractBehavior<WireMessage> {
     return 200;
   }
 
-  /** Unless it is gone already, as one that the daemon removes by itself. */
+  /** Removes a container unless it is already gone, for example by auto-removal. */
   private void forget(String name) {
     if (containers.get(name) != null) {
       containers.remove(name);
@@ -318,7 +320,7 @@ public final class Dockerd extends AbstractBehavior<WireMessage> {
     return this;
   }
 
-  /** A write to a client of this host that has ended breaks; of others nothing is known. */
+  /** Whether a local client has exited; the state of remote clients is unknown. */
   private boolean isGone(ReplyTo client) {
     Address process = client.client();
     return process.host().equals(env.host().name()) && !env.control().isRunning(process.process());
@@ -357,12 +359,12 @@ public final class Dockerd extends AbstractBehavior<WireMessage> {
     return this;
   }
 
-  /** The file, in the daemon's directory, that says that an image is there. */
+  /** The file, in the daemon's directory, that marks an image as present. */
   public static String image(String name) {
     return Containers.image(name);
   }
 
-  /** The address at which clients of a host ask for it. */
+  /** Returns the address of the daemon's socket on a host. */
   static Address socket(String host) {
     return Address.of(host, DockerCall.SOCKET);
   }

@@ -7,11 +7,11 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a name of an image stands for.
+ * A container image.
  *
- * @param program what it runs, given the container's name
+ * @param program returns the program to run for a container name
  * @param registry where it is pulled from
- * @param idleLine between two lines that its program logs when nothing happens; null if it is quiet
+ * @param idleLine mean interval between the program's idle log lines; null if it logs none
  */
 public record Image(
     Function<String, Program> program, Address registry, @Nullable Duration idleLine) {}

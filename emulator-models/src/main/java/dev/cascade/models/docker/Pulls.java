@@ -13,8 +13,8 @@ import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
- * The images that a daemon pulls: several clients that want one, wait for the same pull. There are
- * as many pulls as names of images, and as many who wait as clients have a call open.
+ * A daemon's image pulls in progress; clients that want the same image share one pull. Pulls are
+ * bounded by the number of image names, and waiters by the clients' open calls.
  */
 final class Pulls {
   private final Env<WireMessage> env;
@@ -25,9 +25,9 @@ final class Pulls {
   private final TreeMap<String, Pull> open = new TreeMap<>();
 
   /**
-   * None yet.
+   * Starts with no pulls in progress.
    *
-   * @param registries where an image comes from
+   * @param registries maps an image name to its registry
    * @param isThere whether the machine has an image; its layers are not fetched again
    */
   Pulls(
@@ -50,7 +50,7 @@ final class Pulls {
     int done;
   }
 
-  /** Pulls an image; the consumer is told whether it came, in a later turn of the daemon. */
+  /** Pulls an image; the daemon actor later calls {@code then} with whether the pull succeeded. */
   void pull(String image, Consumer<Boolean> then) {
     Pull pull = open.get(image);
     if (pull != null) {

@@ -14,7 +14,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
-/** Gives images away, once it has read its settings; it does not run without them. */
+/** Serves images once it has read its settings, and exits if it cannot read them. */
 public final class Registry extends AbstractBehavior<WireMessage> {
   public static final List<EventInfo> EVENTS =
       List.of(

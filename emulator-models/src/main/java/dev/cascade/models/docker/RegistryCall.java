@@ -3,7 +3,7 @@ package dev.cascade.models.docker;
 import dev.cascade.node.ReplyTo;
 import dev.cascade.node.WireRequest;
 
-/** What daemons ask of a registry. */
+/** A daemon's request to a registry. */
 public sealed interface RegistryCall extends WireRequest {
   /** The image. */
   String image();
@@ -13,9 +13,9 @@ public sealed interface RegistryCall extends WireRequest {
     return image();
   }
 
-  /** Of which layers is it made? */
+  /** Requests an image's list of layers. */
   record GetManifest(String image, ReplyTo replyTo) implements RegistryCall {}
 
-  /** One of them, please. */
+  /** Requests one layer. */
   record GetLayer(String image, int layer, ReplyTo replyTo) implements RegistryCall {}
 }

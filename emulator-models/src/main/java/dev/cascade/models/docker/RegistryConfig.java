@@ -36,7 +36,7 @@ public record RegistryConfig(
     }
   }
 
-  /** How long it sends a layer. */
+  /** Returns the time to send one layer. */
   Duration sending() {
     return Duration.ofNanos((long) (layer.bytes() / bandwidth.bytesPerSecond() * 1e9));
   }

@@ -12,7 +12,7 @@ import dev.cascade.node.Surroundings;
 import dev.cascade.node.WireMessage;
 import java.util.List;
 
-/** Somebody else's registry, on machines of its own. */
+/** A third-party registry on its own machines. */
 public final class RegistryModel implements Model<RegistryConfig> {
   private static final String TEMPLATE = "registry";
   private static final String PROCESS = "registry";

@@ -2,12 +2,12 @@ package dev.cascade.models.docker;
 
 import dev.cascade.node.WireMessage;
 
-/** What a registry answers. */
+/** A registry's response. */
 sealed interface RegistryReply extends WireMessage {
   /**
    * The image's list of layers.
    *
-   * @param layers how many
+   * @param layers number of layers
    */
   record Manifest(int layers) implements RegistryReply {
     private static final int BYTES = 2_000; // JSON with a digest for each layer: a guess
@@ -18,6 +18,6 @@ sealed interface RegistryReply extends WireMessage {
     }
   }
 
-  /** The contents of a layer; how long it takes to send them, is in what the request costs. */
+  /** The contents of a layer; the transfer time is charged as the request's cost. */
   record Layer() implements RegistryReply {}
 }

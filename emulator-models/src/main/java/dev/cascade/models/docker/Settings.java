@@ -4,20 +4,20 @@ import dev.cascade.node.Env;
 import dev.cascade.node.WireMessage;
 import java.util.function.Consumer;
 
-/** Where a program's settings come from that it reads as it starts. */
+/** The source of the settings that a program reads at startup. */
 @FunctionalInterface
 public interface Settings {
-  /** It has all that it needs. */
+  /** For programs that need no external settings. */
   Settings NONE = (env, then) -> then.accept(true);
 
   /**
-   * Reads them.
+   * Reads the settings.
    *
-   * @param then is told in a turn of the program: {@link Read} comes to it as a message, and it
-   *     runs that
+   * @param then receives whether they were found; called in the program's actor, which must run
+   *     each {@link Read} message
    */
   void read(Env<WireMessage> env, Consumer<Boolean> then);
 
-  /** What the program runs when it gets it. */
+  /** A callback that the program runs on receipt. */
   record Read(Runnable then) implements WireMessage {}
 }

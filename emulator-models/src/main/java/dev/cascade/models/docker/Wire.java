@@ -2,12 +2,12 @@ package dev.cascade.models.docker;
 
 import dev.cascade.node.WireMessage;
 
-/** What passes between a daemon, its containers and those attached to them. */
+/** Messages between a daemon, its containers and attached clients. */
 sealed interface Wire extends WireMessage {
   /**
    * A container wrote a line.
    *
-   * @param life which of those that had that name
+   * @param life incarnation number, which distinguishes containers of the same name
    */
   record Written(String name, long life, String line) implements Wire {
     @Override
@@ -19,7 +19,7 @@ sealed interface Wire extends WireMessage {
   /** A container has ended. */
   record Ended(String name, long life, int code) implements Wire {}
 
-  /** To those attached: a line of the container. */
+  /** A line of container output for attached clients. */
   record Output(String line) implements Wire {
     @Override
     public int sizeBytes() {

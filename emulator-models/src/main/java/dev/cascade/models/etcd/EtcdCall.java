@@ -4,12 +4,12 @@ import dev.cascade.models.raft.LeaderCall;
 import dev.cascade.node.ReplyTo;
 import dev.cascade.node.WireRequest;
 
-/** What clients ask of any member; answered by {@link EtcdReply}. */
+/** A client's request to any member; answered by {@link EtcdReply}. */
 public sealed interface EtcdCall extends WireRequest {
-  /** The key, or what the keys begin with. */
+  /** The key or key prefix. */
   String key();
 
-  /** The word for its kind, as metrics have it. */
+  /** The operation's name in metrics. */
   String op();
 
   @Override
@@ -17,19 +17,19 @@ public sealed interface EtcdCall extends WireRequest {
     return key();
   }
 
-  /** What must be so for a write to be done. */
+  /** Precondition of a write. */
   enum Condition {
-    /** Nothing. */
+    /** The write is unconditional. */
     NONE,
     /** The key is there. */
     EXISTS,
     /** There is no such key. */
     IS_NEW,
-    /** Its last change is that of the index. */
+    /** The key was last modified at the given index. */
     UNCHANGED
   }
 
-  /** One key, or all that begin so; the member that is asked answers from what it has. */
+  /** Reads one key or all keys with a prefix, from the receiving member's local state. */
   record Get(String key, boolean recursive, ReplyTo replyTo) implements EtcdCall {
     @Override
     public String op() {
@@ -38,11 +38,11 @@ public sealed interface EtcdCall extends WireRequest {
   }
 
   /**
-   * Tell me of the next change; answered by the member that is asked.
+   * Waits for the next change; served by the receiving member.
    *
-   * @param key what the keys begin with that matter
-   * @param afterIndex the last change that is known
-   * @param waitNanos after so long the answer is that nothing happened
+   * @param key prefix of the watched keys
+   * @param afterIndex index of the last change that the client knows
+   * @param waitNanos time after which the member responds that nothing changed
    */
   record Watch(String key, long afterIndex, long waitNanos, ReplyTo replyTo) implements EtcdCall {
     @Override
@@ -51,7 +51,7 @@ public sealed interface EtcdCall extends WireRequest {
     }
   }
 
-  /** What the leader carries out. */
+  /** A write, executed by the leader. */
   sealed interface Write extends EtcdCall, LeaderCall {
     @Override
     default boolean isRead() {
@@ -62,7 +62,7 @@ public sealed interface EtcdCall extends WireRequest {
   /**
    * Set a key.
    *
-   * @param ttlNanos how long it lives; 0 for ever
+   * @param ttlNanos time to live; 0 for no expiry
    * @param index for {@link Condition#UNCHANGED}, else 0
    */
   record Put(
@@ -74,7 +74,7 @@ public sealed interface EtcdCall extends WireRequest {
       boolean forwarded,
       ReplyTo replyTo)
       implements Write {
-    /** A client's. */
+    /** Creates a client's request, not yet forwarded. */
     public Put(
         String key, String value, long ttlNanos, Condition condition, long index, ReplyTo replyTo) {
       this(key, value, ttlNanos, condition, index, false, replyTo);
@@ -97,12 +97,12 @@ public sealed interface EtcdCall extends WireRequest {
   }
 
   /**
-   * Take a key away.
+   * Deletes a key.
    *
-   * @param index that of its last change, if it must be; else 0
+   * @param index required index of the key's last change; 0 for any
    */
   record Delete(String key, long index, boolean forwarded, ReplyTo replyTo) implements Write {
-    /** A client's. */
+    /** Creates a client's request, not yet forwarded. */
     public Delete(String key, long index, ReplyTo replyTo) {
       this(key, index, false, replyTo);
     }

@@ -33,7 +33,7 @@ public final class EtcdClient {
     }
   }
 
-  /** Requests that a client has open: a guess, far more than a program of one thread has. */
+  /** Limit of open requests per client: a guess, far more than a program of one thread has. */
   private static final int OPEN_MOST = 256;
 
   private final Env<WireMessage> env;
@@ -45,7 +45,7 @@ public final class EtcdClient {
   /**
    * A client.
    *
-   * @param members of etcd; it begins with the one on its own host, if there is one
+   * @param members the etcd members; the client starts with the one on its own host, if any
    */
   public EtcdClient(Env<WireMessage> env, List<Address> members) {
     this.env = env;
@@ -62,9 +62,9 @@ public final class EtcdClient {
   }
 
   /**
-   * Asks.
+   * Sends a request.
    *
-   * @param then gets the answer; null if there was none in time, or only trouble
+   * @param then receives the response; null on timeout or if every member was unavailable
    */
   public void ask(
       Duration timeout, Function<ReplyTo, EtcdCall> call, Consumer<@Nullable EtcdReply> then) {
@@ -88,12 +88,12 @@ public final class EtcdClient {
         outcome -> new Answered(number, outcome));
   }
 
-  /** Forgets all requests: nobody waits for them any more. */
+  /** Abandons all open requests. */
   public void forget() {
     open.clear();
   }
 
-  /** Takes an answer. */
+  /** Handles a response. */
   public void on(Answered answered) {
     Open request = open.get(answered.request());
     if (request == null) {

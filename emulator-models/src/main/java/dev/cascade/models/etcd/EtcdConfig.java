@@ -56,7 +56,7 @@ public record EtcdConfig(
         @JsonPropertyDescription(
             "Number of entries before a snapshot that stay in the log. Members further behind get the snapshot. The default is etcd's (numberOfCatchUpEntries in etcdserver/raft.go).")
         long catchUpEntries) {
-  /** What it is unless told otherwise. */
+  /** The default settings. */
   public static final EtcdConfig DEFAULT =
       new EtcdConfig(
           Duration.ofMillis(100),
@@ -116,7 +116,7 @@ public record EtcdConfig(
     timing(heartbeatInterval, electionTimeout, snapshotCount, checkQuorum, catchUpEntries);
   }
 
-  /** The clocks of its Raft. */
+  /** Returns the Raft timing settings. */
   public RaftTiming timing() {
     return timing(heartbeatInterval, electionTimeout, snapshotCount, checkQuorum, catchUpEntries);
   }

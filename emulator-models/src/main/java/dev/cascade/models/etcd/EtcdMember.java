@@ -23,9 +23,9 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.jspecify.annotations.Nullable;
 
-/** A member of etcd: reads and watches are its own affair, writes the leader's. */
+/** An etcd member: it serves reads and watches locally and passes writes to the leader. */
 public final class EtcdMember extends AbstractBehavior<WireMessage> {
-  /** What each member counts. */
+  /** The metrics of each member. */
   public static final List<MetricInfo> METRICS =
       Stream.concat(
               RaftNode.METRICS.stream(),
@@ -44,7 +44,7 @@ public final class EtcdMember extends AbstractBehavior<WireMessage> {
                       "service")))
           .toList();
 
-  /** What is worth knowing. */
+  /** The events of each member. */
   public static final List<EventInfo> EVENTS = RaftNode.EVENTS;
 
   private enum ExpiryDue implements WireMessage {
@@ -89,7 +89,7 @@ public final class EtcdMember extends AbstractBehavior<WireMessage> {
   /**
    * The program of a member.
    *
-   * @param service the name of the cluster, as metrics have it
+   * @param service the cluster's name in metrics
    * @param members all members, the one on this host included, in the same order everywhere
    */
   public static Program program(String service, EtcdConfig config, List<Address> members) {
@@ -98,7 +98,7 @@ public final class EtcdMember extends AbstractBehavior<WireMessage> {
         Behaviors.withTimers(timers -> new EtcdMember(env, timers, exec, config, setup));
   }
 
-  /** What is written waits for the disk; the rest is in memory. */
+  /** Writes wait for the disk; other messages are handled in memory. */
   private Cost cost(WireMessage message) {
     if (message instanceof RaftNode.Due || message instanceof ExpiryDue) {
       return Cost.FREE;

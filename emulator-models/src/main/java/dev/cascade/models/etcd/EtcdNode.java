@@ -3,6 +3,6 @@ package dev.cascade.models.etcd;
 /**
  * A key's value.
  *
- * @param modified the change that wrote it
+ * @param modified index of the change that wrote it
  */
 public record EtcdNode(String value, long modified) {}

@@ -6,12 +6,12 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** What members answer; each tells the index of the last change that the member knows. */
+/** A member's response; it carries the index of the last change that the member knows. */
 public sealed interface EtcdReply extends WireMessage {
-  /** The last change. */
+  /** Returns the index of the last change. */
   long index();
 
-  /** Keys that were asked for and are there. */
+  /** The requested keys that exist. */
   record Nodes(long index, SortedMap<String, EtcdNode> nodes) implements EtcdReply {
     public Nodes {
       nodes = Collections.unmodifiableSortedMap(new TreeMap<>(nodes));
@@ -27,10 +27,10 @@ public sealed interface EtcdReply extends WireMessage {
     }
   }
 
-  /** What JSON adds to a key and its value: a guess. */
+  /** JSON overhead per key and value: a guess. */
   int NODE_BYTES = 100;
 
-  /** It was written by a majority, as this change. */
+  /** A majority committed the write at this index. */
   record Written(long index) implements EtcdReply {}
 
   /** A watched key changed. */
@@ -40,7 +40,7 @@ public sealed interface EtcdReply extends WireMessage {
   record NothingChanged(long index) implements EtcdReply {}
 
   /**
-   * It was not done, or nobody knows whether it was.
+   * The request failed or its result is unknown.
    *
    * @param code as in etcd: 100 no such key, 101 it has changed since, 105 it exists already, 300
    *     no leader or no majority, 401 the history does not reach back so far
@@ -55,15 +55,15 @@ public sealed interface EtcdReply extends WireMessage {
   /** There is no such key. */
   int NOT_FOUND = 100;
 
-  /** It has changed since. */
+  /** The key has changed since the expected index. */
   int COMPARE_FAILED = 101;
 
-  /** It exists already. */
+  /** The key already exists. */
   int EXISTS = 105;
 
   /** No leader, or no majority. */
   int TROUBLE = 300;
 
-  /** The history does not reach back so far. */
+  /** The requested index is older than the retained history. */
   int INDEX_CLEARED = 401;
 }

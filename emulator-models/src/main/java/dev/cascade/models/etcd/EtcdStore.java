@@ -14,12 +14,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys, and the last changes of them. Keys die only by a command, which the leader gives with
- * its own clock: while nobody leads, none does.
+ * The keys and their recent changes. Keys expire only through a command that the leader issues by
+ * its own clock, so none expires while there is no leader.
  */
 final class EtcdStore implements StateMachine {
   /**
-   * Something that happened to a key.
+   * A change to a key.
    *
    * @param action put, delete or expire
    */
@@ -38,7 +38,7 @@ final class EtcdStore implements StateMachine {
   private final Deque<Change> history = new ArrayDeque<>();
   private long index;
 
-  /** A store that tells of each change. */
+  /** Creates a store that reports each change to a listener. */
   EtcdStore(int historyMost, Consumer<Change> whenChanged) {
     this.historyMost = historyMost;
     this.whenChanged = whenChanged;
@@ -144,7 +144,7 @@ final class EtcdStore implements StateMachine {
     whenChanged.accept(change);
   }
 
-  // ---- questions
+  // ---- queries
 
   long index() {
     return index;
@@ -154,7 +154,7 @@ final class EtcdStore implements StateMachine {
     return items.size();
   }
 
-  /** Keys whose time is over, the longest dead first. */
+  /** Returns the expired keys, earliest expiry first. */
   List<String> expired(long nowNanos) {
     return items.entrySet().stream()
         .filter(entry -> entry.getValue().expiresNanos() != NEVER)
@@ -182,7 +182,9 @@ final class EtcdStore implements StateMachine {
     return new EtcdReply.Nodes(index, nodes);
   }
 
-  /** The first change after an index of a key that begins so; a failure if it may be forgotten. */
+  /**
+   * Returns the first change under a prefix after an index; a failure if the history is too short.
+   */
   @Nullable EtcdReply changeAfter(long after, String prefix) {
     long oldest = history.isEmpty() ? index + 1 : history.getFirst().index();
     if (after + 1 < oldest) {
@@ -206,7 +208,7 @@ final class EtcdStore implements StateMachine {
 
   // ---- snapshots
 
-  /** The history is not in it: watches that lag behind a snapshot are told so. */
+  /** Omits the history, so watches that lag behind a snapshot fail with INDEX_CLEARED. */
   @Override
   public String snapshot() {
     List<String> fields = new ArrayList<>();

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Clients that wait for a change, each over its open connection. */
 final class Watches {
-  /** One has waited as long as its client asked for. */
+  /** A watch has timed out. */
   record WaitOver(long watch) implements WireMessage {}
 
   private final Env<WireMessage> env;
@@ -30,7 +30,7 @@ final class Watches {
     return open.size();
   }
 
-  /** Answers at once if there is something to tell; tells whether the watch was taken. */
+  /** Answers a watch at once if possible, else registers it; false if it was refused. */
   boolean take(EtcdCall.Watch watch, EtcdStore store) {
     EtcdReply now = store.changeAfter(watch.afterIndex(), watch.key());
     if (now != null) {
@@ -47,7 +47,7 @@ final class Watches {
     return true;
   }
 
-  /** Answers those who wait for this key. */
+  /** Answers the watches that match the changed key. */
   void tell(EtcdStore.Change change) {
     for (Map.Entry<Long, EtcdCall.Watch> entry : new TreeMap<>(open).entrySet()) {
       if (change.key().startsWith(entry.getValue().key())) {
