@@ -5,7 +5,7 @@ import dev.cascade.time.Event;
 import dev.cascade.time.EventQueue;
 import java.util.ArrayDeque;
 
-/** What {@link LocalWorld} does, as calls from the same event queue. */
+/** The workloads of {@link LocalWorld}, as plain calls from the same event queue. */
 final class BareLocal {
   private final EventQueue queue = new EventQueue();
   private long nowNanos;
@@ -31,7 +31,7 @@ final class BareLocal {
     queue.add(event);
   }
 
-  /** Pairs that every microsecond send a ball to and fro: whoever has it hands it on in a line. */
+  /** Pairs that start a ping-pong volley every microsecond, passing the ball through a queue. */
   static BareLocal pingPong(int pairs, int volley) {
     BareLocal loop = new BareLocal();
     for (int i = 0; i < pairs; i++) {

@@ -1,8 +1,7 @@
 package dev.cascade.engine;
 
 /**
- * What a gossiping host knows, in a few cache lines: the same work in the engine and in the bare
- * loop.
+ * A gossiping host's state, in a few cache lines: the same work in the engine and in the bare loop.
  */
 final class GossipTable {
   private static final int ROWS = 64;

@@ -53,12 +53,12 @@ final class GossipWorld {
     return List.of(nodes);
   }
 
-  /** Virtual time in which about so many messages are handled. */
+  /** Returns the virtual time needed to handle about this many messages. */
   static long nanosFor(int messages, int hosts) {
     return LINK.latency().mean().toNanos() * messages / hosts;
   }
 
-  /** A process that merges what it hears into its table and tells another. */
+  /** A process that merges each rumour into its table and forwards the result to a peer. */
   private static final class Gossip {
     private final Env<Rumour> env;
     private final List<Address> peers;

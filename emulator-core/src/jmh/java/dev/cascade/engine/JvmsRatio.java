@@ -11,13 +11,13 @@ import dev.cascade.mesh.OutBytes;
 import java.util.List;
 import java.util.Map;
 
-/** One JVM over two, both with one thread, see {@link WindowRatio}. */
+/** Measures the run-time ratio of one JVM to two, each with one thread; see {@link WindowRatio}. */
 public final class JvmsRatio {
   private static final String[] HOSTS = {"10", "100", "1000", "10000", "50000"};
 
   private JvmsRatio() {}
 
-  /** Numbers of hosts; a JVM that this one has started works for it. */
+  /** Takes host counts as arguments; in a child JVM, runs as a worker. */
   public static void main(String[] arguments) {
     ClusterSettings parent = Parent.settings();
     if (parent != null) {

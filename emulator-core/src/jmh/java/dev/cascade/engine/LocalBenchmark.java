@@ -16,7 +16,7 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** Nanoseconds a message within a host: tells, timers, and bounded mailboxes that cost CPU. */
+/** Nanoseconds per message within a host: tells, timers, and bounded mailboxes that cost CPU. */
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
 @Fork(
@@ -30,20 +30,20 @@ public class LocalBenchmark {
   private static final int PAIRS = 5_000;
   private static final int PAIRS_VOLLEY = 10;
 
-  /** Virtual time in which about as many messages are handled as are counted. */
+  /** Returns the virtual time needed to handle about {@code MESSAGES} messages. */
   private static long stepNanos(String what) {
     return switch (what) {
       case "pair" -> // a volley of 1,000 and its serve each microsecond
           LocalWorld.STEP.toNanos() * MESSAGES / (LocalWorld.VOLLEY + 1);
-      case "tenThousand" -> // 10 tells and a serve a pair each microsecond
+      case "tenThousand" -> // 10 tells and a serve per pair each microsecond
           LocalWorld.STEP.toNanos() * MESSAGES / (PAIRS * (PAIRS_VOLLEY + 1));
-      case "timers" -> 1_000_000L * MESSAGES / HOSTS; // a beat a host each millisecond
-      default -> // two messages a customer, a customer a host each millisecond
+      case "timers" -> 1_000_000L * MESSAGES / HOSTS; // one beat per host each millisecond
+      default -> // two messages per customer, one customer per host each millisecond
           1_000_000L * MESSAGES / HOSTS / 2;
     };
   }
 
-  /** What is measured, with real actors. */
+  /** The workload with real actors. */
   @State(Scope.Benchmark)
   public static class Actors {
     @Param({"pair", "tenThousand", "timers", "queues"})
@@ -52,7 +52,7 @@ public class LocalBenchmark {
     Engine engine;
     long stepNanos;
 
-    /** Starts the world; a step of it handles about as many messages as are counted. */
+    /** Starts the engine; one step handles about {@code MESSAGES} messages. */
     @Setup(Level.Trial)
     public void start() {
       stepNanos = stepNanos(what);
@@ -65,7 +65,7 @@ public class LocalBenchmark {
           };
     }
 
-    /** Ends it, and fails if it had failed. */
+    /** Closes the engine, or throws if the run failed. */
     @TearDown(Level.Trial)
     public void stop() {
       if (engine.failure() != null) {
@@ -75,7 +75,7 @@ public class LocalBenchmark {
     }
   }
 
-  /** The same without actors. */
+  /** The same workload without actors. */
   @State(Scope.Benchmark)
   public static class Bare {
     @Param({"pair", "tenThousand", "timers", "queues"})

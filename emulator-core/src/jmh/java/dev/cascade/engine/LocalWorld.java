@@ -15,9 +15,9 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
-/** Worlds whose hosts keep to themselves: tells, timers, mailboxes and CPU. */
+/** Workloads without network traffic: tells, timers, mailboxes and CPU. */
 final class LocalWorld {
-  /** One message a step; a volley ends before it could be called a livelock. */
+  /** Messages per volley, few enough not to count as a livelock. */
   static final int VOLLEY = 1_000;
 
   static final Duration STEP = Duration.ofNanos(1_000);
@@ -100,7 +100,9 @@ final class LocalWorld {
                             }))));
   }
 
-  /** M/M/1/10 on each host at a load of 0.9: one customer a millisecond and a tenth. */
+  /**
+   * M/M/1/10 on each host at a load of 0.9: one arrival per millisecond, 0.9 ms mean service time.
+   */
   static Engine queues(int hosts) {
     return of(hosts, boot -> boot.start("main", ProcessSpec.<Object>of(LocalWorld::door)));
   }

@@ -27,7 +27,7 @@ public class MemoryBenchmark {
   private static final int PROCESSES_A_HOST = 100;
   private static final int HOSTS = 1_000;
 
-  /** What is counted beside the time. */
+  /** Heap counters reported alongside the time. */
   @State(Scope.Thread)
   @AuxCounters(AuxCounters.Type.EVENTS)
   public static class Heap {

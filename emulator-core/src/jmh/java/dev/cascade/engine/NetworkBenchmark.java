@@ -17,7 +17,7 @@ import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * Nanoseconds a message over the network, with real actors and without. The collector is the one
+ * Nanoseconds per message over the network, with real actors and without. The collector is the one
  * that the launcher picks; the JVM's own choice slows actors most.
  */
 @BenchmarkMode(Mode.AverageTime)
@@ -52,7 +52,7 @@ public class NetworkBenchmark {
     }
   }
 
-  /** The same without. */
+  /** The same workload without actors. */
   @State(Scope.Benchmark)
   public static class Bare {
     @Param({"1000", "10000", "100000"})

@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.function.LongConsumer;
 
 /**
- * Bare loop and DSOL over actors, for messages over the network as in {@link NetworkBenchmark}, on
- * machines whose speed drifts: a JVM of each in turn, CPU time of the whole process (collections
- * included) in place of the clock's, and the cheapest round of each, because neighbours only make
- * it dearer.
+ * Measures the cost of the bare loop and DSOL relative to actors, for network messages as in {@link
+ * NetworkBenchmark}. To tolerate drifting machine speed, it runs one JVM of each in turn, measures
+ * process CPU time (including garbage collection), and takes the fastest round, since other load
+ * only adds cost.
  */
 public final class NetworkRatio {
   private static final List<String> KINDS = List.of("actors", "bare", "dsol");
@@ -23,7 +23,7 @@ public final class NetworkRatio {
 
   private NetworkRatio() {}
 
-  /** Numbers of hosts; or, in a JVM that this one has started, what to measure and the hosts. */
+  /** Takes host counts as arguments; in a child JVM, the variant to measure and one host count. */
   public static void main(String[] arguments) throws IOException, InterruptedException {
     if (arguments.length == 2 && KINDS.contains(arguments[0])) {
       System.out.println(nanosAMessage(arguments[0], Integer.parseInt(arguments[1])));

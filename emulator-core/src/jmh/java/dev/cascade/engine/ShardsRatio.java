@@ -1,6 +1,6 @@
 package dev.cascade.engine;
 
-/** One shard over two, see {@link WindowRatio}. */
+/** Measures the run-time ratio of one shard to two; see {@link WindowRatio}. */
 public final class ShardsRatio {
   private static final int[] HOSTS = {10, 30, 100, 300, 1_000, 3_000, 20_000};
 

@@ -4,7 +4,7 @@ import java.util.Arrays;
 
 /**
  * Compares two engines that run the same gossiping hosts, window by window: the fewer hosts, the
- * less is to do between two meetings of the shards.
+ * less work between two synchronizations of the shards.
  */
 final class WindowRatio {
   private static final int WARM_UP = 5;
@@ -22,7 +22,7 @@ final class WindowRatio {
         one + " µs", two + " µs", PAIRS);
   }
 
-  /** Prints what a window takes in both, in turn. */
+  /** Prints the time per window of both engines, measured alternately. */
   static void print(int hosts, Engine one, Engine two) {
     int windows = Math.min(WINDOWS_MAX, EVENTS / hosts);
     for (int i = 0; i < WARM_UP; i++) {

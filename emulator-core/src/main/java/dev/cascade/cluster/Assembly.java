@@ -22,9 +22,8 @@ import org.jspecify.annotations.Nullable;
 /** A coordinator's search for idle workers. Used by one thread; answers come from others. */
 final class Assembly {
   /**
-   * Longest silence of an asked worker. On a busy machine, a JVM that has just started needs
-   * seconds for its first answer. One that was stopped a moment ago still counts as there, and
-   * costs this time.
+   * Timeout for a worker's answer. On a busy machine, a newly started JVM needs seconds for its
+   * first answer. A JVM that has just stopped still counts as a member and costs the full timeout.
    */
   private static final long ANSWER_WITHIN_SECONDS = 10;
 
@@ -43,7 +42,7 @@ final class Assembly {
     answers.add(answer);
   }
 
-  /** Asks one after the other, as many at a time as are still needed; returns who has accepted. */
+  /** Asks candidates in order, as many at a time as are still needed; returns the acceptances. */
   List<Answer> ask(
       List<String> candidates,
       int workersMax,

@@ -59,7 +59,7 @@ public final class Children implements AutoCloseable {
     }
   }
 
-  /** Process numbers, in the order of starting. */
+  /** Returns the process IDs, in start order. */
   public List<Long> processes() {
     return children.stream().map(child -> child.process.pid()).toList();
   }

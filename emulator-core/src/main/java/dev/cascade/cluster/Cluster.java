@@ -51,7 +51,7 @@ public final class Cluster implements AutoCloseable {
   /**
    * Joins a cluster or, without a seed, forms one.
    *
-   * @param identity what must be equal in JVMs that work together, such as versions, by name
+   * @param identity named values that must match in cooperating JVMs, such as versions
    * @param worker does the work of coordinators; null for a coordinator that lends nothing
    * @throws ClusterException if the address is taken or the seed does not answer
    */
@@ -77,12 +77,12 @@ public final class Cluster implements AutoCloseable {
     return membership.workers().size();
   }
 
-  /** Waits for workers to join; returns whether there are as many in the end. */
+  /** Waits for workers to join; returns whether {@code count} was reached. */
   public boolean awaitWorkers(int count, Duration atMost) {
     return membership.await(atMost, () -> workers() >= count);
   }
 
-  /** Waits until something is so; looks again whenever members change, and each second. */
+  /** Waits for a condition, rechecking it on membership changes and every 500 ms. */
   boolean await(Duration atMost, BooleanSupplier ready) {
     return membership.await(atMost, ready);
   }
@@ -107,8 +107,8 @@ public final class Cluster implements AutoCloseable {
   }
 
   /**
-   * Asks idle workers for help with a task. Those who accept become members 1 and up of a new mesh,
-   * this JVM is member 0; if nobody is idle, it is the only member.
+   * Asks idle workers for help with a task. Those that accept become members 1 and up of a new
+   * mesh. This JVM is member 0, and the only member if no worker is idle.
    */
   public Mesh assemble(int workersMax, byte[] task) {
     TreeSet<String> leftOut = new TreeSet<>();
@@ -203,7 +203,7 @@ public final class Cluster implements AutoCloseable {
     membership.close();
   }
 
-  /** What happens in the cluster, on Pekko's threads. */
+  /** Handles cluster events on Pekko's threads. */
   private final class Events implements Membership.Listener {
     @Override
     public void arrived(Envelope envelope) {

@@ -18,7 +18,7 @@ import java.util.Set;
 /**
  * The key that all JVMs of a cluster share, as a PKCS12 store with a password beside it. Each
  * proves to the other that it has the key before a message is read (TLS 1.3, both sides
- * authenticated). Whoever has the folder belongs to the cluster; host names are not checked.
+ * authenticated). Any holder of the key folder can join the cluster; host names are not checked.
  */
 public final class ClusterKey {
   private static final String STORE = "cluster.p12";
@@ -133,7 +133,10 @@ public final class ClusterKey {
         || permissions.contains(PosixFilePermission.GROUP_READ);
   }
 
-  /** What Artery needs. Mutual authentication is its default; said again as all rests on it. */
+  /**
+   * Returns Artery's TLS settings. Mutual authentication is the default, but is set explicitly
+   * because security depends on it.
+   */
   Map<String, Object> config() {
     String engine = "pekko.remote.artery.ssl.config-ssl-engine.";
     Map<String, Object> config = new LinkedHashMap<>();

@@ -35,7 +35,7 @@ final class ClusterMesh implements Mesh {
   /**
    * Creates this JVM's end.
    *
-   * @param addresses of all members, in the order of their numbers
+   * @param addresses all members' addresses, in member order
    * @param post sends an envelope to an address
    */
   ClusterMesh(
@@ -113,7 +113,7 @@ final class ClusterMesh implements Mesh {
     end(names.get(self) + " has ended the work.");
   }
 
-  /** Adds what is to be done, once, when this member's part has ended; at once if it has. */
+  /** Registers an action to run once when this member's part ends, or now if it has ended. */
   void onEnd(Runnable action) {
     synchronized (this) {
       if (ended == null) {
@@ -135,14 +135,14 @@ final class ClusterMesh implements Mesh {
         return;
       }
       ended = why;
-      // Before anyone here hears of it, and asks the others to join the next mesh.
+      // Notify peers before a local thread sees the end and invites them to the next mesh.
       tellOthers(new Envelope.Ended(id, why));
     }
     lanes.forEach(lane -> lane.end(why));
     endings.forEach(Runnable::run);
   }
 
-  /** This member has done its work well; the others can read on. */
+  /** Finishes this member's work successfully; the others can still read its messages. */
   void finish() {
     synchronized (this) {
       if (ended != null) {
@@ -178,7 +178,7 @@ final class ClusterMesh implements Mesh {
 
   private void awaitAnswer() {
     try {
-      // Whether an answer came or not: the caller looks who is missing.
+      // The result is irrelevant: the caller checks which members are missing.
       boolean unused = answers.tryAcquire(GREET_EVERY_MILLIS, TimeUnit.MILLISECONDS);
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
@@ -223,7 +223,7 @@ final class ClusterMesh implements Mesh {
     }
   }
 
-  /** Takes in what another member has sent. */
+  /** Handles an envelope from another member. */
   void arrived(Envelope envelope) {
     if (envelope instanceof Chunk chunk) {
       if (!lanes.get(chunk.from()).arrived(chunk)) {

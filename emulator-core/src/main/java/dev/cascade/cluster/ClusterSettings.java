@@ -7,11 +7,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How this JVM takes part in a cluster.
+ * Settings for this JVM's membership in a cluster.
  *
- * <p>Whoever can connect can have code run here. With keys, these are the owners of the key.
- * Without, every user of this machine who finds the port and knows the secret; the default is no
- * secret, as standing nodes of one machine are for all its users.
+ * <p>Any client that can connect can run code here. With keys, only key holders can connect.
+ * Without keys, any user of this machine who finds the port and knows the secret can. The default
+ * is no secret, because a machine's long-running nodes serve all its users.
  *
  * @param host address to listen on and to be reached at; only a loopback address needs no keys
  * @param port port to listen on; 0 picks a free one
@@ -41,42 +41,42 @@ public record ClusterSettings(
     return new ClusterSettings("127.0.0.1", 0, null, null, "", "", JOIN_WITHIN, line -> {});
   }
 
-  /** The same, on another address. */
+  /** Returns a copy on another address. */
   public ClusterSettings withBind(String newHost, int newPort) {
     return ClusterSettingsCopy.of(this).host(newHost).port(newPort).build();
   }
 
-  /** The same, joining the cluster of this {@code HOST:PORT}. */
+  /** Returns a copy joining the cluster of this {@code HOST:PORT}. */
   public ClusterSettings withSeed(@Nullable String newSeed) {
     return ClusterSettingsCopy.of(this).seed(newSeed).build();
   }
 
-  /** The same, with encrypted connections. */
+  /** Returns a copy with encrypted connections. */
   public ClusterSettings withKeys(@Nullable Path newKeys) {
     return ClusterSettingsCopy.of(this).keys(newKeys).build();
   }
 
-  /** The same, for JVMs that share this secret. */
+  /** Returns a copy for JVMs that share this secret. */
   public ClusterSettings withSecret(String newSecret) {
     return ClusterSettingsCopy.of(this).secret(newSecret).build();
   }
 
-  /** The same, for this JVM and those that get the secret from it. */
+  /** Returns a copy with a random secret, which other JVMs must get from this one. */
   public ClusterSettings withRandomSecret() {
     return withSecret(ClusterKey.random());
   }
 
-  /** The same, with a label. */
+  /** Returns a copy with a label. */
   public ClusterSettings withLabel(String newLabel) {
     return ClusterSettingsCopy.of(this).label(newLabel).build();
   }
 
-  /** The same, with another limit for joining. */
+  /** Returns a copy with another limit for joining. */
   public ClusterSettings withJoinWithin(Duration limit) {
     return ClusterSettingsCopy.of(this).joinWithin(limit).build();
   }
 
-  /** The same, with a receiver of notices. */
+  /** Returns a copy with a receiver of notices. */
   public ClusterSettings withNotices(Consumer<String> newNotices) {
     return ClusterSettingsCopy.of(this).notices(newNotices).build();
   }

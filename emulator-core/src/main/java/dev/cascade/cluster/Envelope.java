@@ -19,7 +19,7 @@ sealed interface Envelope {
    */
   record Answer(long mesh, String from, Reply reply, String text) implements Envelope {}
 
-  /** What a worker answers. */
+  /** A worker's response to a request for help. */
   enum Reply {
     ACCEPTED,
     /** Works for another mesh. */
@@ -46,18 +46,18 @@ sealed interface Envelope {
    */
   record Chunk(long mesh, int from, long number, boolean isLast, Slice bytes) implements Envelope {}
 
-  /** Receiver to sender: so many of its chunks have been read. */
+  /** Receiver to sender: the number of chunks read so far. */
   record Read(long mesh, int from, long chunks) implements Envelope {}
 
   /**
-   * Sender to receiver, once a second: so many chunks were sent. Shows the loss of the last one.
+   * Sender to receiver, once a second: the number of chunks sent, which reveals a lost last chunk.
    *
-   * @param answerTo the worker's address if this goes to the coordinator, who tells it if the mesh
+   * @param answerTo the worker's address if this goes to the coordinator, which replies if the mesh
    *     has ended; else empty
    */
   record Sent(long mesh, int from, long chunks, String answerTo) implements Envelope {}
 
-  /** Worker to all members: its work has ended well after so many chunks. */
+  /** Worker to all members: its work succeeded, with the final number of chunks sent. */
   record Finished(long mesh, int from, long chunks) implements Envelope {}
 
   /** Any member to any other: the mesh has ended. */

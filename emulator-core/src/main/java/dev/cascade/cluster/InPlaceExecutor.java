@@ -11,12 +11,12 @@ import org.apache.pekko.dispatch.ExecutorServiceConfigurator;
 import org.apache.pekko.dispatch.ExecutorServiceFactory;
 
 /**
- * Runs actors in the thread that sends them a message. What they send runs after them, in the same
- * thread. A message between two JVMs then wakes two threads (the reader of the socket, the
+ * Runs actors in the thread that sends them a message. Actors that they message run next, in the
+ * same thread. A message between two JVMs then wakes two threads (the reader of the socket, the
  * receiver) instead of eight, each of which costs 10 to 50 µs. Named in cascade-cluster.conf.
  */
 public final class InPlaceExecutor extends ExecutorServiceConfigurator {
-  /** What the current thread has still to run; null while it runs nothing. */
+  /** The current thread's pending tasks; null while it runs none. */
   private static final ThreadLocal<ArrayDeque<Runnable>> WAITING = new ThreadLocal<>();
 
   /** Called by Pekko. */

@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Compares what must be equal in JVMs that share one piece of work. */
+/** Compares the values that must match in cooperating JVMs. */
 final class JvmComparison {
   private JvmComparison() {}
 

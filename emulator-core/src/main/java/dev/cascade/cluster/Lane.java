@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  * The messages between this JVM and one other member of a mesh, in both directions.
  *
  * <p>A message travels as numbered chunks. The sender may be {@link #CHUNKS_MAX} chunks or {@link
- * #BYTES_MAX} bytes ahead of the reader, who reports its progress from time to time. So neither the
- * reader's memory nor Artery's queue, which drops what it has no room for, can overflow.
+ * #BYTES_MAX} bytes ahead of the reader, which reports its progress from time to time. So neither
+ * the reader's memory nor Artery's queue, which drops what it has no room for, can overflow.
  */
 final class Lane {
   /** Bytes in one chunk. Artery's frames hold 256 KiB with their header. */
@@ -27,7 +27,7 @@ final class Lane {
   /** Unread bytes at which a sender waits. */
   static final int BYTES_MAX = 4 * 1024 * 1024;
 
-  /** The way to the other member. */
+  /** The transport to the other member. */
   interface Wire {
     void chunk(long number, boolean isLast, Slice bytes);
 
@@ -43,7 +43,7 @@ final class Lane {
   private final Object sending = new Object();
   private final ArrayDeque<Integer> unreadSizes = new ArrayDeque<>();
   private long sent;
-  private volatile long handedOver; // of those sent: a chunk that is numbered may still be here
+  private volatile long handedOver; // chunks passed to Pekko; may lag behind sent
   private long readByPeer;
   private long unreadBytes;
 
@@ -79,7 +79,7 @@ final class Lane {
     }
   }
 
-  /** The next chunk's number; negative if nobody is left to read it. */
+  /** Waits for room and returns the next chunk's number; negative if the peer has finished. */
   private long awaitRoom(int length) {
     synchronized (sending) {
       await(sending, () -> peerHasFinished || hasRoom());
@@ -96,12 +96,12 @@ final class Lane {
     return unreadBytes < BYTES_MAX && sent - readByPeer < CHUNKS_MAX;
   }
 
-  /** Chunks sent so far: whatever is sent from now on comes after them. */
+  /** Returns the number of chunks sent; any later envelope follows them. */
   long sent() {
     return handedOver;
   }
 
-  /** The other member has read so many chunks. */
+  /** Records the total number of chunks that the peer has read. */
   void readByPeer(long chunks) {
     synchronized (sending) {
       while (readByPeer < chunks && !unreadSizes.isEmpty()) {
@@ -167,7 +167,7 @@ final class Lane {
     }
   }
 
-  /** Whether all of the other member's first chunks have come. */
+  /** Whether at least this many chunks have arrived from the peer. */
   boolean hasReceived(long chunks) {
     return received >= chunks;
   }
@@ -182,7 +182,7 @@ final class Lane {
     return peerHasFinished;
   }
 
-  /** Whoever sends or receives, now or later, gets this reason. */
+  /** Fails all current and future sends and receives with this reason. */
   void end(String why) {
     ended = why;
     wakeAll();

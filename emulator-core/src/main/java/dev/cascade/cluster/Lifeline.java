@@ -8,8 +8,8 @@ import org.apache.pekko.io.Tcp;
 import org.apache.pekko.io.TcpMessage;
 
 /**
- * A connection to another JVM that carries nothing: the operating system closes it when the JVM
- * ends, long before its silence is noticed. If nobody listens there any more, the JVM has ended.
+ * An idle connection that detects another JVM's exit: the operating system closes it long before
+ * missing heartbeats are noticed. If reconnecting is refused, the JVM has ended.
  */
 final class Lifeline extends AbstractActorWithTimers {
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
@@ -44,7 +44,7 @@ final class Lifeline extends AbstractActorWithTimers {
         .match(
             Tcp.Connected.class,
             connected -> getSender().tell(TcpMessage.register(getSelf()), getSelf()))
-        // Closed: look whether somebody still listens. A slow network is no end.
+        // Reconnect to check whether the peer still listens; a slow network is not an exit.
         .match(Tcp.ConnectionClosed.class, closed -> later())
         .match(Tcp.CommandFailed.class, this::onFailed)
         .match(Retry.class, retry -> connect())

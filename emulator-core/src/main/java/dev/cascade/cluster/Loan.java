@@ -25,7 +25,7 @@ final class Loan {
   private boolean isWorking;
   private @Nullable ClusterMesh mesh;
 
-  private @Nullable Runnable waiting; // to answer who asked meanwhile
+  private @Nullable Runnable waiting; // deferred answer to a coordinator
   private long waitingMesh;
 
   private int ticks;
@@ -67,7 +67,7 @@ final class Loan {
     return new Answer(asked.mesh(), address, Reply.ACCEPTED, name);
   }
 
-  /** Whether the worker is reserved for this mesh and has not begun; from now on it works. */
+  /** Marks the worker as working; false unless it was reserved for this mesh and had not begun. */
   synchronized boolean begin(long started) {
     if (ask == null || ask.mesh() != started || isWorking) {
       return false;

@@ -15,9 +15,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps this JVM in the cluster. After a cut one part of the cluster goes on, and each JVM of the
- * other part is removed and starts again as a new {@link Node} at the same address. It then joins
- * whom it can reach, or forms a cluster of its own until it can reach the others again.
+ * Keeps this JVM in the cluster. After a network partition one side continues; each JVM on the
+ * other side is removed and restarts as a new {@link Node} at the same address. It then joins the
+ * JVMs it can reach, or forms its own cluster until the others are reachable again.
  */
 final class Membership implements AutoCloseable {
   /** Joining takes less than 3 s if one of the seeds has a cluster. */
@@ -27,19 +27,19 @@ final class Membership implements AutoCloseable {
 
   private static final int PROBE_MILLIS = 500;
 
-  /** For conditions whose change nobody reports, such as the end of a process. */
+  /** Polling interval for conditions without a notification, such as a process exit. */
   private static final Duration LOOK_EVERY = Duration.ofMillis(500);
 
   private static final Duration LEAVE_WITHIN = Duration.ofSeconds(3);
 
-  /** Receives what happens in the cluster, on many threads; must not wait. */
+  /** Receives cluster events on many threads; must not block. */
   interface Listener {
     void arrived(Envelope envelope);
 
     /** Another JVM cannot be reached any more. */
     void lost(String address, String why);
 
-    /** Members came, went or answer again. */
+    /** Members joined, left or changed reachability. */
     void changed();
   }
 
@@ -118,7 +118,7 @@ final class Membership implements AutoCloseable {
     notifyAll();
   }
 
-  /** Once a second, until closed. */
+  /** Checks the node once a second, until closed. */
   private void watch() {
     int secondsWithoutCluster = 0;
     boolean wasJoined = false;
@@ -135,7 +135,7 @@ final class Membership implements AutoCloseable {
       } else if (node.wasRemoved()) {
         node.abortConnections();
       } else if (wasJoined && secondsWithoutCluster > PATIENCE_SECONDS) {
-        node.end(); // those it waits for may be gone
+        node.end(); // its seed nodes may be gone
       } else if (node.hasJoined() && isIdle.getAsBoolean()) {
         lookForLost();
       }
@@ -227,12 +227,12 @@ final class Membership implements AutoCloseable {
     return node.hasJoined();
   }
 
-  /** Wakes those who wait for a change. */
+  /** Wakes the threads that wait for a change. */
   synchronized void changed() {
     notifyAll();
   }
 
-  /** Waits until something is so, or the time is up; returns whether it is so. */
+  /** Waits for a condition or the timeout; returns whether the condition holds. */
   synchronized boolean await(Duration atMost, BooleanSupplier ready) {
     long deadline = System.nanoTime() + atMost.toNanos();
     while (!ready.getAsBoolean()) {

@@ -35,8 +35,8 @@ import org.apache.pekko.io.TcpMessage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One life of this JVM in the cluster: an ActorSystem. A cluster that has removed it never takes it
- * back; {@link Membership} then starts the next. Other JVMs are named by address, {@code
+ * One incarnation of this JVM in the cluster: an ActorSystem. A cluster that has removed it never
+ * takes it back; {@link Membership} then starts the next. Other JVMs are named by address, {@code
  * host:port}.
  */
 final class Node {
@@ -54,7 +54,7 @@ final class Node {
   private final Map<String, Member> members = new TreeMap<>();
   private final SortedSet<String> unreachable = new TreeSet<>();
 
-  /** Removed without having left: they may still be alive, in a cluster of their own. */
+  /** JVMs removed without having left; they may still be alive in a cluster of their own. */
   private final SortedSet<String> lost = new TreeSet<>();
 
   private String lastLost = "";
@@ -160,7 +160,7 @@ final class Node {
     return new TreeSet<>(lost);
   }
 
-  /** One of the JVMs that were removed as unreachable and have not come back; each in its turn. */
+  /** Returns the next JVM, round-robin, that was removed as unreachable and has not come back. */
   synchronized @Nullable String nextLost() {
     if (lost.isEmpty()) {
       return null;
@@ -174,7 +174,7 @@ final class Node {
     lost.remove(lostAddress);
   }
 
-  /** Adds JVMs to look for, such as those that an earlier life has known. */
+  /** Adds JVMs to look for, such as those that an earlier incarnation knew. */
   synchronized void remember(Collection<String> others) {
     lost.addAll(others);
     lost.removeAll(members.keySet());
@@ -186,7 +186,7 @@ final class Node {
     return members.keySet().stream().allMatch(member -> other.compareTo(member) < 0);
   }
 
-  /** All others that this one has ever seen here, but for those that left. */
+  /** Returns all other JVMs that this node has seen, except those that left. */
   synchronized SortedSet<String> known() {
     SortedSet<String> known = new TreeSet<>(lost);
     known.addAll(members.keySet());
@@ -217,7 +217,7 @@ final class Node {
                 .resolveActorRef(addressOf(name) + "/user/" + ACTOR));
   }
 
-  /** Watches another JVM by a connection to it; returns what ends the watch. */
+  /** Watches another JVM by a connection to it; returns an action that ends the watch. */
   Runnable lifeline(String to) {
     ActorRef lifeline =
         system.actorOf(Props.create(Lifeline.class, () -> new Lifeline(to, () -> hasEnded(to))));
@@ -229,7 +229,7 @@ final class Node {
       unreachable.add(who);
     }
     listener.lost(who, "has ended"); // first, as the next step lets the cluster give another reason
-    cluster.down(addressOf(who)); // sooner than by its silence
+    cluster.down(addressOf(who)); // faster than waiting for the failure detector
   }
 
   private synchronized void changed(MemberEvent event) {
@@ -261,8 +261,8 @@ final class Node {
   }
 
   /**
-   * Closes all connections now. An ActorSystem that ends waits until each peer has closed its side,
-   * which behind a cut takes until TCP tries again: up to two minutes after the cut.
+   * Closes all connections now. A terminating ActorSystem waits for each peer to close its side,
+   * which across a partition takes until TCP retries: up to two minutes after the partition.
    */
   void abortConnections() {
     system
@@ -274,7 +274,7 @@ final class Node {
     system.registerOnTermination(action);
   }
 
-  /** Ends at once; the others notice that nobody listens. */
+  /** Terminates at once; the others notice the closed port. */
   void end() {
     system.terminate();
   }

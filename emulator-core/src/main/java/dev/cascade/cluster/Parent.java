@@ -19,7 +19,7 @@ public final class Parent {
 
   private Parent() {}
 
-  /** Tells a child by its environment, which other users cannot read, how to join. */
+  /** Returns a child's join settings as environment variables, which other users cannot read. */
   static Map<String, String> environment(ClusterSettings settings, String address, String label) {
     Map<String, String> environment = new LinkedHashMap<>();
     environment.put(SEED, address);
@@ -63,10 +63,10 @@ public final class Parent {
   private static void awaitEnd() {
     try {
       while (System.in.read() >= 0) {
-        // nothing is said here
+        // the parent sends no data
       }
     } catch (IOException closed) {
-      // as good as its end
+      // treat as end of input
     }
     System.err.println("cascade: the process that started this worker has ended, so it ends, too.");
     Runtime.getRuntime().halt(PARENT_LOST);

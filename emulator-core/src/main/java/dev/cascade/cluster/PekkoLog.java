@@ -10,14 +10,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Passes Pekko's log on at level DEBUG, without stack traces: what users must know, {@link Cluster}
- * tells them itself. Only refused connections are known to Pekko alone. Named in
- * cascade-cluster.conf.
+ * Forwards Pekko's log at level DEBUG, without stack traces. {@link Cluster} itself notifies users,
+ * except of refused connections, which only Pekko sees. Named in cascade-cluster.conf.
  */
 public final class PekkoLog extends AbstractActor {
   private static final Logger LOG = LoggerFactory.getLogger(PekkoLog.class);
 
-  /** What Pekko logs of a connection that begins with other bytes, or without the key. */
+  /** Matches Pekko's log line for a connection with wrong magic bytes or without the key. */
   private static final Pattern REFUSED =
       Pattern.compile("Aborting connection from (\\S+) because of .*(Framing|IllegalArg).*");
 

@@ -3,7 +3,7 @@ package dev.cascade.cluster;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/** A part of an array, which nobody changes. */
+/** A read-only view of part of an array. */
 final class Slice {
   private final byte[] array;
   private final int offset;

@@ -3,7 +3,7 @@ package dev.cascade.engine;
 import dev.cascade.node.Address;
 import org.jspecify.annotations.Nullable;
 
-/** The names of one actor, each worked out when it is first asked for. */
+/** The names of one actor, each computed on first use. */
 final class ActorNames {
   private final @Nullable HostRuntime host;
   private final @Nullable ActorNames above;
@@ -15,7 +15,7 @@ final class ActorNames {
   /**
    * Names an actor.
    *
-   * @param above of the process whose child it is
+   * @param above names of the parent process
    * @param addressed false for Pekko's own actors and for the one that stands for a host
    */
   ActorNames(
@@ -47,7 +47,7 @@ final class ActorNames {
     return place;
   }
 
-  /** For people: the address, or Pekko's name for its own actors. */
+  /** A readable name: the address, or Pekko's name for its own actors. */
   String description() {
     Address known = address();
     return known != null ? known.toString() : host == null ? "system/" + name : host.name();

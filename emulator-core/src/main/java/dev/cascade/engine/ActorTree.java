@@ -39,7 +39,7 @@ final class ActorTree {
             Behaviors.setup(context -> new Guardian(context)),
             "cascade",
             ActorSystemSetup.create(BootstrapSetup.create(CONFIG), new ShardSetup(shard)));
-    Receptionist.get(system); // made now, or the first actor to ask for it would not be noticed
+    Receptionist.get(system); // create it now, or the first actor to use it would go unnoticed
     PekkoReports.listen(shard, Adapter.toClassic(system));
   }
 
@@ -49,7 +49,7 @@ final class ActorTree {
 
   private record RemoveHost(String name) implements GuardianCommand {}
 
-  /** What a host's own actor understands. */
+  /** Commands for a host's own actor. */
   private sealed interface HostCommand {}
 
   private record StartProcess(String name) implements HostCommand {}
@@ -73,7 +73,7 @@ final class ActorTree {
     actor.tell(new StartProcess(name));
   }
 
-  /** Stops an actor at once, whatever waits for it. */
+  /** Stops an actor at once, even if messages are queued for it. */
   void stop(ProcessQueue process) {
     process.mailbox().actor().stop();
   }
@@ -171,7 +171,7 @@ final class ActorTree {
     }
   }
 
-  /** The typed context's actor as the engine's mailbox. */
+  /** Returns the engine's mailbox for the actor of a typed context. */
   static ProcessQueue queueOf(ActorContext<?> context) {
     if (Adapter.toClassic(context.getSelf()) instanceof org.apache.pekko.actor.ActorRefWithCell ref
         && ref.underlying() instanceof org.apache.pekko.actor.ActorCell cell

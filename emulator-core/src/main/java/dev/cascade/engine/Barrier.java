@@ -7,9 +7,9 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the threads of a run meet. Windows may be microseconds long, so a thread first spins, then
- * lets others have its core; when they still have not come, as they lost their core to another
- * program, it sleeps until the last one wakes it.
+ * Synchronizes the threads of a run. Windows may be microseconds long, so a thread first spins,
+ * then yields; if the others are still missing because another program has their core, it parks
+ * until the last one wakes it.
  */
 final class Barrier {
   private static final int SPINS =
@@ -30,9 +30,9 @@ final class Barrier {
   }
 
   /**
-   * Returns when all have called it. What each did before is visible to all after.
+   * Blocks until all threads have called it; their earlier writes are then visible to all.
    *
-   * @throws IllegalStateException if one of them will never come
+   * @throws IllegalStateException if a thread has abandoned the barrier
    */
   @SuppressWarnings("ThreadPriorityCheck") // yielding shortens the wait; nothing relies on it
   void await() {
@@ -51,8 +51,7 @@ final class Barrier {
       Thread.yield();
     }
     while (generation == mine) {
-      // Looked at before each sleep: who wakes the sleepers of the last meeting may take this one
-      // too.
+      // Check before each park: the thread waking the previous round may dequeue this one too.
       if (!sleepers.contains(Thread.currentThread())) {
         sleepers.add(Thread.currentThread());
       }
@@ -63,7 +62,7 @@ final class Barrier {
     requireAll();
   }
 
-  /** One of the threads will come no more, for this reason: nobody waits for it. */
+  /** Breaks the barrier because a thread has ended, and releases all waiting threads. */
   @SuppressWarnings("NonAtomicVolatileUpdate") // any other number ends the wait
   void abandon(Throwable reason) {
     if (abandoned == null) {
@@ -84,7 +83,7 @@ final class Barrier {
     }
   }
 
-  /** Some may be awake already, or be left over from the last meeting: waking them does no harm. */
+  /** Unparks all sleepers; harmless for those already awake or left from the previous round. */
   private void wakeSleepers() {
     Thread sleeper = sleepers.poll();
     while (sleeper != null) {

@@ -7,35 +7,35 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What was done for one request so far. It travels with the request, is open on the host whose
- * process owes the answer, and travels back with the reply: whoever ends the request settles it, so
- * that nobody has to remember requests for longer than their connections live. Bills of requests
- * that were made to serve this one are added to it when their answers come in time.
+ * The work charged to one request so far. The bill travels with the request, stays open on the
+ * serving host, and returns with the reply. It is settled where the request ends, so no state
+ * outlives the connection. Bills of nested requests are added to it if their replies arrive in
+ * time.
  */
 final class Bill {
   final Cause cause;
   long messages;
   long cpuNanos;
 
-  /** No more can be charged: it went on with a message, or was settled. */
+  /** Whether charging has ended: the bill moved on with a message, or was settled. */
   boolean closed;
 
-  /** The actor that took the request up, and its connection, while a process has it. */
+  /** The actor that accepted the request, and its connection, while a process serves it. */
   @Nullable ProcessQueue taker;
 
   @Nullable ReplyTo connection;
 
-  /** The last turn here that served the request: what is done for it later follows from that. */
+  /** The last local turn that served the request, and thus the cause of later work on it. */
   long turn;
 
-  /** What was done for other causes on its behalf: retries that a server made, say. */
+  /** Work for this request that is charged to other causes, such as a server's retries. */
   private @Nullable List<Bill> others;
 
   Bill(Cause cause) {
     this.cause = cause;
   }
 
-  /** Closes this one, which messages of this host still refer to; what is in it goes on. */
+  /** Moves the charges to a new bill and closes this one, which local messages still refer to. */
   Bill take() {
     Bill taken = new Bill(cause);
     taken.messages = messages;
@@ -52,7 +52,7 @@ final class Bill {
     closed = true;
   }
 
-  /** Adds what was done for a request that served this one. */
+  /** Adds the charges of a nested request and closes its bill. */
   void absorb(Bill served) {
     line(served.cause).add(served);
     if (served.others != null) {
@@ -85,13 +85,13 @@ final class Bill {
     return line;
   }
 
-  /** Adds a line for another cause, as it was in another JVM. */
+  /** Adds a line for another cause, read from another JVM. */
   void others(Bill line) {
     others = others == null ? new ArrayList<>(1) : others;
     others.add(line);
   }
 
-  /** What was done for other causes. */
+  /** Returns the lines charged to other causes. */
   List<Bill> others() {
     return others == null ? List.of() : others;
   }

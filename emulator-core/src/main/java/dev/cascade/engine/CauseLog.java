@@ -17,49 +17,49 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes down what caused what, turn by turn, in a run on one shard: for {@code why}, which repeats
- * a run for it. Ordinary runs have none, and pay nothing.
+ * Records the cause of every turn in a single-shard run. Used by {@code why}, which replays a run
+ * with it. Ordinary runs have no such log and no overhead.
  */
 public final class CauseLog {
   /**
-   * Turns that are kept, some 24 bytes each; of longer runs the last ones. What older ones caused
-   * then seems to begin by itself, and {@link #forgotten} says so.
+   * Maximum number of turns kept, about 24 bytes each; longer runs keep the latest. Effects of
+   * older turns then appear to have no cause, which {@link #forgotten} reveals.
    */
   public static final int TURNS_MAX = 8_000_000;
 
-  /** The cause of a turn that nothing known has caused. */
+  /** Marks an unknown cause. */
   public static final int NONE = -1;
 
-  /** Open requests whose whereabouts are known, and changes of a series that are kept. */
+  /** Maximum size of each map of tracked requests or blocking turns. */
   private static final int KEPT_MAX = 200_000;
 
   /** Longer chains of calls are cut off. */
   private static final int DEPTH_MAX = 16;
 
-  /** Of those before a request so many are looked at. */
+  /** Limit on the requests scanned when searching for one that blocks another. */
   private static final int LOOKED_MAX = 1_000;
 
-  /** An answer is overdue after so many times the time that such answers took on average. */
+  /** A reply is overdue after this multiple of the mean response time for its kind. */
   private static final int OVERDUE = 10;
 
   private final List<Changes> watched;
 
-  /** Writes what causes what, and into these what changed in which turn. */
+  /** Creates a log that also reports recorded events, with their turns, to {@code watched}. */
   public CauseLog(List<Changes> watched) {
     this.watched = List.copyOf(watched);
   }
 
-  /** What a turn was. */
+  /** The trigger of a turn. */
   public enum What {
-    /** A process started, or acted by a timer that it started then. */
+    /** A process started, or a timer set during its start fired. */
     START,
     /** A step of the method. */
     STEP,
-    /** Told by another actor of the same process, or by a timer of its own. */
+    /** A message from another actor of the same process, or from its own timer. */
     LOCAL,
     /** A host appeared. */
     LAUNCHED,
-    /** A process told, by an event, that its state has changed. */
+    /** A process recorded a state change as an event. */
     RECORDED,
     SENT,
     ASKED,
@@ -70,12 +70,12 @@ public final class CauseLog {
   }
 
   /**
-   * Turns that are alike.
+   * A category of similar turns.
    *
    * @param at the topology entry and process that had the turn
-   * @param other who sent or asked, or who was asked; empty if nobody
-   * @param subject what was sent or asked for
-   * @param purpose of a request; null for anything else
+   * @param other the sender, client or called server; empty if none
+   * @param subject the subject of the message or request
+   * @param purpose the request's purpose; null if there is no request
    */
   public record Kind(
       What what, String at, String other, String subject, @Nullable Purpose purpose) {}
@@ -103,7 +103,7 @@ public final class CauseLog {
     }
   }
 
-  /** Answers of one kind so far. */
+  /** Count and total response time of the replies of one kind. */
   private static final class Answers {
     long count;
     long nanos;
@@ -117,9 +117,9 @@ public final class CauseLog {
   private record Ended(Kind kind, int cause, int behind, long nanos) {}
 
   /**
-   * A turn told what has changed.
+   * An event recorded in a turn.
    *
-   * @param event the name under which it did
+   * @param event the event's name
    */
   public record Recorded(int turn, String event) {}
 
@@ -146,7 +146,7 @@ public final class CauseLog {
   private final Map<Long, String> names = new LinkedHashMap<>();
   private final Map<String, String> roles = new LinkedHashMap<>();
   private final Map<ProcessQueue, Integer> born = new LinkedHashMap<>();
-  private final Map<ProcessQueue, Integer> latest = new LinkedHashMap<>(); // turn of each
+  private final Map<ProcessQueue, Integer> latest = new LinkedHashMap<>(); // last turn
   private final Map<ProcessQueue, Integer> places = new LinkedHashMap<>();
   private final List<TreeMap<Integer, String>> recorded = new ArrayList<>(); // by place and turn
   private final Map<ReplyTo, Open> open = bounded();
@@ -160,8 +160,8 @@ public final class CauseLog {
   private long[] times = new long[1 << 16];
   private int[] causes = new int[1 << 16];
   private int[] ofKind = new int[1 << 16];
-  private int[] lasted = new int[1 << 16]; // of a request, in microseconds; else 0
-  private int[] ofPlace = new int[1 << 16]; // the process that had it
+  private int[] lasted = new int[1 << 16]; // request duration in microseconds; else 0
+  private int[] ofPlace = new int[1 << 16]; // the turn's process
   private int count;
 
   private static <K, V> Map<K, V> bounded() {
@@ -173,7 +173,7 @@ public final class CauseLog {
     };
   }
 
-  // ---- what the engine tells
+  // ---- engine callbacks
 
   void step(String name, long nowNanos) {
     steps.add(name);
@@ -185,23 +185,23 @@ public final class CauseLog {
     return steps.size();
   }
 
-  /** What starts first on a host that appears follows from who wanted it. */
+  /** Records a host launch, linking the host's first processes to the turn that requested it. */
   void launched(HostInfo host, long causeHost, long causeTurn, long nowNanos) {
     Kind kind = new Kind(What.LAUNCHED, host.entry(), "", "", null);
     put(Hash64.of(host.name()), 0, NONE, find(causeHost, causeTurn), kind, nowNanos, 0);
   }
 
-  /** A process is made; what it does first follows from that. */
+  /** Records the turn that created a process as the cause of its first actions. */
   void born(ProcessQueue process, long causeHost, long causeTurn) {
     born.put(process, find(causeHost, causeTurn));
   }
 
-  /** A turn begins, which may handle no message, but start the process. */
+  /** Records the start of a turn, which may start the process without handling a message. */
   void began(ProcessQueue process, long host, long turn) {
     alias(host, turn, born.getOrDefault(process, NONE));
   }
 
-  /** A host's own actor starts processes for others: its turns stand for theirs. */
+  /** Attributes a turn of a host's own actor to the turn that asked it to start a process. */
   void passedOn(long host, long turn, Message message) {
     alias(host, turn, find(message.causeHost, message.causeTurn));
   }
@@ -255,7 +255,7 @@ public final class CauseLog {
     }
   }
 
-  /** The turn in which a process received what one of its own actors works on. */
+  /** Follows local messages back to the turn in which the process received the work. */
   private int received(int turn) {
     int at = turn;
     while (kind(at).what() == What.LOCAL && cause(at) != NONE) {
@@ -300,7 +300,7 @@ public final class CauseLog {
     }
   }
 
-  /** A request has come to something: its client will handle this message. */
+  /** Records a request's outcome, which the client will receive as {@code message}. */
   void ended(
       ReplyTo connection, Outcome outcome, ProcessQueue client, Message message, long nowNanos) {
     awaited.get(place(client.top())).remove(connection);
@@ -326,7 +326,7 @@ public final class CauseLog {
     ended.put(message, new Ended(kind, cause, held, nowNanos - request.sinceNanos));
   }
 
-  /** The last turn that served a request, or one that serves it in turn; else who sent it. */
+  /** Returns the last turn that served the innermost nested request, else the turn that sent it. */
   private int whereabouts(@Nullable Open request) {
     if (request == null) {
       return NONE;
@@ -336,8 +336,8 @@ public final class CauseLog {
   }
 
   /**
-   * Whom a request waits behind: of those that its process took up before it and still has, the
-   * oldest that waits for somebody else, and so on from there; else the oldest.
+   * Finds the request that blocks this one. Among the open requests that its server accepted
+   * earlier, follows the oldest with a pending nested call, recursively; else returns the oldest.
    */
   private @Nullable Open holder(Open waiting) {
     Open at = deepest(waiting);
@@ -363,7 +363,7 @@ public final class CauseLog {
     for (ReplyTo taken : host.connections().accepted(server)) {
       Open one = open.get(taken);
       if (one == waiting || looked++ > LOOKED_MAX) {
-        return null; // what came later is no hindrance
+        return null; // later requests cannot block it
       }
       if (one != null && (!calling || isUnderWay(one.nested))) {
         return one;
@@ -377,7 +377,7 @@ public final class CauseLog {
     return request != null && !request.over;
   }
 
-  /** The request that a request waits for in the end; itself if it made none. */
+  /** Returns the innermost pending nested request, or the request itself if it has none. */
   private Open deepest(Open request) {
     Open at = request;
     for (int depth = 0; depth < DEPTH_MAX && isUnderWay(at.nested); depth++) {
@@ -420,9 +420,9 @@ public final class CauseLog {
   }
 
   /**
-   * Of the requests that a process still has, the one that was asked first, and before this one:
-   * with a line and threads, a thread has it. The order of taking up would not tell, as a request
-   * is taken up anew by its thread.
+   * Returns the server's open request that was sent first, if sent before this one: with a queue
+   * and a thread pool, that request holds a thread. Acceptance order would mislead, because the
+   * thread accepts a request again.
    */
   private @Nullable Open firstAsked(Open waiting) {
     ProcessQueue server = waiting.server;
@@ -445,7 +445,7 @@ public final class CauseLog {
     return first;
   }
 
-  /** The turn that a host counts so, or {@link #NONE}. */
+  /** Maps a host's turn number to this log's turn number, or {@link #NONE}. */
   int find(long host, long turn) {
     Numbers turns = byHost.get(host);
     return turns == null ? NONE : turns.get(turn);
@@ -484,7 +484,7 @@ public final class CauseLog {
     return roles.computeIfAbsent(process.top().place(), CauseLog::plain);
   }
 
-  /** The entry and process of an address; what is numbered, like pods, is one. */
+  /** Returns the entry and process of an address, merging numbered instances such as pods. */
   private String role(Shard shard, Address address) {
     return names.computeIfAbsent(
         address.key(),
@@ -511,7 +511,7 @@ public final class CauseLog {
 
   // ---- reading
 
-  /** Turns that were written down. */
+  /** Returns the number of turns logged. */
   public int count() {
     return count;
   }
@@ -533,8 +533,8 @@ public final class CauseLog {
   }
 
   /**
-   * The turn for whose request it waited in vain, or {@link #NONE}. A turn that recorded an event
-   * has one, too, if an answer was overdue.
+   * Returns the turn of the request that blocked this one, or {@link #NONE}. A turn that recorded
+   * an event also has one if a reply was overdue.
    */
   public int behind(int turn) {
     int other = behind.getOrDefault(turn, NONE);
@@ -546,12 +546,14 @@ public final class CauseLog {
     return ofPlace[turn % times.length];
   }
 
-  /** What the process that had a turn had told last before it; null if it had told nothing. */
+  /** Returns the last event that the turn's process recorded before the turn; null if none. */
   public @Nullable Recorded recordedBefore(int turn) {
     return recordedUntil(turn, turn - 1);
   }
 
-  /** The same, or what it told in this turn. */
+  /**
+   * Returns the last event that the turn's process recorded in or before the turn; null if none.
+   */
   public @Nullable Recorded recordedBy(int turn) {
     return recordedUntil(turn, turn);
   }
@@ -564,7 +566,7 @@ public final class CauseLog {
         : new Recorded(last.getKey(), last.getValue());
   }
 
-  /** All that was told, in no particular order of processes. */
+  /** Returns all retained events, with processes in no particular order. */
   public List<Recorded> recorded() {
     List<Recorded> all = new ArrayList<>();
     for (TreeMap<Integer, String> one : recorded) {
@@ -573,12 +575,14 @@ public final class CauseLog {
     return all;
   }
 
-  /** How long the request had taken whose end a turn was, in microseconds; 0 if it was none. */
+  /**
+   * Returns the duration of the request that ended in this turn, in microseconds; 0 if none did.
+   */
   public int lastedMicros(int turn) {
     return lasted[turn % times.length];
   }
 
-  /** What the turn was. */
+  /** Returns the turn's category. */
   public Kind kind(int turn) {
     return kinds.get(ofKind[turn % times.length]);
   }
@@ -588,7 +592,7 @@ public final class CauseLog {
     return steps.size();
   }
 
-  /** What fell: how often, and when first and last, in nanoseconds. */
+  /** Returns the count, first time and last time (in nanoseconds) of each kind of drop. */
   public Map<MessageCounts.Drop, long[]> drops() {
     return new TreeMap<>(drops);
   }

@@ -3,18 +3,18 @@ package dev.cascade.engine;
 import java.util.Arrays;
 
 /**
- * How many turns of a host cause one another within an instant. Ten thousand users who begin
- * together are no livelock; two processes that answer each other at once are one. It is kept only
- * for instants with more turns than usual.
+ * Measures causal chains among a host's turns within one instant. Ten thousand users starting
+ * together are not a livelock; two processes that answer each other instantly are. Used only for
+ * instants with unusually many turns.
  */
 final class Chains {
   private final long firstTurn;
   private int[] lengths = new int[1024]; // by turn; 0 for the turns of dead processes
 
   /**
-   * Begins in mid-instant.
+   * Starts tracking partway through an instant.
    *
-   * @param firstTurn the first turn that will be added; those before it count as no causes
+   * @param firstTurn the first turn that will be added; earlier turns do not count as causes
    */
   Chains(long firstTurn) {
     this.firstTurn = firstTurn;
@@ -23,7 +23,7 @@ final class Chains {
   /**
    * Adds a turn.
    *
-   * @param causeTurn the turn of this host that caused it; 0 if another host did, or nobody
+   * @param causeTurn the turn of this host that caused it; 0 if the cause is remote or absent
    * @return how many turns led to it, itself included
    */
   int add(long turn, long causeTurn) {

@@ -7,7 +7,7 @@ import java.util.TreeMap;
 
 /** The turns in which certain series changed, and in which certain events were recorded. */
 public final class Changes {
-  /** Turns that are kept of each series: the last ones. */
+  /** Number of recent turns kept per series. */
   private static final int KEPT = 4_096;
 
   private final List<String> events;
@@ -30,7 +30,7 @@ public final class Changes {
     ring[0]++;
   }
 
-  /** The last turns in which a series changed, from this one on, in their order. */
+  /** Returns the recent turns in which a series changed, in order, starting at {@code first}. */
   public List<Integer> turns(String series, int first) {
     int[] ring = rings.getOrDefault(series, new int[1]);
     List<Integer> turns = new ArrayList<>();

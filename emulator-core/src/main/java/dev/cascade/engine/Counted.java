@@ -3,10 +3,10 @@ package dev.cascade.engine;
 import java.util.Map;
 
 /**
- * What the shards of one JVM counted.
+ * The counts of one JVM's shards.
  *
- * @param messages by outcome
- * @param work by whom it served
- * @param inHand requests that processes owe an answer, by place
+ * @param messages message counts by outcome
+ * @param work work by cause and outcome
+ * @param inHand accepted but unanswered requests, by place
  */
 record Counted(MessageCounts messages, WorkCounts work, Map<String, Long> inHand) {}

@@ -53,7 +53,7 @@ final class Cpu {
     this.standingDemand = spec.standingDemandCores();
   }
 
-  /** What the CPU needs of its host: the time, and an alarm. */
+  /** The time source and alarm that the host provides to its CPU. */
   interface Clock {
     long nowNanos();
 
@@ -62,7 +62,7 @@ final class Cpu {
     void forget(Event alarm);
   }
 
-  /** Threads that have a limit in common: a container's. */
+  /** Threads that share a CPU limit, as in a container. */
   static final class Group {
     private final double limitCores;
     private final PriorityQueue<Job> jobs = new PriorityQueue<>();
@@ -73,7 +73,7 @@ final class Cpu {
       this.limitCores = limitCores;
     }
 
-    /** The most that each of its threads may have, in cores. */
+    /** Returns the limit per thread, in cores. */
     private double cap() {
       return Math.min(1, limitCores / jobs.size());
     }
@@ -81,7 +81,7 @@ final class Cpu {
 
   /** One thread's need of CPU time. */
   abstract static class Job implements Comparable<Job> {
-    /** A wait for a core is long if it takes so many times the work. */
+    /** A wait for a core counts as long above this multiple of the job's work. */
     private static final int LONG = 10;
 
     private @Nullable Group group;
@@ -92,7 +92,7 @@ final class Cpu {
     private long sinceNanos;
     private @Nullable Job ahead;
 
-    /** The job that had its core while it waited long; null if it did not. */
+    /** Returns the job that held the core during a long wait; null if there was no long wait. */
     final @Nullable Job ahead() {
       return ahead;
     }
@@ -116,7 +116,7 @@ final class Cpu {
     return unlimited;
   }
 
-  /** Starts a job of so much work; it ends by {@link Job#done}. */
+  /** Starts a job; {@link Job#done} is called when its work is finished. */
   void start(Job job, double workNanos, Group group) {
     if (job.group != null) {
       throw new IllegalStateException("A thread does one thing at a time: " + job);
@@ -162,7 +162,7 @@ final class Cpu {
     return left;
   }
 
-  /** Work of a job that is left, in nanoseconds; looking changes nothing. */
+  /** Returns a job's remaining work in nanoseconds, without side effects. */
   double leftNanos(Job job) {
     Group group = job.group;
     if (group == null) {
@@ -182,13 +182,13 @@ final class Cpu {
     reshare();
   }
 
-  /** The machine booted: its cores are as stolen, and as wanted by others, as before. */
+  /** Keeps stolen cores and standing demand across a reboot. */
   void inherit(Cpu before) {
     stolen = before.stolen;
     standingDemand = before.standingDemand;
   }
 
-  /** Programs that send no messages now want so many cores. */
+  /** Sets the background CPU demand of programs that send no messages, in cores. */
   void standingDemand(double newCores) {
     advance();
     standingDemand = newCores;
@@ -197,7 +197,7 @@ final class Cpu {
 
   /** CPU time given to messages so far, in nanoseconds. */
   double usedNanos() {
-    double used = usedNanos; // reading must not advance: where sums are rounded is part of a run
+    double used = usedNanos; // no advance(): it would change the rounding, and so the run
     double elapsed = clock.nowNanos() - updatedNanos;
     for (Group group : busy) {
       used += group.rate * elapsed * group.jobs.size();
@@ -218,7 +218,7 @@ final class Cpu {
 
   private void admit(Job job, Group group) {
     if (group.jobs.isEmpty()) {
-      group.received = 0; // nobody is measured against it: start over, and keep doubles exact
+      group.received = 0; // no job depends on it: reset to keep doubles exact
       busy.add(group);
     }
     job.waits = false;
@@ -251,7 +251,7 @@ final class Cpu {
     }
   }
 
-  /** Gives every thread what it has earned since the last change. */
+  /** Credits every thread with its CPU time since the last change. */
   private void advance() {
     long now = clock.nowNanos();
     double elapsed = now - updatedNanos;

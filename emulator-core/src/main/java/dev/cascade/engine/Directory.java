@@ -12,13 +12,13 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Which hosts there are: the same in every shard at the same virtual time. */
+/** The registry of existing hosts, identical in every shard at the same virtual time. */
 final class Directory {
   private final Network network;
-  private final Map<String, LinkEnd> ends = new HashMap<>(); // answers, is never walked
+  private final Map<String, LinkEnd> ends = new HashMap<>(); // lookups only
   private final Map<String, Map<String, HostInfo>> byEntry = new TreeMap<>();
   private final Map<String, String> serving = new TreeMap<>();
-  private final Map<String, Address> registries = new TreeMap<>(); // by the entry they tell of
+  private final Map<String, Address> registries = new TreeMap<>(); // by the entry they list
   private final Map<String, Map<String, List<Address>>> addresses =
       new HashMap<>(); // by entry, until its hosts change, and by the name that was asked for
 
@@ -27,15 +27,15 @@ final class Directory {
   }
 
   /**
-   * A template's hosts serve at this process.
+   * Registers the process that serves requests on a template's hosts.
    *
-   * @param name of the entry, or of one of its services
+   * @param name name of the entry, or of one of its services
    */
   void serves(String name, String template, String process) {
     serving.put(name + " " + template, process);
   }
 
-  /** Another entry's process knows where this one serves. */
+  /** Registers another entry's process as the service registry of this entry. */
   void registry(String entry, Address registry) {
     if (registries.putIfAbsent(entry, registry) != null) {
       throw new IllegalArgumentException(
@@ -87,7 +87,10 @@ final class Directory {
     return new ArrayList<>(hostsOf(entry).values());
   }
 
-  /** One list for all who ask between two changes: a thousand hosts that boot share it. */
+  /**
+   * Returns a service's addresses, cached until its hosts change so that booting hosts share one
+   * list.
+   */
   List<Address> addresses(String name) {
     return addresses
         .computeIfAbsent(Reference.owner(name), entry -> new HashMap<>())

@@ -8,13 +8,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** A host's files, each kind living as long as its name says. */
+/** A host's files, grouped by lifetime: container, machine or volume. */
 final class Disks {
   private final Map<String, Files> containers = new TreeMap<>();
   private final Files volume;
   private Files machine = new Files();
 
-  /** The disks of a machine that has just been delivered, with the volume that waits for it. */
+  /** Creates the disks of a new machine, reusing the volume of its predecessor, if any. */
   Disks(@Nullable Disks before) {
     volume = before == null ? new Files() : before.volume;
   }
@@ -31,7 +31,7 @@ final class Disks {
     containers.remove(container);
   }
 
-  /** What a crash and a boot leave. */
+  /** Returns the disks that survive a crash and reboot. */
   Disks afterReboot() {
     Disks disks = new Disks(this);
     disks.machine = machine;

@@ -1,9 +1,9 @@
 package dev.cascade.engine;
 
-/** Lets the shards of an engine go on together, up to a time at which all of them rest. */
+/** Runs an engine's shards together up to a given time, where all of them pause. */
 interface Driver extends AutoCloseable {
   /**
-   * Runs all shards until nothing is left before this time, or one has failed.
+   * Runs all events before this time in all shards, or until a shard fails.
    *
    * @return whether none has failed
    */

@@ -24,8 +24,9 @@ import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A world of hosts. It runs up to a time and rests there; faults and operators act while it rests.
- * In virtual time the same seed, entries and calls give the same history for any number of shards.
+ * Emulates a set of hosts. The engine runs up to a time and pauses; faults and operators act while
+ * it is paused. In virtual time the same seed, entries and calls give the same history for any
+ * number of shards.
  */
 public final class Engine implements AutoCloseable {
   private final EngineSettings settings;
@@ -46,7 +47,7 @@ public final class Engine implements AutoCloseable {
   /**
    * Builds the world and boots its first hosts.
    *
-   * @param metrics for each shard, new instruments for one user on a host, by the host's name;
+   * @param metrics per shard, a factory that takes a host name and creates metrics for one owner;
    *     those that are {@link AutoCloseable} are closed when their process has stopped
    */
   public Engine(
@@ -57,7 +58,7 @@ public final class Engine implements AutoCloseable {
   }
 
   /**
-   * The same, with a share of the hosts in other JVMs.
+   * Builds the world with some of its hosts in other JVMs.
    *
    * @param workforce those JVMs; null if there are none
    */
@@ -69,7 +70,7 @@ public final class Engine implements AutoCloseable {
     this(settings, entries, instruments, workforce, Watchdog.PATIENCE);
   }
 
-  /** The same with a watchdog of another patience. */
+  /** Builds the world with a custom watchdog timeout. */
   Engine(
       EngineSettings settings,
       List<Entry> entries,
@@ -85,7 +86,7 @@ public final class Engine implements AutoCloseable {
   /**
    * Runs a share of an emulation in this JVM for a coordinator in another one.
    *
-   * @param settings entries and instruments as the coordinator has them
+   * @param settings the coordinator's settings; entries and instruments must match its own too
    * @throws dev.cascade.mesh.MeshBrokenException when the coordinator ends the run, or a JVM is
    *     lost
    */
@@ -94,7 +95,7 @@ public final class Engine implements AutoCloseable {
     TeamMembers.serve(mesh, settings, entries, instruments);
   }
 
-  /** What there was to choose so far; null if no schedule was asked for. */
+  /** Returns the scheduling statistics so far; null if the run has no schedule. */
   public @Nullable ScheduleCounts scheduleCounts() {
     return shard() instanceof ExploringShard exploring ? exploring.counts() : null;
   }
@@ -105,7 +106,7 @@ public final class Engine implements AutoCloseable {
 
   // ---- time
 
-  /** Runs until nothing is left before this time; returns early if the run fails. */
+  /** Runs all events before this time; returns early if the run fails. */
   public void runUntil(long timeNanos) {
     if (failure != null) {
       return;
@@ -126,16 +127,16 @@ public final class Engine implements AutoCloseable {
   }
 
   /**
-   * From now on each JVM has so many shards. What happens is the same; the run up to now is
-   * repeated for it, so that it pays early in a run that will take long.
+   * Sets the number of shards per JVM without changing the result. The run so far is replayed, so
+   * this pays off early in a long run.
    */
   public void spread(int shards) {
     team.relaunch(shards);
   }
 
   /**
-   * Gives the shards other hosts if one has much more to do than the rest. What happens is the
-   * same; the run up to now is repeated for it.
+   * Reassigns hosts if one shard has much more work than the rest. The run so far is replayed, with
+   * the same result.
    *
    * @return whether it was needed
    */
@@ -148,7 +149,7 @@ public final class Engine implements AutoCloseable {
     return team.shards();
   }
 
-  /** The time at which the world rests, in nanoseconds since the start. */
+  /** Returns the time at which the engine is paused, in nanoseconds since the start. */
   public long nowNanos() {
     return nowNanos;
   }
@@ -158,7 +159,7 @@ public final class Engine implements AutoCloseable {
     return team.here().lag();
   }
 
-  /** Why the run had to be given up, or null. */
+  /** Returns the failure that aborted the run, or null. */
   public @Nullable RunFailure failure() {
     return failure;
   }
@@ -178,7 +179,7 @@ public final class Engine implements AutoCloseable {
     return team.teamwork();
   }
 
-  /** Events that each JVM took so far, this one first. */
+  /** Returns the number of events that each JVM has processed, this JVM first. */
   public List<Long> eventsOfMembers() {
     return eventsOfMembers;
   }
@@ -194,7 +195,7 @@ public final class Engine implements AutoCloseable {
     return sum;
   }
 
-  /** Whom the work served so far. */
+  /** Returns the work done so far, by cause and outcome. */
   public WorkCounts work() {
     WorkCounts sum = WorkCounts.none();
     for (Counted part : team.all(new Order.Count())) {
@@ -203,7 +204,7 @@ public final class Engine implements AutoCloseable {
     return sum;
   }
 
-  /** The history of every host in the order of their names, as 16 hex digits. */
+  /** Returns a hash of all host histories in name order, as 16 hex digits. */
   public String traceHash() {
     long hash = settings.seed();
     for (Map.Entry<String, Long> entry : histories().entrySet()) {
@@ -225,8 +226,8 @@ public final class Engine implements AutoCloseable {
   }
 
   /**
-   * The wire bytes that each host was sent so far, by its name: a chain beside its history, 0
-   * outside of check mode.
+   * Returns a hash chain of the wire bytes that each host received, by host name. It is separate
+   * from the history, and 0 outside check mode.
    */
   public Map<String, Long> wireHistories() {
     gather();
@@ -235,7 +236,7 @@ public final class Engine implements AutoCloseable {
     return histories;
   }
 
-  /** Takes in what all JVMs recorded, and other JVMs measured, since the last time. */
+  /** Collects the records of all JVMs, and the metrics of other JVMs, since the last call. */
   public void gather() {
     if (isGathered) {
       return;
@@ -256,12 +257,12 @@ public final class Engine implements AutoCloseable {
     isGathered = true;
   }
 
-  /** Writes down every message that is handled from now on, until {@link #takeLog}. */
+  /** Starts logging every handled message, until {@link #takeLog}. */
   public void startLog() {
     team.here().shards().forEach(Shard::startLog);
   }
 
-  /** What was handled since {@link #startLog}, in the order of time and host. */
+  /** Returns the messages handled since {@link #startLog}, ordered by time and host. */
   public List<HandledMessage> takeLog() {
     List<HandledMessage> all = new ArrayList<>();
     team.here().shards().forEach(shard -> all.addAll(shard.takeLog()));
@@ -271,9 +272,9 @@ public final class Engine implements AutoCloseable {
   }
 
   /**
-   * From now on it is written down what causes what.
+   * Starts recording the cause of every turn.
    *
-   * @param watched where to keep what changed in which turn
+   * @param watched collectors of the turns in which changes occur
    * @throws IllegalStateException if there are several shards
    */
   public CauseLog startCauses(List<Changes> watched) {
@@ -286,9 +287,9 @@ public final class Engine implements AutoCloseable {
   }
 
   /**
-   * From now on the last messages are kept, with what they say.
+   * Starts recording recent messages with their payloads.
    *
-   * @throws IllegalStateException if the engine has no schedule, not even that of the seed
+   * @throws IllegalStateException if the engine has no schedule, not even the random one
    */
   public Tape startTape() {
     if (shard() instanceof ExploringShard exploring) {
@@ -297,14 +298,14 @@ public final class Engine implements AutoCloseable {
     throw new IllegalStateException("Messages are kept only where a schedule is looked at.");
   }
 
-  /** A gauge of a host has a new value: for those who keep messages. */
+  /** Records a new value of a host's gauge on the tape, if there is one. */
   public void noteValue(String host, String gauge, String value) {
     if (shard() instanceof ExploringShard exploring) {
       exploring.showed(host, gauge, value);
     }
   }
 
-  /** What the method does from now on belongs to a step. */
+  /** Attributes the method's subsequent actions to the named step. */
   public void beginStep(String name) {
     CauseLog causes = shard().causes();
     if (causes != null) {
@@ -312,7 +313,7 @@ public final class Engine implements AutoCloseable {
     }
   }
 
-  /** A series changed in the turn that goes on now: for those who write causes down. */
+  /** Notes that a series changed in the current turn, if causes are being recorded. */
   public void noteChange(String series, Changes into) {
     Shard shard = shard();
     CauseLog causes = shard.causes();
@@ -322,7 +323,7 @@ public final class Engine implements AutoCloseable {
     }
   }
 
-  /** Requests that processes have and owe an answer, by topology entry and process. */
+  /** Counts accepted but unanswered requests, by topology entry and process. */
   public Map<String, Long> requestsInHand() {
     Map<String, Long> counts = new TreeMap<>();
     for (Counted part : team.all(new Order.Count())) {
@@ -331,12 +332,12 @@ public final class Engine implements AutoCloseable {
     return counts;
   }
 
-  /** Events that the engine took: a measure of work, not part of any result. */
+  /** Returns the number of events processed: a measure of work, not part of any result. */
   public long eventCount() {
     return eventsOfMembers.stream().mapToLong(Long::longValue).sum();
   }
 
-  /** Takes what processes recorded since the last call, in the order of time and host. */
+  /** Takes the events that processes recorded since the last call, ordered by time and host. */
   public List<RecordedEvent> takeEvents() {
     gather();
     List<RecordedEvent> all = new ArrayList<>(events);
@@ -346,7 +347,7 @@ public final class Engine implements AutoCloseable {
   }
 
   /**
-   * From now on so many requests are written down, and the others counted, until they are taken.
+   * Sets how many request spans are kept until they are taken; further requests are only counted.
    */
   public void keepRequests(int count) {
     requestsKept = count;
@@ -356,8 +357,8 @@ public final class Engine implements AutoCloseable {
   /**
    * Takes the requests that have ended since the last call.
    *
-   * @param into where those go that were written down, in the order of their ends and hosts
-   * @return how many were not written down
+   * @param into receives the recorded spans, ordered by end time and host
+   * @return the number of requests that were not recorded
    */
   public long takeRequests(List<RequestSpan> into) {
     gather();
@@ -368,7 +369,7 @@ public final class Engine implements AutoCloseable {
     return taken.leftOut();
   }
 
-  /** The hosts that are there, entry by entry in the order of their names. */
+  /** Returns all existing hosts, ordered by entry and name. */
   public List<HostInfo> hosts() {
     return shard().directory().hosts();
   }
@@ -383,14 +384,14 @@ public final class Engine implements AutoCloseable {
     return shard().directory().hosts(entry);
   }
 
-  /** CPU time that a host has given to messages, in nanoseconds. */
+  /** CPU time that a host has spent on messages, in nanoseconds. */
   public double cpuUsedNanos(String host) {
     return team.ask(host, new Order.CpuUsed(host)).value();
   }
 
-  // ---- faults and operators, while the world rests
+  // ---- faults and operators, while the engine is paused
 
-  /** Of these hosts, those that have power and, if a process is named, on which it runs. */
+  /** Selects the hosts that are powered on and, if a process is named, run it. */
   public List<HostInfo> running(List<HostInfo> hosts, @Nullable String process) {
     List<String> names = hosts.stream().map(HostInfo::name).toList();
     Set<String> running = new TreeSet<>();
@@ -400,7 +401,7 @@ public final class Engine implements AutoCloseable {
     return hosts.stream().filter(host -> running.contains(host.name())).toList();
   }
 
-  /** Whether a host is there and has power. */
+  /** Whether a host exists and is powered on. */
   public boolean isUp(String host) {
     return !team.ask(host, new Order.WhichRun(List.of(host), null)).hosts().isEmpty();
   }
@@ -411,38 +412,38 @@ public final class Engine implements AutoCloseable {
     return !team.ask(process.host(), question).hosts().isEmpty();
   }
 
-  /** A host loses power. */
+  /** Cuts a host's power. */
   public void crashHost(String host) {
     perform(new Order.CrashHost(host));
   }
 
-  /** A host that lost power boots. */
+  /** Boots a host that is powered off. */
   public void bootHost(String host) {
     perform(new Order.BootHost(host));
   }
 
-  /** A host ends in good order; its kernel resets the connections that it had taken. */
+  /** Shuts a host down cleanly; its kernel resets the accepted connections. */
   public void shutDownHost(String host) {
     perform(new Order.ShutDownHost(host));
   }
 
   /**
-   * Hosts have another release of their entry's configuration when they boot the next time.
+   * Sets the release of an entry's configuration that hosts use from their next boot.
    *
-   * @param hosts of the entry; all, those that come later included, if empty
+   * @param hosts the entry's hosts to update; if empty, all of them, including future ones
    * @param release name of an {@link Entry#release}
    */
   public void release(String entry, List<String> hosts, String release) {
     perform(new Order.Release(entry, List.copyOf(hosts), release));
   }
 
-  /** A process is killed; its kernel resets the connections that it had taken. */
+  /** Kills a process; its kernel resets the accepted connections. */
   public void crashProcess(Address process) {
     perform(new Order.CrashProcess(process));
   }
 
   /**
-   * A process that does not run is started as its host's boot started it.
+   * Starts a stopped process as defined by its host's boot.
    *
    * @return false if its host has no power, or its boot starts none of that name
    */
@@ -450,50 +451,50 @@ public final class Engine implements AutoCloseable {
     return perform(new Order.StartProcess(process));
   }
 
-  /** All of a host's processes stop taking messages, or go on. */
+  /** Pauses or resumes all processes of a host. */
   public void pauseHost(String host, boolean pause) {
     perform(new Order.PauseHost(host, pause));
   }
 
-  /** A process and its children stop taking messages, or go on, as with SIGSTOP and SIGCONT. */
+  /** Pauses or resumes a process and its children, like SIGSTOP and SIGCONT. */
   public void pauseProcess(Address process, boolean pause) {
     perform(new Order.PauseProcess(process, pause));
   }
 
-  /** Somebody else takes cores of a host; a reboot does not give them back. */
+  /** Sets the number of cores stolen from a host; persists across reboots. */
   public void stealCores(String host, double cores) {
     perform(new Order.StealCores(host, cores));
   }
 
-  /** Programs without messages want so many cores of a host, after a reboot too. */
+  /** Sets a host's background CPU demand, in cores; persists across reboots. */
   public void standingDemand(String host, double cores) {
     perform(new Order.StandingDemand(host, cores));
   }
 
   /**
-   * A host's network interface now sends so many bytes a second, and what waits in it too; a reboot
-   * does not widen it.
+   * Sets the send rate of a host's network interface, also for queued messages; persists across
+   * reboots.
    */
   public void bandwidth(String host, double bytesPerSecond) {
     perform(new Order.Bandwidth(host, bytesPerSecond));
   }
 
-  /** A host's clock is ahead of the others by so much; a reboot does not set it right. */
+  /** Sets how far a host's clock is ahead of the others; persists across reboots. */
   public void skewClock(String host, Duration ahead) {
     perform(new Order.SkewClock(host, ahead));
   }
 
-  /** Each access to a host's disk takes so much longer; a reboot does not mend it. */
+  /** Sets the extra latency of each access to a host's disk; persists across reboots. */
   public void slowDisk(String host, Duration latency) {
     perform(new Order.SlowDisk(host, latency));
   }
 
-  /** Links are ailing from now on, under a name by which this can be lifted. */
+  /** Applies a link fault under a name by which it can be lifted. */
   public void applyLinkFault(String name, LinkFault fault) {
     perform(new Order.ApplyLinkFault(name, fault));
   }
 
-  /** Lifts what was applied under names that begin so. */
+  /** Lifts all link faults whose names start with the prefix. */
   public void liftLinkFaults(String prefix) {
     perform(new Order.LiftLinkFaults(prefix));
   }
@@ -503,7 +504,7 @@ public final class Engine implements AutoCloseable {
     changeFleet(new FleetChange.Launch(host, arguments, "the method"), delay);
   }
 
-  /** Takes a host away for good after a delay. */
+  /** Removes a host permanently after a delay. */
   public void terminate(String host, Duration delay) {
     changeFleet(new FleetChange.Terminate(host), delay);
   }
@@ -513,7 +514,7 @@ public final class Engine implements AutoCloseable {
     perform(new Order.Command(process, message, delay));
   }
 
-  /** A stream for a step of the method. */
+  /** Returns a random stream for a step of the method. */
   public RandomStream random(String purpose) {
     return RandomStream.of(settings.seed()).fork("method").fork(purpose);
   }

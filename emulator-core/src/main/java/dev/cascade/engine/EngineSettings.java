@@ -10,12 +10,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param seed from which every random number is derived
  * @param shards threads that share the hosts; the result does not depend on it
- * @param network what lies between the hosts
- * @param checked whether every message across hosts passes through its serialized form, whose bytes
- *     then have a chain of their own, {@link Engine#wireHistories}
- * @param clock what time follows
- * @param schedule who chooses where a real system might have done otherwise; as the seed draws it,
- *     and nobody looks at it, if null
+ * @param network the links between the hosts
+ * @param checked whether every message between hosts is serialized and read back; its bytes are
+ *     then hashed into {@link Engine#wireHistories}
+ * @param clock virtual or real time
+ * @param schedule chooses the order of concurrent messages; if null, the seed decides and choices
+ *     are not tracked
  */
 @RecordBuilder
 public record EngineSettings(
@@ -25,11 +25,11 @@ public record EngineSettings(
     boolean checked,
     Clock clock,
     @Nullable Schedule schedule) {
-  /** What time follows. */
+  /** The time source of a run. */
   public enum Clock {
     /** Time jumps from event to event; the history is a function of scenario and seed. */
     VIRTUAL,
-    /** The wall clock; the order of what is concurrent is what the machine makes of it. */
+    /** Time follows the wall clock; the machine decides the order of concurrent events. */
     REAL
   }
 
@@ -49,17 +49,17 @@ public record EngineSettings(
     }
   }
 
-  /** In virtual time. */
+  /** Creates settings for virtual time, without a schedule. */
   public EngineSettings(long seed, int shards, NetworkPlan network, boolean checked) {
     this(seed, shards, network, checked, Clock.VIRTUAL, null);
   }
 
-  /** The same by the wall clock. */
+  /** Returns a copy that runs by the wall clock. */
   public EngineSettings realTime() {
     return EngineSettingsCopy.of(this).clock(Clock.REAL).build();
   }
 
-  /** The same with somebody who chooses. */
+  /** Returns a copy with the given schedule. */
   public EngineSettings schedule(@Nullable Schedule newSchedule) {
     return EngineSettingsCopy.of(this).schedule(newSchedule).build();
   }

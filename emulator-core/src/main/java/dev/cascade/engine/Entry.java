@@ -11,20 +11,19 @@ import java.util.function.Consumer;
  *
  * @param name unique in the scenario
  * @param place puts its processes on hosts; called once in every shard
- * @param replicas how many are asked for
- * @param zones where, at least one; one empty string if the scenario names none
- * @param release name of a configuration that hosts get while the run goes on; empty for the one
- *     that they begin with
+ * @param replicas requested number of replicas
+ * @param zones zones of its hosts, at least one; one empty string if the scenario names none
+ * @param release name of a configuration rolled out during the run; empty for the initial one
  */
 @RecordBuilder
 public record Entry(
     String name, Consumer<EntryPlacement> place, int replicas, List<String> zones, String release) {
-  /** An entry as it is at the start. */
+  /** Creates an entry with the initial configuration. */
   public Entry(String name, Consumer<EntryPlacement> place, int replicas, List<String> zones) {
     this(name, place, replicas, zones, "");
   }
 
-  /** The same as a configuration for later. */
+  /** Returns a copy as a named release, for a later rollout. */
   public Entry release(String newRelease) {
     return EntryCopy.of(this).release(newRelease).build();
   }

@@ -17,10 +17,10 @@ public final class EntryPlacement {
   private final List<HostInfo> hosts;
 
   /**
-   * Collects for a shard.
+   * Creates a collector for a shard.
    *
-   * @param shard null where only the hosts are asked for
-   * @param hosts receives those of the first hour
+   * @param shard null to collect only the hosts
+   * @param hosts receives the initial hosts
    */
   EntryPlacement(@Nullable Shard shard, Entry entry, List<HostInfo> hosts) {
     this.shard = shard;
@@ -28,17 +28,17 @@ public final class EntryPlacement {
     this.hosts = hosts;
   }
 
-  /** Whether it is what the run begins with: a later release changes how hosts boot, no more. */
+  /** Whether this is the initial release; later releases only change how hosts boot. */
   private boolean isFirst() {
     return entry.release().isEmpty();
   }
 
-  /** As a model sees it. */
+  /** Returns the placement for a model with this configuration. */
   <C> Placement<C> with(C config) {
     return new View<>(() -> config);
   }
 
-  /** As code without a model sees it. */
+  /** Returns the placement for code without a model or configuration. */
   Placement<Void> without() {
     return new View<>(
         () -> {

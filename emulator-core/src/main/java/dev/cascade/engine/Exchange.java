@@ -18,7 +18,7 @@ final class Exchange {
   private final Mesh mesh;
   private final ShardLayout layout;
   private final boolean[] speaks; // which JVMs report after this window
-  private final long[] quietNanos; // when the next event of a shard happens that has nothing to do
+  private final long[] quietNanos; // next event time of each idle shard
   private final long[] waitedNanos; // by JVM
   private final Lanes[] lanes;
   private final OutBytes out = new OutBytes();
@@ -74,12 +74,12 @@ final class Exchange {
     return lanes[shard];
   }
 
-  /** All JVMs begin to run: each reports once, whatever it did before. */
+  /** Starts a run: every JVM reports once, even if it was idle before. */
   void begin() {
     Arrays.fill(speaks, true);
   }
 
-  /** Works out who will report after the window that begins now: who has something to do in it. */
+  /** Determines which JVMs have work in this window and will therefore report after it. */
   void expect(Front front) {
     for (int member = 0; member < speaks.length; member++) {
       boolean busy = false;
@@ -165,7 +165,7 @@ final class Exchange {
     }
   }
 
-  /** What this JVM did so far, and how long it waited for the others. */
+  /** Returns this JVM's statistics so far, including its time spent waiting for the others. */
   Teamwork.Member effort(int hosts, long events) {
     List<Long> waited = new ArrayList<>();
     for (long nanos : waitedNanos) {

@@ -17,14 +17,14 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A shard whose schedule is looked at: each parcel on its way may arrive from the earliest to the
- * latest time that its link allows, and where another could have come it counts a choice. What is
- * chosen is what the seed draws, save for those few parcels that are delayed, if any are.
+ * A shard that tracks scheduling choices. Each parcel in flight may arrive at any time that its
+ * link allows; an arrival counts as a choice if another parcel could have arrived instead. Arrival
+ * times are drawn from the seed, except for the few delayed parcels, if any.
  */
 class ExploringShard extends Shard {
   private final Map<Event, Flight> flights = new LinkedHashMap<>();
   private final TreeSet<Flight> byEarliest = new TreeSet<>(Flight.EARLIEST_FIRST);
-  private final Map<Long, Long> orders = new TreeMap<>(); // what each host handled, by its key
+  private final Map<Long, Long> orders = new TreeMap<>(); // message order hash, by host key
   private final Schedule.Scope scope;
   private final @Nullable Delays delays;
   private @Nullable Tape tape;
@@ -48,7 +48,7 @@ class ExploringShard extends Shard {
     this.delays = delays;
   }
 
-  /** From now on messages are kept. */
+  /** Starts recording messages. */
   final Tape startTape() {
     Tape fresh = new Tape();
     tape = fresh;
@@ -71,7 +71,7 @@ class ExploringShard extends Shard {
             ? network.loopbackWindow()
             : network.window(host.linkEnd(), transport().endOf(parcel.to().host()));
     long drawn = nowNanos() + delayNanos;
-    // What has no end is drawn beyond its window in 1 of 10,000.
+    // With an unbounded distribution, 1 draw in 10,000 exceeds the window.
     long earliest = Math.min(drawn, nowNanos() + window.leastNanos());
     long latest = Math.max(drawn, nowNanos() + window.mostNanos());
     carry(host, parcel, drawn, new Span(sent++, earliest, latest));
@@ -95,7 +95,7 @@ class ExploringShard extends Shard {
     send(host, parcel, arrival);
   }
 
-  /** A parcel is on its way. */
+  /** Tracks a parcel as in flight. */
   final void hold(Flight flight) {
     flights.put(flight.parcel(), flight);
     byEarliest.add(flight);
@@ -126,14 +126,14 @@ class ExploringShard extends Shard {
     }
   }
 
-  /** A gauge of a host has a new value. */
+  /** Records a new value of a host's gauge on the tape, if there is one. */
   final void showed(String host, String gauge, String value) {
     if (tape != null) {
       tape.showed(nowNanos(), host, gauge, value, new Tape.Turn(causeHost(), causeTurn()));
     }
   }
 
-  /** A parcel arrives: there was a choice if another could have. */
+  /** Records an arrival, and counts a choice if another parcel could have arrived instead. */
   final void land(Flight flight, long timeNanos) {
     flights.remove(flight.parcel());
     byEarliest.remove(flight);
@@ -156,7 +156,7 @@ class ExploringShard extends Shard {
     }
   }
 
-  /** What there was to choose so far. */
+  /** Returns the scheduling statistics so far. */
   final ScheduleCounts counts() {
     long order = 0;
     for (Map.Entry<Long, Long> host : orders.entrySet()) {

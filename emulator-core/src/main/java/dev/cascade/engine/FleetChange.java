@@ -7,14 +7,14 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * A host comes or goes. It happens in every shard at the same time, so that all know the same
- * hosts.
+ * The launch or termination of a host. Every shard applies it at the same time, so that all know
+ * the same hosts.
  */
 sealed interface FleetChange {
   /**
    * A host appears and boots.
    *
-   * @param asker the actor who wants it, or the method
+   * @param asker the requesting actor, or the method
    */
   record Launch(HostInfo host, Map<String, String> arguments, String asker) implements FleetChange {
     public Launch {

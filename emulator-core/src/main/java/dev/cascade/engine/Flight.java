@@ -3,15 +3,15 @@ package dev.cascade.engine;
 import java.util.Comparator;
 
 /**
- * A parcel on its way, and when it may arrive.
+ * A parcel in flight, with its range of possible arrival times.
  *
- * @param parcel what it is
- * @param sender whose sequence numbers it
- * @param number in the order of sending
- * @param drawnNanos when it arrives if nobody chooses
- * @param earliestNanos its link lets it arrive no sooner
- * @param latestNanos it must not come later
- * @param priority that of its chain; 0 where priorities do not count
+ * @param parcel the parcel
+ * @param sender the sending host, which assigns its sequence number
+ * @param number position in the order of sending
+ * @param drawnNanos arrival time unless the schedule overrides it
+ * @param earliestNanos earliest arrival time that its link allows
+ * @param latestNanos latest allowed arrival time
+ * @param priority priority of its chain; 0 if priorities are not used
  */
 record Flight(
     Parcel parcel,

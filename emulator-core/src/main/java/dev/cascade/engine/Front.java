@@ -4,12 +4,12 @@ import dev.cascade.time.Moment;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far each shard may run in the next window. It is worked out from the reports of all shards,
- * by each thread for itself: all come to the same answer, so that nobody has to be asked.
+ * Computes how far each shard may run in the next window. Each thread derives the same bound from
+ * the reports of all shards, so no coordination is needed.
  */
 final class Front {
   private final ShardLayout layout;
-  private final long[] next; // no event of a shard is earlier, those on their way to it included
+  private final long[] next; // earliest event time per shard, including inbound parcels
   private final boolean[] failed;
   private long limitNanos;
   private long meetNanos;
@@ -22,9 +22,9 @@ final class Front {
   }
 
   /**
-   * Takes in what all shards report at the end of a window.
+   * Updates the bounds from all shards' reports at the end of a window.
    *
-   * @param untilNanos where all of them rest
+   * @param untilNanos the time at which all shards pause
    */
   void advance(ShardReport[] reports, long untilNanos) {
     limitNanos = untilNanos;
@@ -35,7 +35,7 @@ final class Front {
       Moment seen = report.failedAt;
       failed[i] = seen != null;
       if (seen != null) {
-        // The others go on to the time of a failure: one that is earlier may still come up there.
+        // Other shards run up to the failure's time, as they may still fail earlier.
         limitNanos = Math.min(limitNanos, seen.timeNanos());
         firstFailure =
             firstFailure == null || seen.compareTo(firstFailure) < 0 ? seen : firstFailure;
@@ -52,8 +52,8 @@ final class Front {
   }
 
   /**
-   * Where the first shard of those with something to do has to stop. All stop there: one that went
-   * on would have nothing to do in the next window, while the others wait for it in this one.
+   * Returns the earliest bound of any runnable shard. All stop there: a shard that ran further
+   * would delay the others in this window and be idle in the next.
    */
   private long meeting() {
     long meeting = limitNanos;
@@ -65,7 +65,7 @@ final class Front {
     return meeting;
   }
 
-  /** Whether all shards have come to where they rest. */
+  /** Whether all shards have reached the time limit or failed. */
   boolean isDone() {
     for (int i = 0; i < next.length; i++) {
       if (!failed[i] && next[i] < limitNanos) {
@@ -91,8 +91,8 @@ final class Front {
   }
 
   /**
-   * How far all busy shards run in the next window. What one of them sends may be answered earlier,
-   * for which that shard itself looks out.
+   * Returns how far all busy shards run in the next window. A shard lowers its own bound if a
+   * message that it sends could be answered earlier.
    */
   long boundNanos() {
     return meetNanos;
@@ -109,8 +109,8 @@ final class Front {
   }
 
   /**
-   * The first failure that is known when all shards have come to its time. Another one may still
-   * come up in the same instant, but before it.
+   * Returns the earliest known failure once all shards have reached its time. An earlier event in
+   * the same instant may still fail.
    */
   @Nullable Moment firstFailure() {
     return firstFailure;

@@ -5,10 +5,10 @@ import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a mailbox does with one message more than it has places for. Under {@link Overflow#BLOCK}
- * the message waits outside and holds its sender, which takes no messages until there is room. The
- * line outside has a structural bound: a sender is held from its first message in it, so that only
- * what the turns of one loopback latency had sent before can follow.
+ * Applies the overflow policy of a full mailbox. Under {@link Overflow#BLOCK} the message waits
+ * outside and blocks its sender, which handles no messages until there is room. That outside queue
+ * is bounded: a sender is blocked by its first waiting message, so only messages sent within one
+ * loopback latency can follow.
  */
 final class FullMailbox {
   private final Shard shard;
@@ -22,7 +22,7 @@ final class FullMailbox {
     this.rule = rule;
   }
 
-  /** Does with a message what the rule says; the mailbox is full. */
+  /** Applies the overflow policy to a message that found the mailbox full. */
   void meet(Message message) {
     switch (rule) {
       case DROP_NEWEST -> drop(message);
@@ -44,7 +44,7 @@ final class FullMailbox {
         if (sender == null || sender == mailbox) {
           drop(message);
         } else {
-          mailbox.takeUpConnection(message); // its client hears if the mailbox dies
+          mailbox.takeUpConnection(message); // its client gets a reset if the mailbox dies
           message.blockedSender = sender;
           outside.add(message);
           sender.block();
@@ -62,7 +62,7 @@ final class FullMailbox {
     shard.transport().unanswered(message);
   }
 
-  /** Lets in who waits outside, as far as there is room. */
+  /** Admits waiting messages while there is room. */
   void admit() {
     while (!mailbox.isFull() && !outside.isEmpty()) {
       Message message = outside.remove();
@@ -71,7 +71,7 @@ final class FullMailbox {
     }
   }
 
-  /** The mailbox is gone: takes a message that waited outside, and lets its sender go on. */
+  /** Removes a waiting message and unblocks its sender; used when the mailbox closes. */
   @Nullable Message poll() {
     Message message = outside.poll();
     if (message != null) {

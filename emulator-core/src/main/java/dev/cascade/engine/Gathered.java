@@ -4,16 +4,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What the shards of one JVM measured and recorded since the last time.
+ * Metrics and records of one JVM's shards since the last collection.
  *
- * @param measured as {@link Instruments#take} gives it
- * @param events what processes recorded
- * @param spans requests that were written down
- * @param spansEnded requests that ended, written down or not
- * @param histories the chain of each host that did something
- * @param wireHistories the same of the wire bytes
+ * @param measured metrics from {@link Instruments#take}
+ * @param events events that processes recorded
+ * @param spans recorded request spans
+ * @param spansEnded number of requests that ended, recorded or not
+ * @param histories history hash of each host whose history changed
+ * @param wireHistories wire-byte hash of each host where it changed
  */
-@SuppressWarnings("ArrayRecordComponent") // a letter that is read once, never compared
+@SuppressWarnings("ArrayRecordComponent") // read once, never compared
 record Gathered(
     byte[] measured,
     List<RecordedEvent> events,

@@ -5,18 +5,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Watches over what must not happen in a shard, and keeps the first thing that did: contact past
- * the network, foreign threads, exceptions that nobody planned, turns without end.
+ * Detects rule violations in a shard and keeps the first: contact that bypasses the network,
+ * foreign threads, unexpected exceptions and endless turns.
  */
 final class Guard {
   private final Shard shard;
   private final Recent recent = new Recent();
   private List<Shard> all = List.of();
   private Thread owner = Thread.currentThread();
-  private boolean working = true; // until the engine starts it is being made
+  private boolean working = true; // construction counts as work
   private @Nullable Moment failedAt; // written before the failure itself
   private boolean misplaced;
-  private volatile @Nullable RunFailure failure; // other threads look whether to go on
+  private volatile @Nullable RunFailure failure; // polled by other threads
 
   Guard(Shard shard) {
     this.shard = shard;
@@ -27,13 +27,13 @@ final class Guard {
     all = shards;
   }
 
-  /** From now on this thread works for the shard; any other that touches it fails the run. */
+  /** Makes the current thread the shard's owner; access from any other thread fails the run. */
   void own() {
     owner = Thread.currentThread();
     working = true;
   }
 
-  /** The thread turns to something else, maybe to another shard. */
+  /** Marks the owner thread as no longer working on this shard. */
   void leave() {
     working = false;
     if (failure != null && failure.kind() == RunFailure.Kind.STUCK) {
@@ -69,7 +69,7 @@ final class Guard {
     recent.add(shard.nowNanos(), process, type, message.from);
   }
 
-  /** A direct message reaches an actor: both must be on one host. */
+  /** Checks that the sender and receiver of a direct message are on the same host. */
   void checkContact(ProcessQueue target, Object payload) {
     HostRuntime here = shard.currentHost();
     if (isAtWork() && (here == null || target.host() == here)) {
@@ -86,7 +86,7 @@ final class Guard {
             + "). Hosts meet only on the network: use env.send with the other's Address.");
   }
 
-  /** A system message reaches an actor: watching and stopping across hosts is contact too. */
+  /** Checks that a system message, such as watch or stop, does not cross hosts. */
   void checkSystemContact(ProcessQueue target, Object message) {
     HostRuntime here = shard.currentHost();
     HostRuntime there = target.host();
@@ -115,7 +115,7 @@ final class Guard {
     return this;
   }
 
-  /** Fails the run, and the teller too: what it told must not reach another shard. */
+  /** Fails the run and throws in the sender, so that its message cannot reach another shard. */
   private void contact(String message) {
     IllegalStateException trace = new IllegalStateException(message);
     fail(RunFailure.Kind.CONTACT, shard.currentName(), message, trace);
@@ -123,11 +123,11 @@ final class Guard {
   }
 
   /**
-   * Only the shard's own thread may touch it.
+   * Fails the run unless the shard's own thread is calling.
    *
-   * @param what what came, in words
-   * @param object and the thing itself
-   * @param target for whom, or null if nobody can tell: then whose turn it is may have sent for it
+   * @param what description of the submitted object
+   * @param object the submitted object
+   * @param target the receiver; null if unknown, in which case the current actor is blamed
    */
   void checkThread(String what, Object object, @Nullable ProcessQueue target) {
     if (isAtWork()) {
@@ -149,7 +149,7 @@ final class Guard {
     throw trace;
   }
 
-  /** A host had more turns in one instant than any real work needs. */
+  /** Fails the run because a host had implausibly many turns in one instant. */
   void livelock(ProcessQueue process, String what) {
     fail(
         RunFailure.Kind.LIVELOCK,
@@ -158,7 +158,7 @@ final class Guard {
         null);
   }
 
-  /** An actor failed in a way that no supervisor planned. */
+  /** Fails the run because of an actor's exception that no supervisor handles. */
   void unplanned(@Nullable ProcessQueue process, Throwable cause) {
     failedWith(
         cause,
@@ -166,7 +166,7 @@ final class Guard {
         process == null ? shard.currentName() : process.description());
   }
 
-  /** An actor launched a host of a name that another one has. */
+  /** Fails the run because an actor launched a host with a duplicate name. */
   void nameTaken(String asker, String host) {
     fail(
         RunFailure.Kind.MODEL,
@@ -178,7 +178,7 @@ final class Guard {
         null);
   }
 
-  /** Something reached the shard's loop: an error of the actor whose turn it is, or our own. */
+  /** Reports an exception that reached the shard's loop, from the current actor or the engine. */
   void escaped(Throwable cause) {
     ProcessQueue process = shard.current();
     boolean ours = process == null || process.host() == null;
@@ -191,12 +191,12 @@ final class Guard {
     fail(RunFailure.Kind.INTERNAL, shard.currentName(), "too near for its shard: " + parcel, null);
   }
 
-  /** The engine itself stumbled. */
+  /** Fails the run with an internal engine error. */
   void internal(Throwable cause) {
     failedWith(cause, RunFailure.Kind.INTERNAL, shard.currentName());
   }
 
-  /** A turn does not end: said by the watchdog's thread. */
+  /** Fails the run because a turn does not end; called by the watchdog's thread. */
   void stuck(String actor) {
     fail(
         RunFailure.Kind.STUCK,
@@ -208,7 +208,7 @@ final class Guard {
     owner.interrupt();
   }
 
-  /** Fails with what was thrown; a full memory is nobody's defect. */
+  /** Fails the run with an exception; running out of memory is not blamed on model or engine. */
   private void failedWith(Throwable cause, RunFailure.Kind otherwise, String actor) {
     if (cause instanceof OutOfMemoryError full) {
       fail(RunFailure.Kind.MEMORY, actor, RunFailure.fullMemory(full), cause);

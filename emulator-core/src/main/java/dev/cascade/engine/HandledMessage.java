@@ -7,10 +7,10 @@ import org.jspecify.annotations.Nullable;
  * One message that an actor handled, for the comparison of two runs.
  *
  * @param timeNanos virtual time
- * @param host where; its messages of one time keep their order
+ * @param host the receiving host; its simultaneous messages keep their order
  * @param receiver the actor that handled it
  * @param type simple name of the message's type
- * @param sender who sent it; null for timers and what was told directly
+ * @param sender the sender's address; null for timers and direct tells
  * @param wireHash a hash of its serialized form; 0 outside of check mode
  */
 public record HandledMessage(

@@ -21,7 +21,7 @@ final class HostBoot implements Boot {
     this.host = host;
   }
 
-  /** Starts but this one. */
+  /** Restricts the boot to one process. */
   HostBoot only(String process) {
     only = process;
     return this;

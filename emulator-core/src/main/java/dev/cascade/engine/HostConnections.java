@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** A host's open connections: those it opened, and those its processes owe an answer. */
+/** A host's open connections: outgoing ones, and accepted ones that await a reply. */
 final class HostConnections {
   /**
    * Connections that a process may have open as a client, and as many as a server: the file
@@ -21,19 +21,21 @@ final class HostConnections {
    */
   static final int MAX = 524_288;
 
-  /** Why what would be one more falls. */
+  /** Drop reason for a request that exceeds the connection limit. */
   static final String TOO_MANY = "too-many-connections";
 
-  // Walked only where order is nothing.
+  // Iterated only where order does not matter.
   private final Long2ObjectHashMap<OpenRequest> opened = new Long2ObjectHashMap<>();
 
-  /** Processes that have owed an answer; their {@link ProcessQueue#owed} tells which they owe. */
+  /**
+   * Processes that have accepted a request; {@link ProcessQueue#owed} holds the unanswered ones.
+   */
   private final Set<ProcessQueue> takers = new LinkedHashSet<>(0);
 
   private final Map<ProcessQueue, Set<ReplyTo>> broken = new LinkedHashMap<>(0);
   private long next;
 
-  /** Goes on counting where an earlier life of the host stopped: an old answer finds nobody. */
+  /** Continues the numbering from the host's previous boot, so that stale replies match nothing. */
   void succeed(HostConnections before) {
     next = before.next;
   }
@@ -55,7 +57,7 @@ final class HostConnections {
     opened.remove(number);
   }
 
-  /** A client is gone, and its sockets with it: nothing is sent again, no outcome is due. */
+  /** Abandons a stopped client's requests, with no retransmissions and no outcomes. */
   void forget(ProcessQueue client) {
     opened
         .values()
@@ -69,7 +71,7 @@ final class HostConnections {
             });
   }
 
-  /** An actor took up a connection, and its process owes it an answer: itself or another of it. */
+  /** Registers a connection that an actor accepted; any actor of its process may reply. */
   void accept(ProcessQueue taker, ReplyTo connection, @Nullable Bill bill) {
     Bill open = Objects.requireNonNull(bill, "a request always has a bill");
     open.taker = taker;
@@ -86,40 +88,40 @@ final class HostConnections {
     }
   }
 
-  /** What was done so far for a request that a process has; null if it has none such. */
+  /** Returns the bill of a request that a process is serving; null if there is none. */
   @Nullable Bill bill(ProcessQueue actor, ReplyTo connection) {
     Map<ReplyTo, Bill> open = actor.top().owed;
     return open == null ? null : open.get(connection);
   }
 
-  /** Whether a process owes as many answers as it can. */
+  /** Whether a process has reached its limit of accepted connections. */
   boolean isFull(ProcessQueue taker) {
     Map<ReplyTo, Bill> open = taker.top().owed;
     return open != null && open.size() >= MAX;
   }
 
-  /** The connections that a process owes an answer, in the order it took them up. */
+  /** Returns a process's unanswered connections, in order of acceptance. */
   Set<ReplyTo> accepted(ProcessQueue top) {
     return top.owed == null ? new LinkedHashSet<>(0) : top.owed.keySet();
   }
 
-  /** Adds how many answers each process owes, by its place. */
+  /** Adds each process's number of unanswered requests, by place. */
   void countAccepted(Map<String, Long> counts) {
     for (ProcessQueue top : takers) {
       counts.merge(top.place(), (long) accepted(top).size(), Long::sum);
     }
   }
 
-  /** What a process finds when it wants to be done with a connection. */
+  /** The state of a connection when a process releases it. */
   enum Found {
     OPEN,
-    /** It was reset when the child died that had taken it up: nobody listens any more. */
+    /** The connection was reset when the child that had accepted it died. */
     BROKEN,
     /** The process has no such connection. */
     NONE
   }
 
-  /** A process is done with a connection. */
+  /** Releases a process's connection and returns its previous state. */
   Found release(ProcessQueue actor, ReplyTo connection) {
     Map<ReplyTo, Bill> open = actor.top().owed;
     if (open != null && open.remove(connection) != null) {
@@ -130,9 +132,9 @@ final class HostConnections {
   }
 
   /**
-   * A process is gone: the connections that it owed an answer, in the order it took them up.
+   * Removes and returns a stopped process's unanswered connections, in order of acceptance.
    *
-   * @param lost takes what was done for them
+   * @param lost receives their bills
    */
   List<ReplyTo> abandon(ProcessQueue top, Consumer<Bill> lost) {
     broken.remove(top);
@@ -146,7 +148,10 @@ final class HostConnections {
     return new ArrayList<>(open.keySet());
   }
 
-  /** A child was killed: those that it had taken up. Others of its process may not know yet. */
+  /**
+   * Marks a killed child's connections as broken and returns them; other actors of its process may
+   * still try to use them.
+   */
   List<ReplyTo> abandonChild(ProcessQueue child, Consumer<Bill> lost) {
     List<ReplyTo> abandoned = new ArrayList<>();
     Map<ReplyTo, Bill> open = child.top().owed;

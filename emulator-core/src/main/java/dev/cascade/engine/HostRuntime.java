@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** A host where it runs: its cores, interface, disks, processes, open connections and history. */
+/** A host's runtime state: its cores, interface, disks, processes, open connections and history. */
 final class HostRuntime implements Cpu.Clock {
   /**
    * More turns than this that cause one another in one instant are a livelock: two processes that
@@ -32,10 +32,10 @@ final class HostRuntime implements Cpu.Clock {
    */
   static final int TURNS_PER_INSTANT = 20_000_000;
 
-  // What every message touches comes first: references are laid out in this order.
+  // Fields used by every message come first: references are laid out in this order.
   private final LinkEnd linkEnd;
   private RandomStream networkRandom;
-  private @Nullable Port port; // only where something is narrow
+  private @Nullable Port port; // only if bandwidth is limited
   private @Nullable ProcessQueue actor;
   private final long key;
   private long sequence;
@@ -85,17 +85,19 @@ final class HostRuntime implements Cpu.Clock {
 
   // ---- order and history
 
-  /** What this host schedules is numbered, first in first out at equal times. */
+  /**
+   * Returns the next event sequence number, which keeps simultaneous events first in, first out.
+   */
   long nextSequence() {
     return sequence++;
   }
 
-  /** Mailboxes are numbered as they are made; what one turn submits runs in that order. */
+  /** Returns the next mailbox number; mailboxes submitted by one turn run in that order. */
   int nextCreation() {
     return created++;
   }
 
-  /** Numbers a turn: what it causes refers to it. */
+  /** Returns the next turn number, by which effects refer to their cause. */
   long nextTurn() {
     return ++turns;
   }
@@ -103,8 +105,8 @@ final class HostRuntime implements Cpu.Clock {
   /**
    * Counts the turns of an instant.
    *
-   * @param process whose turn begins
-   * @return what is wrong with so many turns; null if nothing is
+   * @param process the process that starts a turn
+   * @return a description of the livelock; null if there is none
    */
   @Nullable String livelock(ProcessQueue process, long nowNanos) {
     if (instantNanos != nowNanos) {
@@ -134,7 +136,7 @@ final class HostRuntime implements Cpu.Clock {
     return turns;
   }
 
-  /** Chains what was handled to this host's history. */
+  /** Adds a handled message to this host's history hash. */
   void record(long timeNanos, long what, long wireHash) {
     history = Hash64.mix((history ^ timeNanos) * 31 + what);
     if (wireHash != 0) {
@@ -142,17 +144,19 @@ final class HostRuntime implements Cpu.Clock {
     }
   }
 
-  /** What was handled, from whom and when: the same whether or not wire bytes are looked at. */
+  /**
+   * Returns the hash of all handled messages, their senders and times; independent of check mode.
+   */
   long history() {
     return history;
   }
 
-  /** The wire bytes of what was handled; 0 where nobody looks at them. */
+  /** Returns the hash of the wire bytes of all handled messages; 0 outside check mode. */
   long wireHistory() {
     return wireHistory;
   }
 
-  /** Goes on where a host of this name stopped, as after a crash and a boot. */
+  /** Continues the counters and history of the previous host of this name, as after a reboot. */
   void succeed(HostRuntime before) {
     shard.work().formerly(before.cpu);
     sequence = before.sequence;
@@ -161,11 +165,11 @@ final class HostRuntime implements Cpu.Clock {
     turns = before.turns;
     history = Hash64.combine(before.history, key);
     wireHistory = before.wireHistory;
-    networkRandom = before.networkRandom; // goes on, or every life would meet the same network
+    networkRandom = before.networkRandom; // or every boot would repeat the same draws
     ended.putAll(before.ended);
   }
 
-  /** The same machine boots: what ails it goes on until it is lifted. */
+  /** Carries active faults over a reboot of the same machine. */
   void keepFaults(HostRuntime before) {
     skewNanos = before.skewNanos;
     diskLatencyNanos = before.diskLatencyNanos;
@@ -173,7 +177,7 @@ final class HostRuntime implements Cpu.Clock {
     cpu.inherit(before.cpu);
   }
 
-  /** From here on the shard works for this host. */
+  /** Makes this the shard's current host. */
   void enter() {
     shard.enter(this);
   }
@@ -201,9 +205,9 @@ final class HostRuntime implements Cpu.Clock {
   // ---- network interface
 
   /**
-   * Where messages leave it, or null if nothing is narrow there.
+   * Returns the outgoing port, or null if no bandwidth limit has applied yet.
    *
-   * @param narrowLinks whether some link of the network has a bandwidth now
+   * @param narrowLinks whether any link currently has a bandwidth limit
    */
   @Nullable Port port(boolean narrowLinks) {
     if (port == null && (narrowLinks || bandwidth != Double.POSITIVE_INFINITY)) {
@@ -291,7 +295,7 @@ final class HostRuntime implements Cpu.Clock {
     return all;
   }
 
-  /** How many processes of that name there have been: each life draws its own random numbers. */
+  /** Counts earlier processes of the same name, so that each restart gets its own random stream. */
   int livesBefore(ProcessQueue queue) {
     return ended.getOrDefault(queue.description(), 0);
   }
@@ -310,7 +314,7 @@ final class HostRuntime implements Cpu.Clock {
     shard.machines().actors().start(this, process);
   }
 
-  /** What is to be started under a name; null if nothing is, or it was killed before it began. */
+  /** Takes the spec of a pending start; null if there is none or a kill cancelled it. */
   @Nullable ProcessSpec<?> takeStarting(String process) {
     return starting.remove(process);
   }
@@ -375,7 +379,7 @@ final class HostRuntime implements Cpu.Clock {
     return paused;
   }
 
-  /** Power is gone: nobody is told anything. */
+  /** Cuts the power without notifying any peer. */
   void powerOff() {
     up = false;
     for (ProcessQueue queue : queues()) {
@@ -410,7 +414,7 @@ final class HostRuntime implements Cpu.Clock {
     return shard.nowNanos();
   }
 
-  // ---- what it is
+  // ---- accessors
 
   HostInfo info() {
     return info;

@@ -12,20 +12,20 @@ public interface Instruments {
   }
 
   /**
-   * For a shard, new instruments for one user on a host, by the host's name; those that are {@link
-   * AutoCloseable} are closed when their process has stopped.
+   * Returns a shard's factory that takes a host name and creates metrics for one owner. Those that
+   * are {@link AutoCloseable} are closed when their process has stopped.
    */
   Function<String, Metrics> ofShard(int shard);
 
-  /** All shards are made anew, and with them all instruments. */
+  /** Resets all instruments because the shards are being rebuilt. */
   default void restart() {}
 
-  /** What this JVM's shards measured since the last call, for {@link #put} in another JVM. */
+  /** Returns this JVM's measurements since the last call, for {@link #put} in another JVM. */
   default byte[] take() {
     return new byte[0];
   }
 
-  /** Takes in what the shards of another JVM measured since the last call. */
+  /** Merges another JVM's measurements since the last call. */
   default void put(byte[] measured) {}
 
   /** Drops what was measured since the last tick: it was gathered in an earlier attempt. */

@@ -8,8 +8,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A shard's part of the {@link MessageCounts}: every message has an account, every drop a place, a
- * type and a reason, and a metric that shows it.
+ * A shard's part of the {@link MessageCounts}. Counts every message, and records every drop by
+ * place, type and reason, also as a metric.
  */
 final class Ledger {
   private final Shard shard;
@@ -56,21 +56,21 @@ final class Ledger {
     lostInCrashes++;
   }
 
-  /** A mailbox did not take a message, or gave it up. */
+  /** Counts a message that a mailbox rejected or evicted. */
   void drop(ProcessQueue process, Message message, String reason) {
     HostRuntime host = process.host();
-    if (host != null) { // Pekko's own mail has no account
+    if (host != null) { // Pekko's own messages are not counted
       shard.work().fell(message, WorkCounts.End.SHED);
       drop(host, process.place(), message.payload, reason);
     }
   }
 
   /**
-   * A queue inside a process dropped what had left the mailbox: its end is a drop after all.
+   * Reclassifies a handled message as dropped by a queue inside its process.
    *
-   * @param bill on which it was counted as handled
-   * @throws IllegalStateException if that cannot be, as the message was dropped before: the balance
-   *     could not see it
+   * @param bill the bill on which it was counted as handled
+   * @throws IllegalStateException if the message was already dropped, which the balance check would
+   *     miss
    */
   void dropInside(ProcessQueue process, Object payload, String reason, @Nullable Bill bill) {
     HostRuntime host = process.host();
@@ -99,7 +99,7 @@ final class Ledger {
     return first;
   }
 
-  /** A queue of Pekko's inside the actor whose turn it is was full. */
+  /** Counts a drop by a full Pekko queue inside the current actor. */
   void droppedByPekko(ProcessQueue process, Object payload) {
     if (!MessageType.isSignal(payload)) {
       dropInside(process, payload, "dropped", shard.bill());
@@ -116,7 +116,7 @@ final class Ledger {
     drop(host, host.info().entry() + "->" + target, message.payload, reason);
   }
 
-  /** A message arrived where nobody takes it. */
+  /** Counts a message that arrived but found no receiver. */
   void dropOnArrival(HostRuntime host, Message message, String reason) {
     boolean isReply = message.kind == Message.Kind.REPLY;
     shard.work().fell(message, isReply ? WorkCounts.End.GIVEN_UP : WorkCounts.End.LOST);
@@ -124,7 +124,7 @@ final class Ledger {
     drop(host, place, message.payload, reason);
   }
 
-  /** A message was told to an actor that is gone. */
+  /** Counts a message sent directly to a stopped actor. */
   void deadLetter(Object payload) {
     HostRuntime host = shard.currentHost();
     if (host != null && !MessageType.isSignal(payload)) {
@@ -157,7 +157,7 @@ final class Ledger {
     of.metric.increment();
   }
 
-  /** Drops of one kind, counted twice: for the balance, and for people. */
+  /** Drops of one kind, counted both for the balance check and as a metric. */
   private static final class Drops {
     private final Metrics.Counter metric;
     private long count;
@@ -167,7 +167,7 @@ final class Ledger {
     }
   }
 
-  /** This shard's numbers; what is queued and in flight is counted anew. */
+  /** Returns this shard's counts, recounting queued and in-flight messages. */
   MessageCounts counts() {
     Map<MessageCounts.Drop, Long> dropped = new TreeMap<>();
     drops.forEach((kind, of) -> dropped.put(kind, of.count));

@@ -9,9 +9,9 @@ import org.apache.pekko.dispatch.Mailbox;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Touches what the next messages will need, before the first of them arrives. With many hosts none
- * of it is in the caches, and each place is known only from the one before: process, mailbox, cell,
- * actor, behavior. Asked for side by side, one message's places come while others' are awaited.
+ * Prefetches the objects that the next messages will need. With many hosts none are cached, and
+ * each is reached only through the previous one: process, mailbox, cell, actor, behavior. Loading
+ * them for several messages at once overlaps the cache misses.
  */
 final class Lookahead {
   private static final int EVENTS = 16;
@@ -31,7 +31,7 @@ final class Lookahead {
     this.machines = machines;
   }
 
-  /** To be called before each event; looks ahead when those it has seen are over. */
+  /** Called before each event; prefetches the next batch when the previous one is used up. */
   void beforeEvent() {
     if (--left < 0) {
       left = look();
@@ -67,7 +67,7 @@ final class Lookahead {
     return count;
   }
 
-  /** A number without meaning. */
+  /** Exposes the otherwise meaningless sum of the prefetch reads. */
   @Override
   public String toString() {
     return "lookahead " + touched;

@@ -1,12 +1,12 @@
 package dev.cascade.engine;
 
 /**
- * A JVM that was lost while a run went on, and what that cost. The run was repeated up to where it
- * was, on the JVMs that were left: its result is the same.
+ * The loss of a JVM during a run, and its cost. The remaining JVMs replayed the run up to that
+ * point, so the result is the same.
  *
  * @param timeNanos virtual time that the run had reached
  * @param reason which JVM, and why
- * @param membersLeft number of JVMs that went on
- * @param repeatedNanos time on the wall clock until the run was where it had been
+ * @param membersLeft number of remaining JVMs
+ * @param repeatedNanos wall-clock time until the replay had caught up
  */
 public record Loss(long timeNanos, String reason, int membersLeft, long repeatedNanos) {}

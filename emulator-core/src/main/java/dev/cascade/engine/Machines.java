@@ -12,12 +12,12 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The hosts of a shard and their processes: how they come, go, and come back. */
+/** Manages the lifecycle of a shard's hosts and processes: start, stop and restart. */
 final class Machines {
   private final Shard shard;
   private final Templates templates = new Templates();
-  private final Map<String, HostRuntime> hosts = new HashMap<>(); // to be found
-  private final Map<String, HostRuntime> byName = new TreeMap<>(); // to be walked
+  private final Map<String, HostRuntime> hosts = new HashMap<>(); // lookups only
+  private final Map<String, HostRuntime> byName = new TreeMap<>(); // for iteration
   private final ProcessTable processes = new ProcessTable();
   private @Nullable ActorTree actors;
   private int systemCreated;
@@ -30,7 +30,7 @@ final class Machines {
 
   // ---- hosts
 
-  /** Adds the hosts of the first hour: all are known before the first one boots. */
+  /** Adds the initial hosts, registering all before the first one boots. */
   void populate(List<HostInfo> first) {
     for (HostInfo info : first) {
       shard.directory().add(info);
@@ -40,7 +40,7 @@ final class Machines {
     }
   }
 
-  /** A host comes or goes, here as in every shard. */
+  /** Launches or terminates a host; every shard applies the same change. */
   void apply(FleetChange change) {
     if (change instanceof FleetChange.Launch launch) {
       launch(launch);
@@ -72,7 +72,7 @@ final class Machines {
     boot(info, end, disks, arguments, before, false);
   }
 
-  /** Power fails: nothing is told to anybody, nothing but disks survives. */
+  /** Cuts a host's power: no peer is notified, and only disks survive. */
   void crash(HostRuntime host) {
     host.powerOff();
     shard.enter(null);
@@ -80,7 +80,7 @@ final class Machines {
     shard.drain();
   }
 
-  /** Ends a host in good order: its kernel resets the connections that its processes had taken. */
+  /** Shuts a host down cleanly; its kernel resets the accepted connections. */
   void shutDown(HostRuntime host) {
     for (ProcessQueue queue : host.queues()) {
       if (!queue.isDead()) {
@@ -124,14 +124,14 @@ final class Machines {
     boot(host, template, new HostBoot(shard, host));
   }
 
-  /** Starts a process anew, as its host's boot started it first; false if it did not. */
+  /** Restarts a process as defined by its host's boot; false if the boot has no such process. */
   boolean restart(HostRuntime host, String process) {
     HostBoot boot = new HostBoot(shard, host).only(process);
     boot(host, template(host), boot);
     return boot.hasStarted();
   }
 
-  /** The same while a process of that host has its turn. */
+  /** Restarts a process from within a turn on the same host. */
   boolean restartInTurn(HostRuntime host, String process) {
     HostBoot boot = new HostBoot(shard, host).only(process);
     start(host, template(host), boot);
@@ -161,7 +161,7 @@ final class Machines {
     return hosts.get(name);
   }
 
-  /** All hosts of this shard that there ever were, in the order of their names. */
+  /** Returns all past and present hosts of this shard, ordered by name. */
   Map<String, HostRuntime> hosts() {
     return Collections.unmodifiableMap(byName);
   }
@@ -171,7 +171,7 @@ final class Machines {
     return (int) hosts.values().stream().filter(HostRuntime::isUp).count();
   }
 
-  /** A host, or for a name that there never was the ghost of one, at which messages fall. */
+  /** Returns a host or, for an unknown name, a powered-off placeholder that drops messages. */
   HostRuntime hostOrGhost(String name) {
     HostRuntime host = hosts.get(name);
     if (host == null) {
@@ -291,7 +291,7 @@ final class Machines {
     return known;
   }
 
-  /** Ends the actors; what they do last reaches nobody. */
+  /** Terminates the actors, discarding their last messages. */
   void close() {
     for (HostRuntime host : hosts().values()) {
       if (host.isUp()) {

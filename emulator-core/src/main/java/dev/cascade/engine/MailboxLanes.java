@@ -5,7 +5,7 @@ import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Messages that wait in a mailbox: one line, or several lanes of which the lowest goes first. */
+/** A mailbox's waiting messages: one queue, or several lanes with the lowest served first. */
 final class MailboxLanes {
   private final @Nullable ToIntFunction<Object> lane;
   private final MessageRing[] lanes;
@@ -80,7 +80,7 @@ final class MailboxLanes {
     try {
       return function.applyAsInt(MessageType.unwrap(message.payload));
     } catch (ClassCastException e) {
-      return 0; // a timer's key, or what an adapter will adapt, is not always a message itself
+      return 0; // a timer key or adapter input need not have the message type
     }
   }
 }

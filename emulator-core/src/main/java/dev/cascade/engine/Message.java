@@ -16,12 +16,12 @@ final class Message extends Parcel {
 
   /** How it travels. */
   enum Kind {
-    /** Told directly: by a parent, a child, a {@code replyTo} or a timer. */
+    /** Sent directly: by a parent, a child, a {@code replyTo} or a timer. */
     TELL,
     DATAGRAM,
     REQUEST,
     REPLY,
-    /** What a request came to, handed to its client by its own host. */
+    /** The result of a request, delivered to the client by its own host. */
     OUTCOME
   }
 
@@ -31,7 +31,7 @@ final class Message extends Parcel {
   final @Nullable Address to;
   final @Nullable ReplyTo connection;
 
-  /** Key of the address it goes to, at hand when the address has left the caches; else 0. */
+  /** Key of the destination address, copied to avoid a cache miss; 0 if there is none. */
   final long toKey;
 
   /**
@@ -47,13 +47,13 @@ final class Message extends Parcel {
   /** How often its kernel has sent it again. */
   int resent;
 
-  /** Who waits until a full mailbox has taken it. */
+  /** The sender that is blocked until a full mailbox accepts this message. */
   @Nullable ProcessQueue blockedSender;
 
-  /** What is done for its request is charged to this; null if it serves none. */
+  /** The bill charged with this message's work; null if it serves no request. */
   @Nullable Bill bill;
 
-  /** As Pekko made it, for messages that came by {@code tell}. */
+  /** Pekko's original envelope, for messages sent by {@code tell}. */
   @Nullable Envelope envelope;
 
   Message(
@@ -75,8 +75,8 @@ final class Message extends Parcel {
   }
 
   /**
-   * What it takes up on a wire. Nothing is smaller than a frame, so that what says no size keeps
-   * its place behind what does.
+   * Returns the size on the wire. It is at least one frame, so that messages without a declared
+   * size still queue behind the others.
    */
   int sizeBytes() {
     int bytes = payload instanceof WireMessage wire ? wire.sizeBytes() : 0;

@@ -4,12 +4,12 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What became of every message of a run.
+ * A run's message counts by outcome.
  *
- * @param sent by processes, kernels that sent again, and timers
+ * @param sent sent by processes, retransmitting kernels and timers
  * @param duplicated copies that the network made
- * @param handled taken by the actor that they were for
- * @param dropped by place, type and reason; in the order of these
+ * @param handled handled by the receiving actor
+ * @param dropped drops, sorted by place, type and reason
  * @param lostInCrashes in the mailboxes of processes that were killed
  * @param queued in mailboxes now
  * @param inFlight on the network now
@@ -28,7 +28,7 @@ public record MessageCounts(
    *
    * @param place topology entry and process, or the two entries of a link
    * @param type simple name of the message's type
-   * @param reason why
+   * @param reason the cause of the drop
    */
   public record Drop(String place, String type, String reason) implements Comparable<Drop> {
     @Override
@@ -38,7 +38,7 @@ public record MessageCounts(
       return byType != 0 ? byType : reason.compareTo(other.reason);
     }
 
-    /** The same at any process alike: those that are numbered, like pods, are one place. */
+    /** Returns this drop with numbered instances, such as pods, merged into one place. */
     public Drop atRole() {
       return new Drop(CauseLog.plain(place), type, reason);
     }
@@ -49,7 +49,7 @@ public record MessageCounts(
     return new MessageCounts(0, 0, 0, new TreeMap<>(), 0, 0, 0);
   }
 
-  /** Both together. */
+  /** Returns the sum of both counts. */
   MessageCounts plus(MessageCounts other) {
     Map<Drop, Long> all = new TreeMap<>(dropped);
     other.dropped.forEach((drop, count) -> all.merge(drop, count, Long::sum));
@@ -68,7 +68,7 @@ public record MessageCounts(
     return dropped.values().stream().mapToLong(Long::longValue).sum();
   }
 
-  /** Messages that came into being less those whose end is known: 0 if the accounts balance. */
+  /** Returns the messages created minus those accounted for; 0 if the counts balance. */
   public long missing() {
     return sent + duplicated - handled - droppedTotal() - lostInCrashes - queued - inFlight;
   }

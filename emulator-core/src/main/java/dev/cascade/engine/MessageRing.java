@@ -26,7 +26,7 @@ final class MessageRing {
     size++;
   }
 
-  /** The first message, which stays. */
+  /** Returns the first message without removing it. */
   @Nullable Message peek() {
     @Nullable Message[] array = slots;
     return array == null || size == 0 ? null : array[first];

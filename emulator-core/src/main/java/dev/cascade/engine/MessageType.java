@@ -7,9 +7,9 @@ import org.apache.pekko.actor.typed.internal.AdaptMessage;
 import org.apache.pekko.actor.typed.internal.AdaptWithRegisteredMessageAdapter;
 import org.apache.pekko.actor.typed.internal.TimerSchedulerImpl;
 
-/** What a mailbox sees of a message's type, under the wrappings in which Pekko may bring it. */
+/** The name and hash of a message's type, ignoring Pekko's wrappers. */
 final class MessageType {
-  private static final String LAMBDA = "$$Lambda"; // what follows differs from JVM to JVM
+  private static final String LAMBDA = "$$Lambda"; // the suffix differs between JVMs
 
   private static final ClassValue<MessageType> TYPES =
       new ClassValue<>() {
@@ -37,7 +37,7 @@ final class MessageType {
     return TYPES.get(unwrap(payload).getClass());
   }
 
-  /** Whether a payload is of this very type, and came without a wrapping. */
+  /** Whether a payload is of exactly this type, without a wrapper. */
   boolean isOf(Object payload) {
     return payload.getClass() == type;
   }
@@ -52,14 +52,14 @@ final class MessageType {
     return name;
   }
 
-  /** The same in every JVM. */
+  /** Returns a hash of the type name that is the same in every JVM. */
   long hash() {
     return hash;
   }
 
   /**
-   * What was meant by a message of Pekko's own: a timer's key (which is the message itself for
-   * timers started without a key), or what an adapter will adapt.
+   * Unwraps a Pekko message to a timer's key (the message itself for timers started without a key)
+   * or an adapter's input.
    */
   static Object unwrap(Object payload) {
     if (payload instanceof TimerSchedulerImpl.TimerMsg timer) {
@@ -74,7 +74,7 @@ final class MessageType {
     return payload;
   }
 
-  /** Whether Pekko brings a payload in a wrapping of its own. */
+  /** Whether a payload is one of Pekko's wrappers. */
   static boolean isWrapped(Object payload) {
     return unwrap(payload) != payload;
   }

@@ -4,12 +4,12 @@ import dev.cascade.node.Address;
 import dev.cascade.node.ReplyTo;
 import org.jspecify.annotations.Nullable;
 
-/** What one kernel tells another about a connection; no process ever sees it. */
+/** A kernel-to-kernel notification about a connection; processes never see it. */
 final class Notice extends Parcel {
   enum Kind {
     REFUSED,
     RESET,
-    /** Stands for the SYN-ACK that does not come: no packet, so it needs no link that works. */
+    /** Represents a missing SYN-ACK. It is not a packet, so it needs no working link. */
     UNANSWERED
   }
 

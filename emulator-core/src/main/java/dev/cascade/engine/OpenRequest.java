@@ -22,10 +22,10 @@ final class OpenRequest {
   private final Function<Outcome, ?> whenDone;
   private final long startNanos;
   private final HostRuntime host;
-  private final @Nullable Bill served; // the request that its client makes it for
+  private final @Nullable Bill served; // bill of the parent request
   private final Purpose purpose;
   private final Cause why;
-  private final long turn; // that made it: what becomes of it follows from that
+  private final long turn; // the turn that opened it; cause of time-outs and retransmissions
   private int attempts;
 
   private final Event timedOut =
@@ -74,7 +74,7 @@ final class OpenRequest {
 
   void begin() {
     if (client.openRequests >= HostConnections.MAX) { // EMFILE: connect() fails at once
-      client.openRequests++; // as finish counts one less
+      client.openRequests++; // finish() decrements it
       host.shard().transport().dropUnsent(host, client, request);
       finish(new Outcome.Refused(), null);
       return;
@@ -93,7 +93,7 @@ final class OpenRequest {
     }
   }
 
-  /** The client is gone. */
+  /** Abandons the request because its client has stopped. */
   void abandon() {
     cancel();
     span("gone", null);
@@ -105,7 +105,7 @@ final class OpenRequest {
     host.shard().cancel(retransmit);
   }
 
-  /** Ends the request; its outcome goes to the client, caused by what brought it. */
+  /** Ends the request and delivers the outcome to the client, attributed to {@code cause}. */
   void finish(Outcome outcome, @Nullable Message cause) {
     host.connections().close(connection().connection());
     cancel();
@@ -123,7 +123,7 @@ final class OpenRequest {
     host.shard().transport().outcome(this, outcome, message, cause);
   }
 
-  /** Writes it down, before its bill is settled. */
+  /** Records the request's span; call before its bill is settled. */
   private void span(String outcome, @Nullable Bill bill) {
     long now = host.nowNanos();
     host.shard()
@@ -153,7 +153,9 @@ final class OpenRequest {
     return outcome instanceof Outcome.Refused ? "refused" : "reset";
   }
 
-  /** What was done for it was done for whom it serves, if he still waits himself. */
+  /**
+   * Counts the outcome. A reply's bill joins the parent request's if that is open, else is settled.
+   */
   private void account(Outcome outcome, @Nullable Bill bill) {
     WorkBook work = host.shard().work();
     if (outcome instanceof Outcome.Reply) {
@@ -177,7 +179,7 @@ final class OpenRequest {
     return new Bill(why);
   }
 
-  /** For whom its client asked; null if for itself. */
+  /** Returns the bill of the parent request; null if there is none. */
   @Nullable Bill served() {
     return served;
   }

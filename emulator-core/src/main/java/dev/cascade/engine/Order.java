@@ -10,19 +10,19 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the coordinator of a run asks of a JVM's shards while they rest. Orders are values: the same
- * one is performed here or in another JVM, and performed again if a JVM was lost.
+ * A command from a run's coordinator to a JVM's paused shards. Orders are values, so they can run
+ * in this JVM or another, and be replayed after a JVM is lost.
  *
- * @param <A> what comes back
+ * @param <A> the answer type
  */
 sealed interface Order<A extends Record> {
-  /** Does it. */
+  /** Executes the order on a JVM's shards. */
   A perform(ShardGroup group);
 
   /** The answer's class, for reading it. */
   Class<A> answer();
 
-  /** Something is done to the emulated world, which a repeated run must do again. */
+  /** An order that changes the emulated world and must be repeated in a replay. */
   sealed interface Deed extends Order<Done> {
     @Override
     default Class<Done> answer() {
@@ -38,19 +38,19 @@ sealed interface Order<A extends Record> {
   // ---- answers
 
   /**
-   * A deed was done.
+   * The result of a deed.
    *
    * @param failed the first failure of the JVM's shards
-   * @param found whether there was what the deed was for
+   * @param found whether the deed's target existed
    */
   record Done(@Nullable OrderedFailure failed, boolean found) {}
 
   /**
-   * The shards rest.
+   * The state of the shards when they pause.
    *
    * @param failed the first failure of the JVM's shards
-   * @param events taken since the start
-   * @param gathered what was measured and recorded meanwhile, for another JVM
+   * @param events number of events processed since the start
+   * @param gathered new metrics and records, if requested by another JVM
    */
   record Rest(@Nullable OrderedFailure failed, long events, @Nullable Gathered gathered) {}
 
@@ -63,10 +63,10 @@ sealed interface Order<A extends Record> {
   // ---- time
 
   /**
-   * Runs until nothing is left before a time, or a shard of any JVM has failed.
+   * Runs all events before a time, or until a shard of any JVM fails.
    *
-   * @param requestsKept so many requests are written down, and the others counted
-   * @param gathers whether the answer has what was measured and recorded
+   * @param requestsKept number of request spans to record; further requests are only counted
+   * @param gathers whether the answer includes metrics and records
    */
   record Run(long untilNanos, int requestsKept, boolean gathers) implements Order<Rest> {
     @Override
@@ -82,7 +82,7 @@ sealed interface Order<A extends Record> {
     }
   }
 
-  /** All shards rest at a time: that of a failure, which another JVM may have seen. */
+  /** Advances all shard clocks to a time, such as that of a failure in another JVM. */
   record Reach(long timeNanos) implements Order<Done> {
     @Override
     public Done perform(ShardGroup group) {
@@ -98,7 +98,7 @@ sealed interface Order<A extends Record> {
 
   // ---- questions
 
-  /** Hands over what was measured and recorded since the last time. */
+  /** Collects the metrics and records since the last collection. */
   record Gather() implements Order<Gathered> {
     @Override
     public Gathered perform(ShardGroup group) {
@@ -114,7 +114,7 @@ sealed interface Order<A extends Record> {
   /** Turns that hosts have had since the start, by shard of the JVM and name. */
   record Work(List<Map<String, Long>> turns) {}
 
-  /** Asks what each host has to do. */
+  /** Asks for each host's turn count, as a measure of its load. */
   record Measure() implements Order<Work> {
     @Override
     public Work perform(ShardGroup group) {
@@ -127,7 +127,7 @@ sealed interface Order<A extends Record> {
     }
   }
 
-  /** Tells what a JVM did, and how long it waited for the others. */
+  /** Asks for a JVM's statistics, including its time spent waiting for the others. */
   record Report() implements Order<Teamwork.Member> {
     @Override
     public Teamwork.Member perform(ShardGroup group) {
@@ -153,7 +153,7 @@ sealed interface Order<A extends Record> {
     }
   }
 
-  /** Of these hosts, those that have power and, if a process is named, run it. */
+  /** Selects the hosts that are powered on and, if a process is named, run it. */
   record WhichRun(List<String> hosts, @Nullable String process) implements Order<Names> {
     @Override
     public Names perform(ShardGroup group) {
@@ -173,7 +173,7 @@ sealed interface Order<A extends Record> {
     }
   }
 
-  /** CPU time that a host has given to messages, in nanoseconds. */
+  /** CPU time that a host has spent on messages, in nanoseconds. */
   record CpuUsed(String host) implements Order<Amount> {
     @Override
     public Amount perform(ShardGroup group) {
@@ -189,7 +189,7 @@ sealed interface Order<A extends Record> {
 
   // ---- deeds
 
-  /** A host loses power. */
+  /** Cuts a host's power. */
   record CrashHost(String host) implements OnHost {
     @Override
     public Done perform(ShardGroup group) {
@@ -197,7 +197,7 @@ sealed interface Order<A extends Record> {
     }
   }
 
-  /** A host that lost power boots. */
+  /** Boots a host that is powered off. */
   record BootHost(String host) implements OnHost {
     @Override
     public Done perform(ShardGroup group) {
@@ -211,7 +211,7 @@ sealed interface Order<A extends Record> {
     }
   }
 
-  /** A host ends in good order. */
+  /** Shuts a host down cleanly. */
   record ShutDownHost(String host) implements OnHost {
     @Override
     public Done perform(ShardGroup group) {
@@ -227,7 +227,7 @@ sealed interface Order<A extends Record> {
     }
   }
 
-  /** A process is killed; its kernel resets the connections that it had taken. */
+  /** Kills a process; its kernel resets the accepted connections. */
   record CrashProcess(Address process) implements OnHost {
     @Override
     public String host() {
@@ -240,7 +240,7 @@ sealed interface Order<A extends Record> {
     }
   }
 
-  /** A process that does not run is started as its host's boot started it. */
+  /** Starts a stopped process as defined by its host's boot. */
   record StartProcess(Address process) implements OnHost {
     @Override
     public String host() {
@@ -256,7 +256,7 @@ sealed interface Order<A extends Record> {
     }
   }
 
-  /** All processes of a host stop taking messages, or go on. */
+  /** Pauses or resumes all processes of a host. */
   record PauseHost(String host, boolean pause) implements OnHost {
     @Override
     public Done perform(ShardGroup group) {
@@ -264,7 +264,7 @@ sealed interface Order<A extends Record> {
     }
   }
 
-  /** A process and its children stop taking messages, or go on, as with SIGSTOP and SIGCONT. */
+  /** Pauses or resumes a process and its children, like SIGSTOP and SIGCONT. */
   record PauseProcess(Address process, boolean pause) implements OnHost {
     @Override
     public String host() {
@@ -277,7 +277,7 @@ sealed interface Order<A extends Record> {
     }
   }
 
-  /** Somebody else takes cores of a host; a reboot does not give them back. */
+  /** Sets the number of cores stolen from a host; persists across reboots. */
   record StealCores(String host, double cores) implements OnHost {
     @Override
     public Done perform(ShardGroup group) {
@@ -285,7 +285,7 @@ sealed interface Order<A extends Record> {
     }
   }
 
-  /** Programs without messages want so many cores of a host, after a reboot too. */
+  /** Sets a host's background CPU demand, in cores; persists across reboots. */
   record StandingDemand(String host, double cores) implements OnHost {
     @Override
     public Done perform(ShardGroup group) {
@@ -293,7 +293,10 @@ sealed interface Order<A extends Record> {
     }
   }
 
-  /** A host's network interface sends so many bytes a second; a reboot does not widen it. */
+  /**
+   * Sets the send rate of a host's network interface, also for queued messages; persists across
+   * reboots.
+   */
   record Bandwidth(String host, double bytesPerSecond) implements OnHost {
     @Override
     public Done perform(ShardGroup group) {
@@ -301,7 +304,7 @@ sealed interface Order<A extends Record> {
     }
   }
 
-  /** A host's clock is ahead of the others by so much; a reboot does not set it right. */
+  /** Sets how far a host's clock is ahead of the others; persists across reboots. */
   record SkewClock(String host, Duration ahead) implements OnHost {
     @Override
     public Done perform(ShardGroup group) {
@@ -309,7 +312,7 @@ sealed interface Order<A extends Record> {
     }
   }
 
-  /** Each access to a host's disk takes so much longer; a reboot does not mend it. */
+  /** Sets the extra latency of each access to a host's disk; persists across reboots. */
   record SlowDisk(String host, Duration latency) implements OnHost {
     @Override
     public Done perform(ShardGroup group) {
@@ -317,7 +320,7 @@ sealed interface Order<A extends Record> {
     }
   }
 
-  /** Links are impaired from now on, under a name by which the fault can be lifted. */
+  /** Applies a link fault under a name by which it can be lifted. */
   record ApplyLinkFault(String name, LinkFault fault) implements Deed {
     @Override
     public Done perform(ShardGroup group) {
@@ -326,7 +329,7 @@ sealed interface Order<A extends Record> {
     }
   }
 
-  /** Lifts the faults of links whose names begin so. */
+  /** Lifts all link faults whose names start with the prefix. */
   record LiftLinkFaults(String prefix) implements Deed {
     @Override
     public Done perform(ShardGroup group) {
@@ -335,7 +338,7 @@ sealed interface Order<A extends Record> {
     }
   }
 
-  /** A host comes or goes at a time; every shard is told. */
+  /** Schedules a host's launch or termination in every shard. */
   record ChangeFleet(FleetChange change, long atNanos, long sequence) implements Deed {
     @Override
     public Done perform(ShardGroup group) {

@@ -6,14 +6,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * A failure and its place in the order of events.
  *
- * @param failure what went wrong
- * @param at where in the order of events
- * @param misplaced whether nothing is wrong but the layout: two hosts are nearer to each other than
- *     their shards, as one came later or is not there
+ * @param failure the failure
+ * @param at its position in the order of events
+ * @param misplaced whether only the layout is at fault: the latency between two hosts is below that
+ *     between their shards, because one host was added later or does not exist
  */
 record OrderedFailure(RunFailure failure, Moment at, boolean misplaced) {
 
-  /** Of two failures the first in the order of events; at boot, of host names. */
+  /** Returns the earlier of two failures in event order; host names break ties, as at boot. */
   static @Nullable OrderedFailure first(
       @Nullable OrderedFailure one, @Nullable OrderedFailure other) {
     if (one == null || other == null) {

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** What a shard has for the others at the end of a window. */
+/** Buffers a shard's parcels for other shards until the end of a window. */
 final class Outbox {
   private final List<List<Parcel>> parcels = new ArrayList<>();
   private final long[] earliest;
@@ -34,7 +34,7 @@ final class Outbox {
     return earliest[target];
   }
 
-  /** Takes what is for a shard; all shards are looked at in turn. */
+  /** Takes the parcels for one shard; the caller must do so for every shard. */
   List<Parcel> take(int target) {
     empty = true;
     if (earliest[target] == Long.MAX_VALUE) {

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
-/** A disk as one process has it: what its last turn writes after it was killed is lost. */
+/** One process's view of a disk, which ignores writes after the process was killed. */
 final class OwnDisk implements Disk {
   private final Disk disk;
   private final BooleanSupplier alive;

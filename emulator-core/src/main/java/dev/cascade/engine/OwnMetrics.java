@@ -4,8 +4,7 @@ import dev.cascade.node.Metrics;
 import java.util.function.BooleanSupplier;
 
 /**
- * The instruments of one process. Its gauges end with it, and what its last turn counts after it
- * was killed nobody sees.
+ * The metrics of one process. Its gauges end with it, and updates after it was killed are ignored.
  */
 final class OwnMetrics implements Metrics {
   private final Metrics metrics;
@@ -47,7 +46,7 @@ final class OwnMetrics implements Metrics {
     };
   }
 
-  /** Ends the gauges that nobody else holds. */
+  /** Removes the gauges that have no other owner. */
   void close() {
     if (metrics instanceof AutoCloseable closeable) {
       try {

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 abstract class Parcel extends Event {
   private @Nullable Shard shard;
 
-  /** Whom it is for; his host says in which shard. */
+  /** Returns the destination, whose host determines the shard. */
   abstract Address to();
 
   /** Called when it enters the queue of the shard in which it will happen. */

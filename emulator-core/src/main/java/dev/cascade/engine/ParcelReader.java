@@ -14,13 +14,13 @@ final class ParcelReader {
   private static final Notice.Kind[] NOTICES = Notice.Kind.values();
   private static final Purpose[] PURPOSES = Purpose.values();
 
-  /** Stands for what a message said where only its way counts. */
+  /** Placeholder payload for messages where only the metadata matters. */
   private static final Object SAID = "a message";
 
   private final List<Known> texts = new ArrayList<>();
   private InBytes in = new InBytes(ParcelWriter.NOTHING);
 
-  /** A text that came before, and the address or message type that it may name. */
+  /** A previously read string, with the address or message type parsed from it. */
   private static final class Known {
     final String text;
     @Nullable Address address;

@@ -10,23 +10,23 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes what one shard sends to a shard of another JVM; a {@link ParcelReader} there reads it.
- * Texts that come again, addresses above all, are sent once and then by their number.
+ * Serializes one shard's parcels for a shard of another JVM, where a {@link ParcelReader} reads
+ * them. Repeated strings, mainly addresses, are sent once and then referenced by number.
  */
 @SuppressWarnings("EnumOrdinal") // read by the same version of this code
 final class ParcelWriter {
   /** Nothing was sent. */
   static final byte[] NOTHING = new byte[0];
 
-  /** What a parcel is, besides the kinds of messages. */
+  /** Type tags for parcels that are not messages. */
   static final int NOTICE = 100;
 
   static final int FLEET_CHANGE = 101;
 
-  /** Numbered texts; when there are more, both sides begin anew. */
+  /** Maximum size of the string table; both sides clear it when it is full. */
   static final int TEXTS_MAX = 1 << 17;
 
-  private final Map<String, Integer> texts = new HashMap<>(); // answers, is never walked
+  private final Map<String, Integer> texts = new HashMap<>(); // lookups only
   private final OutBytes out = new OutBytes();
 
   byte[] write(List<Parcel> parcels) {
@@ -82,7 +82,7 @@ final class ParcelWriter {
     Message cause = notice.cause();
     out.number(cause == null ? 0 : 1 + cause.kind.ordinal());
     if (cause != null) {
-      message(cause); // nobody looks at what it said
+      message(cause); // its payload is never read
     }
   }
 
@@ -114,7 +114,7 @@ final class ParcelWriter {
     text(address == null ? "" : address.toString());
   }
 
-  /** The number of a text, or 0 and the text itself where it comes for the first time. */
+  /** Writes a string's number or, on first use, 0 and the string itself. */
   private void text(String text) {
     Integer number = texts.get(text);
     if (number != null) {

@@ -8,9 +8,9 @@ import org.apache.pekko.event.Logging;
 import scala.runtime.BoxedUnit;
 
 /**
- * What Pekko tells nobody but its event stream: what its own queues inside actors drop, as the
- * stash of a supervisor that backs off, and exceptions that it swallows, as those of a PostStop. A
- * function hears it within the same turn; an actor would have turns of its own.
+ * Listens for problems that Pekko publishes only on its event stream: drops by its queues inside
+ * actors (such as a backoff supervisor's stash) and swallowed exceptions (such as in PostStop). The
+ * listener is a function and runs within the same turn; an actor would add turns.
  */
 final class PekkoReports {
   private final Shard shard;
@@ -43,7 +43,7 @@ final class PekkoReports {
     if (report instanceof Dropped dropped) {
       shard.ledger().droppedByPekko(process, dropped.message());
     } else if (report instanceof Logging.Error error && !process.wasKilled()) {
-      shard.guard().unplanned(process, error.cause()); // what the dead do is nobody's business
+      shard.guard().unplanned(process, error.cause()); // errors of killed actors are ignored
     }
   }
 }

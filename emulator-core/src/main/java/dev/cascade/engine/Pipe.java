@@ -4,8 +4,8 @@ import dev.cascade.time.Event;
 import java.util.function.Consumer;
 
 /**
- * What sends messages one after the other, each byte taking its time: a network interface, or one
- * direction of a link. The bytes that are left when the rate changes go at the new one.
+ * A rate-limited message queue: a network interface, or one direction of a link. When the rate
+ * changes, the remaining bytes are sent at the new rate.
  */
 final class Pipe {
   /** A message that would take longer than this (a century) never leaves. */
@@ -40,9 +40,9 @@ final class Pipe {
   }
 
   /**
-   * Takes a message in, or sends it on at once if there is nothing to wait for.
+   * Queues a message, or forwards it at once if the pipe is empty and unlimited.
    *
-   * @return false if more than this waits already
+   * @return false if the backlog already exceeds {@code bufferBytes}
    */
   boolean offer(Message message, long bufferBytes) {
     if (waiting.size() == 0 && bytesPerSecond == Double.POSITIVE_INFINITY) {
@@ -101,7 +101,7 @@ final class Pipe {
     out.accept(head);
   }
 
-  /** From now on so many bytes leave in a second. */
+  /** Changes the rate, also for queued bytes. */
   void rate(double newBytesPerSecond) {
     if (newBytesPerSecond == bytesPerSecond) {
       return;
@@ -125,7 +125,7 @@ final class Pipe {
     return waiting.size();
   }
 
-  /** Power is gone: loses all that has not left. */
+  /** Discards all unsent messages on power loss and returns their number. */
   int clear() {
     host.forget(headSent);
     int lost = waiting.size();

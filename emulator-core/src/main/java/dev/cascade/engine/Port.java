@@ -5,15 +5,15 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Where messages leave a host that has something narrow before it: they wait for its interface, and
- * then for their link, which is one queue for each host that it sends to.
+ * The outgoing queues of a host with a bandwidth limit. Messages wait for its interface and then
+ * for their link, which has one queue per destination host.
  */
 final class Port {
   private final HostRuntime host;
   private final Transport transport;
   private final Network network;
   private final Pipe nic;
-  private final Map<String, Pipe> links = new LinkedHashMap<>(0); // those in which something waits
+  private final Map<String, Pipe> links = new LinkedHashMap<>(0); // only non-empty links
 
   Port(HostRuntime host, double bytesPerSecond) {
     this.host = host;
@@ -58,12 +58,12 @@ final class Port {
     transport.cross(host, message);
   }
 
-  /** The interface now sends so many bytes a second. */
+  /** Sets the interface's send rate. */
   void bandwidth(double bytesPerSecond) {
     nic.rate(bytesPerSecond);
   }
 
-  /** Links are narrower or wider than before. */
+  /** Updates the link rates after a bandwidth change. */
   void linksChanged() {
     links.forEach((target, link) -> link.rate(rateTo(target)));
   }
@@ -78,7 +78,7 @@ final class Port {
   }
 
   /**
-   * Power is gone.
+   * Discards all unsent messages on power loss.
    *
    * @return how many messages had not left
    */

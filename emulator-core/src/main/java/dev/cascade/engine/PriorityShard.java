@@ -9,17 +9,17 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A shard in which of all that may happen now the highest priority comes first. All that may happen
- * is what can before the first thing that must: a parcel that has come to its latest time, or what
- * a host does by itself, whose time is fixed. A parcel that is chosen arrives as early as it can,
- * so that those it overtakes can be held for long. Where there is nothing to choose it takes the
- * time that was drawn or, if its chain was lowered, the longest.
+ * A shard that runs the eligible event with the highest priority first. An event is eligible if it
+ * can happen by the next deadline: a parcel's latest arrival time, or the fixed time of a host's
+ * own event. A chosen parcel arrives as early as possible, so that those it overtakes can be held
+ * back for long. Without an alternative it takes the drawn time or, if its chain was lowered, the
+ * longest.
  */
 final class PriorityShard extends ExploringShard {
   private final TreeSet<Flight> byLatest = new TreeSet<>(Flight.LATEST_FIRST);
   private final TreeSet<Flight> byPriority = new TreeSet<>(Flight.HIGHEST_FIRST);
   private final Priorities priorities;
-  private boolean known; // what is next, until something is added or taken away
+  private boolean known; // whether next is valid; cleared when events are added or removed
   private @Nullable Flight next; // null if it is an event of a host
   private long nextNanos;
 

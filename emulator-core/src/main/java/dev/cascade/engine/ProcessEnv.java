@@ -202,12 +202,12 @@ final class ProcessEnv<C> implements Env<C>, HostControl, Fleet {
     };
   }
 
-  /** What was done so far for a request that this process has. */
+  /** Returns the bill of a request that this process is serving. */
   private @Nullable Bill bill(ReplyTo connection) {
     return host.connections().bill(queue, connection);
   }
 
-  /** Whether the connection is there to be used; false if it was reset and nobody listens. */
+  /** Releases a connection; returns false if it was already reset. */
   private boolean release(ReplyTo connection) {
     return switch (host.connections().release(queue, connection)) {
       case OPEN -> true;
@@ -221,7 +221,9 @@ final class ProcessEnv<C> implements Env<C>, HostControl, Fleet {
     };
   }
 
-  /** A process that was killed has its last turns in the same instant, but nothing leaves it. */
+  /**
+   * Whether the process may have effects; a killed one still runs its last turns in that instant.
+   */
   private boolean isAlive() {
     return !queue.isDead() && host.isUp();
   }

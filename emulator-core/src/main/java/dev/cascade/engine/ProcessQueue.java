@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The mailbox of one actor, and the thread that the actor stands for. A message is served before it
- * takes effect: the head is pinned, uses its host's CPU, is held for what it waits for, and only
- * then is the actor's to handle. Until that moment it occupies its place.
+ * takes effect: the head is pinned, uses its host's CPU, waits out its hold time, and only then
+ * reaches the actor. Until then it counts against the capacity.
  *
  * <pre>
  *   IDLE --head taken, costs nothing--> READY --turn--> IDLE
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ProcessQueue
     implements MessageQueue,
-        UnboundedMessageQueueSemantics, // Pekko's own guardians insist; they are never full
+        UnboundedMessageQueueSemantics, // required by Pekko's guardians, which are never full
         Turn {
   private enum State {
     IDLE,
@@ -37,16 +37,16 @@ final class ProcessQueue
     READY
   }
 
-  // What every message touches comes first: references are laid out in this order, and with many
-  // hosts a message costs what memory it touches.
+  // Fields used by every message come first: references are laid out in this order, and with many
+  // hosts memory accesses dominate the cost of a message.
   private final Shard shard;
   private final @Nullable HostRuntime host;
   private final ProcessQueue top;
   private @Nullable Mailbox mailbox;
   private State state = State.IDLE;
   private @Nullable Message head;
-  private @Nullable Message only; // the one that waits: seldom do more
-  private @Nullable MailboxLanes waiting; // all that wait, where more have once done so
+  private @Nullable Message only; // the single waiting message, the common case
+  private @Nullable MailboxLanes waiting; // created once several messages wait
   private @Nullable MessageType lastType;
   private @Nullable CostFunction<Object> cost;
   private @Nullable FullMailbox full;
@@ -58,13 +58,13 @@ final class ProcessQueue
   private boolean dead;
   private boolean closed;
 
-  /** In the shard's list of mailboxes that this turn gave something to do. */
+  /** Whether it is in the shard's list of mailboxes that got work in this turn. */
   boolean submitted;
 
   /** Set as scheduled by Pekko: it has to run even if it has no message. */
   boolean runRequested;
 
-  /** In the shard's line of turns. */
+  /** Whether it is in the shard's ready queue. */
   boolean inLine;
 
   private final int creation;
@@ -72,7 +72,7 @@ final class ProcessQueue
   private final Overflow overflow;
   private final boolean isProcess;
   private final @Nullable ToIntFunction<Object> lane;
-  private final @Nullable ProcessQueue parent; // null for what was started on the host itself
+  private final @Nullable ProcessQueue parent; // null for a top-level process
   private final ActorNames identity;
   private final Cpu.@Nullable Group cpuGroup;
   private @Nullable OwnMetrics metrics;
@@ -82,10 +82,7 @@ final class ProcessQueue
 
   @Nullable ProcessQueue next;
 
-  /**
-   * Answers that this process owes, if it was started on the host itself; kept by {@link
-   * HostConnections}.
-   */
+  /** Unanswered requests of a top-level process, maintained by {@link HostConnections}. */
   @Nullable Map<ReplyTo, Bill> owed;
 
   /** Requests of this process that have no outcome yet. */
@@ -140,14 +137,14 @@ final class ProcessQueue
     return parent == null ? host.cpu().unlimited() : parent.cpuGroup;
   }
 
-  // ---- what Pekko asks of a message queue
+  // ---- Pekko's MessageQueue interface
 
   @Override
   public void enqueue(ActorRef receiver, Envelope envelope) {
     shard.guard().checkContact(this, envelope.message());
     ProcessQueue teller = shard.current();
     if (teller != null && teller.dead && !MessageType.isSignal(envelope.message())) {
-      return; // the last words of a process that was killed
+      return; // discard messages from a killed process
     }
     Message message =
         new Message(
@@ -217,16 +214,16 @@ final class ProcessQueue
 
   private void lose(Message message) {
     if (host == null) {
-      return; // Pekko's own mail has no account
+      return; // Pekko's own messages are not counted
     }
     if (MessageType.isSignal(message.payload)) {
-      shard.ledger().handled(); // Pekko told a dead actor of another's death: nobody's loss
+      shard.ledger().handled(); // a signal to a dead actor does not count as a loss
     } else if (dead) {
       shard.ledger().lostInCrash();
       shard.work().fell(message, WorkCounts.End.LOST);
     } else {
       shard.ledger().drop(this, message, "stopped");
-      if (top != this // of a whole process all connections end, in the order it took them up
+      if (top != this // a top-level process resets its connections in order of acceptance
           && message.connection != null
           && host.connections().release(this, message.connection) == HostConnections.Found.OPEN) {
         shard.transport().reset(host, message.connection);
@@ -242,8 +239,8 @@ final class ProcessQueue
   // ---- arrival
 
   /**
-   * Takes a message in, or does what the process's overflow rule says. Outcomes are exempt from it,
-   * as there is one for each open request, and those are bounded by {@link HostConnections#MAX}.
+   * Enqueues a message or applies the overflow policy. Outcomes are exempt from it, as there is one
+   * for each open request, and those are bounded by {@link HostConnections#MAX}.
    */
   void accept(Message message) {
     if (isDead()) {
@@ -269,7 +266,7 @@ final class ProcessQueue
     admit(message);
   }
 
-  /** Takes a message in. */
+  /** Enqueues a message without checking the capacity. */
   void admit(Message message) {
     putLast(message);
     takeUpConnection(message);
@@ -278,7 +275,7 @@ final class ProcessQueue
     }
   }
 
-  /** From here on this process owes the client of a request an answer. */
+  /** Accepts a request's connection, which this process must then answer. */
   void takeUpConnection(Message message) {
     if (message.kind == Message.Kind.REQUEST && host != null && message.connection != null) {
       host.connections().accept(this, message.connection, message.bill);
@@ -300,19 +297,19 @@ final class ProcessQueue
         || MessageType.isSignal(message.payload);
   }
 
-  /** A message of this process waits outside a full mailbox. */
+  /** Blocks this actor, for example while one of its messages waits outside a full mailbox. */
   void block() {
     blockedOn++;
   }
 
-  /** That message is in, or lost. */
+  /** Releases one block, for example when that message is admitted or lost. */
   void unblock() {
     if (--blockedOn == 0) {
       heldChanged();
     }
   }
 
-  // ---- who waits
+  // ---- waiting messages
 
   private int waiting() {
     return only != null ? 1 : waiting == null ? 0 : waiting.size();
@@ -335,7 +332,7 @@ final class ProcessQueue
     return waiting == null ? null : waiting.poll();
   }
 
-  /** All that wait, in a line. */
+  /** Returns all waiting messages as lanes, created on demand. */
   private MailboxLanes line() {
     if (waiting == null) {
       waiting = new MailboxLanes(lane);
@@ -349,7 +346,10 @@ final class ProcessQueue
 
   // ---- service
 
-  /** The process that had the core for which the last message waited long; null if it did not. */
+  /**
+   * Returns the process that held the core during the last message's long wait; null if the wait
+   * was not long.
+   */
   @Nullable ProcessQueue waitedBehind() {
     return service == null ? null : service.waitedBehind();
   }
@@ -376,7 +376,9 @@ final class ProcessQueue
     }
   }
 
-  /** Called when a turn is over: there may be room for who waits outside, and a next message. */
+  /**
+   * Called after a turn: admits blocked messages if there is room, and schedules the next message.
+   */
   void turnOver() {
     if (full != null) {
       full.admit();
@@ -398,7 +400,7 @@ final class ProcessQueue
       if (meant == message.payload) {
         shard.guard().unplanned(this, e);
       }
-      return Cost.FREE; // a timer's key, or what an adapter will adapt, that is no message itself
+      return Cost.FREE; // a timer key or adapter input need not have the message type
     } catch (RuntimeException e) { // the model's own code, though outside any turn
       shard.guard().unplanned(this, e);
       return Cost.FREE;
@@ -433,12 +435,12 @@ final class ProcessQueue
     }
   }
 
-  /** One of its messages was handled, by itself or by a child. */
+  /** Counts a message handled by this process or one of its children. */
   void handledOneMore() {
     droppable++;
   }
 
-  /** One of those was dropped after all; false if there is none left. */
+  /** Deducts a handled message that was later dropped; false if none is left. */
   boolean dropsOneMore() {
     if (droppable == 0) {
       return false;
@@ -461,7 +463,7 @@ final class ProcessQueue
     return dead;
   }
 
-  /** Whether this is an actor or one below it. */
+  /** Whether this actor is {@code other} or one of its descendants. */
   boolean isWithin(ProcessQueue other) {
     for (ProcessQueue at = this; at != null; at = at.parent) {
       if (at == other) {
@@ -475,7 +477,7 @@ final class ProcessQueue
     return blockedOn > 0 || paused || isDead() || (host != null && host.isPaused());
   }
 
-  /** Messages that wait inside or outside, for the accounts. */
+  /** Counts the messages waiting inside or outside the mailbox, for the balance check. */
   int pending() {
     return numberOfMessages() + (full == null ? 0 : full.waitingOutside());
   }
@@ -498,7 +500,7 @@ final class ProcessQueue
     return service == null ? 0 : service.totalNanos();
   }
 
-  /** Whether its head is on no request's bill. */
+  /** Whether the head message is not charged to any request. */
   boolean servesNobody() {
     Bill served = head == null ? null : head.bill;
     return served == null || served.closed;
@@ -541,10 +543,9 @@ final class ProcessQueue
   }
 
   /**
-   * Lets the actor handle its system messages and at most one message. A run that Pekko asked for
-   * is Pekko's own. One that the shard gave is the same without its guards against other threads:
-   * four compare-and-sets, each of which waits until all that was written before has reached the
-   * memory, and that is what costs most with many hosts.
+   * Lets the actor handle its system messages and at most one message. Runs requested by Pekko use
+   * Pekko's code. Runs started by the shard skip its thread-safety guards: four compare-and-sets,
+   * each of which waits for earlier writes to reach memory, the largest cost with many hosts.
    */
   void run() {
     Mailbox bound = mailbox();
@@ -600,7 +601,7 @@ final class ProcessQueue
     return identity.description();
   }
 
-  /** The same in every JVM. */
+  /** Returns a hash of the actor's name that is the same in every JVM. */
   long traceKey() {
     if (traceKey == 0) {
       traceKey = Hash64.of(description());

@@ -5,8 +5,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Processes by the key of their address. Every message that arrives is looked up here, so a look-up
  * touches two places in memory; a hash map's would touch seven, down to the text of both addresses.
- * Two addresses with one key, of which there are 2^64, cannot be here together; that a message for
- * nobody finds somebody is as unlikely.
+ * Two addresses that share one of the 2^64 keys cannot both be registered; a false match for an
+ * unknown address is equally unlikely.
  */
 final class ProcessTable {
   private static final int INITIAL_CAPACITY = 16; // a power of two, as all capacities
@@ -60,7 +60,7 @@ final class ProcessTable {
     processes[gap] = null;
   }
 
-  /** Where a key is, or where it would be put: keys are hashes, so their low bits are even. */
+  /** Returns a key's slot or insertion point; keys are hashes, so their low bits are uniform. */
   private int slotOf(long key) {
     int mask = keys.length - 1;
     int slot = (int) key & mask;

@@ -14,8 +14,8 @@ import java.util.concurrent.locks.LockSupport;
  * windows guarantee.
  *
  * <p>An event keeps its own time even if its thread gets to it late; {@link Lag} reports how late.
- * The clock stands still while the engine rests, and at the end of {@link #run} until all shards
- * have caught up.
+ * The clock stands still while the engine is paused, and at the end of {@link #run} until all
+ * shards have caught up.
  */
 final class RealTime implements Driver {
   private static final long TICK_NANOS = 1_000_000; // as coarse as an ordinary system's timers
@@ -78,7 +78,7 @@ final class RealTime implements Driver {
         noteDelay(index, wallNanos - shard.nextTimeNanos());
       }
       shard.run(now);
-      handOver(shard); // before its own part is finished: the receivers' parts begin here
+      handOver(shard); // before finish(), so that the count does not reach 0 too early
       if (hasWork && now == untilNanos) {
         overrunNanos[index] = System.nanoTime() - startNanos - untilNanos;
         noteDelay(index, overrunNanos[index]);
@@ -98,7 +98,7 @@ final class RealTime implements Driver {
     longestNanos[index] = Math.max(longestNanos[index], nanos);
   }
 
-  /** Who finishes the last part wakes the others, so that the clock stands still only briefly. */
+  /** Marks parts as finished; the last one wakes all threads to keep the clock's pause short. */
   private void finish(int parts) {
     if (parts > 0 && unfinished.addAndGet(-parts) == 0) {
       threads.forEach(LockSupport::unpark);
@@ -127,7 +127,7 @@ final class RealTime implements Driver {
     }
   }
 
-  /** How far the run has been behind the wall clock so far; to be called while it rests. */
+  /** How far the run has been behind the wall clock so far; to be called while it is paused. */
   Lag lag() {
     long longest = 0;
     long lateMessages = 0;
@@ -159,7 +159,7 @@ final class RealTime implements Driver {
       try {
         thread.join();
       } catch (InterruptedException e) {
-        interrupted = true; // the run ends at its next rest; the caller learns it then
+        interrupted = true; // restored below; the caller sees it at the next pause
       }
     }
     if (interrupted) {

@@ -26,7 +26,7 @@ final class Recent {
     senders[slot] = from;
   }
 
-  /** What an actor handled last, the oldest first. */
+  /** Returns the last messages that an actor handled, oldest first. */
   List<String> lastOf(String actor) {
     ArrayDeque<String> lines = new ArrayDeque<>();
     for (int i = 1; i <= SIZE && lines.size() < SHOWN; i++) {

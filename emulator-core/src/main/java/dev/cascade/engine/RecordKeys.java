@@ -17,7 +17,7 @@ import java.util.function.Function;
 
 /** Lets records be keys of maps in {@link Values}: as their components, joined. */
 final class RecordKeys {
-  private static final String SEPARATOR = "\u0000"; // in no name
+  private static final String SEPARATOR = "\u0000"; // occurs in no name
 
   private RecordKeys() {}
 

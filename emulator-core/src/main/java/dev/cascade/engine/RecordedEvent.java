@@ -3,13 +3,13 @@ package dev.cascade.engine;
 import java.util.Map;
 
 /**
- * Something that a process recorded.
+ * An event that a process recorded.
  *
- * @param timeNanos when
- * @param host where; its events of one time keep their order
- * @param process who, with the host: an address
- * @param name what, as its model declared it
- * @param fields more about it, in the order given
+ * @param timeNanos time since the start of the run
+ * @param host the host's name; its simultaneous events keep their order
+ * @param process the process's address, including the host
+ * @param name the event's name, as declared by its model
+ * @param fields key-value details, in the order given
  */
 public record RecordedEvent(
     long timeNanos, String host, String process, String name, Map<String, String> fields) {}

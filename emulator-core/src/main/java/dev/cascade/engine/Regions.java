@@ -16,7 +16,7 @@ import java.util.TreeMap;
  * shard or more, by its number of hosts, and those of one JVM lie together.
  */
 final class Regions {
-  /** More hosts are spread well enough by a hash, which no message has to look up. */
+  /** Above this number of hosts, a hash spreads them well enough and saves a lookup per message. */
   static final int DEALT_MAX = 10_000;
 
   private final Latencies latencies;
@@ -44,11 +44,11 @@ final class Regions {
   }
 
   /**
-   * The layout of a run's first hosts. Where no zones are far apart they are dealt out in turn,
+   * Lays out a run's initial hosts. If no zones are far apart, hosts are assigned round-robin,
    * entry by entry, so that each shard has a part of every service.
    *
    * @param shardsOfMembers number of shards of each JVM
-   * @param work what each host has to do, as far as known
+   * @param work turn count of each host, where known
    */
   static ShardLayout layout(
       List<Integer> shardsOfMembers,
@@ -111,7 +111,7 @@ final class Regions {
         latencies.leastNanos(one.hosts, other.hosts), latencies.leastNanos(other.hosts, one.hosts));
   }
 
-  /** Gives every shard to a region: those with most hosts a shard first. */
+  /** Assigns each spare shard to the region with the most hosts per shard. */
   private void split(int shards) {
     for (int left = shards - regions.size(); left > 0; left--) {
       regions.stream()
@@ -121,12 +121,14 @@ final class Regions {
     }
   }
 
-  /** Of a shard without hosts nothing is known but that some may come. */
+  /**
+   * Returns the minimum latency; the global minimum for an empty shard, which may get hosts later.
+   */
   private long leastNanos(List<HostInfo> from, List<HostInfo> to) {
     return from.isEmpty() || to.isEmpty() ? latencies.leastNanos() : latencies.leastNanos(from, to);
   }
 
-  /** Counts unknown hosts alike, so that they are dealt out in turn. */
+  /** Returns a host's weight; unmeasured hosts weigh the same, so they are assigned round-robin. */
   private long workOf(HostInfo host) {
     return 1 + work.getOrDefault(host.name(), 0L);
   }

@@ -6,14 +6,14 @@ import dev.cascade.node.Purpose;
  * A request as its client saw it.
  *
  * @param fromNanos when it opened the connection
- * @param toNanos when it knew the end
- * @param host the client's: spans of one time are in the order of these
- * @param caller the process that asked: an address
- * @param callee the process that was asked: an address
- * @param subject what for
- * @param purpose why
- * @param outcome how the connection ended: reply, refused, reset or timed-out; gone with its client
- * @param messages on the bill that came back; -1 if none did
+ * @param toNanos when it learned the outcome
+ * @param host the client's host, which orders simultaneous spans
+ * @param caller the client's address
+ * @param callee the server's address
+ * @param subject the request's subject
+ * @param purpose the request's purpose
+ * @param outcome reply, refused, reset or timed-out; gone if the client stopped
+ * @param messages message count on the returned bill; -1 if none came back
  * @param cpuNanos CPU time on that bill, in nanoseconds; -1 if none came back
  */
 public record RequestSpan(

@@ -6,15 +6,14 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * A shard's requests that have ended and nobody has taken yet, as many as there is room for; of the
- * others it knows how many they are. What all shards keep together does not depend on their number:
- * each keeps the first ones, and all of a moment.
+ * Buffers a shard's finished requests up to a limit and counts the rest. The merged result does not
+ * depend on the number of shards: each keeps its earliest spans and never splits an instant.
  */
 final class RequestSpans {
   /**
    * Requests that were kept.
    *
-   * @param kept in the order of their ends and hosts
+   * @param kept spans ordered by end time and host
    * @param leftOut how many others there were
    */
   record Taken(List<RequestSpan> kept, long leftOut) {}
@@ -23,7 +22,7 @@ final class RequestSpans {
   private int room;
   private long ended;
 
-  /** From now on there is room for so many. */
+  /** Sets the number of request spans to keep. */
   void room(int spans) {
     room = spans;
   }
@@ -37,7 +36,7 @@ final class RequestSpans {
     }
   }
 
-  /** Takes what all shards have. */
+  /** Takes and merges the spans of all shards. */
   static Taken take(List<RequestSpans> shards) {
     List<RequestSpan> all = new ArrayList<>();
     long ended = 0;
@@ -49,7 +48,7 @@ final class RequestSpans {
     return first(all, ended, room);
   }
 
-  /** Moves what was kept into a list; the number of requests that ended, kept or not. */
+  /** Moves the recorded spans into a list; returns how many requests ended, recorded or not. */
   long takeInto(List<RequestSpan> all) {
     long taken = ended;
     all.addAll(kept);
@@ -58,7 +57,7 @@ final class RequestSpans {
     return taken;
   }
 
-  /** Of what all shards kept, as many as there is room for. */
+  /** Returns the earliest of all shards' spans, at most {@code room}. */
   static Taken first(List<RequestSpan> all, long ended, int room) {
     all.sort(Comparator.comparingLong(RequestSpan::toNanos).thenComparing(RequestSpan::host));
     List<RequestSpan> first = List.copyOf(all.subList(0, Math.min(room, all.size())));

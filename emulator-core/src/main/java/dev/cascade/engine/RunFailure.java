@@ -4,13 +4,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why a run had to be given up: a defect of a model, or of the engine.
+ * The reason a run was aborted: a defect in a model or in the engine.
  *
- * @param kind what sort of defect
+ * @param kind the category of the defect
  * @param timeNanos virtual time at which it was seen
- * @param actor who did it
- * @param message what it was, and maybe why
- * @param lastEvents what the actor had handled before, the oldest first
+ * @param actor the responsible actor
+ * @param message a description, possibly with a likely cause
+ * @param lastEvents the last messages that the actor handled, oldest first
  * @param cause the exception, if there was one
  */
 public record RunFailure(
@@ -23,13 +23,13 @@ public record RunFailure(
 
   /** Sorts of defects. */
   public enum Kind {
-    /** A model threw an exception that nobody supervises. */
+    /** A model threw an exception that no supervisor handles. */
     MODEL,
-    /** Two hosts met past the network. */
+    /** Two hosts communicated directly, bypassing the network. */
     CONTACT,
     /** Too many turns on one host that cause one another in one instant. */
     LIVELOCK,
-    /** A thread that is not the emulation's touched it. */
+    /** An outside thread accessed the emulation. */
     FOREIGN_THREAD,
     /** A turn does not end. */
     STUCK,

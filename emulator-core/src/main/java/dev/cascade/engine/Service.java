@@ -4,7 +4,7 @@ import dev.cascade.node.Cost;
 import dev.cascade.time.Event;
 import org.jspecify.annotations.Nullable;
 
-/** The head of one mailbox in service: its use of the CPU, and then of time. */
+/** Serves the head message of one mailbox: first its CPU work, then its hold time. */
 final class Service extends Cpu.Job {
   private static final double NOTHING_LEFT = -1;
 
@@ -31,7 +31,10 @@ final class Service extends Cpu.Job {
     this.group = group;
   }
 
-  /** The process that had the core for which this one has waited long; null if it has not. */
+  /**
+   * Returns the process that held the core during the last message's long wait; null if the wait
+   * was not long.
+   */
   @Nullable ProcessQueue waitedBehind() {
     return ahead() instanceof Service service ? service.process : null;
   }
@@ -62,14 +65,14 @@ final class Service extends Cpu.Job {
     }
   }
 
-  /** The thread gets no CPU any more; what it waits for goes on. */
+  /** Takes the thread off the CPU; a hold time keeps running. */
   void suspend() {
     if (isRunning()) {
       suspendedNanos = host.cpu().remove(this);
     }
   }
 
-  /** The thread may go on. */
+  /** Resumes suspended CPU work. */
   void resume() {
     if (suspendedNanos != NOTHING_LEFT) {
       double left = suspendedNanos;

@@ -17,9 +17,9 @@ import org.apache.pekko.dispatch.Mailbox;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A share of the hosts, run by one thread: it takes events in their order and, after each, lets
- * what it caused on that host run to completion, first in first out. Nothing here is visible to a
- * model. Whoever explores schedules puts an {@link ExploringShard} in its place.
+ * A subset of the hosts, run by one thread. It processes events in order and, after each, runs the
+ * resulting turns on that host to completion, first in first out. Nothing here is visible to a
+ * model. Schedule exploration uses an {@link ExploringShard} instead.
  */
 class Shard {
   private final int index;
@@ -43,7 +43,7 @@ class Shard {
   private final Transport transport;
 
   private long nowNanos;
-  private long boundNanos; // where this window ends: earlier if what is sent may be answered
+  private long boundNanos; // end of this window; lowered if a reply could arrive earlier
   private long doneNanos;
   private long systemSequence;
   private long eventCount;
@@ -54,10 +54,10 @@ class Shard {
   private long causeHost;
   private long causeTurn;
   private @Nullable Bill bill;
-  private long eventTie; // what happens now, copied: a timer's event is keyed anew as it fires
+  private long eventTie; // current event's key, copied because a timer is rekeyed as it fires
   private long eventOrigin;
   private long eventSequence;
-  private long turnsStarted; // the watchdog reads this and current unsynchronized: a look is enough
+  private long turnsStarted; // the watchdog reads this and current unsynchronized; stale is fine
 
   Shard(
       int index,
@@ -76,7 +76,7 @@ class Shard {
 
   // ---- running
 
-  /** Runs all events before a time, or before the first answer to what it sends meanwhile. */
+  /** Runs all events before a time, stopping early where another shard's reply could arrive. */
   void run(long untilNanos) {
     guard.own();
     boundNanos = untilNanos;
@@ -92,7 +92,7 @@ class Shard {
     }
   }
 
-  /** Another shard has failed: runs what comes before that, for it may fail even earlier. */
+  /** Runs the events before another shard's failure, since this shard may fail even earlier. */
   void runBefore(Moment failure) {
     guard.own();
     try {
@@ -120,12 +120,12 @@ class Shard {
     drain();
   }
 
-  /** Takes out what happens next. */
+  /** Removes and returns the next event. */
   Event takeNext() {
     return queue.poll();
   }
 
-  /** The place in the order of what happens now. */
+  /** Returns the current position in the order of events. */
   Moment moment() {
     return new Moment(nowNanos, eventTie, eventOrigin, eventSequence);
   }
@@ -135,7 +135,7 @@ class Shard {
     nowNanos = Math.max(nowNanos, timeNanos);
   }
 
-  /** Does something to a host from outside, and lets what it causes run to completion. */
+  /** Runs an external action on a host, and then all resulting turns. */
   void on(@Nullable HostRuntime host, Runnable action) {
     guard.own();
     currentHost = host;
@@ -161,7 +161,7 @@ class Shard {
     current = null;
   }
 
-  /** Runs turns until nobody has anything to do in this instant. */
+  /** Runs turns until the ready queue is empty. */
   void drain() {
     flush();
     Turn turn = ready.poll();
@@ -172,7 +172,7 @@ class Shard {
     }
   }
 
-  /** Orders what the last turn gave something to do, and lets it stand in line. */
+  /** Moves the mailboxes submitted by the last turn to the ready queue, in order of creation. */
   private void flush() {
     int count = submitted.size();
     if (count == 0) {
@@ -225,7 +225,7 @@ class Shard {
     current = null;
   }
 
-  /** Puts a mailbox on the list of those that this turn gave something to do. */
+  /** Notes that the current turn gave a mailbox work. */
   void submit(ProcessQueue process) {
     if (!process.submitted) {
       process.submitted = true;
@@ -254,7 +254,7 @@ class Shard {
         });
   }
 
-  /** From now on every message that is handled is written down, until {@link #takeLog}. */
+  /** Starts logging every handled message, until {@link #takeLog}. */
   void startLog() {
     log = new ArrayList<>();
   }
@@ -265,12 +265,12 @@ class Shard {
     return taken;
   }
 
-  /** From now on it is written down what causes what. */
+  /** Starts recording the cause of every turn. */
   void startCauses(CauseLog newCauses) {
     causes = newCauses;
   }
 
-  /** A process records an event in the turn that goes on now. */
+  /** Records a process's event in the current turn. */
   void record(RecordedEvent event) {
     events.add(event);
     if (causes != null) {
@@ -286,7 +286,7 @@ class Shard {
   void handling(ProcessQueue process, Message message) {
     HostRuntime host = process.host();
     if (host == null) {
-      return; // Pekko's own mail has no account
+      return; // Pekko's own messages are not counted
     }
     bill = message.bill;
     ledger.handled(process, MessageType.unwrap(message.payload), bill);
@@ -314,14 +314,14 @@ class Shard {
     guard.turn(process, type, message);
   }
 
-  // ---- whose turn it is
+  // ---- current turn
 
-  /** What follows is done by a host outside any turn: a timer, an arrival, a CPU that is done. */
+  /** Sets the current host for work outside a turn: a timer, an arrival or a finished CPU job. */
   void enter(@Nullable HostRuntime host) {
     enter(host, host == null ? 0 : host.turns());
   }
 
-  /** The same on behalf of an earlier turn, which started a timer. */
+  /** Sets the current host, with an earlier turn as the cause, such as one that started a timer. */
   void enter(@Nullable HostRuntime host, long turn) {
     currentHost = host;
     current = null;
@@ -331,7 +331,7 @@ class Shard {
   }
 
   /**
-   * From here on this turn serves a request, and what it does follows from the last turn that did.
+   * Charges the rest of this turn to a request, with the request's last turn as the cause.
    *
    * @param served null if it serves none
    */
@@ -356,7 +356,7 @@ class Shard {
     return current;
   }
 
-  /** The same in words. */
+  /** Returns the current actor's name, or "the engine" outside any turn. */
   String currentName() {
     ProcessQueue process = current;
     return process == null ? "the engine" : process.description();
@@ -374,14 +374,14 @@ class Shard {
     return nowNanos;
   }
 
-  /** Counts turns; while it stands still, {@link #currentName} tells who is busy. */
+  /** Returns the turn count; if it stops rising, {@link #currentName} names the busy actor. */
   long turnsStarted() {
     return turnsStarted;
   }
 
   // ---- events
 
-  /** Lets an event of a host happen at a time. */
+  /** Schedules an event of a host. */
   void schedule(@Nullable HostRuntime host, Event event, long timeNanos) {
     key(host, event, timeNanos);
     queue.add(event);
@@ -395,7 +395,7 @@ class Shard {
     }
   }
 
-  /** Orders what happens at one time fairly: no host always comes first. */
+  /** Breaks ties between simultaneous events fairly: no host always comes first. */
   private long tie(long timeNanos, long origin) {
     return Hash64.mix(seed ^ timeNanos ^ Long.rotateLeft(origin, 32));
   }
@@ -429,7 +429,7 @@ class Shard {
     }
   }
 
-  /** Takes in what other shards have sent, and sees that none of it outran the windows. */
+  /** Enqueues parcels from other shards, checking that none belongs to a finished window. */
   void absorb(List<Parcel> parcels) {
     for (Parcel parcel : parcels) {
       if (parcel.timeNanos() < doneNanos && layout.isChosen()) {
@@ -447,7 +447,7 @@ class Shard {
     }
   }
 
-  /** Takes in what another shard has sent, even if its time is over; it happens now, then. */
+  /** Enqueues a parcel from another shard; if its time has passed, it is delivered now. */
   void absorbLate(Parcel parcel) {
     if (parcel.timeNanos() < nowNanos && parcel instanceof Message) {
       lateMessages++;
@@ -462,7 +462,7 @@ class Shard {
     return lateMessages;
   }
 
-  /** By how much the latest of them was late. */
+  /** Returns the largest delay of any late message. */
   long longestDelayNanos() {
     return longestDelayNanos;
   }
@@ -479,7 +479,7 @@ class Shard {
     return queue.nextTimeNanos();
   }
 
-  /** A host asks for a change of the fleet; it happens in every shard, one shortest latency on. */
+  /** Schedules a host's fleet change in every shard, after at least the minimum link latency. */
   void changeFleet(HostRuntime asker, FleetChange change, Duration delay) {
     long at = nowNanos + Math.max(delay.toNanos(), transport.latencyMinNanos());
     long sequence = asker.nextSequence();
@@ -490,7 +490,9 @@ class Shard {
     }
   }
 
-  /** The method asks for a change, before all else at that time; every shard is told so. */
+  /**
+   * Schedules the method's fleet change before all other events at that time; call on every shard.
+   */
   void changeFleetAt(FleetChange change, long timeNanos, long sequence) {
     Parcel copy = new FleetChange.Copy(change, causeHost, causeTurn);
     copy.key(timeNanos, Long.MIN_VALUE, 0, sequence);
@@ -506,7 +508,7 @@ class Shard {
     return index;
   }
 
-  // ---- what it is made of
+  // ---- accessors
 
   Guard guard() {
     return guard;
@@ -532,7 +534,7 @@ class Shard {
     return transport;
   }
 
-  /** A stream that belongs to a name. */
+  /** Returns the random stream for a name. */
   RandomStream stream(String name) {
     return RandomStream.of(seed).fork(name);
   }
@@ -541,7 +543,7 @@ class Shard {
     return metrics.apply(host);
   }
 
-  /** Who sent a message on this very host, if anybody did. */
+  /** Returns the message's sender if it is on the same host, else null. */
   @Nullable ProcessQueue localSender(Message message, @Nullable HostRuntime host) {
     if (message.kind == Message.Kind.TELL) {
       return current;
@@ -552,17 +554,17 @@ class Shard {
         : null;
   }
 
-  /** What processes recorded and nobody has taken yet. */
+  /** Returns the recorded events that have not been collected yet. */
   List<RecordedEvent> events() {
     return events;
   }
 
-  /** Requests that have ended and nobody has taken yet. */
+  /** Returns the finished requests that have not been collected yet. */
   RequestSpans spans() {
     return spans;
   }
 
-  /** Messages on the network that are not in another shard's hands. */
+  /** Counts the in-flight messages that this shard holds. */
   long inFlight() {
     long[] count = new long[1];
     queue.forEach(event -> count[0] += event instanceof Message ? 1 : 0);

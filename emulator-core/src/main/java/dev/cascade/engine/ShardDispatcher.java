@@ -20,8 +20,8 @@ import scala.concurrent.duration.Duration;
 import scala.concurrent.duration.FiniteDuration;
 
 /**
- * An ordinary Pekko dispatcher, one message a run, but for its mailboxes: they belong to the shard,
- * and ask for a run only when a message has been served. Named in the configuration.
+ * An ordinary Pekko dispatcher, one message per run, except for its mailboxes: they belong to the
+ * shard, and ask for a run only when a message has been served. Named in the configuration.
  */
 public final class ShardDispatcher extends MessageDispatcherConfigurator {
   private final MessageDispatcher instance;

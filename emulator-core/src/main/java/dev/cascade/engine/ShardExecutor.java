@@ -9,7 +9,7 @@ import org.apache.pekko.dispatch.DispatcherPrerequisites;
 import org.apache.pekko.dispatch.ExecutorServiceConfigurator;
 import org.apache.pekko.dispatch.ExecutorServiceFactory;
 
-/** Hands what Pekko wants to run to the shard, which decides when. Named in the configuration. */
+/** Hands Pekko's tasks to the shard, which decides when they run. Named in the configuration. */
 public final class ShardExecutor extends ExecutorServiceConfigurator {
   private final Shard shard;
 
@@ -19,7 +19,7 @@ public final class ShardExecutor extends ExecutorServiceConfigurator {
     this.shard = shardOf(prerequisites);
   }
 
-  /** Finds the shard of an actor system, and tells its scheduler too. */
+  /** Finds the shard of an actor system and binds the system's scheduler to it. */
   static Shard shardOf(DispatcherPrerequisites prerequisites) {
     Shard shard =
         prerequisites

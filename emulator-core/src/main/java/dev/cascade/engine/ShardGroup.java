@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The shards of a run that one JVM has, at rest between two {@link Order orders}. */
+/** One JVM's shards of a run, paused between {@link Order orders}. */
 final class ShardGroup implements AutoCloseable {
   private final List<Shard> shards = new ArrayList<>();
   private final Instruments instruments;
@@ -96,19 +96,19 @@ final class ShardGroup implements AutoCloseable {
 
   // ---- running
 
-  /** From now on so many requests are written down. */
+  /** Sets the number of request spans to keep. */
   void keepRequests(int count) {
     shards.forEach(shard -> shard.spans().room(count));
   }
 
-  /** Runs, together with the other JVMs, until nothing is left before a time or a shard failed. */
+  /** Runs all events before a time, together with the other JVMs, or until a shard fails. */
   void run(long untilNanos) {
     if (driver.run(untilNanos)) {
       reach(untilNanos);
     }
   }
 
-  /** All rest at this time. */
+  /** Advances all shard clocks to this time. */
   void reach(long timeNanos) {
     shards.forEach(shard -> shard.reach(timeNanos));
   }
@@ -126,7 +126,7 @@ final class ShardGroup implements AutoCloseable {
     return shards.stream().mapToLong(Shard::eventCount).sum();
   }
 
-  /** What this JVM did so far. */
+  /** Returns this JVM's statistics so far. */
   Teamwork.Member effort() {
     int hosts = shards.stream().mapToInt(shard -> shard.machines().hostsUp()).sum();
     return exchange == null
@@ -141,7 +141,7 @@ final class ShardGroup implements AutoCloseable {
 
   // ---- deeds
 
-  /** Does something to a host that has power. */
+  /** Runs an action on a host if it is powered on. */
   Order.Done onHost(String host, BiConsumer<Shard, HostRuntime> action) {
     return onMachine(
         host,
@@ -152,7 +152,7 @@ final class ShardGroup implements AutoCloseable {
         });
   }
 
-  /** Does something to a host's hardware, with or without power. */
+  /** Runs an action on a host's hardware, whether powered on or not. */
   Order.Done onMachine(String host, BiConsumer<Shard, HostRuntime> action) {
     boolean there = false;
     for (Shard shard : shards) {
@@ -186,14 +186,14 @@ final class ShardGroup implements AutoCloseable {
     return null;
   }
 
-  /** Adds the chain of each host. */
+  /** Adds the history hash of each host. */
   void addHistories(Map<String, Long> all) {
     for (Shard shard : shards) {
       shard.machines().hosts().forEach((name, host) -> all.put(name, host.history()));
     }
   }
 
-  /** Adds the chain of the wire bytes that each host was sent. */
+  /** Adds the hash of the wire bytes that each host received. */
   void addWireHistories(Map<String, Long> all) {
     for (Shard shard : shards) {
       shard.machines().hosts().forEach((name, host) -> all.put(name, host.wireHistory()));
@@ -220,7 +220,7 @@ final class ShardGroup implements AutoCloseable {
     return all;
   }
 
-  /** Moves requests that were written down into a list; the number of all that ended. */
+  /** Moves the recorded spans into a list; returns how many requests ended, recorded or not. */
   long takeSpans(List<RequestSpan> into) {
     long ended = 0;
     for (Shard shard : shards) {
@@ -229,7 +229,7 @@ final class ShardGroup implements AutoCloseable {
     return ended;
   }
 
-  /** What happened since the last call, for the JVM that gathers it. */
+  /** Takes the metrics and records since the last call, for the coordinator. */
   Gathered gather() {
     List<RequestSpan> spans = new ArrayList<>();
     long ended = takeSpans(spans);
@@ -262,7 +262,7 @@ final class ShardGroup implements AutoCloseable {
     return new Counted(messages, work, inHand());
   }
 
-  /** Requests that processes have and owe an answer, by topology entry and process. */
+  /** Counts accepted but unanswered requests, by topology entry and process. */
   private Map<String, Long> inHand() {
     Map<String, Long> counts = new TreeMap<>();
     for (Shard shard : shards) {

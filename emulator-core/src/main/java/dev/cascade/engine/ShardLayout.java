@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Which shard runs which host, which JVM runs which shard, and how long a message takes from shard
- * to shard at least. All JVMs of a run have the same.
+ * Maps hosts to shards and shards to JVMs, and holds the minimum latencies between shards. All JVMs
+ * of a run have the same layout.
  */
 final class ShardLayout {
-  /** No message comes: half of what fits, so that a time can be added. */
+  /** Distance of an unreachable shard; half the range, so that adding a time cannot overflow. */
   static final long NEVER = Long.MAX_VALUE / 2;
 
-  private final int[] firstShards; // of each JVM, and behind them the number of shards
+  private final int[] firstShards; // per JVM, followed by the total number of shards
   private final long[][] distances; // shortest path in nanoseconds, by sender and receiver
   private final HostTable placed;
 
@@ -30,7 +30,7 @@ final class ShardLayout {
    * Hosts spread evenly by a hash of their names.
    *
    * @param shardsOfMembers number of shards of each JVM
-   * @param latencyNanos no message between two hosts is faster
+   * @param latencyNanos minimum latency between any two hosts
    */
   static ShardLayout even(List<Integer> shardsOfMembers, long latencyNanos) {
     int shards = shardsOfMembers.stream().mapToInt(Integer::intValue).sum();
@@ -42,11 +42,11 @@ final class ShardLayout {
   }
 
   /**
-   * Each host in a shard that was chosen for it. It holds while no host is added.
+   * Creates a layout with an explicit shard for each host, valid until a host is added.
    *
    * @param shardsOfMembers number of shards of each JVM
-   * @param latencies the smallest from each shard to each other, in nanoseconds
-   * @param shardOfHost by name
+   * @param latencies minimum latency between each pair of shards, in nanoseconds
+   * @param shardOfHost shard index by host name
    */
   static ShardLayout chosen(
       List<Integer> shardsOfMembers, long[][] latencies, Map<String, Integer> shardOfHost) {
@@ -67,7 +67,7 @@ final class ShardLayout {
     return paths;
   }
 
-  /** Whether hosts were put where messages between shards take long. */
+  /** Whether hosts were assigned to shards explicitly rather than by hash. */
   boolean isChosen() {
     return !placed.isEmpty();
   }
@@ -107,7 +107,7 @@ final class ShardLayout {
     return chosen < 0 ? (int) Long.remainderUnsigned(hostKey, distances.length) : chosen;
   }
 
-  /** What happens in one shard takes so long, at least, to matter in another. */
+  /** Returns the minimum time for an event in one shard to affect another. */
   long distanceNanos(int from, int to) {
     return distances[from][to];
   }
@@ -139,7 +139,7 @@ final class ShardLayout {
       return keys.length == 0 ? -1 : shards[place(key)];
     }
 
-    /** Where a key is, or would be. */
+    /** Returns a key's slot or insertion point. */
     private int place(long key) {
       int place = (int) key & (keys.length - 1);
       while (shards[place] >= 0 && keys[place] != key) {

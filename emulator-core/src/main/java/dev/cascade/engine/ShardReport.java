@@ -6,9 +6,9 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What a shard tells all others at the end of a window, and what it sends them. */
+/** A shard's status and outgoing parcels, shared with all others at the end of a window. */
 final class ShardReport {
-  /** When its next event happens; what is on its way to it is not counted. */
+  /** Time of its next event, excluding inbound parcels. */
   long nextNanos;
 
   /** Where in the order of events it failed. */
@@ -16,13 +16,13 @@ final class ShardReport {
 
   boolean hasSent;
 
-  /** When the first of what it sent arrives at each shard. */
+  /** Earliest arrival time of its parcels, by target shard. */
   final long[] earliestSent;
 
-  /** What it sent, by shard of this JVM. */
+  /** Outgoing parcels, by target shard in this JVM. */
   final List<List<Parcel>> parcels = new ArrayList<>();
 
-  /** What it sent, by shard of another JVM: written by one thread and read by another. */
+  /** Serialized parcels, by target shard in another JVM; written by one thread, read by another. */
   final byte[][] written;
 
   ShardReport(int shards) {
@@ -35,7 +35,7 @@ final class ShardReport {
     quiet(Long.MAX_VALUE);
   }
 
-  /** It did nothing in the last window. */
+  /** Resets the report to that of an idle shard. */
   void quiet(long newNextNanos) {
     nextNanos = newNextNanos;
     failedAt = null;

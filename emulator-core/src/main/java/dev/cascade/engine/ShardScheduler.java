@@ -29,7 +29,7 @@ public final class ShardScheduler extends AbstractScheduler {
   }
 
   @Override
-  @SuppressWarnings("deprecation") // abstract all the same: what scheduleAtFixedRate calls
+  @SuppressWarnings("deprecation") // still abstract, and scheduleAtFixedRate calls it
   public Cancellable schedule(
       FiniteDuration initialDelay,
       FiniteDuration interval,
@@ -52,7 +52,7 @@ public final class ShardScheduler extends AbstractScheduler {
     home.guard().checkThread("a timer", task, null);
     Timer timer = new Timer(home, intervalNanos, task, executor);
     ProcessQueue starter = home.current();
-    if (starter == null || !starter.wasKilled()) { // what the dead start never fires
+    if (starter == null || !starter.wasKilled()) { // a killed actor's timers never fire
       home.schedule(timer.host, timer, home.nowNanos() + Math.max(0, delayNanos));
     }
     return timer;

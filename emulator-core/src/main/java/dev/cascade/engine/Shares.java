@@ -10,8 +10,8 @@ import java.util.Map;
  * The first message to each JVM of a run: all work out the same layout from it.
  *
  * @param shards number of shards of each JVM, the coordinator's first
- * @param spreadEvenly whether it does not matter in which zone a host is
- * @param work turns that each host has had, where the run is repeated to share them better
+ * @param spreadEvenly whether to spread hosts by hash, ignoring zones
+ * @param work turn count of each host, if the run is replayed to rebalance them
  */
 record Shares(List<Integer> shards, boolean spreadEvenly, Map<String, Long> work) {
   ShardLayout layout(EngineSettings settings, List<Entry> entries) {

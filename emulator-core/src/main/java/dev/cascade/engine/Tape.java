@@ -10,21 +10,21 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The last messages of a run, with what they said and which turns sent and handled them, and what
- * processes showed of their state meanwhile: for whoever draws what led to an event. Ordinary runs
- * have none.
+ * Records a run's recent messages, with their payloads and the turns that sent and handled them,
+ * plus process events and gauge values. Used to draw the history of an event; ordinary runs have no
+ * tape.
  */
 public final class Tape {
-  /** Of each kind so many are kept, the last ones: a few minutes of a small world. */
+  /** Number of recent items kept per kind: a few minutes of a small scenario. */
   private static final int KEPT_MAX = 50_000;
 
-  /** Nothing known, or not yet. */
+  /** Marks a time that is unknown or has not occurred yet. */
   public static final long NEVER = -1;
 
   /** A turn of a host. */
   public record Turn(long host, long number) {}
 
-  /** A message that took a time on the way. */
+  /** A recorded message that crossed the network or loopback. */
   public static final class Taped {
     private final Address from;
     private final Address to;
@@ -45,12 +45,12 @@ public final class Tape {
       this.cause = new Turn(message.causeHost, message.causeTurn);
     }
 
-    /** Who sent it. */
+    /** Returns the sender's address. */
     public Address from() {
       return from;
     }
 
-    /** Whom it was for. */
+    /** Returns the receiver's address. */
     public Address to() {
       return to;
     }
@@ -60,7 +60,7 @@ public final class Tape {
       return MessageType.nameOf(payload);
     }
 
-    /** What it said. */
+    /** Returns the payload as text. */
     public String content() {
       return payload.toString();
     }
@@ -92,12 +92,12 @@ public final class Tape {
   }
 
   /**
-   * Something that a process showed.
+   * An event or gauge value that a process reported.
    *
-   * @param who the process, or for a value its host
+   * @param who the process, or the host for a gauge
    * @param what an event with its fields, or a gauge with its value
    * @param isEvent whether it is an event
-   * @param name of the event or gauge
+   * @param name name of the event or gauge
    */
   public record Shown(
       long timeNanos, String who, String what, boolean isEvent, String name, Turn turn) {}
@@ -125,7 +125,7 @@ public final class Tape {
     all.addLast(one);
   }
 
-  // ---- what the engine tells
+  // ---- engine callbacks
 
   void sent(Message message, long nowNanos) {
     if (message.from != null) {
@@ -180,7 +180,7 @@ public final class Tape {
     return new ArrayList<>(messages);
   }
 
-  /** All that processes showed, in order. */
+  /** Returns the retained events and gauge values, in order. */
   public List<Shown> shown() {
     return new ArrayList<>(shown);
   }

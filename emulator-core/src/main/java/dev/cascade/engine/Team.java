@@ -11,15 +11,15 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a world of hosts in one JVM or several, whatever becomes of the others. It keeps what was
- * done to the world: when a JVM is lost, those that are left build the world anew and repeat the
- * run up to where it was, which leads to the same state.
+ * Runs an emulation in one or more JVMs and survives the loss of workers. It logs every external
+ * action: when a JVM is lost, the remaining ones rebuild the world and replay the run, which leads
+ * to the same state.
  */
 final class Team implements AutoCloseable {
-  /** After so many losses a run goes on alone: something is wrong with the others. */
+  /** Number of JVM losses after which the run continues in this JVM alone. */
   private static final int LOSSES_MAX = 8;
 
-  /** Hosts are dealt out anew if a shard has so many times the work that it could have. */
+  /** Hosts are reassigned if a shard's load reaches this multiple of the ideal load. */
   private static final double UNEVEN = 1.25;
 
   private final EngineSettings settings;
@@ -29,18 +29,18 @@ final class Team implements AutoCloseable {
   private final @Nullable Workforce workforce;
 
   private @Nullable TeamMembers members;
-  private int shards; // of each JVM
+  private int shards; // per JVM
   private boolean isLaunched;
   private boolean spreadsEvenly;
   private Map<String, Long> work = Map.of();
   private final List<Loss> losses = new ArrayList<>();
   private int lossesSeen;
 
-  // Hosts that another JVM has since a repetition, and that may not have done anything since then.
+  // Histories of hosts that are in other JVMs after a replay and may have been idle since.
   private final Map<String, Long> repeated = new TreeMap<>();
   private final Map<String, Long> wireRepeated = new TreeMap<>();
 
-  // What a repeated run needs.
+  // State needed for a replay.
   private final List<Deed> deeds = new ArrayList<>();
   private long nowNanos;
   private long gatheredNanos;
@@ -65,7 +65,7 @@ final class Team implements AutoCloseable {
     this.shards = settings.shards();
   }
 
-  /** Begins anew with another number of shards, and repeats the run up to where it is. */
+  /** Restarts with another number of shards and replays the run so far. */
   void relaunch(int newShards) {
     relaunch(newShards, measure());
   }
@@ -84,9 +84,9 @@ final class Team implements AutoCloseable {
   }
 
   /**
-   * Begins anew with other hosts in each shard, if one shard has much more to do than it must.
+   * Restarts with reassigned hosts if one shard has much more work than necessary.
    *
-   * @return whether it does
+   * @return whether it restarts
    */
   boolean balance() {
     List<Map<String, Long>> turns = measure();
@@ -131,32 +131,32 @@ final class Team implements AutoCloseable {
 
   // ---- orders
 
-  /** Runs until nothing is left before a time, or a shard has failed. */
+  /** Runs all events before a time, or until a shard fails. */
   List<Order.Rest> run(long untilNanos) {
     List<Order.Rest> rests = ask(now -> now.run(untilNanos, requestsKept));
     nowNanos = untilNanos;
     return rests;
   }
 
-  /** A shard has failed: all rest at that time. */
+  /** Pauses all shards at the time of a failure. */
   void reach(long timeNanos) {
     nowNanos = timeNanos;
     all(new Order.Reach(timeNanos));
   }
 
-  /** Does something to the emulated world. */
+  /** Applies an action to the emulated world and logs it for replay. */
   Order.Done perform(Order.Deed order) {
     Order.Done done = ask(now -> now.perform(order));
     deeds.add(new Deed(nowNanos, order));
     return done;
   }
 
-  /** From the next run on so many requests are written down. */
+  /** Sets the number of request spans to keep, from the next run on. */
   void keepRequests(int count) {
     requestsKept = count;
   }
 
-  /** Takes what the other JVMs measured and recorded; what this one did is in its shards. */
+  /** Takes the other JVMs' metrics and records; this JVM's stay in its shards. */
   List<Gathered> takeGathered() {
     List<Gathered> others = ask(TeamMembers::takeGathered);
     gatheredNanos = nowNanos;
@@ -184,7 +184,7 @@ final class Team implements AutoCloseable {
 
   // ---- launches and losses
 
-  /** Asks until no JVM is lost over it. */
+  /** Runs a query, with a relaunch and retry after each lost JVM or invalid layout. */
   private <A> A ask(Function<TeamMembers, A> question) {
     List<LostJvm> lost = new ArrayList<>(); // another one may be lost while the run is repeated
     while (true) {
@@ -223,7 +223,7 @@ final class Team implements AutoCloseable {
     return launched;
   }
 
-  /** Does again what was done to the world so far. */
+  /** Replays the run and all logged actions up to the current time. */
   private void repeat(TeamMembers now) {
     for (int i = 0; i < deeds.size(); i++) {
       discardIfGathered(now, i);
@@ -236,7 +236,7 @@ final class Team implements AutoCloseable {
     }
   }
 
-  /** What was gathered before the loss is not gathered again. */
+  /** Discards replayed data that was already collected before the restart. */
   private void discardIfGathered(TeamMembers now, int deedsDone) {
     if (deedsDone == deedsAtGathering) {
       now.run(gatheredNanos, 0);

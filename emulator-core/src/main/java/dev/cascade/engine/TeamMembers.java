@@ -14,8 +14,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The JVMs of a run as its coordinator reaches them, until one is lost. Most runs have only this
- * one; then each question is a call.
+ * The coordinator's view of a run's JVMs, valid until one is lost. Most runs use only this JVM;
+ * each order is then a plain method call.
  */
 final class TeamMembers implements AutoCloseable {
   private static final int DONE = 0;
@@ -33,7 +33,7 @@ final class TeamMembers implements AutoCloseable {
    * @param found a mesh with the others, each of which {@link #serve serves}; null if there are
    *     none
    * @param shards number of shards of each JVM
-   * @param spreadsEvenly whether it does not matter in which zone a host is
+   * @param spreadsEvenly whether to spread hosts by hash, ignoring zones
    * @param work turns that each host has had, as far as known
    */
   TeamMembers(
@@ -58,7 +58,7 @@ final class TeamMembers implements AutoCloseable {
   /** Runs a share of a run in this JVM for a coordinator in another, until that one ends it. */
   static void serve(
       Mesh mesh, EngineSettings settings, List<Entry> entries, Instruments instruments) {
-    try (mesh) { // whatever ends it, nobody goes on waiting for this JVM
+    try (mesh) { // always close it, so that no peer keeps waiting for this JVM
       Shares shares = Values.read(mesh.receive(0), Shares.class);
       ShardLayout layout = shares.layout(settings, entries);
       try (ShardGroup group =
@@ -70,7 +70,7 @@ final class TeamMembers implements AutoCloseable {
     }
   }
 
-  /** Performs an order; an answer begins with whether it could be done. */
+  /** Performs an order; the answer starts with a status code. */
   private static byte[] obey(byte[] message, ShardGroup group) {
     OutBytes out = new OutBytes();
     try {
@@ -103,8 +103,8 @@ final class TeamMembers implements AutoCloseable {
   // ---- orders
 
   /**
-   * Runs until nothing is left before a time, or a shard has failed. What the other JVMs measured
-   * and recorded comes with their answers.
+   * Runs all events before a time, or until a shard fails. The other JVMs' answers include their
+   * metrics and records.
    */
   List<Order.Rest> run(long untilNanos, int requestsKept) {
     sendOthers(new Order.Run(untilNanos, requestsKept, true));
@@ -123,7 +123,7 @@ final class TeamMembers implements AutoCloseable {
     return rests;
   }
 
-  /** Does something to the emulated world, on one host or in all shards. */
+  /** Applies an action to the emulated world, on one host or in all shards. */
   Order.Done perform(Order.Deed deed) {
     isGathered = false;
     if (deed instanceof Order.OnHost onHost) {
@@ -196,7 +196,9 @@ final class TeamMembers implements AutoCloseable {
     return Objects.requireNonNull(mesh, "without a mesh there is no other JVM to ask");
   }
 
-  /** Two hosts are nearer to each other than their shards: the run needs another layout. */
+  /**
+   * Signals that a message was faster than the shard layout allows; the run needs another layout.
+   */
   static final class MisplacedException extends RuntimeException {}
 
   private static <A> A placed(A answer) {

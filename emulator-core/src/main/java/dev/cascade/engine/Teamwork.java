@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * How several JVMs shared a run.
  *
- * @param members what each did, the coordinator first
+ * @param members statistics of each JVM, the coordinator first
  * @param losses JVMs that were lost on the way
  */
 public record Teamwork(List<Member> members, List<Loss> losses) {
@@ -17,12 +17,12 @@ public record Teamwork(List<Member> members, List<Loss> losses) {
   /**
    * One JVM's share.
    *
-   * @param name its address and process number
+   * @param name its address and process ID
    * @param hosts number of hosts that it ran
-   * @param events number of events that it took
+   * @param events number of events that it processed
    * @param windows number of windows, the same for all
    * @param messages messages that it sent at the end of windows
-   * @param waitedNanos time on the wall clock that it waited for each JVM, in the order of these
+   * @param waitedNanos wall-clock time that it waited for each JVM, in member order
    */
   public record Member(
       String name, int hosts, long events, long windows, long messages, List<Long> waitedNanos) {

@@ -8,19 +8,19 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** All that can be booted, by topology entry and template. */
+/** The boot templates, by topology entry and template name. */
 final class Templates {
   private final Map<String, Template> templates = new TreeMap<>();
   private final Map<String, List<Consumer<Boot>>> guests = new TreeMap<>();
 
-  // Releases that hosts got while the run went on, by entry and, where only some did, by host.
+  // Releases rolled out during the run, by entry and, for partial rollouts, by host.
   private final Map<String, String> ofEntry = new TreeMap<>();
   private final Map<String, Map<String, String>> ofHost = new TreeMap<>();
 
   /**
-   * Adds one.
+   * Registers a template.
    *
-   * @param release of the entry's configuration; empty for the first
+   * @param release release of the entry's configuration; empty for the initial one
    */
   void put(String entry, String name, String release, Template template) {
     if (templates.putIfAbsent(key(entry, name, release), template) != null) {
@@ -44,9 +44,9 @@ final class Templates {
   }
 
   /**
-   * Hosts boot with another release from now on.
+   * Sets the release that hosts use from their next boot.
    *
-   * @param hosts of the entry; all of them, those included that come later, if empty
+   * @param hosts the entry's hosts to update; if empty, all of them, including future ones
    */
   void release(String entry, List<String> hosts, String release) {
     if (hosts.isEmpty()) {

@@ -15,8 +15,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries messages between processes: datagrams as they are, requests as connections do. The
- * network decides what becomes of a message; this class does it.
+ * Carries messages between processes: plain datagrams, and requests with connection semantics. The
+ * network decides each message's outcome; this class carries it out.
  */
 final class Transport {
   private static final long RTO_MIN_NANOS = 200_000_000; // Linux, TCP_RTO_MIN
@@ -32,7 +32,7 @@ final class Transport {
     this.checked = checked;
   }
 
-  /** No message between two hosts is faster. */
+  /** Returns the minimum latency over all links between hosts. */
   long latencyMinNanos() {
     return network.spec().latencyMin().toNanos();
   }
@@ -41,7 +41,7 @@ final class Transport {
     return network;
   }
 
-  /** Faults of links come or go: what waits before narrow ones goes on at their new rates. */
+  /** Applies or lifts link faults; queued messages continue at the new link rates. */
   void changeLinks(Consumer<Network> change) {
     boolean wereNarrow = network.isNarrow();
     change.accept(network);
@@ -65,13 +65,13 @@ final class Transport {
     shard.send(host, message, shard.nowNanos() + delay.toNanos() + loopback);
   }
 
-  /** Sends, or sends again, what opens a connection. */
+  /** Sends or retransmits the request that opens a connection. */
   void transmit(OpenRequest open) {
     Address client = open.connection().client();
     forward(open.host(), client, open.server(), open.request(), open.newBill());
   }
 
-  /** Sends a request on behalf of whoever opened the connection. */
+  /** Sends a request on behalf of the client that opened the connection. */
   void forward(HostRuntime host, Address from, Address to, WireRequest request, Bill bill) {
     Message message = message(Message.Kind.REQUEST, request, from, to, request.replyTo());
     message.bill = bill;
@@ -95,7 +95,7 @@ final class Transport {
 
   private void dispatch(HostRuntime host, Message plain) {
     shard.ledger().sent();
-    if (plain.to().hostKey() == host.key()) { // the names would be two more places in memory
+    if (plain.to().hostKey() == host.key()) { // comparing names costs two more memory reads
       shard.carry(host, plain, network.loopbackNanos(host.networkRandom()));
       return;
     }
@@ -108,7 +108,7 @@ final class Transport {
     }
   }
 
-  /** A process has as many connections open as it can, and the kernel gives it no other. */
+  /** Drops a request because its process has reached the connection limit. */
   void dropUnsent(HostRuntime host, ProcessQueue client, WireRequest request) {
     shard.ledger().sent();
     Address self = Objects.requireNonNull(client.address(), "only processes open connections");
@@ -116,13 +116,13 @@ final class Transport {
     shard.ledger().drop(client, unsent, HostConnections.TOO_MANY);
   }
 
-  /** What waits before something narrow is too much already. */
+  /** Drops a message because the buffer of its interface or link is full. */
   void dropFull(HostRuntime host, Message message, String reason) {
     shard.ledger().dropAtSender(host, message, reason);
     unanswered(message);
   }
 
-  /** A message is on its link: the network decides what becomes of it. */
+  /** Sends a message across its link, with the outcome that the network decides. */
   void cross(HostRuntime host, Message message) {
     Fate fate = network.decide(host.linkEnd(), endOf(message.to().host()), host.networkRandom());
     switch (fate.kind()) {
@@ -144,7 +144,7 @@ final class Transport {
       case REJECTED -> {
         shard.ledger().dropAtSender(host, message, "rejected");
         if (message.kind == Message.Kind.REQUEST && message.connection != null) {
-          // The router that rejects is taken to stand at the far end: there and back.
+          // Assume that the rejecting router is at the far end: a full round trip.
           notifyRejected(host, message.connection, message, 2 * fate.delayNanos());
         } else {
           unanswered(message); // to an established connection a rejection is only a lost segment
@@ -199,9 +199,7 @@ final class Transport {
     open.finish(new Outcome.Reply((WireMessage) reply.payload), reply);
   }
 
-  /**
-   * Hands an outcome to the process that asked; a reply that brought it is accounted as this one.
-   */
+  /** Delivers an outcome to the client; a reply and its outcome count as one message. */
   void outcome(OpenRequest open, Outcome what, Object payload, @Nullable Message cause) {
     ProcessQueue client = open.client();
     long host = cause == null ? shard.causeHost() : cause.causeHost;
@@ -222,26 +220,26 @@ final class Transport {
     client.accept(outcome);
   }
 
-  // ---- what kernels tell each other
+  // ---- kernel-to-kernel notices
 
-  /** A process turned a request away that it had taken from its mailbox. */
+  /** Notifies the client that a process refused a request after taking it from its mailbox. */
   void refused(HostRuntime host, ReplyTo connection) {
     notify(host, connection, Notice.Kind.REFUSED, null);
   }
 
-  /** A queue inside a process let a request fall. */
+  /** Notifies the client's kernel that a queue inside a process dropped its request. */
   void unanswered(HostRuntime host, ReplyTo connection) {
     notify(host, connection, Notice.Kind.UNANSWERED, null);
   }
 
-  /** The receiver turned a request away: its client hears so after the way back. */
+  /** Notifies the client, after the return latency, that the receiver refused its request. */
   void refused(Message message) {
     notifyFromHere(message, Notice.Kind.REFUSED);
   }
 
   /**
-   * A segment fell somewhere, and nothing comes back to the kernel that sent it: a request is a
-   * SYN, which its client sends again; a reply is sent again by the host it came from.
+   * Handles a silently dropped segment: the client retransmits a request as a SYN, and the replying
+   * host retransmits a reply.
    */
   void unanswered(Message message) {
     HostRuntime here = shard.currentHost();
@@ -286,7 +284,7 @@ final class Transport {
         shard.nowNanos() + roundTripNanos);
   }
 
-  /** The process that had accepted a connection is gone. */
+  /** Resets an accepted connection, for example because its process has stopped. */
   void reset(HostRuntime host, ReplyTo connection) {
     notify(host, connection, Notice.Kind.RESET, null);
   }

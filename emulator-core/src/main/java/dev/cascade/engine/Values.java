@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the engine's own records as CBOR and reads them in another JVM. Of a sealed interface only
- * the records that it permits are read: nobody can name another class.
+ * the records that it permits are read: the sender cannot name another class.
  */
 final class Values {
   private static final ObjectMapper MAPPER =
@@ -40,12 +40,12 @@ final class Values {
                   .addSerializer(WireMessage.class, new MessageWriter())
                   .addDeserializer(WireMessage.class, new MessageReader()))
           .annotationIntrospector(new SealedTypes())
-          .disable(MapperFeature.AUTO_DETECT_IS_GETTERS) // a record's isX() is a question
+          .disable(MapperFeature.AUTO_DETECT_IS_GETTERS) // a record's isX() is not a component
           .build();
 
   private Values() {}
 
-  /** A value, read back by {@link #read} with the same type. */
+  /** Serializes a value, to be read by {@link #read} with the same type. */
   static <T> byte[] write(T value, Class<T> type) {
     try {
       return MAPPER.writerFor(type).writeValueAsBytes(value);

@@ -4,11 +4,12 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Looks whether a turn ends. A model that blocks its thread would stop the world in silence; after
- * a while it is named and interrupted. It measures real time, which no result depends on.
+ * Detects turns that do not end. A model that blocks its thread would silently hang the run, so
+ * after a timeout it is reported and interrupted. The timeout uses real time, which no result
+ * depends on.
  */
 final class Watchdog implements AutoCloseable {
-  /** Half a minute in one turn is no computation of a model. */
+  /** Time limit for one turn; no model computes for half a minute. */
   static final Duration PATIENCE = Duration.ofSeconds(30);
 
   private static final int LOOKS = 30;
@@ -20,7 +21,7 @@ final class Watchdog implements AutoCloseable {
   private final Thread thread;
 
   /**
-   * Starts to look.
+   * Starts the watchdog thread.
    *
    * @param patience how long a turn may take
    */

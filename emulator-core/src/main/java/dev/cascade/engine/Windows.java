@@ -8,10 +8,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets shards run side by side in virtual time. In a window each runs as far as no other can reach
- * it. After each window they exchange what they sent across; then all work out the next bounds from
- * the same reports, so that one meeting a window is enough. Shards of other JVMs take part through
- * the {@link Exchange}.
+ * Runs shards in parallel in virtual time. In a window each runs up to the earliest time at which
+ * another could affect it. They then exchange parcels and compute the next bounds from the same
+ * reports, so one synchronization per window is enough. Shards of other JVMs take part through the
+ * {@link Exchange}.
  */
 final class Windows implements Driver {
   private final List<Shard> shards;
@@ -56,7 +56,7 @@ final class Windows implements Driver {
       barrier.await();
       whole = runShard(shards.get(0));
       barrier.await();
-    } catch (RuntimeException | Error escaped) { // such as of a full memory
+    } catch (RuntimeException | Error escaped) { // such as OutOfMemoryError
       barrier.abandon(escaped);
       throw escaped;
     }
@@ -80,7 +80,7 @@ final class Windows implements Driver {
     }
   }
 
-  /** Whether no shard of any JVM has failed. */
+  /** Runs one shard's windows; returns whether no shard of any JVM has failed. */
   private boolean runShard(Shard shard) {
     Front front = new Front(layout);
     Exchange.@Nullable Lanes lanes = exchange == null ? null : exchange.lanes(shard.index());
@@ -128,7 +128,7 @@ final class Windows implements Driver {
   private static void absorb(Shard shard, Exchange.Lanes lanes, int source, byte[] written) {
     try {
       shard.absorb(lanes.read(source, written));
-    } catch (RuntimeException notRead) { // the others wait for this shard: it fails, and goes on
+    } catch (RuntimeException notRead) { // record and continue: other shards wait for this one
       shard.guard().internal(notRead);
     }
   }

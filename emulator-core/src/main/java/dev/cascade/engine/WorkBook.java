@@ -12,8 +12,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A shard's part of the {@link WorkCounts}. What no request asked for costs nothing a message: it
- * is what is left.
+ * A shard's part of the {@link WorkCounts}. Messages outside any request add no overhead: their
+ * count is derived as the remainder.
  */
 final class WorkBook {
   private final Shard shard;
@@ -33,9 +33,9 @@ final class WorkBook {
   // ---- requests
 
   /**
-   * Why a request is sent: an ordinary one for the same cause as the one it serves.
+   * Returns a new request's cause; an ordinary nested request inherits its parent's.
    *
-   * @param served null if it serves none
+   * @param served the parent request's bill; null if there is none
    */
   Cause cause(Purpose purpose, HostRuntime sender, @Nullable Bill served) {
     if (purpose == Purpose.REQUEST && served != null) {
@@ -57,7 +57,7 @@ final class WorkBook {
 
   // ---- work
 
-  /** A message was handled for a request; all others are on nobody's bill. */
+  /** Charges a handled message to a request's bill, if it is still open. */
   void handled(Bill bill) {
     if (!bill.closed) {
       bill.messages++;
@@ -65,7 +65,7 @@ final class WorkBook {
     }
   }
 
-  /** One of those was dropped after all. */
+  /** Reverses the charge for a handled message that was later dropped. */
   void unhandled(@Nullable Bill bill) {
     if (bill != null && !bill.closed) {
       bill.messages--;
@@ -73,7 +73,7 @@ final class WorkBook {
     }
   }
 
-  /** CPU time was used. */
+  /** Charges CPU time to an open bill, or else counts it as background work. */
   void worked(@Nullable Bill bill, long nanos) {
     if (bill == null || bill.closed) {
       ownCpuNanos += nanos;
@@ -83,7 +83,7 @@ final class WorkBook {
     }
   }
 
-  /** The end of a request is known. */
+  /** Books a bill under its request's outcome and closes it. */
   void settle(@Nullable Bill bill, End end) {
     if (bill == null || bill.closed) {
       return;
@@ -95,7 +95,7 @@ final class WorkBook {
     bill.close();
   }
 
-  /** A message fell that will not be sent again. */
+  /** Settles the bill of a dropped message that will not be retransmitted. */
   void fell(Message message, End end) {
     if (message.kind == Message.Kind.REQUEST || message.kind == Message.Kind.REPLY) {
       settle(message.bill, end);
@@ -114,14 +114,14 @@ final class WorkBook {
         .computeIfAbsent(end, key -> new long[3]);
   }
 
-  /** A host boots anew, and its cores count from zero. */
+  /** Saves the CPU time used before a reboot, which resets the host's counter. */
   void formerly(Cpu before) {
     formerCpuNanos += Math.round(before.usedNanos());
   }
 
   // ---- reading
 
-  /** This shard's numbers; what is being served is looked at anew. */
+  /** Returns this shard's counts, including work in progress. */
   WorkCounts counts() {
     Map<Account, Amount> accounts = new TreeMap<>();
     long[] left = {opened - ended, chargedMessages, chargedCpuNanos};

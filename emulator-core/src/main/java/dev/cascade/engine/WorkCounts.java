@@ -7,29 +7,29 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Whom the work of a run served. Each message that was handled, and each nanosecond of CPU time, is
- * in exactly one place: {@link #total} adds them up.
+ * A run's work, by cause and outcome. Each handled message and each nanosecond of CPU time is
+ * counted exactly once; {@link #total} adds them up.
  *
- * @param accounts work for requests whose end is known, by cause and end; in the order of these
- * @param own what nobody's request asked for: timers, gossip, control loops, the clients' own
- * @param unfinished work for requests whose end is not known yet
- * @param cpuNanosUsed CPU time by the cores' own count, in nanoseconds: the total but for rounding,
- *     which is less than a nanosecond for each message
+ * @param accounts work for finished requests, sorted by cause and outcome
+ * @param own work outside any request: timers, gossip, control loops and the clients' own work
+ * @param unfinished work for requests with no outcome yet
+ * @param cpuNanosUsed CPU time as counted by the cores, in nanoseconds; equals the total except for
+ *     rounding of less than a nanosecond per message
  */
 public record WorkCounts(
     Map<Account, Amount> accounts, Amount own, Amount unfinished, long cpuNanosUsed) {
 
-  /** The word for work whose end is not known. */
+  /** Label of work whose outcome is not known yet. */
   public static final String UNFINISHED = "unfinished";
 
-  /** The word for work that nobody's request asked for. */
+  /** Label of work outside any request. */
   public static final String OWN = "own";
 
-  /** What became of the one who asked, as far as the work is concerned. */
+  /** The outcome of the request for which work was done. */
   public enum End {
-    /** He still waited when the answer came. */
+    /** The client was still waiting when the reply arrived. */
     ANSWERED,
-    /** He had given up, gone away, or been answered by another attempt. */
+    /** The client had given up, stopped, or been answered by another attempt. */
     GIVEN_UP,
     /** The request was shed: refused, or dropped by a full queue. */
     SHED,
@@ -45,8 +45,8 @@ public record WorkCounts(
   /**
    * Why work was done.
    *
-   * @param purpose what the request was for, or the one on whose behalf it was sent
-   * @param origin the entry of the topology that sent the first of these
+   * @param purpose the purpose of the request, or of its parent request
+   * @param origin the topology entry that sent the first of these requests
    */
   public record Cause(Purpose purpose, String origin) implements Comparable<Cause> {
     private static final Comparator<Cause> ORDER =
@@ -70,14 +70,14 @@ public record WorkCounts(
   }
 
   /**
-   * How much.
+   * An amount of work.
    *
-   * @param requests that were opened and ended so, nested ones included
-   * @param messages that actors handled
+   * @param requests requests with this outcome, including nested ones
+   * @param messages messages that actors handled
    * @param cpuNanos CPU time, in nanoseconds
    */
   public record Amount(long requests, long messages, long cpuNanos) {
-    /** Nothing. */
+    /** No work. */
     public static final Amount NONE = new Amount(0, 0, 0);
 
     private boolean isNegative() {
@@ -89,7 +89,7 @@ public record WorkCounts(
           requests - earlier.requests, messages - earlier.messages, cpuNanos - earlier.cpuNanos);
     }
 
-    /** Both. */
+    /** Returns the sum of both amounts. */
     public Amount plus(Amount other) {
       return new Amount(
           requests + other.requests, messages + other.messages, cpuNanos + other.cpuNanos);
@@ -97,9 +97,9 @@ public record WorkCounts(
   }
 
   /**
-   * What was settled after an earlier look, and what is open now. Work for requests that were open
-   * at that look is in it whole: what is unfinished is a stock and not a flow, and would else go
-   * below zero where more was finished than begun.
+   * Returns the work settled since an earlier snapshot, plus the work still open. Requests open at
+   * that snapshot count in full: unfinished work is a level, and its difference would be negative
+   * if more finished than began.
    */
   public WorkCounts less(WorkCounts earlier) {
     Map<Account, Amount> since = new TreeMap<>();
@@ -113,7 +113,7 @@ public record WorkCounts(
         cpuNanosUsed - earlier.cpuNanosUsed + earlier.unfinished.cpuNanos());
   }
 
-  /** Both together. */
+  /** Returns the sum of both counts. */
   WorkCounts plus(WorkCounts other) {
     Map<Account, Amount> all = new TreeMap<>(accounts);
     other.accounts.forEach((account, amount) -> all.merge(account, amount, Amount::plus));
@@ -129,12 +129,12 @@ public record WorkCounts(
     return new WorkCounts(new TreeMap<>(), Amount.NONE, Amount.NONE, 0);
   }
 
-  /** Whether more was settled than was done, which cannot be. */
+  /** Whether more work was settled than done, which indicates an accounting bug. */
   public boolean isOverdrawn() {
     return unfinished.isNegative();
   }
 
-  /** All of it. */
+  /** Returns the sum of all work. */
   public Amount total() {
     Amount sum = own.plus(unfinished);
     for (Amount amount : accounts.values()) {
@@ -143,7 +143,7 @@ public record WorkCounts(
     return sum;
   }
 
-  /** What went to those who came to one end. */
+  /** Returns the work for requests with the given outcome. */
   public Amount of(End end) {
     Amount sum = Amount.NONE;
     for (Map.Entry<Account, Amount> entry : accounts.entrySet()) {
@@ -152,7 +152,7 @@ public record WorkCounts(
     return sum;
   }
 
-  /** What was done for one purpose, whatever its end. */
+  /** Returns the work for one purpose, over all outcomes. */
   public Amount of(Purpose purpose) {
     Amount sum = Amount.NONE;
     for (Map.Entry<Account, Amount> entry : accounts.entrySet()) {

@@ -5,8 +5,8 @@ import dev.cascade.mesh.Mesh;
 /** Other JVMs that take over a share of a run's hosts. */
 public interface Workforce {
   /**
-   * Connects those that are free now; each of them {@link Engine#serve serves} the run. A mesh of
-   * one member means that there are none. Called again after a JVM was lost.
+   * Connects the idle JVMs; each of them {@link Engine#serve serves} the run. A mesh of one member
+   * means that there are none. Called again after a JVM was lost.
    */
   Mesh assemble();
 }

@@ -1,5 +1,5 @@
 /**
- * What lies under the actors: dispatcher, scheduler, mailboxes, CPU, hosts and shards. The only
+ * The runtime beneath the actors: dispatcher, scheduler, mailboxes, CPU, hosts and shards. The only
  * package that knows Pekko's internals.
  */
 @NullMarked

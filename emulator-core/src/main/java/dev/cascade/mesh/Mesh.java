@@ -12,7 +12,7 @@ public interface Mesh extends AutoCloseable {
   /** Number of members, this one included. */
   int size();
 
-  /** Name of a member for people: host, port and process number. */
+  /** Returns a member's readable name: host, port and process ID. */
   String name(int member);
 
   /**
@@ -31,7 +31,10 @@ public interface Mesh extends AutoCloseable {
    */
   byte[] receive(int from);
 
-  /** Ends the work for all members: whoever sends or waits gets a {@link MeshBrokenException}. */
+  /**
+   * Ends the work for all members: pending and later sends and receives throw a {@link
+   * MeshBrokenException}.
+   */
   @Override
   void close();
 }

@@ -3,7 +3,7 @@ package dev.cascade.mesh;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** Numbers and texts as few bytes, read back by {@link InBytes}. */
+/** Encodes numbers and strings compactly, to be read by {@link InBytes}. */
 public final class OutBytes {
   private byte[] bytes = new byte[256];
   private int size;
@@ -49,7 +49,7 @@ public final class OutBytes {
     }
   }
 
-  /** All that was written; it begins anew. */
+  /** Returns all written bytes and resets the buffer. */
   public byte[] take() {
     byte[] taken = Arrays.copyOf(bytes, size);
     size = 0;

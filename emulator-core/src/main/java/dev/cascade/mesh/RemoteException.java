@@ -8,20 +8,20 @@ import org.jspecify.annotations.Nullable;
 public final class RemoteException extends Exception {
   private static final long serialVersionUID = 1;
 
-  /** Exceptions in a chain of causes that are kept; the rest is left out. */
+  /** Maximum number of exceptions kept from a cause chain. */
   private static final int CAUSES_MAX = 20;
 
   private final String text;
 
   /**
-   * What is printed of an exception.
+   * The printable form of an exception.
    *
    * @param text its class and message
    * @param frames its stack
-   * @param cause the exception behind it
+   * @param cause the trace of its cause
    */
   public record Trace(String text, List<Frame> frames, @Nullable Trace cause) {
-    /** The trace of an exception; null of none. */
+    /** Returns the trace of an exception, or null for null. */
     public static @Nullable Trace of(@Nullable Throwable thrown) {
       return of(thrown, CAUSES_MAX);
     }

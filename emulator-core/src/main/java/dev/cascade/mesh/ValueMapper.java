@@ -40,7 +40,7 @@ public final class ValueMapper {
         .addModule(new Jdk8Module())
         .addModule(new JavaTimeModule())
         .annotationIntrospector(new RecordsAsLists())
-        .disable(MapperFeature.AUTO_DETECT_IS_GETTERS); // isX() of a record is no component
+        .disable(MapperFeature.AUTO_DETECT_IS_GETTERS); // a record's isX() is not a component
   }
 
   /**

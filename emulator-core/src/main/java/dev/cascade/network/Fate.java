@@ -1,7 +1,7 @@
 package dev.cascade.network;
 
 /**
- * What becomes of one message, decided at its sender. One instance is reused for every message of a
+ * The outcome of one message, decided at its sender. One instance is reused for every message of a
  * shard, since a record for each would be a third of a send's cost.
  */
 public final class Fate {
@@ -10,9 +10,9 @@ public final class Fate {
     DELIVERED,
     /** Lost by chance. */
     LOST,
-    /** Swallowed by a cut. */
+    /** Silently dropped by a network partition. */
     CUT,
-    /** Turned away by a cut that says so. */
+    /** Rejected by a partition that notifies the sender. */
     REJECTED
   }
 
@@ -20,7 +20,7 @@ public final class Fate {
   long delayNanos;
   long duplicateDelayNanos;
 
-  /** Which it is. */
+  /** Returns the kind of outcome. */
   public Kind kind() {
     return kind;
   }

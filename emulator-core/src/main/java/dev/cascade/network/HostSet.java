@@ -4,15 +4,15 @@ import dev.cascade.node.HostInfo;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Hosts that a rule or a fault speaks of. */
+/** The hosts to which a rule or fault applies. */
 public sealed interface HostSet {
   /** Every host. */
   HostSet ALL = new All();
 
-  /** Whether a host is meant. */
+  /** Whether the set includes a host. */
   boolean contains(HostInfo host);
 
-  /** The same in words, {@code zone a} or {@code shop-1, shop-3}. */
+  /** Describes the set, such as {@code zone a} or {@code shop-1, shop-3}. */
   String words();
 
   /** Every host. */

@@ -10,24 +10,24 @@ public final class Latencies {
   private final NetworkPlan plan;
   private final Network network;
 
-  /** Those of a network. */
+  /** Creates the latency bounds of a network. */
   public Latencies(NetworkPlan plan) {
     this.plan = plan;
     this.network = new Network(plan);
   }
 
-  /** Whether all links have the same. */
+  /** Whether all links have the same minimum latency. */
   public boolean areEqual() {
     return plan.rules().stream()
         .allMatch(rule -> rule.profile().latencyMin().equals(plan.standard().latencyMin()));
   }
 
-  /** No message between two hosts is faster. */
+  /** Returns the minimum latency over all links between hosts. */
   public long leastNanos() {
     return plan.latencyMin().toNanos();
   }
 
-  /** No message from a host of one group to a host of another is faster. */
+  /** Returns the minimum latency from any host of one group to any host of another. */
   public long leastNanos(Collection<HostInfo> from, Collection<HostInfo> to) {
     long least = Long.MAX_VALUE / 2;
     Map<Integer, HostInfo> receivers = classes(to);

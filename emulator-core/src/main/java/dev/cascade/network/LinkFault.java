@@ -4,20 +4,20 @@ import dev.cascade.node.HostInfo;
 import java.time.Duration;
 
 /**
- * Something that ails the links from one set of hosts to another until it is lifted.
+ * A fault that affects the links from one set of hosts to another until it is lifted.
  *
  * @param from hosts that send
  * @param to hosts that receive
  */
 public record LinkFault(HostSet from, HostSet to, Effect effect) {
 
-  /** What it does to a message. */
+  /** The fault's effect on a message. */
   public sealed interface Effect {}
 
-  /** Nothing crosses and nobody is told: a black hole. */
+  /** Drops all messages silently: a black hole. */
   public record Swallow() implements Effect {}
 
-  /** Nothing crosses, and whoever asks for a connection is told so after a round trip. */
+  /** Drops all messages; connection attempts are refused after a round trip. */
   public record Reject() implements Effect {}
 
   /** Everything takes longer, by {@code extra} and up to {@code jitter} more or less than that. */
@@ -40,7 +40,7 @@ public record LinkFault(HostSet from, HostSet to, Effect effect) {
   /** A further share of datagrams arrives twice, 0 to 1. */
   public record Duplicate(double ratio) implements Effect {}
 
-  /** Each link carries no more than this, in bytes a second; what does not fit waits before it. */
+  /** Limits each link's bandwidth, in bytes per second; excess traffic is queued. */
   public record Narrow(double bytesPerSecond) implements Effect {
     public Narrow {
       if (!(bytesPerSecond > 0)) {

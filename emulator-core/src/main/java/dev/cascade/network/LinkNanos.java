@@ -29,12 +29,12 @@ final class LinkNanos {
     bytesPerSecond = profile.bytesPerSecond();
   }
 
-  /** No message is faster, in nanoseconds. */
+  /** Returns the minimum latency, in nanoseconds. */
   long leastNanos() {
     return leastNanos;
   }
 
-  /** No message need take longer to be explored, in nanoseconds. */
+  /** Returns the maximum latency that schedule exploration considers, in nanoseconds. */
   long mostNanos() {
     return mostNanos;
   }

@@ -5,15 +5,15 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 
 /**
- * How a link treats what crosses it, one way.
+ * The properties of one direction of a link.
  *
  * @param latency time from sender to receiver, drawn by the sender for each message
  * @param jitter each message takes up to this much more or less, uniformly
- * @param latencyMin no message is faster, whatever is drawn: shards may run ahead by this much
+ * @param latencyMin lower bound on every drawn latency; shards may run ahead by this much
  * @param loss share of messages that vanish, 0 to 1
  * @param duplicate share of datagrams that arrive twice, 0 to 1
- * @param bytesPerSecond what each host can send to each other one, before latency; infinite if it
- *     is no limit
+ * @param bytesPerSecond bandwidth from each host to each other host, applied before latency;
+ *     infinite if unlimited
  */
 @RecordBuilder
 public record LinkProfile(
@@ -42,7 +42,7 @@ public record LinkProfile(
     }
   }
 
-  /** A link whose bandwidth is no limit. */
+  /** Creates a link with unlimited bandwidth. */
   public LinkProfile(
       DurationDistribution latency,
       Duration jitter,
@@ -58,12 +58,12 @@ public record LinkProfile(
         DurationDistribution.constant(latency), jitter, latency.minus(jitter), 0, 0);
   }
 
-  /** The same with loss and duplication. */
+  /** Returns a copy with loss and duplication. */
   public LinkProfile unreliable(double newLoss, double newDuplicate) {
     return LinkProfileCopy.of(this).loss(newLoss).duplicate(newDuplicate).build();
   }
 
-  /** The same with a bandwidth. */
+  /** Returns a copy with a bandwidth. */
   public LinkProfile bandwidth(double newBytesPerSecond) {
     return LinkProfileCopy.of(this).bytesPerSecond(newBytesPerSecond).build();
   }

@@ -3,7 +3,7 @@ package dev.cascade.network;
 import dev.cascade.node.HostInfo;
 
 /**
- * Says which links have a profile. Of several rules that fit, the last one counts.
+ * Assigns a profile to a set of links. If several rules match, the last one wins.
  *
  * @param from hosts that send
  * @param to hosts that receive

@@ -15,7 +15,7 @@ import java.util.Map;
 public final class Network {
   private final NetworkPlan spec;
   private final Map<String, Integer> linkClasses = new LinkedHashMap<>();
-  private final Map<Long, LinkNanos> links = new HashMap<>(); // answers, is never walked
+  private final Map<Long, LinkNanos> links = new HashMap<>(); // lookups only
   private final LinkNanos standard;
   private final Map<String, LinkFault> faults = new LinkedHashMap<>();
   private final List<LinkFault> active = new ArrayList<>();
@@ -29,7 +29,7 @@ public final class Network {
     this.narrow = spec.isNarrow();
   }
 
-  /** What it was made from. */
+  /** Returns the plan from which this network was built. */
   public NetworkPlan spec() {
     return spec;
   }
@@ -57,7 +57,7 @@ public final class Network {
     refresh();
   }
 
-  /** Lifts all faults whose name begins so. */
+  /** Lifts all link faults whose names start with the prefix. */
   public void liftAll(String prefix) {
     faults.keySet().removeIf(name -> name.startsWith(prefix));
     refresh();
@@ -69,12 +69,15 @@ public final class Network {
     narrow = spec.isNarrow() || active.stream().anyMatch(LinkFault::isNarrow);
   }
 
-  /** Whether some link has a bandwidth now. */
+  /** Whether any link currently has a bandwidth limit. */
   public boolean isNarrow() {
     return narrow;
   }
 
-  /** What one host can send to another now, in bytes a second; infinite if there is no limit. */
+  /**
+   * Returns the current bandwidth from one host to another, in bytes per second; infinite if
+   * unlimited.
+   */
   public double bytesPerSecond(LinkEnd from, LinkEnd to) {
     double least = link(from, to).bytesPerSecond;
     for (LinkFault fault : active) {
@@ -87,10 +90,10 @@ public final class Network {
   }
 
   /**
-   * Decides what becomes of a message between two hosts.
+   * Decides the outcome of a message between two hosts.
    *
-   * @param random the sending host's stream for this
-   * @return valid until the next call
+   * @param random the sending host's network stream
+   * @return a reused object, valid until the next call
    */
   public Fate decide(LinkEnd from, LinkEnd to, RandomStream random) {
     LinkNanos link = link(from, to);
@@ -129,7 +132,7 @@ public final class Network {
     return fate;
   }
 
-  /** How long a message between two hosts may take, with the faults of now. */
+  /** Returns the latency range between two hosts, including active faults. */
   public Window window(LinkEnd from, LinkEnd to) {
     LinkNanos link = link(from, to);
     long least = link.leastNanos();
@@ -143,7 +146,7 @@ public final class Network {
     return new Window(least, most);
   }
 
-  /** The same over the loopback of one host. */
+  /** Returns the latency range of a host's loopback. */
   public Window loopbackWindow() {
     return new Window(
         Math.max(1, spec.loopback().min().toNanos()),

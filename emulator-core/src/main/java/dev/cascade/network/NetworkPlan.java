@@ -8,15 +8,15 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The network as the scenario draws it.
+ * The network as defined by the scenario.
  *
- * @param standard the link between two hosts of which no rule speaks
- * @param rules links that differ; of those that fit the last one counts
+ * @param standard the default link, used when no rule matches
+ * @param rules links that differ; the last matching rule wins
  * @param loopback time from process to process on one host
  * @param synRetransmits when a lost request is sent again, counted from the first attempt: Linux
  *     starts at 1 s (RFC 6298) and doubles, hence 1, 3, 7 and 15 s
- * @param interfaceBufferBytes what waits before a slow network interface, or at one host before a
- *     narrow link, until the next message is dropped
+ * @param interfaceBufferBytes backlog of a network interface, or of one host's bandwidth-limited
+ *     link, above which messages are dropped
  */
 public record NetworkPlan(
     LinkProfile standard,
@@ -57,7 +57,7 @@ public record NetworkPlan(
     return new NetworkPlan(standard, List.of(), LOOPBACK, SYN_RETRANSMITS, INTERFACE_BUFFER_BYTES);
   }
 
-  /** No message between two hosts is faster: the least over all links. */
+  /** Returns the minimum latency over all links between hosts. */
   public Duration latencyMin() {
     Duration least = standard.latencyMin();
     for (LinksBetween rule : rules) {
@@ -68,7 +68,7 @@ public record NetworkPlan(
     return least;
   }
 
-  /** Whether some link has a bandwidth. */
+  /** Whether any link has a bandwidth limit. */
   boolean isNarrow() {
     boolean narrow = standard.bytesPerSecond() != Double.POSITIVE_INFINITY;
     for (LinksBetween rule : rules) {

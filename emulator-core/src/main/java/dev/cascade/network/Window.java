@@ -1,9 +1,9 @@
 package dev.cascade.network;
 
 /**
- * How long a message may take now, as far as schedules are explored.
+ * The current latency range of a message, for schedule exploration.
  *
- * @param leastNanos the shortest that its link ever lets it take
- * @param mostNanos the longest, or of what has no end the 99.99 % point
+ * @param leastNanos the link's minimum latency
+ * @param mostNanos the maximum latency, or the 99.99th percentile of an unbounded distribution
  */
 public record Window(long leastNanos, long mostNanos) {}

@@ -1,6 +1,5 @@
 /**
- * What lies between hosts: links with latency, loss, duplication and bandwidth, and what befalls
- * them.
+ * The network between hosts: links with latency, loss, duplication and bandwidth, and their faults.
  */
 @NullMarked
 package dev.cascade.network;

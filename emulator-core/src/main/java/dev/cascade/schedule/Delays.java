@@ -5,16 +5,15 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Which messages take longer than drawn, and by how much of what their links allow: a few, drawn
- * from all in the order of their sending (after delay-bounded scheduling, Emmi, Qadeer and
- * Rakamarić, POPL 2011).
+ * Delays a few messages, picked at random by send order, by a random share of the slack that their
+ * links allow (after delay-bounded scheduling, Emmi, Qadeer and Rakamarić, POPL 2011).
  */
 public final class Delays {
   private final Map<Long, Double> chosen = new LinkedHashMap<>();
   private long sent;
 
   /**
-   * Draws them.
+   * Picks the messages to delay.
    *
    * @param random for this schedule alone
    */
@@ -25,10 +24,10 @@ public final class Delays {
   }
 
   /**
-   * When the next message arrives.
+   * Returns the arrival time of the next message.
    *
-   * @param drawnNanos when it would
-   * @param latestNanos when it must
+   * @param drawnNanos its arrival time without a delay
+   * @param latestNanos its latest allowed arrival time
    */
   public long arrivalNanos(long drawnNanos, long latestNanos) {
     Double share = chosen.get(sent++);

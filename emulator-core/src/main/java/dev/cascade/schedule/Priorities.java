@@ -7,20 +7,20 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Priorities after PCT (Burckhardt, Kothari, Musuvathi and Nagarakatte, ASPLOS 2010), for messages
- * as in PCTCP (Ozkan et al., OOPSLA 2018): each chain of messages that cause one another has a
- * random priority, above all of depth − 1 that are low. Of the messages in the order of their
- * sending as many are drawn; each takes one of the low priorities as it is sent, and its chain goes
- * on with that.
+ * as in PCTCP (Ozkan et al., OOPSLA 2018). Each causal chain of messages has a random priority
+ * above the depth − 1 reserved low priorities. The same number of messages is picked at random by
+ * send order; each takes one low priority when sent, and its chain keeps it.
  *
- * <p>The first message that a turn sends goes on with the chain of the message that it handles,
- * every other one begins a chain. Causes form a forest, in which these chains are as few as chains
- * can be: its leaves. So a bug of depth d is found with a probability of at least 1/(n k^(d−1)),
- * for n chains and k messages of which none is forced by its window (docs/explore.md).
+ * <p>The first message that a turn sends continues the chain of the message being handled; every
+ * other starts a new chain. Causes form a forest, and this gives the fewest possible chains: one
+ * per leaf. So a bug of depth d is found with a probability of at least 1/(n k^(d−1)), for n chains
+ * and k messages of which none is forced by its window (docs/explore.md).
  */
 public final class Priorities {
   /**
-   * Turns and messages whose chain is known. What is forgotten, as its message was dropped or its
-   * turn sends nothing, would be kept for ever otherwise; whoever goes on later begins a chain.
+   * Maximum number of turns, and of messages, whose chain is tracked. Without it, dropped messages
+   * and turns that send nothing would be kept forever. A successor of an evicted entry starts a new
+   * chain.
    */
   private static final int KEPT_MAX = 200_000;
 
@@ -67,32 +67,33 @@ public final class Priorities {
     return chain != null ? chain : fresh();
   }
 
-  /** Whether a priority is one of those that are lowered to. */
+  /** Whether a priority is one of the reserved low ones. */
   public boolean isLow(long priority) {
     return priority < depth;
   }
 
-  /** Above all that are lowered. */
+  /** Draws a priority above all reserved low ones. */
   private long fresh() {
     return depth + (random.nextLong() >>> 2);
   }
 
-  /** A message came, and will be handled in some turn. */
+  /** Remembers an arrived message's priority until a turn handles it. */
   public void arrived(Object message, long priority) {
     arrived.put(message, priority);
   }
 
   /**
-   * What was sent in a turn came back to its own kernel: who takes it in goes on with its chain.
+   * Notes that a turn's reply reached the client's kernel; the turn that handles it continues the
+   * chain.
    */
   public void returned(long host, long turn, long priority) {
     open.put(new Turn(host, turn), priority);
   }
 
   /**
-   * A turn handles a message; what it sends first goes on with that one's chain.
+   * Notes that a turn handles a message; the first message it sends continues that chain.
    *
-   * @param causeHost the host whose turn sent the message, if it came by no network
+   * @param causeHost the sending host, used if the message did not cross the network
    * @param causeTurn that turn
    */
   public void handled(Object message, long host, long turn, long causeHost, long causeTurn) {
@@ -105,7 +106,7 @@ public final class Priorities {
     }
   }
 
-  /** The priority of what a host does by itself at its time: timers, and a CPU that is done. */
+  /** Returns the priority of a host's own fixed-time events: timers and finished CPU jobs. */
   public long ofClock(long host) {
     @Nullable Long known = clocks.get(host);
     if (known == null) {

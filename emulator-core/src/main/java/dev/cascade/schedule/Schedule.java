@@ -14,25 +14,27 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One way through what may come in this order or that: {@code pct:depth=3,steps=400,seed=7}. With
- * the scenario and its seed it makes a run that repeats.
+ * Selects one ordering of concurrent messages, such as {@code pct:depth=3,steps=400,seed=7}.
+ * Together with the scenario and its seed it defines a reproducible run.
  *
- * @param strategy how it chooses
- * @param depth of PCT, one more than the chains that it lowers; of delay, the messages that it
- *     delays; 0 for random
- * @param steps messages of a run among which those are drawn; 0 for random
- * @param seed of what it draws; that of the run if null
- * @param scope which messages it chooses among
+ * @param strategy the ordering strategy
+ * @param depth for PCT, the number of lowered chains plus one; for delay, the number of delayed
+ *     messages; 0 for random
+ * @param steps number of messages from which the lowered or delayed ones are picked; 0 for random
+ * @param seed seed for the schedule's choices; the run's seed if null
+ * @param scope the messages that it may reorder
  */
 @RecordBuilder
 public record Schedule(Strategy strategy, int depth, int steps, @Nullable Long seed, Scope scope) {
-  /** Whatever the run's seed draws; the run is the same as without a schedule, but looked at. */
+  /**
+   * The order drawn from the run's seed: the same run as without a schedule, with choices tracked.
+   */
   public static final Schedule RANDOM = new Schedule(Strategy.RANDOM, 0, 0, null, Scope.ALL);
 
   /** Few bugs need more orderings than this (Burckhardt et al. 2010, table 4: 1 to 3). */
   public static final int DEPTH = 3;
 
-  /** If nothing is said: a guess; {@code explore} counts them in a run. */
+  /** Default number of steps, a guess; {@code explore} counts them in a run. */
   public static final int STEPS = 1_000;
 
   private static final int DEPTH_MAX = 100;
@@ -41,11 +43,11 @@ public record Schedule(Strategy strategy, int depth, int steps, @Nullable Long s
       List.of("depth", "steps", "seed", "among", "after", "until");
 
   /**
-   * Which messages may come otherwise than the seed draws.
+   * The messages that a schedule may reorder.
    *
-   * @param among entries of the topology; those from one of them to one of them. All if empty
-   * @param after the emulated time since the start from which on they are sent
-   * @param until the time until which they are; null for the end of the run
+   * @param among topology entries that must include both sender and receiver; all if empty
+   * @param after earliest send time, in emulated time since the start
+   * @param until end of the send times, exclusive; null for the end of the run
    */
   public record Scope(List<String> among, Duration after, @Nullable Duration until) {
     /** Every message of the run. */
@@ -90,8 +92,8 @@ public record Schedule(Strategy strategy, int depth, int steps, @Nullable Long s
 
   /**
    * Reads {@code random}, {@code pct:depth=3,steps=400,seed=7,among=ledger+tellers,after=2m} or
-   * {@code delay:…}; what is left out is {@link #DEPTH}, {@link #STEPS}, the seed of the run, and
-   * all messages.
+   * {@code delay:…}; omitted parts default to {@link #DEPTH}, {@link #STEPS}, the seed of the run,
+   * and all messages.
    *
    * @throws IllegalArgumentException if it is none of these
    */
@@ -152,17 +154,17 @@ public record Schedule(Strategy strategy, int depth, int steps, @Nullable Long s
         "The strategy (%s) is unknown.%s".formatted(word, Suggestion.maybe(word, words)));
   }
 
-  /** The same among so many messages. */
+  /** Returns a copy with another number of steps. */
   public Schedule steps(int newSteps) {
     return ScheduleCopy.of(this).steps(newSteps).build();
   }
 
-  /** The same with another seed, or that of the run. */
+  /** Returns a copy with another seed, or that of the run. */
   public Schedule seed(@Nullable Long newSeed) {
     return ScheduleCopy.of(this).seed(newSeed).build();
   }
 
-  /** The same of other messages. */
+  /** Returns a copy with another scope. */
   public Schedule scope(Scope newScope) {
     return ScheduleCopy.of(this).scope(newScope).build();
   }

@@ -2,16 +2,16 @@ package dev.cascade.schedule;
 
 import java.util.Locale;
 
-/** How the order of what is concurrent is chosen. */
+/** The method for ordering concurrent messages. */
 public enum Strategy {
-  /** As the seed draws latencies and ties. */
+  /** Uses the latencies and ties drawn from the seed. */
   RANDOM,
-  /** By priorities of chains of messages, of which a few are lowered on the way. */
+  /** Orders message chains by priority, and lowers a few priorities during the run. */
   PCT,
-  /** As the seed draws it, but a few messages take longer than drawn. */
+  /** Uses the seed's latencies, but delays a few messages. */
   DELAY;
 
-  /** As files and command lines write it. */
+  /** Returns the name used in files and on the command line. */
   public String word() {
     return name().toLowerCase(Locale.ROOT);
   }

@@ -1,4 +1,4 @@
-/** Whose turn it is where a real system might have chosen otherwise: schedules, and who picks. */
+/** Schedules and strategies that choose among the message orders a real system could produce. */
 @NullMarked
 package dev.cascade.schedule;
 

@@ -30,17 +30,17 @@ public abstract class Event {
     return index != EventQueue.ABSENT;
   }
 
-  /** Orders what happens at one time. */
+  /** Returns the tie-breaker for events with equal times. */
   public final long tie() {
     return tie;
   }
 
-  /** Orders what has one tie. */
+  /** Returns the origin key, which orders events with equal ties. */
   public final long origin() {
     return origin;
   }
 
-  /** Orders what has one origin. */
+  /** Returns the sequence number, which orders events with the same origin. */
   public final long sequence() {
     return sequence;
   }
@@ -58,6 +58,6 @@ public abstract class Event {
     return tie != other.tie ? tie < other.tie : precedesAtTie(other);
   }
 
-  /** Lets it happen. */
+  /** Executes the event. */
   public abstract void fire();
 }

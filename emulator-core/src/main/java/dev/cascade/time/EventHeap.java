@@ -5,8 +5,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Events in their order: a heap with four children a node, times and ties in arrays of their own so
- * that most comparisons touch no event. An event knows its place, so it can leave before its time.
+ * A 4-ary min-heap of events. Times and ties have their own arrays, so most comparisons touch no
+ * event. Each event stores its index, so it can be removed early.
  */
 final class EventHeap {
   private static final int INITIAL_CAPACITY = 64;
@@ -54,7 +54,7 @@ final class EventHeap {
     return Objects.requireNonNull(events[index]);
   }
 
-  /** Forgets all; their places are stale then. */
+  /** Removes all events, leaving their indexes stale. */
   void clear() {
     Arrays.fill(events, 0, size, null);
     size = 0;

@@ -7,12 +7,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Events in their order. What happens soon lies unsorted in a ring of buckets, each for a short
- * stretch of time; the next one is sorted when its time has come, so that most events are moved
- * twice, however many there are. The stretches are chosen anew as the load changes.
+ * A priority queue of events. Upcoming events lie unsorted in a ring of buckets, each covering a
+ * short interval. A bucket is sorted when its time comes, so most events move only twice, whatever
+ * the queue size. The bucket width adapts to the load.
  *
- * <p>A cancelled timer leaves at once; skipping it when its time comes would fill the queue with
- * the dead (a minute of time-outs at 100,000 a second is 6 million entries).
+ * <p>A cancelled timer is removed at once; lazy deletion would fill the queue with dead entries (a
+ * minute of time-outs at 100,000 a second is 6 million).
  */
 public final class EventQueue {
   static final int ABSENT = -1;
@@ -23,11 +23,11 @@ public final class EventQueue {
   private static final int BUCKETS_MIN = 64;
   private static final int BUCKETS_MAX = 1 << 20;
 
-  /** Least number of events between two looks at the load. */
+  /** Minimum number of events between two load checks. */
   private static final int LOOK_AFTER_MIN = 4096;
 
-  private static final int SHIFT_AT_FIRST = 14; // stretches of 16 µs
-  private static final int SHIFT_MAX = 40; // of 18 minutes
+  private static final int SHIFT_AT_FIRST = 14; // buckets of 16 µs
+  private static final int SHIFT_MAX = 40; // buckets of 18 minutes
 
   /** Time (146 years) from which one heap holds all events, so that no sum overflows. */
   private static final long RING_ENDS = Long.MAX_VALUE / 2;
@@ -38,13 +38,13 @@ public final class EventQueue {
   private @Nullable Event[] due = new Event[FILLED]; // sorted, between next and end
   private int next;
   private int end;
-  private long dueUntil; // all earlier events are due or early
+  private long dueUntil; // all earlier events are in the "due" array or the "early" heap
   private final EventHeap early = new EventHeap(); // came after their bucket was sorted
   private @Nullable Event[][] ring = new Event[BUCKETS_MIN][];
   private int[] filled = new int[BUCKETS_MIN];
   private int inRing;
   private long ringUntil;
-  private final EventHeap late = new EventHeap(); // the ring does not reach so far
+  private final EventHeap late = new EventHeap(); // events beyond the ring
   private int shift = SHIFT_AT_FIRST;
   private int size;
   private long taken;
@@ -150,11 +150,11 @@ public final class EventQueue {
   }
 
   /**
-   * Shows what happens soon, without taking it out: the next events in their order, but for those
-   * that were added late.
+   * Copies the next events in order without removing them, except those added after their bucket
+   * was sorted.
    *
-   * @param events receives as many as it holds
-   * @return how many there are
+   * @param events receives as many events as fit
+   * @return the number of events copied
    */
   public int preview(@Nullable Event[] events) {
     int count = 0;
@@ -185,13 +185,13 @@ public final class EventQueue {
     }
   }
 
-  // ---- what is due
+  // ---- the sorted bucket
 
   private Event at(int place) {
     return Objects.requireNonNull(due[place]);
   }
 
-  /** Places among those that are due are negative numbers below {@link #ABSENT}; both ways. */
+  /** Maps a position in the sorted bucket to an index below {@link #ABSENT}, and back. */
   private static int dueIndex(int place) {
     return ABSENT - 1 - place;
   }
@@ -211,7 +211,9 @@ public final class EventQueue {
     }
   }
 
-  /** Sees that the first event is due or early; there must be one. */
+  /**
+   * Ensures that the first event is in {@code due} or {@code early}; the queue must not be empty.
+   */
   private void prepare() {
     if (next == end && early.size() == 0) {
       takeNextBucket();
@@ -257,7 +259,7 @@ public final class EventQueue {
     }
   }
 
-  /** Few events as a rule; each is touched here, long before it happens, and soon needed again. */
+  /** Sorts the current bucket, usually small; this also caches its events before they fire. */
   private void sort() {
     if (isSorted()) {
       return;
@@ -278,17 +280,16 @@ public final class EventQueue {
   }
 
   /**
-   * Whether each event that is due is later than the one before. With many hosts none of them is in
-   * the caches; these reads do not depend on each other, so they overlap, while those of a sort
-   * wait for each other.
+   * Whether each event in the current bucket is later than the one before. With many hosts none of
+   * them is in the caches; these reads do not depend on each other, so they overlap, while those of
+   * a sort wait for each other.
    */
   private boolean isSorted() {
     long before = at(next).timeNanos();
     long inOrder = 1;
     for (int i = next + 1; i < end; i++) {
       long time = at(i).timeNanos();
-      inOrder +=
-          (before - time) >>> 63; // 1 if it is later; no branch, which could be foreseen wrongly
+      inOrder += (before - time) >>> 63; // 1 if later; avoids a mispredicted branch
       before = time;
     }
     return inOrder == end - next;
@@ -333,7 +334,7 @@ public final class EventQueue {
     inRing--;
   }
 
-  /** Lets the ring, which is empty, begin with the bucket of a time. */
+  /** Restarts the empty ring at the bucket of a time. */
   private void begin(long timeNanos) {
     if (timeNanos >= RING_ENDS) {
       dueUntil = Long.MAX_VALUE;
@@ -350,7 +351,7 @@ public final class EventQueue {
 
   // ---- the load
 
-  /** Chooses other stretches if far more or fewer events happen than these were made for. */
+  /** Resizes the buckets if the event rate is far from the rate they were sized for. */
   private void look(long nowNanos) {
     double nanosOfBucket = (double) (nowNanos - lastLookNanos) * FILLED / (taken - lastLook);
     int newShift = Math.min(SHIFT_MAX, Math.max(0, Math.getExponent(nanosOfBucket)));
@@ -358,7 +359,7 @@ public final class EventQueue {
     int buckets = Integer.highestOneBit(Math.max(BUCKETS_MIN, size / (FILLED / 4)));
     int newBuckets = Math.min(BUCKETS_MAX, buckets);
     boolean isFar = Math.abs(newShift - shift) > 1;
-    // After a long pause the sorted bucket may be that of its end: all before it comes early.
+    // After a long gap the sorted bucket may be far ahead, so new events pile up in "early".
     boolean isAhead = early.size() > Math.max(2 * FILLED, size / 2);
     if (isFar || isAhead || newBuckets > ring.length || newBuckets < ring.length / 4) {
       spread(newShift, newBuckets);

@@ -1,12 +1,12 @@
 package dev.cascade.time;
 
 /**
- * A place in the order of events, kept when the event itself has moved on.
+ * An immutable snapshot of a position in the order of events.
  *
  * @param timeNanos virtual time
- * @param tie orders what happens at one time
+ * @param tie orders events with equal times
  * @param origin orders equal ties
- * @param sequence orders what has one origin
+ * @param sequence orders events with the same origin
  */
 public record Moment(long timeNanos, long tie, long origin, long sequence)
     implements Comparable<Moment> {
