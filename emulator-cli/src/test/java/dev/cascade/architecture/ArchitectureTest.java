@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What may use what, over all modules; and every rule is shown to be able to say no. */
+/** Checks the dependency rules across all modules, and that each rule can fail. */
 class ArchitectureTest {
   private static final JavaClasses PRODUCTION =
       new ClassFileImporter()
@@ -50,7 +50,7 @@ class ArchitectureTest {
   @ParameterizedTest(name = "{0}")
   @MethodSource("rules")
   void productionKeeps(String claim, ArchRule rule) {
-    // Before the first model there is nothing for its rules to look at.
+    // Without any model, the model rules have no classes to check.
     boolean hasModels =
         PRODUCTION.stream().anyMatch(c -> c.getPackageName().startsWith("dev.cascade.models"));
 

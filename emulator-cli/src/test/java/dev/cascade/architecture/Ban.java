@@ -11,16 +11,15 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * A method or constructor that must not be used, as a call or as a method reference, and the way
- * out.
+ * A method or constructor that must not be called or referenced, and its replacement.
  *
- * @param what as a person would name it
- * @param wayOut what to use instead
- * @param uses whether an access is one to it
+ * @param what readable name of the banned member
+ * @param wayOut the recommended replacement
+ * @param uses tests whether an access targets the banned member
  */
 record Ban(String what, String wayOut, Predicate<JavaAccess<?>> uses) {
 
-  /** Bans every method of this name, on a class and all below it. */
+  /** Bans every method of this name, on a class and its subclasses. */
   static Ban method(Class<?> owner, String name, String wayOut) {
     return new Ban(
         owner.getSimpleName() + "." + name, wayOut, on(owner).and(a -> a.getName().equals(name)));
@@ -34,7 +33,7 @@ record Ban(String what, String wayOut, Predicate<JavaAccess<?>> uses) {
         on(owner).and(a -> a.getName().equals(name) && parameters(a).isEmpty()));
   }
 
-  /** Bans everything static and every constructor of a class and all below it. */
+  /** Bans everything static and every constructor of a class and its subclasses. */
   static Ban entirely(Class<?> owner, String wayOut) {
     return new Ban(owner.getSimpleName(), wayOut, on(owner));
   }

@@ -31,7 +31,7 @@ class ModelPagesTest {
           "<!-- (settings|metrics|events|index|groups) of (\\S+) -->\\n.*?<!-- end -->",
           Pattern.DOTALL);
 
-  /** Those of Cascade; tests have models of their own. */
+  /** Cascade's built-in models, excluding test models. */
   private static final Map<String, Model<?>> MODELS = new TreeMap<>();
 
   static {

@@ -18,8 +18,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /**
- * Maps and sets whose order differs between two JVMs, or hangs on identity hashes. Bytecode does
- * not show who walks them, so making one is banned; a class that only looks things up is named.
+ * Bans maps and sets whose iteration order differs between JVMs or depends on identity hashes.
+ * Bytecode does not show which are iterated, so creating one is banned; classes that only do
+ * lookups are listed as exceptions.
  */
 final class Orders {
   private static final String SALTED =
@@ -72,13 +73,13 @@ final class Orders {
     EXCEPTIONS.put("dev.cascade.models.service.Server", "answers for endpoints by path");
   }
 
-  /** One entry has one order; with as many parameters as it takes there is no other. */
+  /** Matches {@code of} calls that may have several entries; a single entry has only one order. */
   private static boolean isOf(String name, List<String> parameters, int ofOneEntry) {
     boolean isArray = !parameters.isEmpty() && parameters.get(0).startsWith("[");
     return name.equals("of") && (isArray || parameters.size() > ofOneEntry);
   }
 
-  /** Bans making one, but not one of the class below it that keeps an order. */
+  /** Bans a class's constructors, except those of its ordered subclass. */
   private static Ban made(Class<?> banned, Class<?> ordered) {
     return new Ban(
         "new " + banned.getSimpleName(),

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.ServiceLoader;
 
-/** The models that a run would find, as far as they are this project's. */
+/** This project's models, as a run discovers them. */
 final class RegisteredModels {
   private RegisteredModels() {}
 

@@ -70,7 +70,7 @@ final class Rules {
           .and(resideOutsideOfPackages(MODELS, CLI))
           .as("in emulator-core");
 
-  /** Where exceptions may be named: in what drives a run, not in what is run. */
+  /** Packages that may have exemptions: those that drive a run, not the emulated code. */
   static final List<String> PACKAGES_WITH_EXCEPTIONS =
       List.of("dev.cascade.engine", "dev.cascade.run", "dev.cascade.cluster");
 
@@ -218,7 +218,7 @@ final class Rules {
               "eventStream",
               "one is shared by all hosts of a shard; use env.event or env.send"));
 
-  /** Packages that a model may use, with all below them; {@code java.util} is taken without. */
+  /** Packages that a model may use, including subpackages except those of {@code java.util}. */
   private static final DescribedPredicate<JavaClass> PACKAGES_FOR_MODELS =
       resideInAnyPackage(
           MODELS,
@@ -239,7 +239,9 @@ final class Rules {
           "java.util.regex..",
           "java.util.stream..");
 
-  /** What is left out of them: internals, what hosts would share, and the JDK's threads. */
+  /**
+   * Exclusions from the allowed packages: internals, state shared across hosts, and JDK threads.
+   */
   private static final DescribedPredicate<JavaClass> NOT_FOR_MODELS =
       resideInAnyPackage(
               "java.lang.reflect..",
@@ -257,7 +259,7 @@ final class Rules {
                   Timer.class,
                   TimerTask.class));
 
-  /** What a model needs of java.util.concurrent: the vocabulary of pipeToSelf. */
+  /** The java.util.concurrent types that a model needs for pipeToSelf. */
   private static final DescribedPredicate<JavaClass> FUTURES =
       named(
           CompletableFuture.class,

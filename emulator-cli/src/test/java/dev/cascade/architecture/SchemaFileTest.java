@@ -53,7 +53,7 @@ class SchemaFileTest {
     return RegisteredModels.all();
   }
 
-  /** Defaults in the repository are those of the models, and YAML that says them. */
+  /** The defaults files in the repository are valid YAML and match the models' defaults. */
   @ParameterizedTest
   @MethodSource("models")
   void defaultsAreThoseOfTheModel(Model<?> model) throws IOException {

@@ -16,11 +16,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What people forget, and no compiler sees. Each check is shown a tree that is not tidy, too. */
+/** Checks for omissions that the compiler misses. Each check also runs on an untidy tree. */
 class TidyTest {
   private static final Tree PROJECT = Tree.ofThisProject();
 
-  /** Words for later, put together here so that this file does not hold them. */
+  /** Markers of unfinished work, concatenated so that this file does not match them. */
   private static final Pattern LATER =
       Pattern.compile("\\b(" + String.join("|", "FIX" + "ME", "TO" + "DO", "X" + "XX") + ")\\b");
 
@@ -198,7 +198,7 @@ class TidyTest {
         .toList();
   }
 
-  /** Types, and methods with theirs, that a document has in backticks. */
+  /** Returns the type names and qualified method names that a document has in backticks. */
   private static List<String> namesOf(Tree tree, String document) {
     return TYPE_OR_METHOD
         .matcher(tree.text(document))
@@ -223,7 +223,7 @@ class TidyTest {
         .toList();
   }
 
-  /** What a scenario can name of a model and its page does not, once there are pages. */
+  /** Returns the model's scenario-visible names that its page omits; empty without docs/models. */
   private static List<String> undocumented(Tree tree, Model<?> model) {
     if (!tree.has("docs/models")) {
       return List.of();
@@ -243,7 +243,7 @@ class TidyTest {
 
   /** Whether a scenario has an entry of this model, once there are scenarios. */
   private static boolean isInScenario(Tree tree, Model<?> model) {
-    // What stands under load: is of the model load, and does not say so.
+    // Entries under load: use the load model implicitly.
     String section = model.name().equals("load") ? "|(?m)^ *load:\\s*$" : "";
     Pattern entry =
         Pattern.compile(

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Calls commands in this JVM and keeps what they say. */
+/** Runs commands in this JVM and captures their output. */
 final class Cli {
   private final Path folder;
 
@@ -17,11 +17,11 @@ final class Cli {
   }
 
   /**
-   * What a command did.
+   * The result of a command.
    *
    * @param code its exit code
-   * @param out what it printed as result
-   * @param err what it said beside
+   * @param out its standard output
+   * @param err its standard error
    */
   record Said(int code, String out, String err) {}
 

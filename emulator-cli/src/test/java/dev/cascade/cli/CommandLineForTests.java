@@ -7,7 +7,7 @@ import java.io.StringWriter;
 public final class CommandLineForTests {
   private CommandLineForTests() {}
 
-  /** What a command printed as its result. */
+  /** Runs a command and returns its standard output. */
   public static String call(String... arguments) {
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();

@@ -14,7 +14,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 class CompletionIT {
   @TempDir private Path folder;
 
-  /** What bash offers where the line ends; only in a terminal may a completion set options. */
+  /**
+   * Returns bash's completions at the end of the line; a completion can set options only in a
+   * terminal.
+   */
   private String completed(String line) throws IOException, InterruptedException {
     String script =
         new Cli(folder).file("cascade.bash", new Cli(folder).call("completion", "bash").out());

@@ -15,7 +15,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** Many runs, of which none is lost and none is one too many. */
+/** A batch of runs neither loses nor duplicates a run. */
 class CrewTest {
   private static final int RUNS = 100;
 
@@ -39,7 +39,7 @@ class CrewTest {
     }
   }
 
-  /** Runs here wait for the first one elsewhere, so that both have a part. */
+  /** Local runs wait for the first remote run, so that both JVMs take part. */
   @Test
   void otherJvmsChangeNeitherResultsNorTheirOrder() {
     CountDownLatch elsewhere = new CountDownLatch(1);
@@ -87,12 +87,12 @@ class CrewTest {
                           new Crew.Job<>(
                               () -> emulation(seed),
                               run -> {
-                                crew.stop(); // what Ctrl-C does
+                                crew.stop(); // same as Ctrl-C
                                 return run.scenario().timing().seed();
                               }))
                   .toList());
 
-      // Whoever was at the same point may still end; nobody else begins.
+      // Runs in progress may still finish; no new run starts.
       int threads = Runtime.getRuntime().availableProcessors();
       assertThat(seeds).hasSizeBetween(1, threads);
       assertThat(crew.isStopped()).isTrue();

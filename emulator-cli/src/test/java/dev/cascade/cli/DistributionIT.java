@@ -30,7 +30,7 @@ class DistributionIT {
 
   private record Ended(int code, String out) {}
 
-  /** Into a folder with a space in its path, as there are on many machines. */
+  /** Unpacks into a folder with a space in its path, as is common. */
   @BeforeEach
   void unpack() throws IOException {
     Path into = Files.createDirectory(folder.resolve("my tools"));
@@ -132,7 +132,7 @@ class DistributionIT {
 
   @Test
   void itStartsWhereNoArchiveCanBeKept() throws IOException, InterruptedException {
-    // Files where folders should be: that holds for root, too.
+    // Files in place of folders make writes fail even for root.
     Files.writeString(home.resolve("cache"), "");
     Files.writeString(folder.resolve(".cache"), "");
 

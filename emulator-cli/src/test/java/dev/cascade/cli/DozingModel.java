@@ -12,12 +12,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
-/** A model with a turn that takes a minute: nothing but force ends a run then. */
+/** A model whose turn blocks for a minute, so that only a forced stop ends the run. */
 public final class DozingModel implements Model<DozingModel.Config> {
   /**
-   * How to tell that it dozes.
+   * Settings for detecting the blocked turn.
    *
-   * @param marker a file that it makes before
+   * @param marker a file that the model creates before it blocks
    */
   public record Config(String marker) {}
 

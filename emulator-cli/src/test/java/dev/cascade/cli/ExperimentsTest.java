@@ -10,7 +10,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A file with experiments is one command and one answer. */
+/** One command runs all experiments of a file and reports one result. */
 class ExperimentsTest {
   private static final String QUESTIONS =
       Cli.QUEUE

@@ -15,7 +15,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What {@code explore} finds, tells, keeps and refuses, and what {@code shrink} leaves. */
+/**
+ * Tests the findings, output, saved runs and errors of {@code explore}, and the result of {@code
+ * shrink}.
+ */
 class ExploreTest {
   /**
    * Tellers begin 24 ms apart. Read, balance and write of one take 27 ms at most and the next one's
@@ -85,7 +88,10 @@ class ExploreTest {
         .orElseThrow();
   }
 
-  /** Chosen among the tellers' messages, a few runs are enough; the run that is kept repeats. */
+  /**
+   * Reordering only the tellers' messages finds the race in a few runs; the saved run reproduces
+   * it.
+   */
   @Test
   void plantedRaceIsFoundAndItsCommandRepeatsIt() throws IOException {
     Cli.Said said =
@@ -129,7 +135,9 @@ class ExploreTest {
     assertThat(found.path("secondsPerRun").asDouble()).isPositive();
   }
 
-  /** Constant links and nobody else: whatever is chosen, messages come in one order. */
+  /**
+   * With constant latencies and no competing sender, every strategy yields the same message order.
+   */
   @ParameterizedTest
   @ValueSource(strings = {"random", "pct", "delay"})
   void searchThatControlsNothingIsInconclusive(String strategy) {

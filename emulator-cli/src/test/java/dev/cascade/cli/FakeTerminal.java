@@ -7,7 +7,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A terminal as far as Cascade uses one: text, line ends, and "up so many lines and clear below".
+ * Emulates the terminal features that Cascade uses: text, newlines, and "move up N lines and clear
+ * below".
  */
 final class FakeTerminal extends Writer {
   private static final Pattern UP_AND_CLEAR = Pattern.compile("\u001b\\[(\\d+)A\u001b\\[J");
@@ -15,12 +16,12 @@ final class FakeTerminal extends Writer {
   private final List<String> lines = new ArrayList<>(List.of(""));
   private final List<String> screens = new ArrayList<>();
 
-  /** What is to be seen now. */
+  /** Returns the current screen content. */
   String screen() {
     return String.join("\n", lines);
   }
 
-  /** What was to be seen whenever something had been written out. */
+  /** Returns the screen snapshots taken as output was written. */
   List<String> screens() {
     return screens;
   }

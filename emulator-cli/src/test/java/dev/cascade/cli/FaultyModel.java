@@ -12,7 +12,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** A model with a bug: at its third tick it fails. */
 public final class FaultyModel implements Model<FaultyModel.Config> {
-  /** Nothing to be set up. */
+  /** The model has no settings. */
   public record Config() {}
 
   record Tick() implements WireMessage {}

@@ -162,7 +162,7 @@ class HandlingTest {
 
   @Test
   void doctorSaysWhereNothingCanBeKept() throws IOException {
-    // A file where a folder should be: that holds for root, too.
+    // A file in place of a folder makes writes fail even for root.
     Path file = Files.writeString(folder.resolve("taken"), "");
 
     Cli.Said said = cli.call("doctor", "--out", file.resolve("runs").toString());
@@ -212,7 +212,7 @@ class HandlingTest {
     return said.out();
   }
 
-  /** Without what differs from one run to the next: times on the wall clock, and folders. */
+  /** Strips the fields that differ between runs: wall-clock times and folders. */
   private static String shape(JsonNode json) {
     return json.toString()
         .replaceAll("\"wallSeconds\":[0-9.]+", "")
@@ -286,7 +286,7 @@ class HandlingTest {
             "empty.yaml:23:15: warning: The property (quick) cannot be violated: (rate('http_client_requests_total') >= 0) is true whatever is measured.");
   }
 
-  // ---- models of the user's
+  // ---- user-defined models
 
   @Test
   void modelsThatAreNotThereAreNamed() throws IOException {

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What only real JVMs can show. */
+/** Tests launcher behavior that needs real JVM processes. */
 class LauncherIT {
   private static final String LEAKY =
       """
@@ -108,7 +108,7 @@ class LauncherIT {
   @ValueSource(strings = {"-INT", "-TERM"})
   void firstSignalWritesWhatThereIs(String signal) throws IOException, InterruptedException {
     Process process = start(List.of(), "run", cli.queue(), "--speed", "1x", "-v");
-    // Nothing is printed before the end: the folder tells that the run goes on.
+    // Nothing is printed before the end; the folder shows that the run has started.
     Path current = cli.runs().resolve("queue").resolve("current");
     await()
         .atMost(Duration.ofMinutes(1))
@@ -165,7 +165,7 @@ class LauncherIT {
     assertThat(cli.keeping("query", "dozing", "1").code()).as("no run is kept").isEqualTo(2);
   }
 
-  /** A full memory has the same result while the topology is set up and while the run goes on. */
+  /** Running out of memory has the same result during topology setup and during the run. */
   @ParameterizedTest
   @ValueSource(ints = {100_000, 1_000_000})
   void fullMemoryIsNoDeviation(int hosts) throws IOException, InterruptedException {

@@ -17,10 +17,10 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** A model with a leak: it greets its peers in the order of their identity hashes. */
 public final class LeakyModel implements Model<LeakyModel.Config> {
-  /** Nothing to be set up. */
+  /** The model has no settings. */
   public record Config() {}
 
-  /** What members say. */
+  /** Messages that members handle. */
   sealed interface Talk extends WireMessage permits Greeting, GreetAll {}
 
   record Greeting(Address from) implements Talk {}

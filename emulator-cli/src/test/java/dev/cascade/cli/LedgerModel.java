@@ -24,11 +24,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LedgerModel implements Model<LedgerModel.Config> {
   /**
-   * A ledger, or tellers.
+   * Settings of a ledger or of tellers.
    *
    * @param ledger the entry that tellers write to; null for the ledger itself
-   * @param at when the first teller begins
-   * @param gap by how much later each other one does
+   * @param at when the first teller starts
+   * @param gap delay between the starts of consecutive tellers
    */
   public record Config(
       @Nullable String ledger,

@@ -34,8 +34,8 @@ class LoadCheckTest {
   }
 
   /**
-   * A tenth of 5/s comes again, which the check follows as often as there are entries: 5, 0.5 and
-   * what nobody asks for any more; half of it goes to the bank, four times if all attempts fail.
+   * A tenth of the 5/s loops back. The check follows the loop once per entry: 5, 0.5, and it
+   * ignores the rest. Half of the load goes to the bank, four times that if all attempts fail.
    */
   @Test
   void planFollowsCallsToWhoIsAskedInTheEnd() {

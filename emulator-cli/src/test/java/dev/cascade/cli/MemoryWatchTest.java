@@ -20,7 +20,7 @@ class MemoryWatchTest {
     assertThat(IntStream.range(0, 50).anyMatch(i -> looks(i % 5 == 0 ? 2_000 : 9_900))).isFalse();
   }
 
-  /** Ten seconds later, of which the collector had so much. */
+  /** Checks the watch after ten more seconds, with the given time spent in garbage collection. */
   private boolean looks(long collectorMillis) {
     collected += collectorMillis;
     return watch.isFull(10_000, collected);

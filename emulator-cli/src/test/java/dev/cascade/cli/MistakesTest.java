@@ -13,7 +13,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What goes wrong is told in a few lines: what, where, and what to do; with 2, and no folder. */
+/**
+ * A user error prints its cause, location and remedy in a few lines, exits with 2 and leaves no
+ * folder.
+ */
 class MistakesTest {
   @TempDir private Path folder;
   private Cli cli;

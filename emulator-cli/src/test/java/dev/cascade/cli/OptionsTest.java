@@ -10,7 +10,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What options change about a run, and how compare judges. */
+/** Tests how options affect a run, and the verdicts of {@code compare}. */
 class OptionsTest {
   @TempDir private Path folder;
   private Cli cli;

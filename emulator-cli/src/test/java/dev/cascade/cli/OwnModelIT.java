@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The example of docs/extending.md, compiled as its users would, is a model like ours. */
+/** The example of docs/extending.md, compiled as a user would, works like a built-in model. */
 class OwnModelIT {
   private static final Path EXAMPLE =
       Path.of("").toAbsolutePath().getParent().resolve("examples/own-model");

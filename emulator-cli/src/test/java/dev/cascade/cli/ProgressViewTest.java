@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Where nobody looks at a screen, a run says how it goes now and then; the clock is the test's. */
+/** Without a terminal, a run prints its progress periodically. The test controls the clock. */
 class ProgressViewTest {
   private final StringWriter err = new StringWriter();
   private long nowNanos = 7;

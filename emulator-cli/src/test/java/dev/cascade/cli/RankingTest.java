@@ -72,7 +72,7 @@ class RankingTest {
         .isEqualTo("What would have helped: none of the scenario's mitigations.");
   }
 
-  /** Shorter, as it refuses whom it cannot serve. */
+  /** The mitigation shortens the outage only by rejecting users that it cannot serve. */
   @Test
   void nothingIsRecommendedThatTurnsUsersAway() {
     variants.put("base", List.of(new Remedy("", new Toll(1000, 0, HOUR, HOUR), null)));

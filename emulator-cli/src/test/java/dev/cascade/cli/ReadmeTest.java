@@ -26,7 +26,7 @@ class ReadmeTest {
     Cli.Said said =
         new Cli(folder).keeping("run", scenario("three-services"), "--what-helps", "-q");
 
-    // The block leaves out what its dots stand for; the rest is there, line by line, in this order.
+    // Dots mark omitted output; all other lines must appear in this order.
     List<String> shown =
         withoutChance(block.group(1)).lines().filter(line -> !line.isBlank()).toList();
     List<String> kept = shown.stream().filter(line -> !line.strip().equals("…")).toList();
@@ -43,7 +43,7 @@ class ReadmeTest {
     assertThat(Files.readAllLines(ROOT.resolve("README.md"))).hasSizeLessThan(70);
   }
 
-  /** Without what the wall clock decides, and where the runs are kept. */
+  /** Masks the wall-clock time and the paths of the results. */
   private static String withoutChance(String output) {
     return output
         .replaceAll("(wall_time[.]*: )\\S+", "$1…")

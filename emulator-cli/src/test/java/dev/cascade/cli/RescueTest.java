@@ -10,7 +10,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What {@code rescue} answers of a run that went wrong, and what it refuses. */
+/** Tests the output of {@code rescue} for a failed run, and the input that it rejects. */
 class RescueTest {
   /** A server that is too slow from the first second on, and what would make it faster. */
   private static final String SLOW =

@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** Several runs at once, of which none begins once the end was asked for. */
+/** Runs execute concurrently, and none starts after a stop request. */
 class RunBatchTest {
   private static final int RUNS = 20;
   private static final int THREADS = 2;
@@ -44,11 +44,11 @@ class RunBatchTest {
             .get()
             .run(
                 (emulation, turn) -> {
-                  batch.get().stop(); // what Ctrl-C does
+                  batch.get().stop(); // same as Ctrl-C
                   return seed(emulation);
                 });
 
-    // Whoever was at the same point may still end; nobody else begins.
+    // Runs in progress may still finish; no new run starts.
     assertThat(seeds).hasSizeBetween(1, THREADS);
   }
 }

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What {@code serve} says if it cannot. */
+/** Tests the error messages of {@code serve}. */
 class ServeCommandTest {
   @TempDir private Path folder;
 

@@ -9,11 +9,14 @@ import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
-/** Results that nobody could write are no success. */
+/** A command fails if its results cannot be written. */
 class StandardOutputTest {
   private final StringWriter err = new StringWriter();
 
-  /** The exit code of a command that ended with a code, and whose output failed in this way. */
+  /**
+   * Returns the final exit code, given the command's own code and the error from writing its
+   * output.
+   */
   private int ending(int code, String failure) {
     StandardOutput results =
         new StandardOutput(

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What {@code sweep} and {@code sensitivity} print and keep, and what they refuse. */
+/** Tests the output, saved files and errors of {@code sweep} and {@code sensitivity}. */
 class SweepTest {
   @TempDir private Path folder;
   private Cli cli;
@@ -28,7 +28,7 @@ class SweepTest {
   private JsonNode json(String... arguments) throws IOException {
     List<String> all = new ArrayList<>(List.of(arguments));
     all.addAll(List.of("-q", "-o", "json"));
-    if (arguments[0].equals("sweep")) { // the one that has a page
+    if (arguments[0].equals("sweep")) { // the only command with a report page
       all.add("--no-report");
     }
     Cli.Said said = cli.keeping(all.toArray(String[]::new));
@@ -67,7 +67,7 @@ class SweepTest {
     assertThat(kept.resolve("scenario.yaml")).isRegularFile();
   }
 
-  /** Whatever the number of runs at once, each is what it is alone. */
+  /** Each point equals a standalone run, regardless of concurrency. */
   @Test
   void pointsAreThoseOfSingleRuns() throws IOException {
     JsonNode sweep =
@@ -335,7 +335,7 @@ class SweepTest {
         .contains("turn a verdict", "sensitivity");
   }
 
-  /** What is the user's own was not guessed. */
+  /** Values that the user supplies do not count as guesses. */
   @Test
   void sensitivityCountsValuesOfTheUsersOwnApart() {
     Cli.Said said =
@@ -365,7 +365,7 @@ class SweepTest {
     assertThat(cli.runs()).doesNotExist();
   }
 
-  /** There is nothing to set a base against, so that no run is made. */
+  /** With no variant to compare to the baseline, nothing runs. */
   @Test
   void sensitivityWithoutGuessesSaysSoAndRunsNothing() {
     String known =

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a person sees at a terminal while a run goes on, and afterwards. */
+/** Tests terminal output during and after a run. */
 class TerminalTest {
   @TempDir private Path folder;
   private final FakeTerminal terminal = new FakeTerminal();

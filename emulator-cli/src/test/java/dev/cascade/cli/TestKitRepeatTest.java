@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a failed test prints is done, and is the same run. */
+/** Following the instructions that a failed test prints reproduces the same run. */
 class TestKitRepeatTest {
   @TempDir private Path folder;
   private Cli cli;
@@ -39,7 +39,7 @@ class TestKitRepeatTest {
     System.clearProperty("cascade.runs");
   }
 
-  /** What a test says that expects of the queue what it does not do. */
+  /** Returns the message lines of an assertion that the queue scenario fails. */
   private static String[] failure(RunResult result) {
     return catchThrowableOfType(AssertionError.class, () -> assertThat(result).holds("quick"))
         .getMessage()
@@ -72,7 +72,7 @@ class TestKitRepeatTest {
     assertThat(command).startsWith("./cascade run '" + folder);
     assertThat(RunFolder.at(Path.of(after("run", said))).about().path("command").asText())
         .isEqualTo(command);
-    // as a shell takes it: the quotes, and the apostrophe between them
+    // Split as a shell would, honoring quotes and escaped apostrophes.
     String[] words = command.replace("'\\''", "’").split(" (?=(?:[^']*'[^']*')*[^']*$)");
     String[] arguments =
         Arrays.stream(words)
@@ -88,7 +88,7 @@ class TestKitRepeatTest {
         .isEqualTo(result.recording().traceHash());
   }
 
-  /** The command line would need its jar, and what that needs. */
+  /** The command line would need the model's jar and its dependencies. */
   @Test
   void ofAModelOfTheUsersOwnItIsTheTest() {
     RunResult result =

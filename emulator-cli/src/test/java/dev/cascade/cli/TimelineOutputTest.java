@@ -11,7 +11,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What people read of a timeline: expected, measured, within tolerance or not. */
+/** Tests timeline output: expected time, measured time, and whether they agree within tolerance. */
 class TimelineOutputTest {
   @TempDir private Path folder;
   private Cli cli;
@@ -21,7 +21,9 @@ class TimelineOutputTest {
     cli = new Cli(folder);
   }
 
-  /** The power fails from 20 to 25 s; who came then was answered at the earliest at its end. */
+  /**
+   * The power fails from 20 to 25 s; requests sent meanwhile are answered at 25 s at the earliest.
+   */
   private String scenario(String clock) {
     String timeline =
         """
@@ -75,7 +77,7 @@ class TimelineOutputTest {
         .containsPattern("users-wait +09:00:08 +28s .* in time 2/2");
   }
 
-  /** What is expected, what was measured, how far off that is, and how far it may be. */
+  /** Returns a pattern for the cells of expected time, measured time, deviation and tolerance. */
   private static String cells(String... patterns) {
     return Stream.of(patterns)
         .map("<td class=\"number\">%s</td>"::formatted)

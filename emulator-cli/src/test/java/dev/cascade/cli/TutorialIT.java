@@ -14,8 +14,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Does what docs/tutorial.md, docs/why.md and docs/scenario.md say, and sees what they show. The
- * tutorial's JUnit test is a Maven project, which continuous integration builds from the same page.
+ * Runs the commands in docs/tutorial.md, docs/why.md and docs/scenario.md and checks their output.
+ * The tutorial's JUnit test is a Maven project, which continuous integration builds from the same
+ * page.
  */
 class TutorialIT {
   private static final Path DOCS = Path.of("").toAbsolutePath().getParent().resolve("docs");
@@ -54,7 +55,7 @@ class TutorialIT {
     assertThat(said.code()).as(said.out() + said.err()).isZero();
   }
 
-  /** How many commands a page shows with what they print; each does. */
+  /** Verifies each command transcript on a page and returns their count. */
   private int transcriptsThatHold(Cli cli, String page) throws IOException {
     List<String> transcripts = blocks(page, "").stream().filter(b -> b.startsWith(PROMPT)).toList();
     for (String transcript : transcripts) {

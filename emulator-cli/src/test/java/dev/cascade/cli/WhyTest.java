@@ -18,7 +18,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What explains a finished run: why, the work ledger, and files for other tools. */
+/**
+ * Tests the explanations of a finished run: {@code why}, the work ledger, and exports for other
+ * tools.
+ */
 class WhyTest {
   @TempDir private Path folder;
   private Cli cli;
@@ -48,7 +51,7 @@ class WhyTest {
     assertThat(said.out()).contains("load that is always there");
   }
 
-  /** What worked is not what has to be explained, though it changes most. */
+  /** Successful requests need no explanation, even though they change most. */
   @Test
   void whyStartsFromRequestsThatFailed() {
     cli.call("init", "shop", "--dir", folder.toString());
@@ -62,7 +65,7 @@ class WhyTest {
     assertThat(said.lines()).allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(100));
   }
 
-  /** A crash is no message; the check that finds it out is, and it leads to the event. */
+  /** A crash is not a message, but the health check that detects it is, and leads to the event. */
   @Test
   void whyLeadsToAnEventToo() {
     String scenario =
@@ -106,7 +109,7 @@ class WhyTest {
         .isPositive();
   }
 
-  /** Not any run of the scenario, nor the latest. */
+  /** The command must name this exact run, not the scenario or its latest run. */
   @Test
   void thePageNamesTheCommandThatExplainsItsOwnRun() throws IOException {
     cli.keeping("run", cli.queue(), "-q", "--no-why");
@@ -120,7 +123,7 @@ class WhyTest {
     assertThat(own.out()).isNotEqualTo(cli.keeping("why", "queue", "quick", "-o", "json").out());
   }
 
-  /** A few seconds are well spent; more are not, and nobody has asked for them. */
+  /** An explanation that was not requested may cost a few seconds at most. */
   @Test
   void aShortRunTellsItInItsPageUnasked() throws IOException {
     assertThat(latest().resolve("report.html")).content().contains("<summary>why quick</summary>");
@@ -175,7 +178,7 @@ class WhyTest {
         .isEqualTo(results.path("messages").path("handled").asLong());
   }
 
-  /** As Chrome's trace event format wants it: each event has what its phase asks for. */
+  /** Each event has the fields that Chrome's trace event format requires for its phase. */
   @Test
   void traceHasOnlyEventsThatPerfettoReads() throws IOException {
     JsonNode trace;

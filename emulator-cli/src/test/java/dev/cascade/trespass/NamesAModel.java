@@ -2,7 +2,7 @@ package dev.cascade.trespass;
 
 import dev.cascade.models.trespass.UsesWhatModelsMustNot;
 
-/** Core that knows a model; as the model knows it, too, the two packages form a cycle. */
+/** A core class that references a model, which references it back to form a package cycle. */
 public final class NamesAModel {
   Class<?> model() {
     return UsesWhatModelsMustNot.class;

@@ -26,7 +26,7 @@ import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
 import org.apache.commons.rng.simple.RandomSource;
 
-/** All that differs between two runs. */
+/** Uses the banned sources of nondeterminism. */
 final class UsesClocksEntropyAndThreads {
   private final List<String> names = new ArrayList<>(List.of("a", "b"));
 

@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** All that is walked in an order which no scenario and no seed decide. */
+/** Uses collections whose iteration order is not determined by scenario and seed. */
 final class UsesOrdersThatDiffer {
   private final Map<String, Integer> numbers = Map.of("a", 1, "b", 2);
 

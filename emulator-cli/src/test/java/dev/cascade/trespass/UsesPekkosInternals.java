@@ -2,7 +2,7 @@ package dev.cascade.trespass;
 
 import org.apache.pekko.dispatch.Mailbox;
 
-/** A second package to break when Pekko changes. */
+/** Uses Pekko internals outside the one package that may. */
 final class UsesPekkosInternals {
   boolean isClosed(Mailbox mailbox) {
     return mailbox.isClosed();

@@ -1,2 +1,5 @@
-/** Core classes that do what core must not; read by ArchitectureTest, run by nobody. */
+/**
+ * Core classes that break the architecture rules; ArchitectureTest analyzes them, and they never
+ * run.
+ */
 package dev.cascade.trespass;

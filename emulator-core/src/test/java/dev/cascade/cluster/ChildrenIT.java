@@ -86,7 +86,7 @@ class ChildrenIT {
     }
   }
 
-  /** An ended process whose number nobody has collected yet has no command any more. */
+  /** A zombie process (exited but not yet reaped) has no command. */
   private static boolean isRunning(long process) {
     return ProcessHandle.of(process).flatMap(found -> found.info().command()).isPresent();
   }

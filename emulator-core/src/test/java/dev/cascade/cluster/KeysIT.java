@@ -13,7 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Who has the key takes part, who has another or none does not. */
+/** Only a JVM with the right key can join the cluster. */
 class KeysIT {
   @TempDir Path scratch;
 

@@ -99,7 +99,7 @@ class LaneTest {
     assertThat(receiver.receive()).containsExactly(1);
     assertThatThrownBy(receiver::receive)
         .hasMessage("sender has ended its work and sends nothing more.");
-    receiver.send(new byte[1]); // nobody reads it, nobody minds
+    receiver.send(new byte[1]); // never read, and not an error
   }
 
   @Test

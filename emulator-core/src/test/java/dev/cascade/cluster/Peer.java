@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** A worker JVM of the tests: passes on what it gets, from the member before it to the next. */
+/** A worker JVM for tests that forwards messages from the previous member to the next. */
 final class Peer {
   private Peer() {}
 
@@ -39,7 +39,7 @@ final class Peer {
         mesh.send(next, mesh.receive(mesh.self() - 1));
       }
     } catch (MeshBrokenException end) {
-      // the coordinator has closed the mesh, or somebody was lost
+      // the coordinator has closed the mesh, or a member was lost
     }
   }
 }

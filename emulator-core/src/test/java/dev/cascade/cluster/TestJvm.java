@@ -40,7 +40,7 @@ record TestJvm(Process process, Path output) implements AutoCloseable {
     return command;
   }
 
-  /** What it has printed so far. */
+  /** Returns the JVM's output so far. */
   String text() {
     try {
       return Files.readString(output);

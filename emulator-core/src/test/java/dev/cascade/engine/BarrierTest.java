@@ -15,7 +15,7 @@ class BarrierTest {
   private static final int MEETINGS = 2_000;
 
   @ParameterizedTest
-  @ValueSource(ints = {1, 2, 9}) // fewer than the cores spin, more sleep at once
+  @ValueSource(ints = {1, 2, 9}) // few parties spin; more than the cores sleep
   void nobodyLeavesAMeetingBeforeAllHaveCome(int parties) throws InterruptedException {
     Barrier barrier = new Barrier(parties);
     AtomicIntegerArray reached = new AtomicIntegerArray(parties);

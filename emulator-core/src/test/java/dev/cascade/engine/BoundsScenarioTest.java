@@ -13,19 +13,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** No queue grows without end, and no message has two ends. */
+/** Every queue is bounded, and no message has two outcomes. */
 class BoundsScenarioTest {
   private static final Address SERVER = World.main("server-1");
   private static final Duration FOREVER = Duration.ofHours(1);
 
-  /** Fewer than the turns that an instant may have. */
+  /** Below the limit on turns per instant. */
   private static final int AT_ONCE = 5_000;
 
   private record More() {}
 
   private record Came(Outcome outcome) {}
 
-  /** Asks so often, a share of it each millisecond, and counts who refused. */
+  /** Sends {@code count} requests, one batch per millisecond, and records each outcome. */
   private static ProcessSpec<Object> asks(int count, Duration after) {
     int[] left = {count};
     return ProcessSpec.of(

@@ -23,8 +23,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Queues whose answers are known, at loads from light to heavy. All times are in services: the mean
- * service is 1 (a millisecond). The bound is the sample's own: see {@link Replications}.
+ * Queues whose answers are known, at loads from light to heavy. The time unit is the mean service
+ * time (a millisecond). Tolerances come from the sample: see {@link Replications}.
  */
 class ClosedFormsScenarioTest {
   private static final double MEAN_NANOS = 1e6;
@@ -32,13 +32,13 @@ class ClosedFormsScenarioTest {
   /** From this load on single intervals are so wide that an error of some percent could pass. */
   private static final double HEAVY = 0.9;
 
-  /** Sojourns over what is exact, of the runs of each system at a heavy load. */
+  /** Ratios of measured to exact sojourn time, per run, for each heavily loaded system. */
   private static final List<double[]> AT_HEAVY_LOADS = new ArrayList<>();
 
-  /** How many there are if all tests ran. */
+  /** Number of heavily loaded systems when all tests run. */
   private static final int HEAVY_SYSTEMS = 14;
 
-  /** How long work takes, and the square of its deviation over its mean. */
+  /** A service time distribution and its squared coefficient of variation. */
   private enum Work implements ToDoubleFunction<RandomStream> {
     EXPONENTIAL(1) {
       @Override
@@ -77,7 +77,7 @@ class ClosedFormsScenarioTest {
   /** A customer: when it came, and its work. */
   private record Customer(long arrivedNanos, long workNanos) {}
 
-  /** Customers that come by themselves, so many a service that the cores are busy for the load. */
+  /** An open queue whose arrival rate keeps the cores at utilization {@code load}. */
   private record Queue(
       double load, int cores, CpuDiscipline discipline, int threads, int capacity, Work work) {
 
@@ -87,15 +87,15 @@ class ClosedFormsScenarioTest {
   }
 
   /**
-   * What a run measured.
+   * Measurements of one run.
    *
    * @param sojourn mean time from arrival to departure
-   * @param shortSojourn the same of those whose work is below the mean
-   * @param lost share that found no room
+   * @param shortSojourn mean sojourn time of customers with below-average work
+   * @param lost fraction rejected by a full queue
    */
   private record Served(double sojourn, double shortSojourn, double lost) {}
 
-  /** Sums up what happens to customers, from some time on. */
+  /** Accumulates sojourn times after the warm-up. */
   private static final class Meter {
     private long count;
     private double sojourns;
@@ -146,7 +146,7 @@ class ClosedFormsScenarioTest {
     }
   }
 
-  /** A door at which customers arrive by themselves and take the threads in turn. */
+  /** Generates open-loop arrivals and assigns them to the threads round-robin. */
   private static Behavior<Object> door(Env<Object> env, Queue queue, Meter meter) {
     return Behaviors.setup(
         context -> {
@@ -177,7 +177,7 @@ class ClosedFormsScenarioTest {
         .mailbox(queue.capacity(), Overflow.DROP_NEWEST);
   }
 
-  /** What is done with a customer who was served. */
+  /** Callback for a customer whose service has finished. */
   private interface Departure {
     void accept(Env<Customer> env, Customer customer);
   }
@@ -203,7 +203,7 @@ class ClosedFormsScenarioTest {
     return Replications.run(seed -> serve(queue, lengths, seedOf(queue, seed)));
   }
 
-  /** Every system has seeds of its own, or one lucky stream of arrivals would lead them all. */
+  /** Every system has seeds of its own, or one lucky stream of arrivals would bias them all. */
   private static long seedOf(Object system, long seed) {
     return 1_000L * system.toString().hashCode() + seed;
   }
@@ -222,7 +222,7 @@ class ClosedFormsScenarioTest {
    */
   @AfterAll
   static void heavyLoadsTogetherAreExactWithinFivePercent() {
-    if (AT_HEAVY_LOADS.size() == HEAVY_SYSTEMS) { // not if somebody runs one test alone
+    if (AT_HEAVY_LOADS.size() == HEAVY_SYSTEMS) { // false when a single test is run
       Replications pooled = Replications.pooled(AT_HEAVY_LOADS);
       assertThat(pooled.halfWidth()).isLessThan(0.05);
       pooled.assertMean(1);
@@ -258,7 +258,9 @@ class ClosedFormsScenarioTest {
     return new Queue(load, 1, CpuDiscipline.PROCESSOR_SHARING, 1, 1_000_000, work);
   }
 
-  /** So many threads that hardly any customer meets another at his: the cores alone are shared. */
+  /**
+   * Returns a queue with enough threads that customers rarely share one and compete only for cores.
+   */
   private static Queue crowd(double load, int cores, CpuDiscipline discipline, Work work) {
     return new Queue(load, cores, discipline, load > 0.9 ? 1_000 : 400, 1_000_000, work);
   }
@@ -300,9 +302,7 @@ class ClosedFormsScenarioTest {
     assertSojourn(load, runs, 1 + waits / (cores * (1 - load)));
   }
 
-  /**
-   * As many places as let some percent find no room, and one queue with more work than it can do.
-   */
+  /** Capacities are chosen to reject a few percent of customers; one queue is overloaded. */
   @ParameterizedTest
   @CsvSource({"0.3, 3", "0.5, 4", "0.7, 6", "0.9, 10", "0.95, 10", "1.5, 10"})
   void mm1k(double load, int places) {
@@ -314,7 +314,7 @@ class ClosedFormsScenarioTest {
     }
     double full = Math.pow(load, places) / weights;
     Queue queue = new Queue(load, 1, CpuDiscipline.PROCESSOR_SHARING, 1, places, Work.EXPONENTIAL);
-    // A full queue is forgotten within some places² services, so that 20,000 hold hundreds.
+    // A full queue relaxes in about places² service times, so 20,000 span hundreds of those.
     Lengths lengths = new Lengths(Lengths.services(1_000), Lengths.services(20_000));
 
     List<Served> runs = Replications.run(seed -> serve(queue, lengths, seed));
@@ -323,7 +323,7 @@ class ClosedFormsScenarioTest {
     Replications.of(runs, Served::sojourn).assertMean(number / weights / (load * (1 - full)));
   }
 
-  /** The heaviest load with work that varies less: its queue forgets four times as fast. */
+  /** The heaviest load uses less variable work, so that its queue relaxes four times as fast. */
   @ParameterizedTest
   @CsvSource({
     "0.3, FAR_APART",

@@ -75,14 +75,14 @@ class CpuTest {
   @CsvSource({
     "4, 0, 0, -*3,               1", // more cores than threads
     "2, 0, 0, -*4,               0.5", // fewer
-    "2, 0, 0, 0.5*1 -*2,         0.5 0.75", // what the limit leaves goes to the others
+    "2, 0, 0, 0.5*1 -*2,         0.5 0.75", // the others get the unused share
     "2, 0, 0, 1*4 -*1,           0.25 1", // a limit is shared by its threads
-    "1, 0, 0, 0.8*1 0.1*1 -*1,   0.45 0.1 0.45", // a limit above the fair share is none
+    "1, 0, 0, 0.8*1 0.1*1 -*1,   0.45 0.1 0.45", // a limit above the fair share is inert
     "4, 6, 0, -*2,               0.5", // standing demand takes its part
     "4, 6, 0, 0.2*1 -*1,         0.2 0.542857142857", // 3.8 / (1 + 6)
     "4, 0, 0, 3*2,               1", // a thread has one core at most
     "1, 0, 0, 0.5*1 -*1,         0.5 0.5",
-    "8, 0, 0, 0.5*2 1.5*3 -*4,   0.25 0.5 1", // 0.5 + 1.5 + 4 of 8: nobody wants more
+    "8, 0, 0, 0.5*2 1.5*3 -*4,   0.25 0.5 1", // 0.5 + 1.5 + 4 of 8: all demand is met
     "4, 0, 0, 0.5*2 1.5*3 -*4,   0.25 0.5 0.5", // 3.5 left for 7 threads, then 2 for 4
     "3, 0, 0, 0.5*2 1.5*3 -*4,   0.25 0.357142857143 0.357142857143", // 2.5 / 7
     "4, 0, 3, -*2,               0.5", // three of four cores stolen
@@ -122,7 +122,7 @@ class CpuTest {
     }
   }
 
-  /** Time stands still, so taking one off changes nothing of what the others have had. */
+  /** Time is frozen, so removing one job does not change the service that the others received. */
   private static double leftNow(Cpu cpu, Named job) {
     return cpu.remove(job);
   }

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a crash takes away, what outlives it, and who hears of it. */
+/** Tests which state a crash destroys, which survives, and which processes are notified. */
 class CrashScenarioTest {
   private static final Duration LONG = Duration.ofSeconds(30);
   private static final Address WORKER = Address.of("server-1", "main/worker");
@@ -45,7 +45,7 @@ class CrashScenarioTest {
 
   private record Came(Outcome outcome) {}
 
-  /** Asks an address when it starts, and records what comes. */
+  /** Sends one request at startup and records the outcome. */
   private static ProcessSpec<Came> client(Address server) {
     return ProcessSpec.of(
         env ->
@@ -123,7 +123,7 @@ class CrashScenarioTest {
 
   @Test
   void whatAKilledChildHandedOnCannotBeAnsweredAnyMore() {
-    // The parent answers a connection that it does not know to be reset: that is no defect of it.
+    // The parent replies on a connection that it cannot know was reset, which is not a defect.
     ProcessSpec<Object> main =
         ProcessSpec.of(
             env ->
@@ -249,7 +249,9 @@ class CrashScenarioTest {
 
   // ---- a restart from within
 
-  /** Counts its lives on the machine's disk; the first one restarts another, then itself. */
+  /**
+   * Counts its starts on the machine's disk; on the first it restarts another process, then itself.
+   */
   private static ProcessSpec<Object> restarting(String other) {
     return ProcessSpec.of(
         env ->
@@ -378,9 +380,9 @@ class CrashScenarioTest {
     }
   }
 
-  // ---- the last words of the dead
+  // ---- side effects in PostStop
 
-  /** Counts what is counted, by name. */
+  /** Sums counter increments and counts gauge and histogram updates, by name. */
   private static final class Counted implements Metrics {
     private final Map<String, Long> sums = new TreeMap<>();
 
@@ -410,7 +412,7 @@ class CrashScenarioTest {
     }
   }
 
-  /** Does in its PostStop all that can be done. */
+  /** Attempts every kind of side effect in its PostStop handler. */
   private static Behavior<Object> talkative(Env<Object> env, Address other) {
     Metrics.Counter counter = env.metrics().counter("counter_total");
     Metrics.Gauge gauge = env.metrics().gauge("gauge");
@@ -443,7 +445,7 @@ class CrashScenarioTest {
                 .build());
   }
 
-  /** How a process of the same host, which may be told things, is found. */
+  /** Leaks a reference to a process on the same host, for direct messages. */
   private static final List<ActorRef<Object>> SMUGGLED = new ArrayList<>();
 
   private record After(List<String> told, Map<String, Long> counted, long hosts) {}
@@ -558,7 +560,7 @@ class CrashScenarioTest {
     }
   }
 
-  // ---- hosts that are asked for
+  // ---- host launches
 
   private static RunFailure launching(int shards, String template, String... names) {
     World world =
@@ -637,7 +639,7 @@ class CrashScenarioTest {
 
   // ---- clocks that are wrong
 
-  /** It is the machine's, as its clock is: a process that waits for it reads how slow it is now. */
+  /** Disk slowness belongs to the machine, like its clock; a process reads the current value. */
   @Test
   void aSlowDiskIsSlowAfterABootToo() {
     World world =

@@ -24,7 +24,9 @@ class EngineScenarioTest {
 
   record Tick() implements Gossip {}
 
-  /** Ten times a second tells a random peer, who passes it on until it has made five hops. */
+  /**
+   * Sends to a random peer ten times a second; each message is forwarded for five hops in total.
+   */
   private static Behavior<Gossip> gossip(Env<Gossip> env, List<Address> peers) {
     return Behaviors.withTimers(
         timers -> {

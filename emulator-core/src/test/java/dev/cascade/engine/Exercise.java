@@ -21,7 +21,7 @@ final class Exercise {
 
   private Exercise() {}
 
-  /** What the process {@code main} of each host recorded, {@code time name values...}. */
+  /** Returns the events of each host's {@code main} process as {@code time name values...}. */
   static List<String> of(Function<Env<Object>, Behavior<Object>> behavior) {
     return of(behavior, spec -> spec);
   }

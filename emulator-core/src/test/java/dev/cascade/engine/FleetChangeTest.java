@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What every shard is told of a change of the fleet. */
+/** Tests the fleet change notification that every shard receives. */
 class FleetChangeTest {
-  /** Twenty keys: that an order salted by the JVM is theirs by chance has odds of 1 in 20!. */
+  /** With twenty keys, a JVM-salted order is sorted by chance with odds of 1 in 20!. */
   private static final int KEYS = 20;
 
   @Test

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The knee of a node with 16 cores: 25 programs work 3 of every 10 ms, evenly spread, and some
- * threads always. What a burst takes is flat as long as the cores suffice, and then climbs.
+ * threads are always busy. Burst duration is flat as long as the cores suffice, and then climbs.
  */
 class KneeScenarioTest {
   private static final int CORES = 16;

@@ -13,14 +13,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Actors on the engine go wrong as often as all orders of their messages, enumerated, say. */
+/** Bugs occur on the engine at the rates computed by enumerating all message orders. */
 class KnownBugsScenarioTest {
   private static final int COPIES = 300;
   private static final int RUNS = 40;
 
   /**
-   * On either side. With 11 walks and 10 programs under PCT, 21 intervals: all hold the truth with
-   * a probability of 1 − 21 · 2 · 0.0005 = 97.9 % at least, and seeds are fixed.
+   * Error probability per tail. With 11 walks and 10 programs under PCT, 21 intervals: all hold the
+   * truth with a probability of 1 − 21 · 2 · 0.0005 = 97.9 % at least, and seeds are fixed.
    */
   private static final double MISS = 0.0005;
 

@@ -27,9 +27,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * What links do to datagrams. A sender numbers 20,000 of them, one every 100 µs; where chance
- * decides, a bound is 4.5 standard errors of a sample of that size: one run in 150,000 would fail
- * by chance, and since seeds are fixed, either none does or all do.
+ * Tests the effects of links on datagrams. A sender numbers 20,000 of them, one every 100 µs; where
+ * chance decides, a bound is 4.5 standard errors of a sample of that size: one run in 150,000 would
+ * fail by chance, and since seeds are fixed, either none does or all do.
  */
 class LinkScenarioTest {
   private static final int MESSAGES = 20_000;
@@ -312,8 +312,8 @@ class LinkScenarioTest {
 
   @Test
   void aFullInterfaceDropsWhatComes() {
-    // 2,000 bytes may wait: with the first on the wire, what comes when 3,000 do is dropped,
-    // the empty one too.
+    // The buffer holds 2,000 bytes. With the first message on the wire, the backlog reaches 3,000,
+    // and later messages are dropped, even the empty one.
     assertThat(burst(6, 2_000, engine -> assertThat(engine.messages().droppedTotal()).isEqualTo(4)))
         .containsExactly("PT0.002S main took m0", "PT0.003S main took m1", "PT0.004S main took m2");
   }
@@ -370,9 +370,10 @@ class LinkScenarioTest {
   // ---- bandwidth of links: a queue for each host that one sends to
 
   /**
-   * Two senders send so many messages of 1,000 bytes to each of two nodes at the start.
+   * Two senders each send {@code messages} messages of 1,000 bytes to each of two nodes at the
+   * start.
    *
-   * @return what the nodes took, in the order of time and host
+   * @return the messages that the nodes received, ordered by time and host
    */
   private static List<String> fan(
       NetworkPlan network, double interfaceRate, int messages, int shards, Consumer<Engine> steps) {
@@ -466,7 +467,7 @@ class LinkScenarioTest {
 
   @Test
   void whatDoesNotFitBeforeALinkIsDroppedAndCounted() {
-    // One is on its way and, before a message comes that finds more than 1,500 bytes, one waits.
+    // One message is in transmission and one waits; the next finds more than 1,500 bytes queued.
     MessageCounts[] counts = new MessageCounts[1];
     List<String> lines =
         fan(

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What a mailbox does when it is full, what waits in it, and what becomes of it in a crash. */
+/** Tests mailbox overflow, queueing, and behavior in a crash. */
 class MailboxScenarioTest {
   private static final Duration WORK = Duration.ofMillis(10);
   private static final Address SERVER = Address.of("node-1", "server");
@@ -121,7 +121,7 @@ class MailboxScenarioTest {
     }
   }
 
-  /** Asks at once, and records what each request came to. */
+  /** Sends all requests at once and records each outcome. */
   private static ProcessSpec<Object> asker(Duration timeout, String... words) {
     return ProcessSpec.of(
         env ->
@@ -243,7 +243,7 @@ class MailboxScenarioTest {
 
   // ---- block
 
-  /** Handles a step a millisecond of work each, and says one word to the server at each. */
+  /** Spends 1 ms of work per step and sends one word to the server after each. */
   private static ProcessSpec<Integer> steady(int steps) {
     return ProcessSpec.<Integer>of(
             env ->

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Who comes first when two come at once. */
+/** Tests tie-breaking between simultaneous messages. */
 class OrderScenarioTest {
   private static final int ROUNDS = 4_000;
 

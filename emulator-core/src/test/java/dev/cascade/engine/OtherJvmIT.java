@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class OtherJvmIT {
   private static final int SEEDS = 3;
 
-  /** What another JVM runs: prints the hash of each seed. */
+  /** Entry point of the other JVM: prints the hash for each seed. */
   static final class Main {
     private Main() {}
 

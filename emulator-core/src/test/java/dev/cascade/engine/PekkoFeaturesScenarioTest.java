@@ -29,9 +29,9 @@ import org.junit.jupiter.api.Test;
 import scala.jdk.javaapi.FutureConverters;
 
 /**
- * The features of Pekko that are good as they are: virtual, on the shard's thread, repeatable. A
- * group router, which was good on one host, is not among them: it finds its routees through the
- * receptionist, which hosts share, and whoever starts one fails the run (see {@link
+ * Pekko features that work unchanged: in virtual time, on the shard's thread, and repeatably. Group
+ * routers are excluded, although they worked on one host: they find routees through the
+ * receptionist, which hosts share, so starting one fails the run (see {@link
  * PekkoTrapsScenarioTest}).
  */
 class PekkoFeaturesScenarioTest {
@@ -104,7 +104,7 @@ class PekkoFeaturesScenarioTest {
 
   @Test
   void aTimerThatFiredInTheSameInstantItWasReplacedIsNotHeard() {
-    // Both are due at 5 ms; the first one's handler replaces the other, which is in the mailbox.
+    // Both fire at 5 ms; the first one's handler replaces the other, which is in the mailbox.
     assertThat(
             Exercise.of(
                 env ->

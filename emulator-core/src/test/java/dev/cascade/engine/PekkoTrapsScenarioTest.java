@@ -33,19 +33,19 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * What breaks in virtual time if an engine does not see to it, or a model does not keep away from
- * it; numbers are those of the table in which the traps were first written down. Where the way out
- * is to use something else, this shows that the something else is virtual, and the architecture
- * test of the command line's module forbids the rest. The ask that is good is among the features.
+ * Pekko features that break in virtual time unless the engine handles them or models avoid them.
+ * Each trap has an identifying number. Where a replacement exists, these tests show that it runs in
+ * virtual time, and the CLI module's architecture test bans the original. The safe form of ask is
+ * tested with the features.
  *
- * <p>Not here, and why:
+ * <p>Traps tested elsewhere:
  *
  * <ul>
- *   <li>1, orders of Pekko's sets: {@link PekkoFeaturesScenarioTest}, among what is good, and
- *       {@link OtherJvmIT}, since two JVMs are needed to see that one differs.
+ *   <li>1, iteration order of Pekko's sets: {@link PekkoFeaturesScenarioTest}, and {@link
+ *       OtherJvmIT}, since a difference shows only between two JVMs.
  *   <li>14, identity hashes: within one JVM they are the same from run to run. The architecture
- *       test forbids the maps and sets that show them, and a test of {@code replay} plants a leak
- *       and lets another JVM find it. Here is what the engine itself does with such a message.
+ *       test bans the maps and sets that expose them, and a {@code replay} test plants a leak for
+ *       another JVM to find. This class tests how the engine itself handles such a message.
  * </ul>
  */
 class PekkoTrapsScenarioTest {
@@ -61,7 +61,7 @@ class PekkoTrapsScenarioTest {
         });
   }
 
-  /** What hosts recorded, and the history, with 1, 2, 3 and 8 shards: the same each time. */
+  /** Returns the events and the trace hash, asserting that they agree for 1, 2, 3 and 8 shards. */
   private static List<String> everywhere(ProcessSpec<Object> spec, Duration until) {
     List<String> first = List.of();
     for (int shards : new int[] {1, 2, 3, 8}) {
@@ -126,13 +126,13 @@ class PekkoTrapsScenarioTest {
 
   @Test
   void anAnswerToJavasAskComesOnAForeignThread() {
-    // Trap 2: a pool of the JVM's brings the answer, whenever it gets to it. That the asker's next
-    // turn takes real time lets it come while the run goes on; it needs far less.
+    // Trap 2: a JVM thread pool delivers the reply at an arbitrary time. The asker's next turn
+    // takes far more real time than that needs, so the reply arrives during the run.
     List<RunFailure> failures =
         Exercise.failures(env -> env.host().name().equals("node-2") ? asker() : Behaviors.empty());
     assertThat(failures)
         .allSatisfy(
-            failure -> { // but for its virtual time, which is anybody's guess
+            failure -> { // except its virtual time, which is unpredictable
               assertThat(failure.kind()).isEqualTo(RunFailure.Kind.FOREIGN_THREAD);
               assertThat(failure.actor()).isEqualTo("node-2/main");
               assertThat(failure.message()).contains("AdaptMessage) to node-2/main.");
@@ -161,11 +161,9 @@ class PekkoTrapsScenarioTest {
         });
   }
 
-  // ---- contact past the network (10)
+  // ---- bypassing the network (10)
 
-  /**
-   * Where each host's actor can be found by those who may not: what a model could do in one JVM.
-   */
+  /** Leaks each host's actor to other hosts, as a model could within one JVM. */
   private static final Map<String, ActorRef<Object>> SMUGGLED = new ConcurrentHashMap<>();
 
   private static RunFailure smuggle(boolean watch) {
@@ -502,7 +500,7 @@ class PekkoTrapsScenarioTest {
 
   @Test
   void aSpawnThatFailedLeavesNothingToTheNextChild() {
-    // The second spawn finds the name taken; what it asked for must not become the third one's.
+    // The second spawn fails on a duplicate name; its settings must not leak into the third.
     World world =
         World.of()
             .running(
@@ -703,7 +701,7 @@ class PekkoTrapsScenarioTest {
 
   @Test
   void aFullMailboxStillHearsThatItsBackoffIsOver() {
-    // One place, always taken: without the restart signal the actor would never return.
+    // The only mailbox slot is always full; if the restart signal were lost, no restart would come.
     assertThat(
             Exercise.of(
                 env ->
@@ -934,7 +932,7 @@ class PekkoTrapsScenarioTest {
 
   // ---- real time and chance in supervision and routers (3, 4)
 
-  /** Fails whenever it is told to, and records each of its lives. */
+  /** Throws on every message and records each start. */
   private static Behavior<Object> failing(Env<Object> env) {
     return Behaviors.setup(
         own -> {
@@ -948,8 +946,8 @@ class PekkoTrapsScenarioTest {
 
   @Test
   void backOffAndItsResetAreVirtual() {
-    // Trap 3: what stands in for withLimit. Fails at 10, 40 and 1,000 ms: back after 10 and 20 ms,
-    // and after 10 again, since it had been well for 100 ms.
+    // Trap 3: the replacement for withLimit. Fails at 10, 40 and 1,000 ms: restarts after 10 and 20
+    // ms, then after 10 again, since it had been healthy for 100 ms.
     assertThat(
             Exercise.of(
                 env ->
@@ -973,8 +971,8 @@ class PekkoTrapsScenarioTest {
 
   @Test
   void aLimitOfRestartsCountsInRealTime() {
-    // Trap 3 itself: no 9 s of virtual time hold three of these failures, but the JVM makes them
-    // all in less, and the third is one more than it allows.
+    // Trap 3 itself: three failures never fall within 9 s of virtual time, but they do within 9 s
+    // of wall time, so the third exceeds the limit.
     RunFailure failure =
         Exercise.failing(
             env ->
@@ -1001,7 +999,7 @@ class PekkoTrapsScenarioTest {
 
   @Test
   void jitterDrawnFromAStreamOfOnesOwnIsTheSameInEveryRun() {
-    // Trap 4: what stands in for a back-off with a random factor, and for random routing.
+    // Trap 4: the replacement for a back-off with a random factor, and for random routing.
     ProcessSpec<Object> spec =
         ProcessSpec.of(
             env ->
@@ -1157,7 +1155,7 @@ class PekkoTrapsScenarioTest {
 
   @Test
   void actorsSortedByTheirPathsHaveOneOrder() {
-    // Trap 11: what stands in for the order of a listing, which is a set of refs.
+    // Trap 11: the replacement for the order of a listing, which is a set of refs.
     assertThat(
             Exercise.of(
                 env ->

@@ -31,10 +31,9 @@ import org.junit.jupiter.api.Test;
 import scala.Function2;
 
 /**
- * The engine stands on names that Pekko keeps to itself and may change without notice. An upgrade
- * breaks this test: then walk through docs/adr/0002 and the traps, and let {@link
- * PekkoFeaturesScenarioTest} and {@link PekkoTrapsScenarioTest} pass, before the version is raised
- * here.
+ * The engine depends on Pekko internals that may change without notice. An upgrade breaks this
+ * test: then walk through docs/adr/0002 and the traps, and let {@link PekkoFeaturesScenarioTest}
+ * and {@link PekkoTrapsScenarioTest} pass, before the version is raised here.
  */
 class PekkoVersionTest {
   private static final String REVIEWED = "1.7.0";

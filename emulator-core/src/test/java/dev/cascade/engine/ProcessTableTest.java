@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 class ProcessTableTest {
   private static final int STEPS = 20_000;
-  private static final int KEYS = 200; // few, so that most steps meet a key that was there
+  private static final int KEYS = 200; // few, so that most steps reuse a key
 
   private final ProcessTable table = new ProcessTable();
 
@@ -62,7 +62,7 @@ class ProcessTableTest {
         .hasMessageContaining("(system/one) and (system/two) have the same key");
   }
 
-  /** Keys that want only four places, so that they stand in each other's way. */
+  /** Returns keys that hash to only four slots, to force collisions. */
   private static long crowded(int number) {
     return ((long) number << 40) | (14 + (number & 3));
   }

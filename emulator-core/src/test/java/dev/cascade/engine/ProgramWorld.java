@@ -27,10 +27,9 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Copies of a program as actors, each on a host of its own. Latencies are exponential with a mean
- * of 1 s: that forgets how long a message has been under way, so that of all of them each is as
- * likely to be the next; and the window of each, up to 9.2 s, holds 9 billion deliveries of the
- * least latency, 1 ns.
+ * Runs copies of a program as actors, each on its own host. Latencies are exponential with a mean
+ * of 1 s and thus memoryless: every in-flight message is equally likely to arrive next. Each
+ * delivery window, up to 9.2 s, fits 9 billion deliveries at the minimum latency of 1 ns.
  */
 final class ProgramWorld {
   private static final Duration ENOUGH = Duration.ofMinutes(10);
@@ -45,7 +44,7 @@ final class ProgramWorld {
     }
   }
 
-  /** What came of a run. */
+  /** The result of a run. */
   record Ended(int wrong, @Nullable ScheduleCounts counts, String traceHash) {}
 
   /** Runs copies of a program to their end, under a schedule or as the seed draws it. */
@@ -90,7 +89,7 @@ final class ProgramWorld {
         "main", ProcessSpec.<Note>of(env -> Actor.create(env, copies.get(copy), copy, role)));
   }
 
-  /** Talks; what it says is decided by its role. */
+  /** An actor that sends the messages that its role specifies. */
   private static final class Actor extends AbstractBehavior<Note> {
     private final Env<Note> env;
     private final SortedMap<String, Role> roles;

@@ -20,7 +20,7 @@ class RealTimeIT {
   private static final Duration TIME = Duration.ofSeconds(2);
   private static final int HOSTS = 8;
 
-  /** Tells its right neighbour every 20 ms that it lives. */
+  /** Sends a heartbeat to its right neighbour every 20 ms. */
   private static Behavior<Beat> heart(Env<Beat> env, List<Address> peers) {
     Address neighbour = peers.get((peers.indexOf(env.self()) + 1) % peers.size());
     return Behaviors.withTimers(
@@ -53,13 +53,14 @@ class RealTimeIT {
       World.run(engine, TIME);
 
       MessageCounts messages = engine.messages();
-      // Beats at 20, 40, … 1,980 ms: a machine that is late catches up, since a timer counts from
-      // the time at which it was due. Each is told to a heart by its timer, and by it to another;
-      // and each host was told to start its process.
+      // Beats at 20, 40, … 1,980 ms: a late machine catches up, since a timer counts from its
+      // scheduled time. Each beat is two messages, one from the timer and one to the neighbour;
+      // each host also gets one message to start its process.
       long beats = HOSTS * (TIME.toMillis() / PERIOD.toMillis() - 1);
       long sent = HOSTS + 2 * beats;
       assertThat(messages.sent()).isEqualTo(sent);
-      // All hearts heard their own; of those of others what crossed before the receiver stopped.
+      // All timer messages were handled; a neighbour's only if it arrived before the receiver
+      // stopped.
       assertThat(messages.handled()).isBetween(HOSTS + beats + 1, sent);
       assertThat(messages.handled() + messages.inFlight()).isEqualTo(sent);
       assertThat(messages.missing()).isZero();

@@ -65,12 +65,12 @@ class RegionsScenarioTest {
     return hosts;
   }
 
-  /** What makes a chosen layout impossible after a while. */
+  /** An event that invalidates the chosen layout during the run. */
   enum Surprise {
     NONE,
-    /** A host comes that has no shard. */
+    /** A host without an assigned shard is launched. */
     NEW_HOST,
-    /** A message is sent to a host that there never was. */
+    /** A message is sent to a host that never existed. */
     NO_HOST
   }
 
@@ -96,7 +96,7 @@ class RegionsScenarioTest {
     boot.start("main", ProcessSpec.<Rumour>of(env -> gossip(env, peers, surprise)));
   }
 
-  /** Passes each rumour on to one of the next ten; the first also does what surprises. */
+  /** Forwards each rumour to a random peer; the first host also triggers the surprise. */
   private static Behavior<Rumour> gossip(Env<Rumour> env, List<Address> peers, Surprise surprise) {
     RandomStream random = env.random("peers");
     env.send(random.pick(peers), new Rumour(1));

@@ -10,8 +10,8 @@ import java.util.stream.LongStream;
 import org.apache.commons.statistics.distribution.TDistribution;
 
 /**
- * Independent runs of one world, each with a seed of its own, and one number of each: by Student's
- * t they say where its expectation lies, with an error of one in 10,000.
+ * A confidence interval for a mean, from independently seeded runs of one world. Uses Student's t
+ * with an error probability of one in 10,000.
  */
 record Replications(double mean, double halfWidth) {
   /** Enough that Student's quantile, 4.9, is not far above the normal law's 3.9. */
@@ -19,7 +19,7 @@ record Replications(double mean, double halfWidth) {
 
   private static final double ERROR = 1e-4;
 
-  /** A wider interval would hold too many wrong answers as well to say anything. */
+  /** A wider interval would accept too many wrong values to be useful. */
   private static final double WIDEST_SHARE = 0.2;
 
   /** The runs, in the order of their seeds, on as many cores as there are. */
@@ -27,7 +27,7 @@ record Replications(double mean, double halfWidth) {
     return LongStream.rangeClosed(1, COUNT).parallel().mapToObj(ofSeed).toList();
   }
 
-  /** One number of each run. */
+  /** Computes the interval from one value per run. */
   static <T> Replications of(List<T> runs, ToDoubleFunction<T> number) {
     double[] numbers = runs.stream().mapToDouble(number).toArray();
     double mean = Arrays.stream(numbers).average().orElseThrow();
@@ -38,9 +38,9 @@ record Replications(double mean, double halfWidth) {
   }
 
   /**
-   * Several systems, each with the same number of its runs over what is exact for it, so that 1 is
-   * expected of all: their mean is known far better than any one of them, by Welch and
-   * Satterthwaite, and an error that they share has nowhere to hide.
+   * Pools several systems, each given as per-run ratios of measured to exact value, so that 1 is
+   * expected. The pooled interval (Welch-Satterthwaite) is far narrower than any single one and
+   * exposes a shared bias.
    */
   static Replications pooled(List<double[]> systems) {
     double mean = 0;

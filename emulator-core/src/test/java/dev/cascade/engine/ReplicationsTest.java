@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** What intervals of one system, and of many together, let pass. */
+/** Tests which errors single and pooled confidence intervals detect. */
 class ReplicationsTest {
   private static final int SYSTEMS = 14;
 

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * What a request comes to, and when its client knows. A client asks a server 1 ms away at the
+ * Tests request outcomes and when the client sees them. A client asks a server 1 ms away at the
  * start; all times follow from that, and from Linux's retransmissions.
  */
 class RequestScenarioTest {
@@ -36,7 +36,7 @@ class RequestScenarioTest {
 
   record Came(Outcome outcome) {}
 
-  /** Asks once, when it starts, and records what comes. */
+  /** Sends one request at startup and records the outcome. */
   private static ProcessSpec<Came> client(Address server, Duration timeout) {
     return ProcessSpec.of(
         env ->
@@ -77,7 +77,7 @@ class RequestScenarioTest {
       World.run(engine, Duration.ofSeconds(60));
       assertThat(engine.messages().missing()).isZero();
       assertThat(engine.messages().queued() + engine.messages().inFlight()).isZero();
-      // Nothing is under way, so that each request has ended and each bill was settled, once.
+      // Nothing is in flight, so each request has ended and its work was accounted for once.
       assertThat(engine.work().unfinished()).isEqualTo(WorkCounts.Amount.NONE);
       return engine.takeEvents().stream()
           .map(event -> event.host() + " " + World.line(event).strip())
@@ -407,7 +407,7 @@ class RequestScenarioTest {
     assertThat(lines).isEmpty();
   }
 
-  // ---- in between
+  // ---- proxies
 
   private static World proxied(Function<Env<WireRequest>, Behavior<WireRequest>> proxy) {
     return World.of()

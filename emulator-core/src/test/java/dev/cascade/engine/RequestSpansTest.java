@@ -7,7 +7,7 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** As many requests as there is room for are kept, the same ones for any number of shards. */
+/** Requests are sampled up to the capacity, and the sample is the same for any number of shards. */
 class RequestSpansTest {
   private static RequestSpan span(long to, int host) {
     return new RequestSpan(0, to, "host-" + host, "a", "b", "/", Purpose.REQUEST, "reply", 1, 1);

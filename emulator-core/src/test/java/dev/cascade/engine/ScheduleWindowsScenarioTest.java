@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Whoever chooses keeps to what links and timers allow: 1 to 3 ms a message, timers on time. */
+/** Every schedule respects link and timer bounds: messages take 1 to 3 ms, timers fire on time. */
 class ScheduleWindowsScenarioTest {
   private static final long MILLI = 1_000_000;
 
@@ -105,7 +105,7 @@ class ScheduleWindowsScenarioTest {
     }
   }
 
-  /** Where a run rests, and how often, changes nothing of what is chosen. */
+  /** Pausing a run, at any time and however often, does not change the schedule's choices. */
   @Test
   void restsChangeNothing() {
     Schedule schedule = Schedule.parse("pct:depth=5,steps=600");
@@ -121,7 +121,7 @@ class ScheduleWindowsScenarioTest {
     }
   }
 
-  /** Before its time messages take what is drawn for them. */
+  /** Before the schedule's start time, messages keep their sampled latencies. */
   @Test
   void nothingIsChosenBeforeItsTime() {
     try (Engine engine = world(3, Schedule.parse("pct:depth=2,steps=10,after=50ms"))) {

@@ -33,8 +33,8 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
  * A world in which everything happens: hosts that gossip, ask, answer, forward, refuse, log, fail
- * and are supervised, with small mailboxes of all kinds, while a fleet comes and goes and faults
- * strike that are drawn from a seed.
+ * and are supervised, with small mailboxes of all kinds, while hosts are launched and terminated
+ * and seeded random faults are injected.
  */
 final class Turmoil {
   private static final int NODES = 7;
@@ -49,9 +49,9 @@ final class Turmoil {
   }
 
   /**
-   * The same on several JVMs.
+   * Builds the same world on several JVMs.
    *
-   * @param losses after how many messages one is lost
+   * @param losses message counts after which a JVM is lost
    */
   static Engine world(long seed, int shards, int members, int... losses) {
     RandomStream draw = RandomStream.of(seed).fork("world");
@@ -170,7 +170,7 @@ final class Turmoil {
       tick();
     }
 
-    /** A child that is asked by itself, hands some questions up, and has last words. */
+    /** A child that receives requests directly, defers some replies, and acts in PostStop. */
     private static Behavior<Object> clerk(Env<Object> env) {
       RandomStream random = env.random("clerk");
       return Behaviors.setup(
@@ -337,9 +337,9 @@ final class Turmoil {
     }
   }
 
-  // ---- what befalls it
+  // ---- fault injection
 
-  /** Lets faults strike for a while; the same seed lets the same faults strike. */
+  /** Injects random faults until the given time; the same seed gives the same faults. */
   static void strike(Engine engine, long seed, Duration until, Runnable afterEach) {
     RandomStream draw = RandomStream.of(seed).fork("faults");
     int launched = 0;

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Whatever strikes, every message is accounted for at every step, and the history is the same for
+ * Under any faults, every message is accounted for at every step, and the history is the same for
  * any number of shards.
  */
 class TurmoilScenarioTest {
@@ -62,7 +62,7 @@ class TurmoilScenarioTest {
     assertThat(run(seed, shards, 1)).as(shards + " shards").isEqualTo(plain(seed));
   }
 
-  /** The others are threads here, but all that crosses is written and read as between JVMs. */
+  /** Threads stand in for the other JVMs, but all traffic between them is serialized. */
   @ParameterizedTest
   @MethodSource("seeds")
   void membersDoNotMatter(long seed) {
@@ -71,7 +71,7 @@ class TurmoilScenarioTest {
     assertThat(many).as(members + " members").isEqualTo(plain(seed));
   }
 
-  /** One of three is lost at the start, in the middle of a window or a deed; then another. */
+  /** One of three JVMs is lost at the start, or during a window or an action; then a second one. */
   @ParameterizedTest
   @MethodSource("seeds")
   void lossesDoNotMatter(long seed) {

@@ -4,7 +4,7 @@ import dev.cascade.node.ReplyTo;
 import dev.cascade.node.WireMessage;
 import dev.cascade.node.WireRequest;
 
-/** A message that says one thing, for tests. */
+/** A test message that carries one string. */
 record Word(String text, int bytes) implements WireMessage {
   Word(String text) {
     this(text, 0);
@@ -15,6 +15,6 @@ record Word(String text, int bytes) implements WireMessage {
     return bytes;
   }
 
-  /** A question that says one thing. */
+  /** A request that carries one string. */
   record Ask(ReplyTo replyTo, String text) implements WireRequest {}
 }

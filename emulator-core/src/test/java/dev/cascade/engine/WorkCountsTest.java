@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** What came after an earlier look adds up, and nothing in it is below zero. */
+/** Counts since an earlier snapshot add up and are never negative. */
 class WorkCountsTest {
   private static final Account ANSWERED =
       new Account(new Cause(Purpose.REQUEST, "users"), End.ANSWERED);

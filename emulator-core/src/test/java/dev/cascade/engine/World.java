@@ -67,19 +67,19 @@ final class World {
     return this;
   }
 
-  /** Loses a JVM after so many messages, another one after so many more, and so on. */
+  /** Loses one JVM after each given number of messages, counted from the previous loss. */
   World losses(int... messages) {
     lifetimes = messages;
     return this;
   }
 
-  /** Sets how long a turn may take before the watchdog barks. */
+  /** Sets how long a turn may take before the watchdog fires. */
   World patience(Duration newPatience) {
     patience = newPatience;
     return this;
   }
 
-  /** Instruments for all hosts, which must not mind several threads if there are shards. */
+  /** Sets the metrics for all hosts; they must be thread-safe with several shards. */
   World metrics(Metrics newMetrics) {
     metrics = newMetrics;
     return this;
@@ -113,7 +113,7 @@ final class World {
     return this;
   }
 
-  /** Hosts {@code name-1} to {@code name-count} on which {@code main} behaves so. */
+  /** Hosts {@code name-1} to {@code name-count} on which {@code main} runs the given behavior. */
   <C> World running(String name, int count, Function<Env<C>, Behavior<C>> behavior) {
     return hosts(name, count, boot -> boot.start("main", ProcessSpec.<C>of(behavior)));
   }
@@ -170,7 +170,7 @@ final class World {
     return engine;
   }
 
-  /** What processes of a host recorded since the last call: {@code time process name values...}. */
+  /** Returns a host's events since the last call as {@code time process name values...}. */
   static List<String> lines(Engine engine, String host) {
     return engine.takeEvents().stream()
         .filter(event -> event.host().equals(host))

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Who is struck: those that match, and of them as many as the mode says, by the stream alone. */
+/** A target selects as many matches as its mode specifies, using only the given random stream. */
 class TargetTest {
   private static final HostInfo EDGE_1 = new HostInfo("edge-1", "a", "edge", "proxy");
   private static final Map<String, String> NO_LABELS = new TreeMap<>();

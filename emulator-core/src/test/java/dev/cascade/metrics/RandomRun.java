@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 
-/** A run of ten hosts that count, gauge and measure at random; and all of it kept naively. */
+/** A run of ten hosts that record random metrics, with a naive copy of all values for reference. */
 final class RandomRun {
   static final long TICK_NANOS = 500_000_000L;
   private static final int HOSTS = 10;

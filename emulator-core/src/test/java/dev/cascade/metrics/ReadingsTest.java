@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What is read equals what one finds by going through everything that happened. */
+/** Readings match a brute-force computation over all recorded values. */
 class ReadingsTest {
   private static final int TICKS = 80;
   private static final int WARM_TICKS = 10;
@@ -31,7 +31,9 @@ class ReadingsTest {
     readings = new Readings(run.store, WARM_TICKS * RandomRun.TICK_NANOS);
   }
 
-  /** The first tick of a window of so many ticks that ends with a tick. */
+  /**
+   * Returns the first tick of the window of {@code windowTicks} ticks that ends at {@code tick}.
+   */
   private static int first(int tick, int windowTicks) {
     return Math.max(WARM_TICKS, tick - windowTicks + 1);
   }

@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Which link lies between two hosts, whoever was asked about before. */
+/** The link between two hosts does not depend on earlier lookups. */
 class NetworkTest {
   private static LinkProfile constant(long millis) {
     return LinkProfile.of(Duration.ofMillis(millis), Duration.ZERO);

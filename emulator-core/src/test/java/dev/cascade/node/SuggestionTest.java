@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A slip of the fingers is recognised, another word is not. */
+/** A typo gets a suggestion; an unrelated word does not. */
 class SuggestionTest {
   private static final List<String> KEYS = List.of("interval", "timeout", "unhealthyThreshold");
 

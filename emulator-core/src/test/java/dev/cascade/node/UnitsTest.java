@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Numbers with units: what they mean, what is refused, and that what is written is read back. */
+/** Tests parsing, rejection and round trips of numbers with units. */
 class UnitsTest {
   @ParameterizedTest
   @CsvSource({

@@ -49,7 +49,7 @@ final class Emulated {
     return this;
   }
 
-  /** An event so many seconds after the last tick. */
+  /** Records an event {@code secondsAfter} seconds after the last tick. */
   Emulated event(double secondsAfter, String name, String... fields) {
     Map<String, String> map = fields.length == 0 ? Map.of() : Map.of(fields[0], fields[1]);
     long time = (long) ((store.ticks() + secondsAfter) * 1e9);

@@ -43,7 +43,7 @@ class EventuallyTrackerTest {
     "F,         0,   2, 0, UNKNOWN,  ,  ",
     "FF,        0,   2, 0, VIOLATED, 2, ",
     "FFFF,      ,    2, 0, UNKNOWN,  ,  ",
-    // What is true already answers, at the first tick wholly after the trigger
+    // A condition that is already true counts at the first tick wholly after the trigger
     "TTTT,      1.5, 2, 0, HOLDS,    ,  0",
     "TTFF,      1.5, 2, 0, VIOLATED, 3.5, ",
     "TTFT,      1.5, 2, 0, VIOLATED, 3.5, ",

@@ -8,7 +8,7 @@ import java.util.function.BiFunction;
 import java.util.function.DoubleBinaryOperator;
 import org.junit.jupiter.api.Test;
 
-/** Whatever two numbers are within their ranges, the result is within its own. */
+/** For any two operands within their ranges, the result is within the computed range. */
 class IntervalsTest {
   private final RandomStream random = RandomStream.of(11);
 

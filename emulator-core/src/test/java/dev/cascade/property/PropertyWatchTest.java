@@ -102,7 +102,7 @@ class PropertyWatchTest {
     brief.ticks(2);
     brief.a.gauge("threads").set(1);
     brief.ticks(2);
-    // The tick in which it fell still knows the 9: false at 1, 2 and 3 s.
+    // The tick in which it fell still includes the 9: false at 1, 2 and 3 s.
     assertThat(brief.finish().result()).isEqualTo(Result.VIOLATED);
 
     Emulated briefer = new Emulated(0).watching(spec);

@@ -47,7 +47,7 @@ class SafetyTrackerTest {
     "TFUFFFT, 2, VIOLATED, 4, 2",
     "TFUT,    2, HOLDS,    ,  0",
     "UUUU,    0, UNKNOWN,  ,  0",
-    // What is judged in parts
+    // Only parts of the run are evaluated
     "TFF-FFT, 2, HOLDS,    ,  1",
     "TFF--,   2, HOLDS,    ,  1",
     "----,    0, UNKNOWN,  ,  0",

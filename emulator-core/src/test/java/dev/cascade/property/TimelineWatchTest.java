@@ -7,7 +7,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** When the entries of a timeline come in a run of ticks of a second. */
+/** Tests the measured times of timeline entries in a run with one-second ticks. */
 class TimelineWatchTest {
   private static final TimelineEntry TRIGGER = given("trigger", "10:00", "event('leader-lost')");
 

@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Trackers decide step by step; here they are compared with the definitions, applied to the whole
- * run at once. No data is either truth, and so is what would have come after the end: a verdict is
- * sure if it is the same in the worst and in the best case.
+ * run at once. Ticks without data, and ticks after the end, may be true or false: a verdict is
+ * certain if it is the same in the worst and in the best case.
  */
 class TrackersByDefinitionTest {
   private static final int RUNS = 20_000;
@@ -55,7 +55,7 @@ class TrackersByDefinitionTest {
     assertThat(seen).hasSize(3);
   }
 
-  /** A run that ends true is not doubted for what might have come; one that ends otherwise is. */
+  /** Returns the worst-case continuation: true if the run ends true, otherwise false. */
   private static char lastBad(String ticks) {
     return ticks.endsWith("T") ? 'T' : 'F';
   }
@@ -110,7 +110,7 @@ class TrackersByDefinitionTest {
     assertThat(seen).hasSize(3);
   }
 
-  /** There are ticks from one to another, all true, that begin in time and last. */
+  /** Returns whether a stretch of true ticks starts by the deadline and lasts long enough. */
   private static boolean isAnswered(String ticks, double trigger, double within, double holdsFor) {
     for (int from = 0; from < ticks.length(); from++) {
       for (int to = from; to < ticks.length() && ticks.charAt(to) == 'T'; to++) {

@@ -17,7 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Distributions cross the wire, and know their shortest sample. */
+/** Distributions can be serialized and report their minimum sample. */
 class DurationDistributionTest {
   private static final Duration SHORT = Duration.ofMillis(2);
   private static final Duration LONG = Duration.ofMillis(20);

@@ -19,8 +19,8 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Test;
 
 /**
- * What a scenario says of bandwidth reaches the engine: two senders tell each of two sinks 1,000
- * bytes once a second over links of 1 ms.
+ * A scenario's bandwidth settings reach the engine: two senders send 1,000 bytes to each of two
+ * sinks once a second over links of 1 ms.
  */
 class BandwidthScenarioTest {
   record Kilobyte() implements WireMessage {
@@ -91,7 +91,7 @@ class BandwidthScenarioTest {
     }
   }
 
-  /** When sinks took something, in milliseconds, sorted by time. */
+  /** Returns the sorted arrival times at the sinks, in milliseconds. */
   private static List<Long> taken(String links, String method) {
     String text =
         """

@@ -32,7 +32,7 @@ final class Chatter implements Model<Chatter.Config> {
   private static final Duration TIMEOUT = Duration.ofMillis(500);
 
   /**
-   * Whom to talk to.
+   * Selects the peers to send to.
    *
    * @param peers an entry of the topology
    */
@@ -161,7 +161,7 @@ final class Chatter implements Model<Chatter.Config> {
 
   /** An operator tells hosts to be silent. */
   static final class HushAction implements Action<Config, HushAction.Parameters> {
-    /** Nothing to be said. */
+    /** The action has no parameters. */
     record Parameters() {}
 
     @Override

@@ -201,7 +201,7 @@ class EmulationScenarioTest {
     assertThat(result.verdict()).isEqualTo(Verdict.INCONCLUSIVE);
   }
 
-  /** Else a setting that switches a step off would break every property about it. */
+  /** Otherwise, disabling a step would break every property that refers to it. */
   @Test
   void whatIsSwitchedOffMayStillBeNamed() {
     RunResult result =

@@ -17,11 +17,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Each fault of a scenario file does in a run what it says, to whom it says, for as long as it
- * says. Steps strike at 20 s and are over at 30 s; ten pings a second go from each to each peer.
+ * Each fault in a scenario file has its specified effect, target and duration. Faults start at 20 s
+ * and end at 30 s; every host sends ten pings a second to each peer.
  */
 class FaultsScenarioTest {
-  /** A beat more or less falls into a window of two seconds. */
+  /** Tolerance of one beat in a two-second window. */
   private static final Offset<Double> A_BEAT = within(0.51);
 
   private RunResult result;

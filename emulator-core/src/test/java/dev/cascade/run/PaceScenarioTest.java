@@ -9,9 +9,9 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A run that is held to a pace, by a clock on which only its own waiting takes time. */
+/** Tests paced runs with a fake clock that advances only during sleeps. */
 class PaceScenarioTest {
-  /** A clock that stands still but for what is slept. */
+  /** The fake clock's time; only sleeping advances it. */
   private long nowNanos = 1_000;
 
   private long sleeps;
@@ -42,8 +42,7 @@ class PaceScenarioTest {
             new RunListener() {
               @Override
               public void onProgress(Progress progress) {
-                // Nothing but waiting takes time here, so that each tick comes exactly when it is
-                // due.
+                // Only sleeping takes time here, so each tick occurs exactly on schedule.
                 assertThat(nowNanos - 1_000)
                     .isEqualTo(Math.round(progress.time().toNanos() / factor));
               }

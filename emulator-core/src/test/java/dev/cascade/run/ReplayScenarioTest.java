@@ -14,7 +14,7 @@ import java.util.List;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Test;
 
-/** A repeated run agrees with its record, or parts from it at a tick that can be told. */
+/** A replay either matches its recording or reports the tick at which it diverges. */
 class ReplayScenarioTest {
   private static final Scenario SCENARIO =
       Stage.file("method: [{name: lossy, at: 30s, action: loss, target: b, loss: 5%}]").scenario();
@@ -58,7 +58,7 @@ class ReplayScenarioTest {
         .log(parting.fromNanos(), parting.toNanos());
   }
 
-  /** What only sharing in one JVM lets pass: no other JVM could read it. */
+  /** A message that cannot be serialized, so it works only within one JVM. */
   private record Unreadable(Runnable action) implements WireMessage {}
 
   @Test

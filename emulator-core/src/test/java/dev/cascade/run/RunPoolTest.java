@@ -15,7 +15,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 
-/** Runs done by threads that stand for other JVMs have the results that they would have here. */
+/** Remote runs give the same results as local runs; threads stand in for the other JVMs. */
 class RunPoolTest {
   private static final RunOptions ENDLESS = RunOptions.DEFAULT.pace(Pace.parse("1x"));
 
@@ -42,7 +42,7 @@ class RunPoolTest {
     return result.recording().traceHash();
   }
 
-  /** Does runs of all seeds; those here wait until another JVM has done one, or given it up. */
+  /** Runs all seeds; local runs wait until another JVM has finished or abandoned a run. */
   private static List<String> hashes(RunPool pool, int runs, CountDownLatch elsewhere)
       throws ExecutionException, InterruptedException {
     List<Future<String>> futures = new ArrayList<>();
@@ -200,6 +200,6 @@ class RunPoolTest {
     }
 
     await(hasEnded);
-    emulations.forEach(Emulation::stop); // those here
+    emulations.forEach(Emulation::stop); // the local runs
   }
 }

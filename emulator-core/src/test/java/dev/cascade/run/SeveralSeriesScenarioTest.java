@@ -6,7 +6,7 @@ import dev.cascade.property.Result;
 import dev.cascade.scenario.ScenarioFile;
 import org.junit.jupiter.api.Test;
 
-/** A selector that chooses more than its author thought costs one number, not the run. */
+/** A selector that unexpectedly matches several series invalidates one value, not the run. */
 class SeveralSeriesScenarioTest {
   private static final String CUT =
       "method: [{name: cut, at: 20s, action: crash, target: b, duration: 10s}]";

@@ -35,7 +35,7 @@ public final class Stage {
 
   private Stage() {}
 
-  /** The scenario file with more sections, each indented as at the margin. */
+  /** Returns the scenario file with additional sections, given without indentation. */
   public static ScenarioFile file(String... sections) {
     String more = String.join("\n", sections).indent(2);
     return read(FILE + more);
@@ -58,7 +58,7 @@ public final class Stage {
     return Emulation.of(file, List.of(mitigations), file.scenario().timing().seed()).run();
   }
 
-  /** What an expression is at a tick; 0 where there is no data. */
+  /** Evaluates an expression at a tick; returns 0 if there is no data. */
   static double at(RunResult result, int second, String expression) {
     Readings readings = new Readings(result.recording().series(), 0);
     Double value =
@@ -75,7 +75,7 @@ public final class Stage {
         "sum(rate('pings_total{from=~\"%s\",to=~\"%s\"}', '2s'))".formatted(from, to));
   }
 
-  /** Requests per second that ended so in the two seconds before a time. */
+  /** Requests per second with the given outcome in the two seconds before a time. */
   static double calls(RunResult result, int second, String from, String outcome) {
     return at(
         result,

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Each row breaks a good scenario in one way, and says what its author is told, and where. */
+/** Each row breaks a valid scenario in one way and gives the expected messages and positions. */
 class BrokenScenarioTest {
   private static final String GOOD =
       """
@@ -69,7 +69,7 @@ class BrokenScenarioTest {
           base: {quiet: holds}
       """;
 
-  /** A row: what is replaced by what, and the messages without the file's name. */
+  /** A text replacement and the expected messages, without the file name. */
   record Row(String old, String broken, List<String> messages) {
     static Row of(String old, String broken, String... messages) {
       return new Row(old, broken, List.of(messages));

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 
-/** One file with a mistake of every kind: all are told at once, each once, and nothing else. */
+/** One file with a mistake of every kind: all are reported at once, each once, and nothing else. */
 class EverythingWrongTest {
   private static final String FILE =
       """

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** An experiment is a scenario file of its own, made of the file that it stands in. */
+/** Each experiment expands to its own scenario file, derived from the file that contains it. */
 class ExperimentsTest {
   private static final String SYSTEM =
       """

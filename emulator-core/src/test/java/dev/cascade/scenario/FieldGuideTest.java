@@ -9,7 +9,7 @@ import dev.cascade.scenario.guide.FieldGuide.Topic;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** All that a scenario file can say is explained. */
+/** Every field of a scenario file has an explanation. */
 class FieldGuideTest {
   private static final FieldGuide GUIDE = FieldGuide.of(TestModels.CATALOG);
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Measured data in an HdrHistogram log become part of a scenario, and nothing else on the disk. */
+/** A scenario can import measurements from an HdrHistogram log, but no other data from the disk. */
 class HdrLogsTest {
   private static final String SCENARIO =
       """
@@ -87,7 +87,7 @@ class HdrLogsTest {
   void aLogIsDrawnFromAsItWasRecorded() throws IOException {
     DurationDistribution hold = hold(read(scenario("latencies.hlog, unit: 1us")));
 
-    // (90 x 10 + 9 x 100 + 1000) / 100 = 28 ms; values are told apart by 1 %
+    // (90 x 10 + 9 x 100 + 1000) / 100 = 28 ms; the resolution is 1 %
     assertThat(hold.mean().toNanos() / 28e6).isBetween(0.99, 1.01);
     RandomStream random = RandomStream.of(1);
     int draws = 10_000;
@@ -139,7 +139,7 @@ class HdrLogsTest {
         .isEqualTo(5);
   }
 
-  /** What a run folder keeps holds the data: the log may be gone when the run is repeated. */
+  /** The saved scenario embeds the data: the log may be gone when the run is repeated. */
   @Test
   void theScenarioThatIsKeptNeedsNoLog() throws IOException {
     Scenario first = read(scenario("latencies.hlog, unit: 1us"));

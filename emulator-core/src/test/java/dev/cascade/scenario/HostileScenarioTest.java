@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Files come from strangers: whatever is in them, the answer is a list of problems, and short. */
+/** Scenario files are untrusted: any malformed content yields a short list of problems. */
 class HostileScenarioTest {
   private static final String HEAD =
       "apiVersion: cascade/v1alpha1\nkind: Scenario\nmetadata: {name: x}\nspec:\n  duration: 1s\n";

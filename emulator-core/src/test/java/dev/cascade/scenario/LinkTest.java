@@ -9,7 +9,10 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Between hosts time passes, and a rule says only what differs from the default link. */
+/**
+ * Links between hosts have positive latency, and a rule inherits unset fields from the default
+ * link.
+ */
 class LinkTest {
   private static final Duration MILLISECOND = Duration.ofMillis(1);
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What the user sets reaches its place, and what cannot is told with the option. */
+/** Overrides reach their target field; invalid ones are reported with the option that set them. */
 class OverlayTest {
   private static Scenario set(String... settings) {
     return read(Overrides.set(settings));
@@ -138,7 +138,7 @@ class OverlayTest {
         .hasMessage(message);
   }
 
-  /** However long the configuration is, or if there is none. */
+  /** Covers both a long configuration and a missing one. */
   @Test
   void whatTheConfigurationHasIsTold() {
     String entries = "{a1: 1, b1: 1, c1: 1, d1: 1, e1: 1, f1: 1, g1: 1, h1: 1, i1: 1}";

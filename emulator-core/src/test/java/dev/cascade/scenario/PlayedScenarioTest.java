@@ -7,7 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What is added to a file stands in it as a person would have written it. */
+/** Additions to a scenario file are formatted as a person would write them. */
 class PlayedScenarioTest {
   private static final String FILE =
       """

@@ -171,7 +171,7 @@ class ScenarioReaderTest {
     Scenario scenario = reader.read(example(), Overrides.NONE).scenario();
     String rendered = YamlWriter.write(Rendering.document(scenario));
 
-    // Only what mitigations there are is no part of the values.
+    // Only the mitigation definitions are missing from the rendered scenario.
     assertThatThrownBy(() -> read(rendered))
         .hasMessageContaining("The mitigation (cheap-endpoint) does not exist.");
     assertThat(read(rendered.replaceAll("(?s)\n  expect:.*", "\n")).hash())

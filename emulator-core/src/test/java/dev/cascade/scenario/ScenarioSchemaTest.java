@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The schema says what the reader says; an independent validator is the judge. */
+/** The schema agrees with the reader, as checked by an independent validator. */
 class ScenarioSchemaTest {
   private static final String SCHEMA = ScenarioSchema.of(TestModels.CATALOG);
 

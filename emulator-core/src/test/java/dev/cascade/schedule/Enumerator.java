@@ -21,7 +21,7 @@ final class Enumerator {
     this.program = program;
   }
 
-  // ---- a walk: of all messages on the way each is as likely to be the next
+  // ---- uniform walk: every in-flight message is equally likely to arrive next
 
   private record Walked(SortedMap<String, Role> roles, List<Send> underWay) {}
 
@@ -58,9 +58,9 @@ final class Enumerator {
     return sum / underWay.size();
   }
 
-  // ---- how large it is
+  // ---- program size
 
-  /** Messages and chains of the longest way through it; the number of chains is that of leaves. */
+  /** Message and chain counts of the longest execution; there is one chain per leaf. */
   record Size(int messages, int chains) {}
 
   Size size() {
@@ -95,10 +95,13 @@ final class Enumerator {
   /** A message on the way; {@code low} is the priority that it was lowered to, or -1. */
   private record Ranked(Send send, int low) {}
 
-  /** From the highest priority to the lowest, after so many messages were sent. */
+  /** A state after {@code sent} messages, with in-flight messages in descending priority. */
   private record Prioritized(SortedMap<String, Role> roles, List<Ranked> ranked, int sent) {}
 
-  /** How often PCT of a depth goes wrong that draws from so many messages. */
+  /**
+   * Returns the probability that PCT hits the bug at this depth, drawing from {@code steps}
+   * messages.
+   */
   double pct(int depth, int steps) {
     double sum = 0;
     int ways = 1;
@@ -119,10 +122,11 @@ final class Enumerator {
   }
 
   /**
-   * Sends messages, one after the other, each at every place where its priority may be.
+   * Sends messages in order, trying every possible priority position for each.
    *
-   * @param handled what they follow from, which stood before all in {@code from}; null at the start
-   * @param index the message that is sent now
+   * @param handled the message that caused them, which ranked above all in {@code from}; null at
+   *     the start
+   * @param index index of the message to send now
    */
   private double send(
       Prioritized from,
@@ -137,7 +141,7 @@ final class Enumerator {
     Send next = sends.get(index);
     int low = lowered.getOrDefault(from.sent(), -1);
     boolean goesOn = handled != null && index == 0;
-    if (low < 0 && goesOn) { // in the place of what it follows from: that was the highest
+    if (low < 0 && goesOn) { // inherits the rank of its cause, which was the highest
       List<Ranked> ranked = new ArrayList<>(from.ranked());
       ranked.add(0, new Ranked(next, handled.low()));
       return send(

@@ -3,7 +3,7 @@ package dev.cascade.schedule;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What {@link Enumerator} says of programs, for the tests of the engine. */
+/** Exposes the results of {@link Enumerator} to the engine's tests. */
 public final class KnownRates {
   private KnownRates() {}
 

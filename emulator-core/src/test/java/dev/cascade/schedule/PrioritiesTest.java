@@ -14,8 +14,8 @@ class PrioritiesTest {
   private static final int RUNS = 2_000;
 
   /**
-   * On either side. With 10 programs and as many depths, 30 intervals: all of them hold the truth
-   * with a probability of 1 − 30 · 2 · 0.0005 = 97 % at least, and seeds are fixed.
+   * Error probability per tail. With 10 programs and as many depths, 30 intervals: all of them hold
+   * the truth with a probability of 1 − 30 · 2 · 0.0005 = 97 % at least, and seeds are fixed.
    */
   private static final double MISS = 0.0005;
 

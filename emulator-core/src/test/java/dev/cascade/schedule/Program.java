@@ -8,13 +8,13 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * A small program of processes that say things to each other, and that goes wrong in some orders of
- * these. What a process does is a function of its state, so that the same program runs as actors on
- * the engine and is enumerated by {@link Enumerator}.
+ * A small message-passing program that fails under some message orders. Each process's behavior is
+ * a function of its state, so the same program can run as actors on the engine and be enumerated by
+ * {@link Enumerator}.
  *
- * @param depth orderings that are enough to make it go wrong: the d of PCT
- * @param roles processes by name, at the beginning
- * @param wrong whether this end is the bug
+ * @param depth number of ordering constraints that trigger the bug: the d of PCT
+ * @param roles initial process states by name
+ * @param wrong tests whether a final state shows the bug
  */
 public record Program(
     String name,
@@ -22,26 +22,26 @@ public record Program(
     SortedMap<String, Role> roles,
     Predicate<SortedMap<String, Role>> wrong) {
 
-  /** What is said. */
+  /** A message between processes. */
   public record Note(String from, String what, int value) implements WireMessage {}
 
-  /** Something that is said to somebody. */
+  /** A message and its recipient. */
   public record Send(String to, Note note) {}
 
-  /** What a process becomes, and says. */
+  /** A process's next state and the messages that it sends. */
   public record Step(Role next, List<Send> sends) {}
 
   /** One process's state. */
   public interface Role {
-    /** What it says at the start. */
+    /** Returns the messages to send at the start. */
     default List<Send> start() {
       return List.of();
     }
 
-    /** What it does with what it hears. */
+    /** Handles a message. */
     Step on(Note note);
 
-    /** It stays as it is. */
+    /** Sends messages without changing state. */
     default Step says(Send... sends) {
       return new Step(this, List.of(sends));
     }
@@ -51,14 +51,14 @@ public record Program(
     return new Send(to, new Note(from, what, value));
   }
 
-  /** What all processes say at the start, in the order of their names. */
+  /** Returns the initial messages of all processes, ordered by process name. */
   public List<Send> start() {
     List<Send> sends = new ArrayList<>();
     roles.values().forEach(role -> sends.addAll(role.start()));
     return sends;
   }
 
-  /** The state after one message was heard. */
+  /** The state after one message was handled. */
   static SortedMap<String, Role> after(SortedMap<String, Role> roles, String who, Role next) {
     SortedMap<String, Role> changed = new TreeMap<>(roles);
     changed.put(who, next);

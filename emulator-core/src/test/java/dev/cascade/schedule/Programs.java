@@ -40,7 +40,7 @@ public final class Programs {
 
   // ---- one value that several change
 
-  /** Holds a number; tells it, sets it, and adds to it. */
+  /** Holds a number that clients can read, set and add to. */
   record Store(int value) implements Role {
     @Override
     public Step on(Note note) {
@@ -91,7 +91,10 @@ public final class Programs {
     }
   }
 
-  /** Two take 80 of 100, a third pays 30 in: one read before the other's withdrawal is too many. */
+  /**
+   * Two customers withdraw 80 from 100 and a third deposits 30; a read before the other's
+   * withdrawal overdraws the account.
+   */
   public static Program account() {
     return new Program(
         "account",
@@ -185,7 +188,7 @@ public final class Programs {
 
   // ---- orders
 
-  /** Sends so many, each when the one before is answered. */
+  /** Sends {@code count} messages, each after the reply to the previous one. */
   record Counting(String name, int sent, int count) implements Role {
     @Override
     public List<Send> start() {
@@ -201,7 +204,7 @@ public final class Programs {
     }
   }
 
-  /** Answers, and writes down who came when. */
+  /** Replies to each message and records the order of senders. */
   record Judge(String order) implements Role {
     @Override
     public Step on(Note note) {

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A schedule is read as it is written, and what is wrong with one is told. */
+/** Schedules round-trip through text, and invalid ones are reported. */
 class ScheduleTest {
   @ParameterizedTest
   @ValueSource(

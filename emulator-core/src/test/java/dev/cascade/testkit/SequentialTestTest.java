@@ -23,7 +23,7 @@ class SequentialTestTest {
   }
 
   /**
-   * Of 1,000 tests at a confidence of 0.95 at most 50 are expected to be wrong; more than 80 come
+   * At a confidence of 0.95, at most 50 of 1,000 tests are expected to be wrong; more than 80 come
    * by chance less than once in 10,000 times (binomial).
    */
   @ParameterizedTest

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.opentest4j.TestAbortedException;
 
-/** The kit under test: what it asserts must be able to fail, and must say why. */
+/** The test kit's assertions must be able to fail, and must say why. */
 class TestKitScenarioTest {
   @TempDir Path runs;
 
@@ -120,7 +120,7 @@ class TestKitScenarioTest {
                     .isTrue());
   }
 
-  /** What a model must not have: something that is not of this run. */
+  /** The model reads state that outlives the run, which models must not do. */
   @Test
   void aModelThatIsNotDeterministicIsCaught() {
     AtomicLong leak = new AtomicLong();

@@ -11,11 +11,11 @@ import java.util.function.ToLongFunction;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
-/** A beacon that sends once a second, and an ear that hears it, built in Java. */
+/** A scenario built in Java: a beacon that sends once a second, and a receiver. */
 final class Worlds {
   private static final Duration SECOND = Duration.ofSeconds(1);
 
-  /** A number that travels. */
+  /** A message that carries a number. */
   record Beat(long number) implements WireMessage {}
 
   private Worlds() {}

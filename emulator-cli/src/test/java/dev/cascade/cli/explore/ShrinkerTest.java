@@ -9,7 +9,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** What is not needed goes, what is needed stays, and it ends. */
+/** The shrinker removes irrelevant parts, keeps those that the failure needs, and terminates. */
 class ShrinkerTest {
   private static final String MANY = many();
 
@@ -28,7 +28,7 @@ class ShrinkerTest {
         + "  properties:\n    - {name: p, never: event('x')}\n    - {name: q, never: event('y')}\n";
   }
 
-  /** Fails whenever what is needed is there; a minute in. */
+  /** A trial that fails at one minute whenever the candidate has the required parts. */
   private static final class Counted implements Shrinker.Trial {
     private final Predicate<ReducibleScenario> needed;
     private final int most;
@@ -63,7 +63,7 @@ class ShrinkerTest {
             1_000,
             candidate ->
                 candidate.entries().contains("e7")
-                    && candidate.steps().contains("s3") // whose target is e38
+                    && candidate.steps().contains("s3") // this step targets e38
                     && candidate.duration() != null
                     && candidate.duration().compareTo(Duration.ofSeconds(61)) >= 0);
 
@@ -102,7 +102,7 @@ class ShrinkerTest {
                     || line.startsWith("method.s1.duration: 64s → "));
   }
 
-  /** Replicas can become fewer only when no step names a late one. */
+  /** Replicas can be reduced only when no step names a high-numbered one. */
   @Test
   void hostsBecomeTheFirstAndConfigurationGoes() {
     ReducibleScenario before =

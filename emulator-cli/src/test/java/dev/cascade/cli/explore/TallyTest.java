@@ -8,7 +8,7 @@ import dev.cascade.schedule.ScheduleCounts;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The interval holds the truth as often as it says, also if the search ends with its hits. */
+/** The confidence interval has its stated coverage, even if the search stops after enough hits. */
 class TallyTest {
   private static Look look(long seed, boolean hit, long choices, long order) {
     List<String> hits = hit ? List.of("p") : List.of();

@@ -9,7 +9,7 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Whoever is on call learns what the pager and the numbers say, and the rest at the end. */
+/** The on-call player sees only alerts and metrics; the rest is revealed at the end. */
 class DrillTest {
   private final Drill drill = new Drill(runs -> List.of(List.copyOf(runs.keySet())));
 

@@ -27,7 +27,7 @@ final class Live {
     return of(null, name, settings);
   }
 
-  /** The same as a drill. */
+  /** Creates the same session with an optional drill. */
   static Session of(@Nullable Drill drill, String name, String... settings) {
     ScenarioReader reader = new ScenarioReader(CATALOG);
     ScenarioFile file =
@@ -38,7 +38,7 @@ final class Live {
     return session;
   }
 
-  /** Waits until the session rests: paused, or at the end of its run. */
+  /** Waits until the session is paused or its run has ended. */
   static void rest(Session session) throws InterruptedException {
     while (true) {
       long seen;

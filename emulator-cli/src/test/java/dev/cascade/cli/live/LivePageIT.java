@@ -16,14 +16,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Somebody cures an outage by clicks, in a real browser; skipped where there is none. */
+/** Resolves an outage by clicking in a real browser; skipped if none is installed. */
 class LivePageIT {
   private static final String REQUIRED = "CASCADE_BROWSER_REQUIRED";
 
-  /** What would run, were it not text. */
+  /** Markup that would run a script if it were not escaped. */
   private static final String HOSTILE = "<img src=x onerror=window.hostile=1>";
 
-  /** Words of the page about where it is. */
+  /** Script that reads the page's label for the current moment. */
   private static final String MOMENT = "$('moment').textContent";
 
   private static final String SUCCESS =
@@ -60,7 +60,7 @@ class LivePageIT {
     }
   }
 
-  /** Waits until a condition is true in the page, which draws a moment after it has heard. */
+  /** Waits until a condition holds in the page, which renders shortly after each update. */
   private void until(String condition) {
     browser.evaluate(
         """

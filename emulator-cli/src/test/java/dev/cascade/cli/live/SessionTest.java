@@ -12,7 +12,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What is done by hand changes what comes after it, and a saved file repeats all of it. */
+/** Manual actions affect the rest of the run, and a saved file replays all of them. */
 class SessionTest {
   private static final Duration END = Duration.ofHours(1);
 
@@ -66,7 +66,7 @@ class SessionTest {
     assertThat(Live.hashOf(savedBefore)).as("saved before the run was over").isEqualTo(hash);
   }
 
-  /** The last row has it too, though the run is over then. */
+  /** The last row includes the work breakdown, even though the run has ended. */
   @Test
   void lastMomentTellsForWhomWorkWasDone() throws InterruptedException {
     playToEnd();
@@ -75,7 +75,7 @@ class SessionTest {
     assertThat(rows.get(rows.size() - 1)[place("answered", "CPU time")]).isBetween(0.0, 1.0);
   }
 
-  /** Only what is done in the past has to wait until the run has come there again. */
+  /** Only an action in the past has to wait for a replay up to its time. */
   @Test
   void whoActsNowGoesOnAtOnce() throws InterruptedException {
     session.play(Double.POSITIVE_INFINITY, Duration.ofMinutes(2));

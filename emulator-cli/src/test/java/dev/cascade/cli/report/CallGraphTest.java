@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Who calls whom follows from the settings of any model. */
+/** The call graph is derived from the settings of any model. */
 class CallGraphTest {
   @TempDir private Path folder;
 

@@ -10,9 +10,9 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What gets a chart. */
+/** Tests which metrics get a chart. */
 class ChartChoiceTest {
-  /** A flat line is no news; one tick above it is, and so is an instant. */
+  /** A constant gauge gets no chart; one that changes for a tick, or within a tick, does. */
   @Test
   void gaugesThatNeverChangeGetNone() {
     MetricRegistry registry = new MetricRegistry();

@@ -24,8 +24,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 /**
- * A Chromium without a window and one page in it, driven over its DevTools protocol with what the
- * JDK has: a test then needs a browser and nothing to drive it.
+ * A headless Chromium with one page, driven over the DevTools protocol using only the JDK, so that
+ * tests need no driver library.
  */
 public final class Chromium implements AutoCloseable {
   private static final List<String> NAMES =
@@ -40,7 +40,7 @@ public final class Chromium implements AutoCloseable {
   private final List<JsonNode> events = new CopyOnWriteArrayList<>();
   private final String session;
 
-  /** Where a browser is, if there is one. */
+  /** Returns the path of a browser, if one is installed. */
   public static Optional<Path> find() {
     return Stream.of(System.getenv().getOrDefault("PATH", "").split(java.io.File.pathSeparator))
         .flatMap(folder -> NAMES.stream().map(name -> Path.of(folder, name)))
@@ -99,7 +99,7 @@ public final class Chromium implements AutoCloseable {
     throw new IOException("Chromium did not start.");
   }
 
-  /** Hears answers, which are whole only with their last part, and events. */
+  /** Receives events and responses, reassembling fragmented messages. */
   private final class Listener implements WebSocket.Listener {
     private final StringBuilder part = new StringBuilder();
 
@@ -169,14 +169,14 @@ public final class Chromium implements AutoCloseable {
     settle();
   }
 
-  /** Waits until what was asked for is painted. */
+  /** Waits until pending changes are painted. */
   public void settle() {
     evaluate(
         "new Promise(done => setTimeout(() => requestAnimationFrame(() =>"
             + " requestAnimationFrame(() => done())), 150))");
   }
 
-  /** What a script says, of whatever it promises. */
+  /** Evaluates a script and returns its result, awaiting it if it is a promise. */
   public JsonNode evaluate(String script) {
     JsonNode answer =
         call("Runtime.evaluate", "expression", script, "awaitPromise", true, "returnByValue", true);
@@ -225,7 +225,7 @@ public final class Chromium implements AutoCloseable {
     }
   }
 
-  /** All that the console was told as an error, by scripts or by the browser itself. */
+  /** Returns all console errors, from scripts or from the browser itself. */
   public List<String> errors() {
     List<String> errors = new ArrayList<>();
     for (JsonNode event : events) {

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Names from strangers stay text. */
+/** Untrusted names are escaped. */
 class EscapingTest {
   @ParameterizedTest
   @ValueSource(

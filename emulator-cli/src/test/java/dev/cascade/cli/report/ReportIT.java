@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ReportIT {
   private static final String REQUIRED = "CASCADE_BROWSER_REQUIRED";
 
-  /** What would run or show itself, were it not text. */
+  /** Markup that would run or render if it were not escaped. */
   private static final String HOSTILE =
       "</script><script>window.hostile = 1</script><img src=x onerror=\\\"window.hostile ="
           + " 2\\\">\\u2028 & 'quoted'";
@@ -143,7 +143,7 @@ class ReportIT {
     browser.settle();
   }
 
-  /** Canvases that somebody sees, and those that are blank. */
+  /** Counts the visible canvases and the blank ones among them. */
   private static JsonNode canvases() {
     return browser.evaluate(
         """
@@ -193,7 +193,7 @@ class ReportIT {
     assertThat(browser.requests()).isNotEmpty().allMatch(url -> url.startsWith("file://"));
   }
 
-  /** What has ink at the canvas's very edge is cut there. */
+  /** Pixels drawn at the very edge of the canvas indicate clipping. */
   @Test
   void lastWordBelowACurveIsWhole() {
     for (int width : List.of(1200, 390)) {
@@ -246,7 +246,7 @@ class ReportIT {
   void keyboardGoesThroughThePageInItsOrder() {
     open(report);
     drawAll();
-    // Browsers go on from where somebody was last, and scrolling counts.
+    // Browsers resume tab navigation from the last position, which scrolling also moves.
     browser.evaluate(
         "(() => { const top = document.createElement('b'); top.tabIndex = -1;"
             + " document.body.prepend(top); top.focus(); top.remove(); })()");
@@ -322,7 +322,7 @@ class ReportIT {
     assertThat(browser.evaluate("document.documentElement.scrollWidth").asInt()).isEqualTo(360);
   }
 
-  /** Words of the time axis that touch cannot be told apart. */
+  /** Time axis labels that touch are unreadable. */
   @Test
   void wordsOfTheAxisStandApartOnAPhone() {
     open(report);
@@ -340,7 +340,7 @@ class ReportIT {
     assertThat(gaps).hasSizeGreaterThan(1).allMatch(gap -> gap.asDouble() >= 4);
   }
 
-  /** Of 441, the greatest distance of two colours; 100 is told apart at a glance. */
+  /** The maximum distance between two colours is 441; 100 is distinguishable at a glance. */
   @Test
   void faultsAndViolationsDifferInColour() {
     open(report);
@@ -399,7 +399,7 @@ class ReportIT {
         .isEqualTo(1);
   }
 
-  /** What stands there without a script, and what the script writes, are the same. */
+  /** The static markup matches the text that the script renders. */
   @Test
   void pictureShowsTheWorstMomentAndPlaysTheRunBack() {
     open(report);

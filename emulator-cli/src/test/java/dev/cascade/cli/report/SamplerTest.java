@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** However few points a line has, its extremes are those of the run. */
+/** Downsampling preserves the run's extremes, however few points remain. */
 class SamplerTest {
   private static final int TICKS = 1_000;
   private static final int SPIKE = 617;
@@ -25,7 +25,7 @@ class SamplerTest {
   private final MetricRegistry registry = new MetricRegistry();
   private final SeriesStore store = new SeriesStore();
 
-  /** What happens in a tick. */
+  /** Records the metrics of one tick. */
   private interface Tick {
     void at(int tick);
   }

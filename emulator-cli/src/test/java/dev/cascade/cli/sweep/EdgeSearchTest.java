@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Edges that are known are found, in few runs, and what is not monotonic is said to be so. */
+/** The search finds known edges in few runs and reports non-monotonic results. */
 class EdgeSearchTest {
   private static final int SEEDS = 10;
 

@@ -36,7 +36,7 @@ class KneeTest {
   }
 
   /**
-   * Of 1/(1 - x) between 0 and 0.95 the chord has the slope (20 - 1) / 0.95 = 20; the curve has it
+   * For 1/(1 - x) between 0 and 0.95 the chord has the slope (20 - 1) / 0.95 = 20; the curve has it
    * where 1/(1 - x)² = 20, at x = 1 - 1/√20 = 0.776. Levels are 0.05 apart.
    */
   @Test
@@ -56,7 +56,9 @@ class KneeTest {
     assertThat(interval(knee).high().value()).isBetween(10.0, 13.0);
   }
 
-  /** Of three values a resample is the same one thrice in one of nine: no 95 % come of that. */
+  /**
+   * With three values, one resample in nine repeats a single value: too many for a 95 % interval.
+   */
   @ParameterizedTest
   @ValueSource(ints = {1, 3, 4})
   void fewSeedsHaveNoInterval(int seeds) {

@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.function.LongPredicate;
 import org.junit.jupiter.api.Test;
 
-/** Until when something helps is found with few moments. */
+/** The search finds the latest time at which an action helps, in few trials. */
 class MomentsTest {
   private static Moments search(LongPredicate helpsAtSecond) {
     Moments moments = new Moments(Duration.ZERO, Duration.ofSeconds(320));

@@ -19,7 +19,7 @@ final class Synthetic {
     return IntStream.range(0, count).mapToObj(i -> new SweptValue("" + i, i)).toList();
   }
 
-  /** A curve with noise of a deviation, over so many seeds. */
+  /** Returns a curve over {@code seeds} seeds, with {@code noise} as its standard deviation. */
   static List<Point> curve(int levels, int seeds, double noise, DoubleUnaryOperator curve) {
     RandomStream random = RandomStream.of(7);
     List<Point> points = new ArrayList<>();
@@ -34,7 +34,7 @@ final class Synthetic {
     return points;
   }
 
-  /** A point at which so many of all runs violate the property. */
+  /** Returns a point at which {@code violated} of {@code runs} runs violate the property. */
   static Point point(SweptValue level, int violated, int runs) {
     List<RunOutcome> outcomes = new ArrayList<>();
     for (int seed = 1; seed <= runs; seed++) {

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Charts of characters fit their terminal and show what they are given. */
+/** Text charts fit the terminal and show their data. */
 class TextTest {
   private static List<String> chart(int columns, @Nullable Band... bands) {
     return new TextChart(columns, number -> String.format("%.0f", number))

@@ -25,7 +25,7 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /** An ordinary model's actor: what it does must stay allowed. */
 final class LawAbiding extends AbstractBehavior<LawAbiding.Command> {
-  /** What it understands. */
+  /** The actor's messages. */
   sealed interface Command {}
 
   record Tick(@JsonProperty("numbers") int[] numbers, List<String> names) implements Command {}

@@ -20,7 +20,7 @@ import org.apache.pekko.actor.typed.javadsl.Routers;
 import org.apache.pekko.actor.typed.receptionist.ServiceKey;
 import org.apache.pekko.pattern.StatusReply;
 
-/** Ways past the engine, one a method. */
+/** Bypasses the engine in a different way in each method. */
 public final class UsesWhatModelsMustNot {
   File reads() {
     return new File("/etc/hosts");

@@ -1,2 +1,2 @@
-/** Models that do what models must not; read by ArchitectureTest, run by nobody. */
+/** Models that break the architecture rules; ArchitectureTest analyzes them, and they never run. */
 package dev.cascade.models.trespass;

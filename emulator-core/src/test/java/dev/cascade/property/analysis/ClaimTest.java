@@ -10,7 +10,7 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a property measures, in words. */
+/** Tests the text that describes a property's measured quantity. */
 class ClaimTest {
   private static final Vocabulary VOCABULARY =
       new Vocabulary(

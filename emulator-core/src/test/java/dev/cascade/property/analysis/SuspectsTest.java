@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A violated property blames the series of its bad samples, not what only happened less. */
+/** A violated property blames the series of its bad samples, not series that merely decreased. */
 class SuspectsTest {
   private static final Vocabulary VOCABULARY =
       new Vocabulary(

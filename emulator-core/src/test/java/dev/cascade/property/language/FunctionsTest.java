@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** What people are told of the language is all that there is. */
+/** The documented function list covers the whole expression language. */
 class FunctionsTest {
   @Test
   void everyFunctionOfTheLanguageIsDescribed() {

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.w3c.dom.Element;
 
-/** What a run leaves behind is enough to repeat it, and to judge it again. */
+/** A run folder contains enough to replay and re-evaluate the run. */
 class RunFolderTest {
   private static final Instant START = Instant.parse("2025-01-02T03:04:05Z");
 

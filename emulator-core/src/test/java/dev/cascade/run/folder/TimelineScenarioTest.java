@@ -10,7 +10,9 @@ import dev.cascade.run.Verdict;
 import dev.cascade.testkit.EmulationAssertions;
 import org.junit.jupiter.api.Test;
 
-/** A post-mortem's timeline in a whole run: what is given is shown, what is emergent is scored. */
+/**
+ * Tests a post-mortem timeline in a full run: given entries are shown, emergent ones are scored.
+ */
 class TimelineScenarioTest {
   private static final String CUT =
       "method: [{name: cut, at: 20s, action: partition, target: a, against: b, duration: 10s}]";
@@ -71,7 +73,7 @@ class TimelineScenarioTest {
     assertThat(JunitXml.of(result)).contains("name=\"timeline: silence\"><skipped message=");
   }
 
-  /** What a build server reads fails with the run, and says how far off it was. */
+  /** The JUnit XML report fails when the run does, and states the deviation. */
   @Test
   void whatIsScoredIsATestOfItsOwn() {
     assertThat(JunitXml.of(run(timeline("09:00:10", ""))))
