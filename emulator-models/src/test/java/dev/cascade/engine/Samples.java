@@ -71,7 +71,7 @@ final class Samples {
     List<Object> present = made.get(type);
     if (present == null) {
       present = new ArrayList<>();
-      made.put(type, present); // a type that contains itself gets those that are there already
+      made.put(type, present); // a recursive type reuses the values created so far
       if (type.isRecord()) {
         addRecords(present, type);
       } else if (type.isSealed()) {

@@ -25,9 +25,9 @@ class WireMessagesTest {
   }
 
   /**
-   * Whether a message is never sent over the network. Many actors use {@link WireMessage} for what
-   * they tell themselves, too: the outcome of a request, code to run later, one of their actors, or
-   * a connection that they keep open.
+   * Whether a message is never sent over the network. Many actors use {@link WireMessage} for
+   * messages to themselves, too: the outcome of a request, code to run later, one of their actors,
+   * or a connection that they keep open.
    */
   private static boolean staysOnItsHost(Class<?> type) {
     return type.isRecord()

@@ -16,8 +16,8 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 /**
- * The sentences that a run begins with, beside numbers that expressions measure. These read other
- * counters than the answer does: the failures of loads, not their outcomes.
+ * Compares a run's opening summary with numbers measured by expressions. The expressions read
+ * different counters than the summary: load failures, not load outcomes.
  */
 class AnswerScenarioTest {
   private static final String FAILED = "http_client_requests_failed";
@@ -28,7 +28,7 @@ class AnswerScenarioTest {
     "duration=1m30s", "warmup=5s", "method.slow.at=30s", "method.slow.duration=30s"
   };
 
-  /** A run and what it told. */
+  /** A run's result and its summary. */
   private record Told(RunResult result, Answer answer) {
     static Told of(String scenario, String mitigation, String... settings) {
       ScenarioFile file =
@@ -94,7 +94,7 @@ class AnswerScenarioTest {
         .contains("to the end of the run", "`restart` crashed items/cache", "It did not recover");
   }
 
-  /** Nobody sends requests here: the answer is about what the property measures. */
+  /** This scenario has no requests, so the summary reports the property's measurement. */
   @Test
   void gossipWithoutUsersIsToldByItsProperty() {
     Told told = Told.of("gossip-mesh", "cut-off");
@@ -120,7 +120,7 @@ class AnswerScenarioTest {
                 .formatted(Math.round(told.atEnd("total('" + ENDED + "')"))));
   }
 
-  /** Customers see few errors; what they lose is told besides. */
+  /** Customers see few errors; their lost writes are reported as well. */
   @Test
   void lostWritesAreToldBesideTheErrorsOfUsers() {
     Told told = Told.of("lost-orders", "", "duration=4m");

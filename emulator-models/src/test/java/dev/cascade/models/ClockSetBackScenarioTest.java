@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * on monotonic clocks, so that no model comes to a negative one.
  */
 class ClockSetBackScenarioTest {
-  /** Disks and limits go by a clock that nobody sets: records come as before. */
+  /** Disks and limits use the monotonic clock, so records keep arriving. */
   @Test
   void aBrokerGoesOnWriting() {
     ScenarioFile file =

@@ -68,7 +68,7 @@ class ElsewhereScenarioTest {
     return ShippedScenariosScenarioTest.read(ShippedScenariosScenarioTest.FOLDER.resolve(name));
   }
 
-  /** Runs what another JVM reads of it, and reads what that JVM answers. */
+  /** Runs the task as another JVM would deserialize it, then deserializes the result. */
   private static RunResult sent(Emulation emulation) throws IOException {
     RunTask task = emulation.task();
     byte[] answer = ResultFormat.write(OTHER_JVM.emulation(RunTask.read(task.write())).run());

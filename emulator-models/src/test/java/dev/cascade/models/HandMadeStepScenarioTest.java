@@ -47,7 +47,7 @@ class HandMadeStepScenarioTest {
   @ParameterizedTest
   @CsvSource({
     "three-services, database, 130, 130",
-    "three-services, database, 130, 145", // it may be due later, too
+    "three-services, database, 130, 145", // may also be scheduled for later
     "retry-storm, server, 333, 333",
     "rebalance-storm, billing, 400, 400",
     "stale-dns, shop, 70, 90",

@@ -19,9 +19,7 @@ import java.util.stream.Stream;
 final class RunFiles {
   private RunFiles() {}
 
-  /**
-   * What {@code run.json} says about the work that the run took, which is no part of its result.
-   */
+  /** Fields of {@code run.json} that describe the run's cost, not its result. */
   private static final List<String> EFFORT = List.of("events", "jvms", "lostJvms");
 
   /**

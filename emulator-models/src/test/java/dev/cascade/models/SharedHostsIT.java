@@ -45,8 +45,8 @@ class SharedHostsIT {
   private final List<Process> processes = new ArrayList<>();
 
   /**
-   * Thirteen hosts, one of which becomes slow after a minute. Few users, as JVMs meet some thousand
-   * times for each thousand requests.
+   * Thirteen hosts, one of which becomes slow after a minute. Few users, as JVMs synchronize a few
+   * thousand times per thousand requests.
    */
   private static Emulation emulation(String duration) {
     Path file = ShippedScenariosScenarioTest.FOLDER.resolve("gray-replica.yaml");
@@ -101,7 +101,7 @@ class SharedHostsIT {
     }
   }
 
-  /** Something that is done while a run goes on. */
+  /** An action performed during a run. */
   private record Deed(Duration at, Runnable action) {}
 
   private static RunResult run(Jvms jvms, Deed... deeds) {
@@ -177,7 +177,7 @@ class SharedHostsIT {
     }
   }
 
-  /** A worker that tells its notices: as a child on stderr, else on stdout after its address. */
+  /** A worker that prints its notices: to stderr as a child, else to stdout with its address. */
   static final class Lender {
     private Lender() {}
 
@@ -272,7 +272,7 @@ class SharedHostsIT {
   private static List<String> contents(Path folder) throws IOException {
     List<String> texts = new ArrayList<>();
     try (Stream<Path> files = Files.list(folder)) {
-      for (Path file : files.toList()) { // without what SLF4J says where there is no logger
+      for (Path file : files.toList()) { // ignores SLF4J's no-logger warning
         texts.add(Files.readString(file).replaceAll("(?m)^SLF4J.*\n", ""));
       }
     }
@@ -290,7 +290,7 @@ class SharedHostsIT {
     return process;
   }
 
-  /** The rest of the line that begins so. */
+  /** Waits for a line with this prefix and returns the rest of it. */
   private static String awaitLine(Process process, String start) throws IOException {
     for (String line = process.inputReader().readLine();
         line != null;

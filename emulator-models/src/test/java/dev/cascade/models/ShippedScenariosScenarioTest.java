@@ -83,7 +83,7 @@ class ShippedScenariosScenarioTest {
   }
 
   /**
-   * Shards share nothing but what crosses the network, so that one differs from three if it can.
+   * Shards share only network messages, so any dependence on sharding shows between one and three.
    */
   @ParameterizedTest(name = "{0}, {1}")
   @MethodSource("variants")
@@ -108,9 +108,8 @@ class ShippedScenariosScenarioTest {
   }
 
   /**
-   * What is in the work ledger is all that was handled, and all that the cores say they did. Their
-   * clocks stop a job at the first whole nanosecond at which it is done, so that each message may
-   * have used one more than it needed.
+   * Checks that the work ledger matches the messages handled and the CPU time the cores report.
+   * Cores round a job's end up to a whole nanosecond, so each message may use one extra.
    */
   private static void assertAllWorkIsAccountedFor(RunResult.Recording recording) {
     WorkCounts work = recording.work();
@@ -118,7 +117,7 @@ class ShippedScenariosScenarioTest {
     assertThat(work.total().messages()).isEqualTo(handled);
     assertThat(work.total().cpuNanos()).isCloseTo(work.cpuNanosUsed(), within(handled));
     if (work.cpuNanosUsed() > 0) { // a server may hold its threads only
-      assertThat(work.total().cpuNanos()).isGreaterThan(1_000 * handled); // else it says little
+      assertThat(work.total().cpuNanos()).isGreaterThan(1_000 * handled); // else a weak check
     }
     assertThat(work.unfinished().messages()).isNotNegative();
     assertThat(work.unfinished().cpuNanos()).isNotNegative();

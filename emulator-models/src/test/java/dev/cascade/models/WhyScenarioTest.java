@@ -21,7 +21,7 @@ import java.util.Objects;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
-/** The shipped incidents tell what they are about, by the causes that their messages carry. */
+/** The causes carried by messages explain each shipped incident. */
 class WhyScenarioTest {
   private static Scenario scenario(String name, String duration) {
     ModelCatalog models =
@@ -81,7 +81,7 @@ class WhyScenarioTest {
         .endsWith("users");
   }
 
-  /** What it waits for is missed when stop was 30 minutes ago. */
+  /** The recovery deadline expires 30 minutes after the stop. */
   @Test
   void retriesCauseTheTimeOutsThatCauseRetries() {
     Why why = Why.of(scenario("retry-storm", "36m"), "recovers", Duration.ofMinutes(35));
@@ -96,7 +96,7 @@ class WhyScenarioTest {
     assertThat(stop.name()).isEqualTo("stop");
     assertThat(stop.leadsTo()).isEmpty(); // a pause sends no message
     assertThat(stop.strikes()).contains(retry.number());
-    // it begins the chain all the same, and those it reached by their state say so
+    // it still starts the chain, and steps linked to it through state are marked as such
     assertThat(why.steps().get(0).kind().at()).isEqualTo("stop");
     assertThat(stop.number()).isEqualTo(1);
     assertThat(retry.byState()).containsExactly(1);
@@ -104,8 +104,8 @@ class WhyScenarioTest {
     assertThat(retry.after()).contains(givenUp.number());
     assertThat(givenUp.behind()).contains(retry.number());
     assertThat(retry.perSecondBefore()).isZero();
-    assertThat(retry.perSecond()).isGreaterThan(10); // than the server can do
-    // All that it works for has given up.
+    assertThat(retry.perSecond()).isGreaterThan(10); // above the server's capacity
+    // The server works for clients that have already given up.
     assertThat(why.work().of(dev.cascade.engine.WorkCounts.End.GIVEN_UP).cpuNanos())
         .isGreaterThan(why.work().total().cpuNanos() * 9 / 10);
   }
@@ -134,7 +134,7 @@ class WhyScenarioTest {
     Step buy = asked(why, "buyers/users", "shop/database", "/buy");
     Step refused = step(why, What.REFUSED, one -> one.kind().at().equals("readers/users"));
     assertThat(why.steps().get(0)).isEqualTo(sale);
-    assertThat(why.steps()).allMatch(one -> one.byState().isEmpty()); // messages lead there
+    assertThat(why.steps()).allMatch(one -> one.byState().isEmpty()); // linked by messages
     assertThat(why.deeds().get(0).name()).isEqualTo("sale");
     assertThat(why.deeds().get(0).leadsTo()).containsExactly(sale.number());
     assertThat(refused.behind()).contains(buy.number());
@@ -150,16 +150,15 @@ class WhyScenarioTest {
     Step targets = step(why, What.SENT, one -> one.kind().subject().equals("Targets"));
     Step check = asked(why, "alb-cart/lb", "workers/kube-proxy", "/health");
     assertThat(why.deeds().get(0).name()).isEqualTo("fifth-service-arrives");
-    assertThat(why.deeds().get(0).touches())
-        .isNotEmpty(); // its message goes by the cluster's state
+    assertThat(why.deeds().get(0).touches()).isNotEmpty(); // linked through the cluster's state
     assertThat(registered.after()).contains(desired.number());
     assertThat(targets.after()).contains(registered.number());
     assertThat(check.after()).contains(targets.number());
   }
 
   /**
-   * No message leads from the job that writes the file to those that time out: it goes by way of
-   * what the file says, what the automation believes, and where an address leads.
+   * No message links the job that writes the file to the clients that time out: the chain runs
+   * through the file's content, the automation's state and an address's route.
    */
   @Test
   void whatProcessesTellOfTheirStateIsOnTheWay() {

@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Hosts that are checked, one of which answers no more for a while. */
+/** Monitored hosts, one of which stops answering for a while. */
 class MonitorScenarioTest {
   private static final Duration SECOND = Duration.ofSeconds(1);
 

@@ -29,7 +29,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Replicas follow the load, and nobody loses a request for it. */
+/** The replica count follows the load without losing requests. */
 class AutoscalerScenarioTest {
   /** One core, 10 ms of CPU: a replica does 100/s, and is at its target of 50 % with 50/s. */
   private static final ServiceConfig SHOP =
@@ -53,7 +53,7 @@ class AutoscalerScenarioTest {
     return new Stage(new Rate(perSecond), Duration.ZERO);
   }
 
-  /** It lets all wait that come while replicas start, where Envoy's default sheds some. */
+  /** Queues all requests that arrive while replicas start; Envoy's default would shed some. */
   private static final BalancerConfig PROXY =
       BalancerConfig.of("shop", LbPolicy.ROUND_ROBIN).bounds(10_000, Duration.ofSeconds(15));
 
@@ -98,8 +98,8 @@ class AutoscalerScenarioTest {
   }
 
   /**
-   * A request takes 1 ms of CPU, and 20 ms to do without the call that nobody answers in time: of
-   * its own CPU alone a replica would be 2 % busy.
+   * A request takes 1 ms of CPU, plus 20 ms for the fallback of a call that times out. Without the
+   * fallback a replica would be 2 % busy.
    */
   @Test
   void seesWhatFallbacksCost() {
@@ -132,15 +132,15 @@ class AutoscalerScenarioTest {
             TestWorld.entry("users", new LoadModel(), LoadConfig.atRate("proxy", "/", 48), 1))) {
       world.runFor(Duration.ofMinutes(2));
 
-      // 24/s of 21 ms each at two replicas: 50.4 %, give or take what is Poisson in 15 s of 360.
+      // 24/s at 21 ms each on two replicas: 50.4 %, with Poisson noise (360 requests in 15 s).
       assertThat(world.gauge("autoscaler_utilization")).isBetween(0.42, 0.6);
     }
   }
 
   /**
-   * 240/s need ceil(240 / 50) = 5. The first looks see two that are full, and make four of them;
-   * these are full, too, until they have worked off what came meanwhile, so that it overshoots, and
-   * comes back to five when the window has passed.
+   * 240/s need ceil(240 / 50) = 5 replicas. The first polls find two saturated and scale to four.
+   * Those stay saturated until the backlog clears, so the autoscaler overshoots and returns to five
+   * after the stabilization window.
    */
   @Test
   void followsALoadThatRisesByTheFormula() {
@@ -148,7 +148,7 @@ class AutoscalerScenarioTest {
       world.runFor(Duration.ofSeconds(60));
       assertThat(hosts(world)).hasSize(2);
 
-      // A look within 15 s sees the step in part, one more sees all of it; then 30 s to start.
+      // A poll within 15 s sees part of the step, the next all of it; then 30 s to start.
       world.runFor(Duration.ofSeconds(15 + 15 + 30 + 1));
       assertThat(world.gauge("autoscaler_ready_replicas")).isGreaterThanOrEqualTo(4);
       world.runFor(Duration.ofMinutes(3));
@@ -162,8 +162,8 @@ class AutoscalerScenarioTest {
   }
 
   /**
-   * What a new replica's host does before it serves: nothing. The proxy hears of it 30 s after the
-   * decision, when its agent has said so and the autoscaler has told it: three messages of 1 ms.
+   * A new replica's host is idle until it serves. The proxy learns of it 30 s after the decision,
+   * through the agent and the autoscaler: three messages of 1 ms.
    */
   @Test
   void aNewReplicaServesAfterItsStartTimeAndNotBefore() {
@@ -179,13 +179,13 @@ class AutoscalerScenarioTest {
     }
   }
 
-  /** Less load is trusted only when it has lasted; then replicas go without losing a request. */
+  /** Scales down only after sustained lower load, and loses no request doing so. */
   @Test
   void takesReplicasAwayAfterTheWindowAndDrainsThem() {
     try (TestWorld world =
         world(settings(1), CPU, steps("proxy", stay(90, 300), step(40), stay(40, 1)))) {
       world.runFor(Duration.ofSeconds(300));
-      // All looks of the last 300 s have wanted two, until those before the step are forgotten.
+      // Two replicas stay until recommendations from before the step leave the 300 s window.
       world.runFor(Duration.ofSeconds(290));
       assertThat(world.gauge("balancer_hosts")).isEqualTo(2);
       world.runFor(Duration.ofSeconds(30));
@@ -212,7 +212,7 @@ class AutoscalerScenarioTest {
     }
   }
 
-  /** Clients that ask the service itself hear of new replicas, too. */
+  /** Clients that call the service directly also discover new replicas. */
   @Test
   void usersAndServicesLearnOfNewReplicas() {
     ServiceConfig front =
@@ -241,14 +241,14 @@ class AutoscalerScenarioTest {
   private static final AutoscalerConfig TWO =
       AutoscalerConfig.of("shop", 2, 10, ScalingMetric.CPU, 0.5);
 
-  /** The last answer before, a look, and its time-out: what may pass beside a limit. */
+  /** Slack on top of a limit: the age of the last reply, one poll interval and its timeout. */
   private static final Duration LOOKS = Duration.ofSeconds(15 + 15 + 8);
 
   private static final Duration UNREACHABLE = TWO.unreachableAfter().plus(LOOKS);
   private static final Duration REPLACED =
       TWO.replaceAfter().plus(LOOKS).plus(TWO.startTime()).plusSeconds(5);
 
-  /** 60/s are more than half of what one of them does, and no reason to have a third one. */
+  /** 60/s exceed half of one replica's capacity, but do not justify a third replica. */
   private static TestWorld twoReplicas() {
     return world(settings(1), TWO, LoadConfig.atRate("proxy", "/", 60));
   }
@@ -264,7 +264,7 @@ class AutoscalerScenarioTest {
       world.runFor(UNREACHABLE.minusSeconds(30));
       assertThat(world.gauge("autoscaler_ready_replicas")).isEqualTo(1);
       assertThat(world.gauge("balancer_hosts")).isEqualTo(1);
-      world.runFor(Duration.ofMinutes(1)); // until those who asked it have given up
+      world.runFor(Duration.ofMinutes(1)); // until its clients have timed out
       long failed = world.count("http_client_requests_failed");
 
       world.runFor(REPLACED);
@@ -296,7 +296,7 @@ class AutoscalerScenarioTest {
     }
   }
 
-  /** Its agent says so, as a kubelet does: nobody has to wait for a silence. */
+  /** The agent reports the death, as a kubelet does, so no timeout is needed. */
   @Test
   void aServerProcessThatDiedLeavesDiscoveryWithTheNextLook() {
     try (TestWorld world = twoReplicas()) {
@@ -310,7 +310,7 @@ class AutoscalerScenarioTest {
     }
   }
 
-  /** For ten minutes it hears neither replicas nor clients, and does not take them for dead. */
+  /** Cut off from replicas and clients for ten minutes, the autoscaler declares none dead. */
   @Test
   void anAutoscalerThatIsCutOffReplacesNobody() {
     try (TestWorld world = twoReplicas()) {
@@ -354,7 +354,7 @@ class AutoscalerScenarioTest {
     }
   }
 
-  /** An autoscaler that was away goes on with the replicas that there are. */
+  /** A restarted autoscaler continues with the existing replicas. */
   @Test
   void aCrashOfTheAutoscalerForgetsNoReplica() {
     try (TestWorld world = world(settings(1), CPU, steps("proxy", stay(90, 60), step(240)))) {
@@ -378,7 +378,7 @@ class AutoscalerScenarioTest {
     LoadConfig load = steps("proxy", stay(90, 30), step(240));
     try (TestWorld one = world(settings(1), CPU, load);
         TestWorld more = world(settings(3), CPU, load)) {
-      one.runFor(Duration.ofSeconds(100)); // 30, two looks, the start of replicas, and some more
+      one.runFor(Duration.ofSeconds(100)); // 30 s, two polls, replica startup and slack
       more.runFor(Duration.ofSeconds(100));
 
       assertThat(hosts(one)).hasSizeGreaterThan(2);

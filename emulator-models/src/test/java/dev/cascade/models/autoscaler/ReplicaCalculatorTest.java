@@ -25,7 +25,7 @@ class ReplicaCalculatorTest {
     "4, 45 45 45 45, 4",
     "4, 37 37 37 37, 3", // ceil(2.96)
     "3, 100 100 100, 6",
-    "3, 0 0 0, 0", // the bounds are not the formula's
+    "3, 0 0 0, 0", // the formula does not apply the bounds
     "3, 90 40 20, 3" // the average counts
   })
   void asManyAsTheLoadNeeds(int replicas, String measured, int desired) {
@@ -36,14 +36,14 @@ class ReplicaCalculatorTest {
 
   @ParameterizedTest
   @CsvSource({
-    // Too busy: those that start count as idle, and are the help that was asked for.
+    // Overloaded: starting replicas count as idle, being the capacity already requested.
     "4, 100 100, 2, 4", // (200 + 0) / 4 is the target
     "3, 100 100, 1, 4", // 67 % of 3 against 50 %
-    "6, 60 60, 4, 6", // it would turn to fewer: nothing is done
-    // Idle: those that are silent count as fully used.
+    "6, 60 60, 4, 6", // would reverse to a scale-down: no change
+    // Idle: replicas without metrics count as fully used.
     "4, 10 10, 2, 4", // (20 + 200) / 4 = 55 %
     "4, 10 10 10, 1, 3", // 130 / 4 = 32.5 %: ceil(2.6)
-    "2, , 2, 2" // nobody has told anything
+    "2, , 2, 2" // no replica has reported
   })
   void whatIsUnknownMakesItNeitherMoreNorFewer(
       int replicas, String measured, int unknown, int desired) {

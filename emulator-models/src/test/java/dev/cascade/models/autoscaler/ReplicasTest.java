@@ -24,7 +24,7 @@ class ReplicasTest {
     assertThat(replicas.serving()).containsExactly(server(1), server(2));
 
     assertThat(replicas.started(server(3))).isTrue();
-    assertThat(replicas.started(server(3))).isFalse(); // said twice, as the answer was lost
+    assertThat(replicas.started(server(3))).isFalse(); // repeated, as the reply was lost
     assertThat(replicas.serving()).containsExactly(server(1), server(2), server(3));
   }
 
@@ -107,7 +107,7 @@ class ReplicasTest {
     replicas.remove(1); // 5 is unwanted
     replicas.remove(2); // 4 is unwanted, 3 drains
 
-    // After a crash the hosts are found that there are: 4 has booted meanwhile.
+    // After a crash the existing hosts are rediscovered: 4 has booted meanwhile.
     Replicas after = new Replicas("shop", List.of(server(1), server(2), server(3), server(4)));
     after.restore(replicas.kept());
 

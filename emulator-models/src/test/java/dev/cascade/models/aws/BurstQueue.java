@@ -8,8 +8,8 @@ import java.util.Random;
 
 /**
  * The small service of the incident, calculated without the emulator: two pods of five workers
- * before a listen queue of 100, 20 users a second and a burst of 8 checks a node every 5 s. Whoever
- * finds the queue full comes again after 1, 3, 7 and 15 s. Times are seconds.
+ * before a listen queue of 100, 20 users a second and a burst of 8 checks a node every 5 s. A
+ * client that finds the queue full retries after 1, 3, 7 and 15 s. Times are seconds.
  */
 final class BurstQueue {
   private static final double[] AGAIN = {1, 2, 4, 8}; // after the attempt before
@@ -23,7 +23,7 @@ final class BurstQueue {
 
   private record Customer(double came, double work, boolean check, int pod) {}
 
-  /** An attempt to get in; or, with a negative count, a worker of the pod that is done. */
+  /** A connection attempt or, with a negative count, a pod's worker finishing. */
   private record Event(double time, Customer customer, int attempts) {}
 
   BurstQueue(int nodes) {

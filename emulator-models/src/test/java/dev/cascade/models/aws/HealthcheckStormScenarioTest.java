@@ -26,9 +26,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The incident of {@code config/scenarios/healthcheck-storm.yaml}: checks follow the cluster, waits
- * follow the checks. Most runs leave out the largest service's users, who share nothing with the
- * small ones: they are two thirds of the work.
+ * The incident of {@code config/scenarios/healthcheck-storm.yaml}: health checks grow with the
+ * cluster, and waits grow with the checks. Most runs leave out the largest service's users, who
+ * share nothing with the small ones: they are two thirds of the work.
  */
 class HealthcheckStormScenarioTest {
   private static final Path FILE = Path.of("..", "config", "scenarios", "healthcheck-storm.yaml");
@@ -51,7 +51,7 @@ class HealthcheckStormScenarioTest {
     "method.fifth-service-arrives.at=2m", "load.shop-users.enabled=false", "duration=14m"
   };
 
-  /** What a run showed. Claims share runs: the same scenario and seed are the same run. */
+  /** A run's results. Tests share them, as the same scenario and seed give the same run. */
   private record Shown(Verdict verdict, Map<String, Double> measurements) {}
 
   private static final Map<List<Object>, Shown> RUNS = new ConcurrentHashMap<>();
@@ -59,7 +59,7 @@ class HealthcheckStormScenarioTest {
   private static Shown run(long seed, List<String> mitigations, String... settings) {
     List<Object> which = List.of(seed, mitigations, List.of(settings));
     Shown known = RUNS.get(which);
-    if (known == null) { // two threads may both run it; whoever waits for the other does nothing
+    if (known == null) { // two threads may both run it; waiting would only leave one idle
       known = runAnew(seed, mitigations, settings);
       RUNS.put(which, known);
     }
@@ -203,7 +203,7 @@ class HealthcheckStormScenarioTest {
           String[] later = with(ARRIVED, "method.fifth-service-arrives.at=3m", "duration=15m");
           Shown run = run(seed, List.of(mitigation), later);
 
-          // The scenario expects a rate of this lesson alone, so that one run may be no answer.
+          // Only this mitigation has an expected pass rate, so one run may be inconclusive.
           boolean isByChance = mitigation.equals("one-target-group");
           assertThat(run.verdict())
               .as("seed %d", seed)
@@ -215,8 +215,7 @@ class HealthcheckStormScenarioTest {
               .as("seed %d", seed)
               .isCloseTo(rate(mitigation, measured(run, "nodes")), withPercentage(2));
         });
-    // Where chance decides, most runs stay below the scenario's bound; without the lesson none
-    // does.
+    // Despite random variation most runs stay below the bound; without the mitigation none does.
     Collections.sort(waits);
     assertThat(waits.get(waits.size() / 2)).as("median of %s", waits).isLessThan(0.05);
   }

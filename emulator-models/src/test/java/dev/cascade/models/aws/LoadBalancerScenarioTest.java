@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** What a load balancer does to its targets, seen from them. */
+/** A load balancer's behavior as seen by its targets. */
 class LoadBalancerScenarioTest {
   private static final List<String> ZONES = List.of("a", "b", "c", "d");
   private static final List<String> PROCESSES = List.of("http", "https");
@@ -24,7 +24,7 @@ class LoadBalancerScenarioTest {
   private static final HealthCheckConfig CHECK =
       HealthCheckConfig.of("/health", INTERVAL, Duration.ofSeconds(4));
 
-  /** The hosts of targets that are not well. */
+  /** Hosts of unhealthy targets. */
   private final TreeSet<String> ill = new TreeSet<>();
 
   private final Watched watched = new Watched();
@@ -64,7 +64,7 @@ class LoadBalancerScenarioTest {
     try (TestWorld world = world(10)) {
       world.runFor(Duration.ofSeconds(60));
     }
-    long latest = CHECK.spread().plus(Duration.ofMillis(2)).toNanos(); // and the way there
+    long latest = CHECK.spread().plus(Duration.ofMillis(2)).toNanos(); // plus network latency
     List<Watched.Arrival> checks =
         watched.between(Duration.ofSeconds(10), Duration.ofSeconds(60), "/health");
 
@@ -158,7 +158,7 @@ class LoadBalancerScenarioTest {
   @Test
   void aNewTargetNeedsOneSuccess() {
     try (TestWorld world = world(1)) {
-      world.runFor(Duration.ofSeconds(6)); // one interval, and the way there
+      world.runFor(Duration.ofSeconds(6)); // one interval plus network latency
 
       assertThat(world.gauge("lb_healthy_targets")).isEqualTo(ZONES.size() * PROCESSES.size());
     }

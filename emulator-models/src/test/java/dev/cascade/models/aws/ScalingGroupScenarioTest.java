@@ -33,7 +33,7 @@ import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Machines that come and go with the pods that need them, and who learns of it. */
+/** Machines are added and removed as pods need them, and other components are notified. */
 class ScalingGroupScenarioTest {
   private static final List<String> ZONES = List.of("a", "b");
   private static final Address GROUP = Address.of("workers-group", ScalingGroup.PROCESS);
@@ -121,7 +121,9 @@ class ScalingGroupScenarioTest {
     }
   }
 
-  /** Half of them ask the dead node, and others a live one that hands them on to its pod. */
+  /**
+   * Half of the users reach the dead node; others reach a live one that forwards to the dead pod.
+   */
   @Test
   void aNodeThatDiesCostsItsUsersTenSeconds() {
     Entry users = TestWorld.entry("users", new LoadModel(), LoadConfig.atRate("one", "/", 20), 1);
@@ -190,11 +192,11 @@ class ScalingGroupScenarioTest {
       world.runFor(LAUNCHED);
       assertThat(targets(world, "one")).isEqualTo(3);
 
-      world.runFor(Duration.ofMinutes(11)); // ten of them without need
+      world.runFor(Duration.ofMinutes(11)); // unneeded for ten minutes
       assertThat(events(world, "cluster-shrinks", "node")).isNotEmpty();
       assertThat(targets(world, "one")).isLessThan(3);
 
-      world.runFor(Duration.ofMinutes(6)); // five of them to drain
+      world.runFor(Duration.ofMinutes(6)); // five minutes to drain
       assertThat(events(world, "instance-terminated", "instance")).isNotEmpty();
       assertThat(workers(world.engine())).hasSizeLessThan(3);
       assertThat(world.gauge("kubernetes_service_endpoints")).isEqualTo(2);
@@ -306,7 +308,7 @@ class ScalingGroupScenarioTest {
       assertThat(world.gauge("kubernetes_pods_pending")).isEqualTo(1);
       assertThat(events(world, "machine-given-up", "node")).isEmpty();
 
-      world.runFor(Duration.ofMinutes(2)); // 15 since it was asked for
+      world.runFor(Duration.ofMinutes(2)); // 15 minutes since it was requested
       assertThat(events(world, "machine-given-up", "node")).containsExactly("workers-3");
       world.runFor(LAUNCHED.plusSeconds(40));
       assertThat(world.gauge("kubernetes_service_endpoints")).isEqualTo(5);

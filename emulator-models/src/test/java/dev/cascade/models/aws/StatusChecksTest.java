@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Which instances are replaced, and when a silence is not theirs. */
+/** Which instances are replaced, and when missing replies are not blamed on them. */
 class StatusChecksTest {
   private static final Map<String, String> ZONES =
       new TreeMap<>(Map.of("a1", "a", "a2", "a", "b1", "b", "b2", "b", "c1", "c"));

@@ -8,13 +8,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** How many checks in a row change what a target is taken for: AWS's 5 and 2, and 1 at first. */
+/** Consecutive checks needed to change a target's health: AWS's 5 and 2, and 1 initially. */
 class TargetHealthTest {
   private static final Duration INTERVAL = Duration.ofSeconds(5);
 
   @ParameterizedTest(name = "{0}: {1}")
   @CsvSource({
-    // + a success, - a failure; what the target is taken for after each
+    // + a success, - a failure; the target's health after each
     "+, H",
     "-+, IH",
     "--, IU",

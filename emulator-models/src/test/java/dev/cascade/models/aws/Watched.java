@@ -16,7 +16,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
-/** Targets that write down who asked them when, and a hand that registers them. */
+/** Targets that record each request's client and time, and a process that registers them. */
 final class Watched {
   /** One request as its receiver saw it. */
   record Arrival(long timeNanos, String client, String target, String path) {}

@@ -18,7 +18,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What a proxy does when hosts behind it are not well. */
+/** A proxy's behavior when upstream hosts are unhealthy. */
 class BalancerScenarioTest {
   private static final HealthCheck CHECK =
       new HealthCheck("/", Duration.ofSeconds(5), Duration.ofSeconds(1), 3, 2);
@@ -83,9 +83,9 @@ class BalancerScenarioTest {
   }
 
   /**
-   * It is asked for twice as much as it can take up. What it has taken up is answered after the 10
-   * ms of the host, two ways of at most 1 ms each, and the 20 ms of the request that it may be
-   * taking up just then, and no more: others wait in its backlog.
+   * The load is twice the proxy's capacity. An accepted request takes at most the host's 10 ms, two
+   * hops of up to 1 ms, and the 20 ms of a request being accepted just then; the others wait in the
+   * backlog.
    */
   @Test
   void answersDoNotWaitBehindTheBacklogOfABusyProxy() {
@@ -158,7 +158,7 @@ class BalancerScenarioTest {
     }
   }
 
-  /** 10 % of four hosts are none. */
+  /** 10 % of four hosts rounds down to zero. */
   @Test
   void ofFewHostsNoneIsEjectedUnlessThatIsSaid() {
     try (TestWorld world =
@@ -197,7 +197,7 @@ class BalancerScenarioTest {
     }
   }
 
-  /** Three of four are dead: one alone would have all the load, so that all are asked again. */
+  /** Three of four hosts are dead: rather than overload the last, the proxy routes to all. */
   @Test
   void inAPanicAllAreAsked() {
     try (TestWorld world =
@@ -236,7 +236,7 @@ class BalancerScenarioTest {
     }
   }
 
-  /** 100/s for a second each are 100 open; 20 may be, at all hosts together or five at each. */
+  /** 100/s at 1 s each would be 100 in flight; the limit is 20 in total, or five per host. */
   @Test
   void openRequestsAreBoundedAndMoreIsAnsweredWith503() {
     assertBoundedBy20(roundRobin().bounds(20, Duration.ofSeconds(15)));

@@ -24,8 +24,8 @@ class BalancingTheoryScenarioTest {
   private static final int RUNS = 14;
 
   /**
-   * The mean work of a request. A proxy learns of an answer 1 ms late, and a host of a request: so
-   * much longer, that a ten-thousandth of all requests finds it so.
+   * Mean service time. Requests and replies travel for 1 ms; service takes so much longer that only
+   * one request in 10,000 is routed on a stale count.
    */
   private static final int WORK_SECONDS = 10;
 
@@ -57,7 +57,7 @@ class BalancingTheoryScenarioTest {
         TestWorld.entry("users", new LoadModel(), users, 1));
   }
 
-  /** The share of hosts at which at least 1, 2, … requests are, over time. */
+  /** Time-averaged share of hosts with at least 1, 2, … requests. */
   private static double[] tails(
       long seed, BalancerConfig balancer, int hosts, double load, int most) {
     double[] tails = new double[most];
@@ -104,11 +104,11 @@ class BalancingTheoryScenarioTest {
 
     for (int i = 1; i <= most; i++) {
       double expected = tail(load, choices, i);
-      if (expected > 0.3) { // what is rarer was seen too seldom to say much
+      if (expected > 0.3) { // rarer queue lengths have too few samples
         Interval.of(observed[i - 1]).assertHolds(expected);
       }
       if (expected > 0.3 && tail(load, choices, i + 1) <= 0.3) {
-        // The longest of them tells one choice more and one fewer apart.
+        // The longest of these queues distinguishes one choice more or fewer.
         assertThat(Interval.of(observed[i - 1]).high()).isLessThan(tail(load, choices - 1, i));
         assertThat(Interval.of(observed[i - 1]).low()).isGreaterThan(tail(load, choices + 1, i));
       }
@@ -120,7 +120,7 @@ class BalancingTheoryScenarioTest {
     return Math.pow(load, exponent);
   }
 
-  /** Each host behind a proxy that does not look is a queue of its own: M/M/1, load^i. */
+  /** With random routing each host is an independent M/M/1 queue: load^i. */
   @Test
   void randomIsAsManyQueues() {
     double load = 0.7;

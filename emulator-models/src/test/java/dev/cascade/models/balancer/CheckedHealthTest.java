@@ -11,7 +11,9 @@ class CheckedHealthTest {
   private static final HealthCheck THREE_AND_TWO =
       new HealthCheck("/", Duration.ofSeconds(5), Duration.ofSeconds(1), 3, 2);
 
-  /** S is a success, B a bad answer, N none; what comes of each stands below: H healthy, - not. */
+  /**
+   * S is a success, B a bad answer, N no answer; the state after each is H healthy or - unhealthy.
+   */
   @ParameterizedTest
   @CsvSource({
     "S, H", // the first success is enough

@@ -24,7 +24,7 @@ class EjectionTest {
         true);
   }
 
-  /** f is a failure, s a success; three failures in a row are due. */
+  /** f is a failure, s a success; three failures in a row eject the host. */
   @ParameterizedTest
   @CsvSource({"ff, false", "fff, true", "ffsff, false", "ffsfff, true", "fffff, true"})
   void failuresInARowEject(String ends, boolean ejects) {

@@ -149,7 +149,7 @@ class KeepAliveScenarioTest {
       assertThat(world.count("balancer_requests_total")).isGreaterThan(3_000);
       assertThat(failed(world)).isZero();
       assertThat(world.count("http_server_connections_closed_total")).isZero();
-      // Of Poisson arrivals at one a second, exp(-1) come more than a second after the one before.
+      // With Poisson arrivals at 1/s, a share exp(-1) of the gaps exceeds a second.
       assertThat(world.count("balancer_upstream_connections_opened_total"))
           .isBetween(1_000L, 2_000L);
     }
@@ -162,8 +162,7 @@ class KeepAliveScenarioTest {
 
       assertThat(world.gauge("http_server_connections"))
           .isEqualTo(world.gauge("balancer_upstream_connections"));
-      // As many as requests were open at once, those closed after an hour or a minute without use
-      // opened again.
+      // One per concurrent request, plus those reopened after an idle hour or minute.
       assertThat(world.count("balancer_upstream_connections_opened_total")).isLessThan(60);
     }
   }

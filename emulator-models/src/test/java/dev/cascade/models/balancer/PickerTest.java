@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** How often each policy picks whom: shares within 4 deviations of their binomial law. */
+/** How often each policy picks each host: shares within 4 binomial standard deviations. */
 class PickerTest {
   private static final int DRAWS = 100_000;
 
@@ -40,11 +40,11 @@ class PickerTest {
     }
   }
 
-  /** Drawn d times of 3: it is the least unless none of the draws is it, and so on. */
+  /** With d draws from 3 hosts, the least loaded wins unless no draw hits it, and so on. */
   @ParameterizedTest
   @CsvSource({"2", "3"})
   void leastRequestIsTheLeastOfItsChoices(int choices) {
-    double none = Math.pow(2.0 / 3, choices); // of the draws is the idle one
+    double none = Math.pow(2.0 / 3, choices); // no draw hits the idle host
     double onlyLast = Math.pow(1.0 / 3, choices);
     assertShares(
         shares(BalancerConfig.of("x", LbPolicy.LEAST_REQUEST).choices(choices)),

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The panic threshold, as a table. */
 class UpstreamHostsTest {
-  /** Counted one by one, it is what counting all of them says. */
+  /** The incremental count matches a full recount. */
   @Test
   void countFollowsEachHost() {
     UpstreamHosts cluster = new UpstreamHosts(0.5);
@@ -44,7 +44,7 @@ class UpstreamHostsTest {
     "4, 2, 0.5, 2, false", // exactly the half is enough
     "4, 1, 0.5, 4, true",
     "4, 0, 0.5, 4, true",
-    "4, 0, 0.0, 0, false", // switched off: nobody is asked
+    "4, 0, 0.0, 0, false", // disabled: no host gets requests
     "4, 3, 1.0, 4, true",
     "0, 0, 0.5, 0, false"
   })

@@ -7,7 +7,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Who gets which partitions. */
+/** Assignment of partitions to group members. */
 class AssignorTest {
   private static final SortedMap<String, List<Integer>> NOTHING = new TreeMap<>();
 

@@ -121,7 +121,7 @@ class BrokerScenarioTest {
     assertThat(seen.high() - seen.low()).isLessThan(expected / 2);
   }
 
-  /** 100/s come and 50/s are done for a minute; then 20/s come: 3,000 are gone after 100 s. */
+  /** 100/s arrive and 50/s are consumed for a minute; at 20/s the 3,000 then drain in 100 s. */
   @Test
   void lagGrowsAndDrainsByTheDifferenceOfTheRates() {
     LoadConfig load =
@@ -143,8 +143,7 @@ class BrokerScenarioTest {
 
       world.runFor(Duration.ofSeconds(50));
       assertThat((double) in(world) - consumed(world)).isCloseTo(1500, within(20.0));
-      // Up to 5 s ago 20/s less had come, and what was done of 50/s in 5 s before was not
-      // committed.
+      // The gauge is up to 5 s old (20/s arrive), and commits trail by up to 5 s more (50/s).
       assertThat(world.gauge("broker_consumer_lag")).isBetween(1500 - 120.0, 1500 + 30 * 5 + 270.0);
 
       world.runFor(Duration.ofSeconds(52));
@@ -154,7 +153,7 @@ class BrokerScenarioTest {
 
   @Test
   void aBatchThatTakesTooLongCostsTheMemberItsPlaceAndIsDoneAgain() {
-    // 100 records of 200 ms are 20 s, of 10 s that they may take.
+    // 100 records at 200 ms take 20 s; the limit is 10 s.
     ConsumerConfig slow = consumers(millis(200)).poll(100, Duration.ofSeconds(10));
     try (TestWorld world = world(1, Topic.of("orders", 4), 1, slow, 2, producers(50))) {
       world.runFor(Duration.ofMinutes(5));
@@ -181,12 +180,12 @@ class BrokerScenarioTest {
       assertThat(world.gaugeOf("billing-1", "consumer_assigned_partitions")).isEqualTo(2);
 
       world.engine().crashProcess(Address.of("billing-2", ConsumerModel.PROCESS));
-      world.runFor(Duration.ofSeconds(40)); // of a session of 45 s, renewed up to 3 s ago
+      world.runFor(Duration.ofSeconds(40)); // 45 s session, renewed up to 3 s ago
       assertThat(world.gaugeOf("billing-1", "consumer_assigned_partitions")).isEqualTo(2);
 
       world.runFor(Duration.ofSeconds(15));
       assertThat(world.gaugeOf("billing-1", "consumer_assigned_partitions")).isEqualTo(4);
-      // What it had done since its last commit, up to 5 s of 50/s, is sent again.
+      // Records processed since its last commit, up to 5 s at 50/s, are sent again.
       assertThat(world.count("broker_records_refetched_total")).isBetween(1L, 300L);
       world.runFor(MINUTE.multipliedBy(3));
       assertThat((double) consumed(world)).isCloseTo(in(world), within(300.0));
@@ -195,8 +194,8 @@ class BrokerScenarioTest {
   }
 
   /**
-   * Kafka's group.instance.id: who is back within its session has its partitions again. Without it
-   * a new member has come, and the rebalance waits until the old one's session ends.
+   * Kafka's group.instance.id: a member that returns within its session keeps its partitions.
+   * Without it the member counts as new, and the rebalance waits for the old session to end.
    */
   @ParameterizedTest
   @CsvSource({"true, 1", "false, 2"})
@@ -247,9 +246,9 @@ class BrokerScenarioTest {
   }
 
   /**
-   * Members and their generation are in {@code __consumer_offsets}: who was there before a bounce
-   * of the coordinator is there after it, and has the same partitions. A member that died meanwhile
-   * is out one session after the coordinator is back.
+   * Members and their generation are in {@code __consumer_offsets}: members survive a coordinator
+   * restart and keep their partitions. A member that died meanwhile is out one session after the
+   * coordinator is back.
    */
   @Test
   void aCoordinatorThatRestartsRebalancesNobody() {
@@ -303,7 +302,7 @@ class BrokerScenarioTest {
     }
   }
 
-  /** What was published before a new group came is not its business, and no lag either. */
+  /** A new group skips records published before it joined; they do not count as lag. */
   @Test
   void aNewGroupBeginsAtTheLatestRecord() {
     ConsumerConfig latest = consumers(millis(1)).autoOffsetReset(AutoOffsetReset.LATEST);
@@ -326,8 +325,8 @@ class BrokerScenarioTest {
 
       long lost = world.count("consumer_records_lost_total");
       assertThat(lost).isGreaterThan(5_000);
-      // What came in was done, lost, is in the log of 100 records, or with the consumer, 110 at
-      // most; and while that does those, 11 s long, it does not know of 50/s that are lost.
+      // Each record is consumed, lost, in the log (100) or held by the consumer (up to 110). During
+      // the 11 s it needs for those, another 50/s are lost unnoticed.
       assertThat((double) consumed(world) + lost).isCloseTo(in(world), within(100 + 110 + 550.0));
     }
   }
@@ -346,7 +345,7 @@ class BrokerScenarioTest {
               Stream.of(new BrokerModel().metrics(), new ConsumerModel().metrics())
                   .flatMap(List::stream)
                   .map(MetricInfo::name)
-                  .filter(name -> !name.equals("broker_rejected_total")) // none was
+                  .filter(name -> !name.equals("broker_rejected_total")) // nothing was rejected
                   .filter(name -> !OF_REPLICAS.contains(name))
                   .toList());
     }

@@ -54,7 +54,7 @@ class FollowersTest {
     assertThat(followers.highWatermark(8, 10)).isEqualTo(8);
   }
 
-  /** Metadata tells of other partitions, too, while the controller is being asked for this one. */
+  /** Metadata about other partitions arrives while this one's controller request is pending. */
   @Test
   void aFollowerThatIsToJoinCountsUntilTheDecisionIsKnown() {
     PartitionState without = followers.state().inSync(List.of(0, 1));

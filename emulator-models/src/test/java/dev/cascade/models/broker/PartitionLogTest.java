@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a partition keeps, and what it hands out. */
+/** Retention and reads of a partition's log. */
 class PartitionLogTest {
   private static PartitionLog log(Duration retention, long bytes) {
     return PartitionLog.empty(Topic.of("t", 1).retention(retention, new Size(bytes)));
@@ -34,9 +34,7 @@ class PartitionLogTest {
     assertThat(log.read(new Wire.Position(0, 500), AutoOffsetReset.EARLIEST, 1_000)).isNull();
   }
 
-  /**
-   * 400 of 500 records are deleted. Whoever was at the 4th goes on at the oldest, or at the end.
-   */
+  /** 400 of 500 records are deleted. A reader at the 4th resumes at the oldest or at the end. */
   @ParameterizedTest
   @CsvSource({"EARLIEST, 3, 400, 100", "LATEST, 3, 500, 0", "LATEST, -1, 500, 0"})
   void whoseRecordIsGoneGoesOnWhereItsGroupIsConfiguredTo(
@@ -71,7 +69,7 @@ class PartitionLogTest {
 
     assertThat(log.start()).isEqualTo(900);
     assertThat(log.bytes()).isEqualTo(100_000);
-    // Who comes too late goes on with the oldest there is.
+    // A reader that is too late resumes at the oldest retained record.
     assertThat(read(log, 7, 2_000)).isEqualTo(new Wire.Records(0, 900, Instants.of(900, 901)));
   }
 
@@ -98,11 +96,11 @@ class PartitionLogTest {
     assertThat(log.start()).as("the log itself, which is a value").isZero();
   }
 
-  /** What is on a disk changes by a write alone: who appends has another log. */
+  /** Only a write changes the disk: appending returns a new log. */
   @Test
   void appendingLeavesTheLogAsItWas() {
     PartitionLog written = log(Duration.ofDays(1), 1_000_000);
-    for (int i = 0; i < 64; i++) { // as many as it has room for at first
+    for (int i = 0; i < 64; i++) { // its initial capacity
       written = written.append(i);
     }
     Wire.Records before = read(written, 0, 1_000_000);

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Copies of a partition that depart from each other, and find back. */
+/** Partition replicas that diverge and reconcile. */
 class ReplicaLogTest {
   private static ReplicaLog empty() {
     return ReplicaLog.empty(Topic.of("orders", 1));

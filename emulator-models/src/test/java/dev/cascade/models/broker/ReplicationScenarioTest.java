@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** Brokers that die, and what becomes of their partitions, records and groups. */
+/** The effect of broker failures on partitions, records and groups. */
 class ReplicationScenarioTest {
   private static final Duration MINUTE = Duration.ofMinutes(1);
   private static final Duration SECOND = Duration.ofSeconds(1);
@@ -88,9 +88,9 @@ class ReplicationScenarioTest {
   }
 
   /**
-   * A follower asks for more when it has what came before: a round trip of 100 ms after the leader
-   * has answered. What has come since is on no other broker: half a round trip's records, averaged
-   * over the moments at which the leader may die.
+   * A follower fetches again once it has the previous batch, a 100 ms round trip after the leader's
+   * reply. Newer records exist only on the leader: half a round trip's worth, averaged over crash
+   * times.
    */
   @Test
   void acknowledgedRecordsThatNoFollowerHasAreLostWithTheirLeader() {
@@ -132,7 +132,7 @@ class ReplicationScenarioTest {
     }
   }
 
-  /** With as many in-sync replicas as there are, one that dies stops all producers. */
+  /** If all replicas must be in sync, one failure stops all producers. */
   @Test
   void producersStopWhenTooFewReplicasAreInSync() {
     for (int min : new int[] {2, 3}) {
@@ -238,7 +238,7 @@ class ReplicationScenarioTest {
         world.runFor(Duration.ofSeconds(20));
         assertThat(world.gauge("broker_partitions_offline")).isZero();
         if (unclean) {
-          // What came in the minute without the follower; a third met the dead broker.
+          // Records from the minute without the follower; a third were sent to the dead broker.
           assertThat((double) lost(world)).isBetween(50 * 50 * 0.6, 50 * 61.0);
         } else {
           assertThat(lost(world)).isZero();
@@ -274,14 +274,14 @@ class ReplicationScenarioTest {
       assertThat(world.count("consumer_records_lost_total")).isZero();
       assertThat(world.gauge("broker_consumer_lag")).isLessThan(60 * 10 + 1);
 
-      // The new coordinator knows the members, and misses one that dies.
+      // The new coordinator knows the members, and detects one that dies.
       world.engine().crashProcess(Address.of("billing-3", ConsumerModel.PROCESS));
       world.runFor(MINUTE);
       assertThat(world.gaugeOf("billing-1", "consumer_assigned_partitions")).isEqualTo(3);
     }
   }
 
-  /** Nobody waits for an acknowledgement, and nobody learns what a dead leader did not get. */
+  /** Producers await no acknowledgement, so they never notice records sent to a dead leader. */
   @Test
   void withoutAcknowledgementsProducersSeeNoError() {
     LoadConfig load = patient(90).keys(KeyDistribution.uniform(1000));

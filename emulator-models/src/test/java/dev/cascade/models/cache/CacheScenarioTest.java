@@ -29,12 +29,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Servers that look aside, and a cache that reads through: hits, stampedes, lost servers. */
+/** Cache-aside servers and a read-through cache: hits, stampedes, lost servers. */
 class CacheScenarioTest {
   private static final DurationDistribution NOTHING = DurationDistribution.constant(Duration.ZERO);
   private static final Duration MINUTE = Duration.ofMinutes(1);
 
-  /** Items of 1 kB and their 60 bytes. */
+  /** A cache sized for items of 1 kB plus 60 bytes of overhead each. */
   private static CacheConfig room(int items) {
     return CacheConfig.of(new Size(items * 1060L), Eviction.LRU);
   }
@@ -43,7 +43,7 @@ class CacheScenarioTest {
     return Caching.of("cache", Duration.ofSeconds(seconds));
   }
 
-  /** The origin needs so long for each of as many as come. */
+  /** An origin with a fixed response time and ample threads. */
   private static ServiceConfig origin(int holdMillis) {
     return ServiceConfig.of(
         1000,
@@ -109,7 +109,7 @@ class CacheScenarioTest {
     double rate = 50.0 / keys;
     // To the cache and back, to the origin and back, and to the cache again: the item is in.
     double fetch = 5 * 0.001 + holdMillis / 1e3;
-    // The lives overlap by what the last of those who missed put in later.
+    // Later misses store the item again, which extends its lifetime.
     double[] rates = new double[12];
     for (int run = 0; run < rates.length; run++) {
       try (TestWorld world =
@@ -220,7 +220,7 @@ class CacheScenarioTest {
   @Test
   void aStaleItemIsGivenOutWhileOneFetchesItAnew() {
     try (TestWorld world = stampede(ttl(10).staleWhileRevalidate(Duration.ofSeconds(5)), 4)) {
-      world.runFor(Duration.ofSeconds(5)); // the first time there is nothing to give out
+      world.runFor(Duration.ofSeconds(5)); // the first miss has no stale item to serve
       long before = fetched(world);
       long missed = gets(world, "miss");
       world.runFor(Duration.ofSeconds(90));
@@ -247,7 +247,7 @@ class CacheScenarioTest {
 
       world.engine().crashProcess(Address.of("cache-1", CacheModel.PROCESS));
       world.runFor(Duration.ofSeconds(10));
-      // Nobody listens: all go to the origin, and nothing can be put in.
+      // The cache is down: all requests go to the origin, and nothing is stored.
       assertThat((double) (fetched(world) - filled)).isCloseTo(1000, within(4 * Math.sqrt(1000)));
       assertThat(world.count("http_client_requests_failed")).isZero();
       assertThat(gets(world, "error")).isPositive();

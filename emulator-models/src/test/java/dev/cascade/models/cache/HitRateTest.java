@@ -50,7 +50,7 @@ class HitRateTest {
     return shares;
   }
 
-  /** Each of all keys is as likely to be there: any policy finds capacity / keys. */
+  /** All keys are equally likely to be cached: any policy's hit rate is capacity / keys. */
   @ParameterizedTest
   @CsvSource({"1000, 100", "1000, 700"})
   void uniformKeysAreFoundInProportionToTheRoom(int keys, int items) {
@@ -124,7 +124,7 @@ class HitRateTest {
     assertThat(che).isCloseTo(middle, within((rate.high() - rate.low()) / 2 + 0.005));
   }
 
-  /** The share of time that a key is there, asked for so often while another stays. */
+  /** Share of time a key is cached, given its mean number of requests per residence time. */
   private static double presence(double asked, Eviction eviction) {
     return eviction == Eviction.LRU ? -Math.expm1(-asked) : asked / (1 + asked);
   }

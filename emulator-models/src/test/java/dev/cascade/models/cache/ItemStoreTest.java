@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What a server keeps, for how long, and what goes. */
+/** Storage, expiry and eviction in a cache server. */
 class ItemStoreTest {
   private static final long EVER = CacheSet.FOR_EVER;
 

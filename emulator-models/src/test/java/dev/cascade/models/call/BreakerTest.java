@@ -16,7 +16,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 class BreakerTest {
   private static final long WAIT = Duration.ofSeconds(5).toNanos();
 
-  /** Opens at half of the last four, judges from the third on, and tries two. */
+  /**
+   * Opens at 50 % failures of the last four calls, needs at least three, and permits two trials.
+   */
   private final Breaker breaker = new Breaker(config(4, 3, 2));
 
   private static CircuitBreaker config(int window, int minimum, int permitted) {
@@ -79,7 +81,7 @@ class BreakerTest {
     assertThat(breaker.state()).isEqualTo(state);
   }
 
-  /** It would let ten through, and needs three to judge. */
+  /** Permits ten trial calls, but decides after three. */
   @ParameterizedTest
   @CsvSource({"++, HALF_OPEN", "+++, CLOSED", "+--, OPEN"})
   void needsNoMoreToJudgeAnewThanWhileItIsClosed(String outcomes, State state) {

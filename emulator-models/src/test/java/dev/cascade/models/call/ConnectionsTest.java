@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.cascade.models.call.Connections.Grant;
 import org.junit.jupiter.api.Test;
 
-/** Who has a connection, who waits, and who has none. */
+/** Which calls get a connection, wait for one, or are rejected. */
 class ConnectionsTest {
   private final Connections<String> connections = new Connections<>(new ConnectionPool(1, 2, null));
 

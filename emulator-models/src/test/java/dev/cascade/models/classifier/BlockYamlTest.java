@@ -18,7 +18,7 @@ import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 
-/** What a part of a classifier says is what a YAML library reads in it, or it reads nothing. */
+/** A partial classifier file parses as it does in a YAML library, or not at all. */
 class BlockYamlTest {
   private static final Yaml LIBRARY = new Yaml(new SafeConstructor(new LoaderOptions()));
 
@@ -33,7 +33,7 @@ class BlockYamlTest {
     }
   }
 
-  /** Composing lets a key stand twice; constructing does not. */
+  /** Composing allows duplicate keys; constructing does not. */
   private static final class Twice extends RuntimeException {
     private static final long serialVersionUID = 1L;
   }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What a classifier says, whole and in parts. */
+/** Parsing of complete and partial classifier files. */
 class ClassificationTest {
   private static final Classification WHOLE = Classifiers.config(9).initial(entry -> List.of());
 

@@ -9,7 +9,7 @@ import java.util.List;
 final class Classifiers {
   private Classifiers() {}
 
-  /** Caches, wrong and right load balancers, and workers, so many of each. */
+  /** Caches, wrong and right load balancers, and workers, the given number of each. */
   static ClassifierConfig config(int each) {
     return new ClassifierConfig(
         "/etc/enc.yaml",

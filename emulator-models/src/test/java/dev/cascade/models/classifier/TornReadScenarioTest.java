@@ -40,7 +40,7 @@ class TornReadScenarioTest {
     return reads(world, "unparsable") + reads(world, "harmless") + reads(world, "harmful");
   }
 
-  /** The part of a file that is there while it is written may be anything. */
+  /** A file read during a write may have any partial content. */
   @Test
   void withoutTheLockSomeReadingsAreTornAndSomeOfThemAreBelieved() {
     try (TestWorld world = world(true, false, WriteBy.IN_PLACE)) {
@@ -68,7 +68,9 @@ class TornReadScenarioTest {
     }
   }
 
-  /** A program that starts again counts from the revision that it finds, and so below none. */
+  /**
+   * A restarted program counts changes from the revision it finds, so the count is never negative.
+   */
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void changesAreCountedFromTheRevisionThatAProgramFinds(boolean lockWrites) {

@@ -25,7 +25,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Three servers and the agents of a pool: what the catalog says, and how long it takes. */
+/** Catalog content and update delays with three servers and a pool of agents. */
 class CatalogScenarioTest {
   private static final String SCENARIO =
       """
@@ -43,7 +43,7 @@ class CatalogScenarioTest {
   private static final Address SERVER = Programs.address("consul", 2);
   private static final List<String> ALL = List.of("web-1", "web-2", "web-3", "web-4", "web-5");
 
-  /** For a call, its way to the leader and the majority's disks. */
+  /** Covers a call, forwarding to the leader, and disk writes on a majority. */
   private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
   /**

@@ -19,28 +19,25 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Three Consul servers with Consul's default clocks: who leads, and what becomes of their keys. */
+/** Leadership and key durability of three Consul servers with default timing. */
 class ConsulScenarioTest {
   private static final List<Address> SERVERS = Programs.addresses("consul", 3);
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   /**
-   * A follower stands 5 to 10 s after it last heard the leader. If another heard it later, by up to
-   * the second that heartbeats are apart, that one may still say no, and stands itself 10 s after
-   * its own last heartbeat; the first stands again after 5 to 10 s more. What comes on top is round
-   * trips.
+   * A follower starts an election 5 to 10 s after its last contact with the leader. Another that
+   * had contact up to one heartbeat (1 s) later may refuse its vote, and starts its own 10 s after
+   * its last heartbeat; the first retries after another 5 to 10 s. The rest is round trips.
    */
   private static final Duration ELECTED = Duration.ofSeconds(21);
 
-  /**
-   * Three greetings of a second tell that all are new; then it is as after the loss of a leader.
-   */
+  /** Three 1 s greetings establish that all servers are new; a normal election follows. */
   private static final Duration STARTED = ELECTED.plusSeconds(3);
 
   /** A leader that hears nobody steps down after its lease, 2.5 s. */
   private static final Duration STEPPED_DOWN = Duration.ofSeconds(3);
 
-  /** One heartbeat (1 s) tells that a log is behind; the entries follow at once. */
+  /** One heartbeat (1 s) reveals that a log is behind; the entries follow at once. */
   private static final Duration CAUGHT_UP = Duration.ofSeconds(3);
 
   private final Asker asker = new Asker();
@@ -93,7 +90,7 @@ class ConsulScenarioTest {
       Address first = leader(world);
 
       crash(world, first);
-      world.runFor(Duration.ofSeconds(4)); // nobody stands before 5 s less a heartbeat have passed
+      world.runFor(Duration.ofSeconds(4)); // no election before 5 s minus a heartbeat
       assertThat(world.count("raft_elections_won_total")).isEqualTo(1);
       world.runFor(ELECTED.minusSeconds(4));
 
@@ -121,7 +118,7 @@ class ConsulScenarioTest {
     }
   }
 
-  /** The cause of H2.5 (4), and its control: what matters is that they are down together. */
+  /** Keys are lost only if all servers lose their disks together; one at a time is the control. */
   @Test
   void keysOutliveEveryDiskIfOneIsLostAtATimeAndNoneIfAllAreLostTogether() {
     try (TestWorld world = world(2, Disk.Lifetime.CONTAINER, ConsulConfig.DEFAULT)) {

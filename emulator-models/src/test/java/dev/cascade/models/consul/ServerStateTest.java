@@ -11,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Sessions and locks: who holds a key, and who gets it next. */
+/** Sessions and locks: acquiring a key and handing it over. */
 class ServerStateTest {
   private static final ReplyTo CLIENT = new ReplyTo(Address.parse("client/client"), 1);
   private static final Duration TTL = Duration.ofSeconds(10);
@@ -29,7 +29,7 @@ class ServerStateTest {
     call(ConsulCall.registerNode("b", true, CLIENT));
   }
 
-  /** What the leader answers; it denies what gives no command. */
+  /** Returns the leader's reply; a call that yields no command is denied. */
   private ConsulReply call(ConsulCall call) {
     String command = state.command(call, () -> "s" + ++sessions);
     return command == null ? new ConsulReply.Denied() : state.apply(1, command);

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** Applications say in etcd where they are, and what dies is forgotten when its key does. */
+/** Applications register their addresses in etcd; a dead one drops out when its key expires. */
 class DiscoveryScenarioTest {
   private static final List<Address> ETCD = Programs.addresses("etcd", 1);
 

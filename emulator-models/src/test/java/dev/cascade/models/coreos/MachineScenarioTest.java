@@ -17,8 +17,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * One machine whose journald is restarted after a minute. A container that logs every 20 s has its
- * client killed 200 s later, the daemon dies within 500 s, each give or take a fifth (components
- * B2, B3): whether the container's name is free then depends on who was there to remove it.
+ * client killed 200 s later, the daemon dies within 500 s, each give or take a fifth of that time.
+ * The container's name is freed only if a process survives to remove it.
  */
 class MachineScenarioTest {
   private static final String CHATTY = "idleLine: 20s";
@@ -28,7 +28,7 @@ class MachineScenarioTest {
       "{name: fix, at: 1m, action: run, target: core, commands: [systemctl stop"
           + " systemd-journald, systemctl start systemd-journald]}";
 
-  /** What happened within twenty minutes on a machine with one unit, after the fix. */
+  /** Events of twenty minutes on a machine with one unit, after the fix. */
   private static List<String> happened(String unit, String docker) {
     return happened(
         unit,
@@ -82,7 +82,7 @@ class MachineScenarioTest {
     return happened.stream().filter(each -> each.startsWith(event)).count();
   }
 
-  /** A client that lives has its removal wait at the socket, and the next daemon does it. */
+  /** A surviving client's remove call waits at the socket until the next daemon executes it. */
   @Test
   void aNameIsFreedByAClientThatOutlivesTheDaemon() {
     List<String> happened = happened(QUIET, "");
@@ -94,7 +94,7 @@ class MachineScenarioTest {
     assertThat(count(happened, "container-started core-1/docker web")).isEqualTo(2);
   }
 
-  /** Nobody removes what the client has left: five tries fail, and the unit is given up. */
+  /** The dead client's container is never removed: five starts fail, and systemd gives up. */
   @Test
   void aNameStaysTakenIfTheClientDiesFirst() {
     List<String> happened = happened(CHATTY, "");
@@ -129,7 +129,7 @@ class MachineScenarioTest {
     assertThat(happened.get(happened.size() - 1)).startsWith("container-started");
   }
 
-  /** From 1.13 on the daemon removes what has ended, and frees the name when it finds it killed. */
+  /** Since 1.13 the daemon removes exited containers, including those it finds killed. */
   @Test
   void aDaemonThatRemovesByItselfLeavesNoName() {
     List<String> happened = happened(CHATTY, "removeBy: daemon");
@@ -164,7 +164,7 @@ class MachineScenarioTest {
     assertThat(count(happened, "killed-by-sigpipe core-1/docker")).isEqualTo(killed);
   }
 
-  /** Restart=on-failure, in CoreOS's unit since 2017, brings back what was killed. */
+  /** Restart=on-failure, in CoreOS's unit since 2017, restarts a killed daemon. */
   @ParameterizedTest
   @CsvSource({"no, 1", "on-failure, 2"})
   void aKilledDaemonWaitsForACallOrForSystemd(String restart, int starts) {
@@ -185,7 +185,9 @@ class MachineScenarioTest {
     assertThat(count(happened, "container-ended")).isZero();
   }
 
-  /** The daemon's own lines come 50 s apart in the mean: nine looks and one of those, or ten. */
+  /**
+   * The daemon logs every 50 s on average: nine calls plus one such line kill it, as do ten calls.
+   */
   @ParameterizedTest
   @CsvSource({"9, false", "10, true"})
   void tenLooksAtContainersKillTheDaemonThatIsLookedAt(int looks, boolean atOnce) {
@@ -206,7 +208,7 @@ class MachineScenarioTest {
     assertThat(killed.get(0).timeNanos() < 62_000_000_000L).isEqualTo(atOnce);
   }
 
-  /** What systemd and docker start can be named by faults; both notice what those have done. */
+  /** Faults can target processes started by systemd and docker; both detect the effects. */
   @Test
   void faultsOfDaemonsAndContainersHaveTheirUsualEffects() {
     List<String> happened =
@@ -219,12 +221,12 @@ class MachineScenarioTest {
 
     assertThat(count(happened, "container-ended core-1/docker web 137")).isEqualTo(3);
     assertThat(count(happened, "unit-ended core-1/systemd docker docker 137")).isEqualTo(1);
-    // journald's death breaks what its restart breaks; the new daemon's tenth line is its last.
+    // A journald crash breaks stdout as a restart does; the new daemon dies at its tenth line.
     assertThat(count(happened, "killed-by-sigpipe core-1/docker docker 10")).isEqualTo(1);
     assertThat(happened.get(happened.size() - 1)).startsWith("container-started");
   }
 
-  /** Whoever removes it, its name becomes free once; its unit is started again each time. */
+  /** With either removal mode the name is freed once and the unit restarts. */
   @ParameterizedTest
   @ValueSource(strings = {"removeBy: client", "removeBy: daemon"})
   void aRunningContainerThatSomebodyRemovesIsRemovedOnce(String docker) {

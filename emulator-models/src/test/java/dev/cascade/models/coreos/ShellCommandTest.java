@@ -8,7 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What can be typed at a console. */
+/** Console command syntax. */
 class ShellCommandTest {
   @ParameterizedTest
   @CsvSource({

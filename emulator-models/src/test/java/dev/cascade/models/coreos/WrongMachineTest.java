@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What machines are told of units, machines and commands that they do not have, is refused. */
+/** References to unknown units, machines and commands are rejected. */
 class WrongMachineTest {
   private static final String GOOD =
       """

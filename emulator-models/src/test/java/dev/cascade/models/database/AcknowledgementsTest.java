@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** Which commits enough replicas have. */
+/** Tracking of commits acknowledged by enough replicas. */
 class AcknowledgementsTest {
   @Test
   void commitsWaitForAsManyReplicasAsTheyNeed() {

@@ -101,7 +101,7 @@ class DatabaseScenarioTest {
     }
   }
 
-  /** Requests of 100 ms with one key are done one after the other, with a thousand beside. */
+  /** Requests of 100 ms run serially with one key, concurrently with a thousand. */
   @Test
   void aRequestsKeySaysWhichRowIsLocked() {
     Query query = query(millis(100), RowLock.ofRequest(), false);

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 /** Replicas that take over from a dead primary, and reads that miss writes. */
 class FailoverScenarioTest {
   private static final DurationDistribution NOTHING = DurationDistribution.constant(Duration.ZERO);
-  private static final double WRITES = 100; // a second
+  private static final double WRITES = 100; // per second
   private static final Duration HEARTBEAT = Duration.ofSeconds(10);
   private static final Duration DETECTION = Duration.ofSeconds(30);
   private static final Duration PROMOTION = Duration.ofSeconds(5);
@@ -109,7 +109,7 @@ class FailoverScenarioTest {
 
   /**
    * A replica fetches once in a round trip. A primary that dies at any time in between has on
-   * average half a round trip of writes that no answer took along.
+   * average half a round trip of writes not yet replicated.
    */
   @Test
   void asynchronousReplicationLosesTheWritesOfTheLatency() {

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.cascade.models.database.LockTable.Row;
 import org.junit.jupiter.api.Test;
 
-/** Who holds a row, and who waits for it. */
+/** Holders and waiters of row locks. */
 class LockTableTest {
   private static final Row ROW = new Row("stock", 1);
 

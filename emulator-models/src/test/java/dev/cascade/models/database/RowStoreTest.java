@@ -9,7 +9,7 @@ import dev.cascade.node.Disk;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What a host has of its database, over restarts and failovers. */
+/** A host's database state across restarts and failovers. */
 class RowStoreTest {
   private final Disk disk = new MemoryDisk();
 
@@ -64,7 +64,7 @@ class RowStoreTest {
     assertThat(returned.read(row(2), 9)).isTrue();
     assertThat(returned.read(row(3), 9)).isFalse();
     assertThat(returned.log().size()).isEqualTo(3);
-    assertThat(primary.log().size()).isEqualTo(5); // a log is a value
+    assertThat(primary.log().size()).isEqualTo(5); // logs are immutable
 
     returned.receive(List.of(order(6, 9)));
     returned.apply();

@@ -11,7 +11,7 @@ import dev.cascade.scenario.ScenarioException;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** Deployments with Consul, Vault and five nodes: what they leave behind, and why they fail. */
+/** Deployments with Consul, Vault and five nodes: their results and failure causes. */
 class DeployerScenarioTest {
   private static final String TOPOLOGY =
       """
@@ -26,7 +26,7 @@ class DeployerScenarioTest {
   /** Vault may need a second attempt at the lock, and agents register their services in 3 s. */
   private static final Duration STARTED = Duration.ofSeconds(20);
 
-  /** Five seconds for the instance, two until the second look at it. */
+  /** Five seconds for the instance to start, two until its second check. */
   private static final Duration DEPLOYED = Duration.ofSeconds(8);
 
   /** Three tries with pauses of 2 s between them, when each fails at once. */

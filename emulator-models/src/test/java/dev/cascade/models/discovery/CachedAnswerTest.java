@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The addresses that a client uses while a name leads to others. */
+/** The addresses a client uses after a DNS record changes. */
 class CachedAnswerTest {
   private static final List<Address> OLD = List.of(Address.of("shop-1", "server"));
   private static final List<Address> NEW = List.of(Address.of("shop-2", "server"));
@@ -53,7 +53,7 @@ class CachedAnswerTest {
     assertThat(cache.isStale()).isTrue();
   }
 
-  /** It misses a replica, and asks none in vain. */
+  /** The client lacks one replica, but all addresses it has are valid. */
   @Test
   void anAnswerWithoutANewReplicaIsNotStale() {
     CachedAnswer cache = new CachedAnswer(ClientCache.FOREVER, OLD);

@@ -63,7 +63,7 @@ class DnsScenarioTest {
             "users", new LoadModel(), LoadConfig.atRate("shop", "/", CLIENTS).dns(dns), CLIENTS));
   }
 
-  /** Runs until another replica serves, and the name leads there. */
+  /** Runs until another replica serves, and the name resolves to it. */
   private static void replace(TestWorld world) {
     world.runFor(Duration.ofSeconds(10));
     world.engine().crashProcess(Address.of("shop-1", ServiceModel.PROCESS));
@@ -167,7 +167,7 @@ class DnsScenarioTest {
     }
   }
 
-  /** The replica lives, but its agent does not, so that the name leads to another one. */
+  /** The replica lives, but its agent does not, so that the name resolves to another one. */
   @Test
   void openConnectionsLeadToTheOldAddressWhileTheAnswerIsKept() {
     BalancerConfig proxy =

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.cascade.node.Address;
 import org.junit.jupiter.api.Test;
 
-/** Who is told of replicas. */
+/** Which watchers are notified of replica changes. */
 class WatchersTest {
   private static final Address ONE = Address.of("shop-1", "server");
   private static final Address TWO = Address.of("shop-2", "server");

@@ -19,10 +19,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Names of containers whose client or daemon was killed. */
 class DockerScenarioTest {
-  /** Faults' victims are noticed at the second look, each a second after the one before. */
+  /** A process killed by a fault is detected at the second poll; polls are a second apart. */
   private static final Duration NOTICED = Duration.ofMillis(2_100);
 
-  /** systemd's two looks and its pause of 100 ms, then 2 s and 100 ms for each container. */
+  /** systemd's two polls and its pause of 100 ms, then 2 s and 100 ms for each container. */
   private static final Duration BACK = NOTICED.plusMillis(100 + 2_000 + 3 * 100);
 
   private enum Due implements WireMessage {
@@ -88,7 +88,7 @@ class DockerScenarioTest {
     }
   }
 
-  /** Whoever crashes it: the next daemon kills what it finds, and frees no name (B7). */
+  /** After any daemon crash, the next daemon kills leftover containers but frees no names. */
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void anUncleanDeathLeavesNamesThatARemovalFrees(boolean force) {
@@ -134,7 +134,7 @@ class DockerScenarioTest {
 
   // ---- docker run --rm
 
-  /** Whoever does it, the name is free when its user has heard of the end. */
+  /** With either removal mode, the name is free by the time the exit is reported. */
   @ParameterizedTest
   @EnumSource(DockerConfig.RemoveBy.class)
   void aContainerThatEndsLeavesNoNameAndItsClientEndsAsItDid(DockerConfig.RemoveBy who) {
@@ -152,7 +152,7 @@ class DockerScenarioTest {
     }
   }
 
-  /** Nobody has told the daemon to remove it, and nobody will: each try ends with 125 (B2, B4). */
+  /** The daemon never gets a remove call, so each new start exits with 125. */
   @ParameterizedTest
   @EnumSource(DockerConfig.RemoveBy.class)
   void aClientThatIsKilledLeavesAContainerThatRunsAndANameThatIsTaken(DockerConfig.RemoveBy who) {
@@ -203,7 +203,7 @@ class DockerScenarioTest {
 
   // ---- faults, and other daemons
 
-  /** dockerd is told of the end of its children, as a parent is. */
+  /** As the parent process, dockerd is notified when its children exit. */
   @Test
   void aContainerThatAFaultKillsHasEnded() {
     try (DockerWorld world =
@@ -218,7 +218,7 @@ class DockerScenarioTest {
     }
   }
 
-  /** What ends by itself is never taken for killed, however busy its daemon is. */
+  /** A container that exits normally is never reported as killed, however busy the daemon is. */
   @Test
   void aBusyDaemonStillLearnsHowAContainerHasEnded() {
     try (DockerWorld world =
@@ -286,8 +286,8 @@ class DockerScenarioTest {
   // ---- the journal
 
   /**
-   * A daemon that nobody asks logs nothing here; each {@code docker ps} is one line. Nine are
-   * borne, and the tenth is the last thing that it does: its client sees the connection break (B3).
+   * An idle daemon logs nothing here; each {@code docker ps} logs one line. The daemon survives
+   * nine and dies at the tenth, which breaks its client's connection.
    */
   @Test
   void theTenthCallAfterARestartOfJournaldKillsTheDaemon() {

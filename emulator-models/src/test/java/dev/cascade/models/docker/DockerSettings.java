@@ -2,7 +2,7 @@ package dev.cascade.models.docker;
 
 import java.time.Duration;
 
-/** A daemon's configuration with its defaults, of which a test changes what it is about. */
+/** A daemon configuration whose defaults tests can override. */
 final class DockerSettings {
   DockerConfig.RemoveBy removeBy = DockerConfig.RemoveBy.CLIENT;
   boolean liveRestore;

@@ -42,10 +42,10 @@ final class DockerWorld implements AutoCloseable {
   private static final Address SOCKET = Dockerd.socket("m-1");
   private static final Address SYSTEMD = Address.of("m-1", UnitCall.PROCESS);
 
-  /** Longer than any call here takes, a pull of many layers apart. */
+  /** Longer than any call here, except a pull of many layers. */
   private static final Duration PATIENCE = Duration.ofSeconds(10);
 
-  /** What is on the machine, and on its shelf. */
+  /** Builder for the machine's settings, units and images. */
   static final class Parts {
     DockerSettings docker = new DockerSettings();
     Program hub = (env, exec) -> Behaviors.ignore();
@@ -142,7 +142,7 @@ final class DockerWorld implements AutoCloseable {
         });
   }
 
-  /** Runs on. */
+  /** Advances virtual time. */
   void runFor(Duration time) {
     world.runFor(time);
   }
@@ -151,7 +151,7 @@ final class DockerWorld implements AutoCloseable {
     return world;
   }
 
-  /** Asks soon, and tells the number of the question. */
+  /** Schedules a call and returns its number. */
   int ask(Function<ReplyTo, DockerCall> call) {
     return ask(PATIENCE.multipliedBy(100), call);
   }
@@ -160,17 +160,17 @@ final class DockerWorld implements AutoCloseable {
     return asker.ask(world, SOCKET, patience, call);
   }
 
-  /** Whether there is an answer to a question. */
+  /** Whether the call has completed. */
   boolean hasAnswer(int question) {
     return asker.hasAnswer(question);
   }
 
-  /** How a question ended. */
+  /** Returns a call's outcome. */
   Outcome outcome(int question) {
     return asker.answer(question);
   }
 
-  /** What was answered to a question. */
+  /** Returns a call's reply. */
   WireMessage answer(int question) {
     return Asker.message(asker.answer(question));
   }
@@ -188,7 +188,7 @@ final class DockerWorld implements AutoCloseable {
     call(to -> new DockerCall.Start(name, to));
   }
 
-  /** A person's {@code systemctl}. */
+  /** Runs {@code systemctl} as an operator. */
   void systemctl(BiFunction<String, ReplyTo, UnitCall> call, String unit) {
     asker.ask(world, SYSTEMD, PATIENCE, to -> call.apply(unit, to));
   }
@@ -209,7 +209,7 @@ final class DockerWorld implements AutoCloseable {
     return world.engine().isRunning(Address.of("m-1", process));
   }
 
-  /** Containers that do this: created, running, exited. */
+  /** Number of containers in a state: created, running or exited. */
   double containers(String state) {
     return world.gauge("docker_containers", "state=\"" + state + "\"");
   }

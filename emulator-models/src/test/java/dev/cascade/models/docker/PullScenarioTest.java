@@ -93,7 +93,7 @@ class PullScenarioTest {
     }
   }
 
-  /** A tag that has not moved costs a look at its manifest. */
+  /** An unchanged tag costs only a manifest request. */
   @Test
   void layersThatAreThereAreNotFetchedAgain() {
     try (DockerWorld world = parts().start()) {
@@ -120,7 +120,7 @@ class PullScenarioTest {
     }
   }
 
-  /** Even for an image that is there: whether it is up to date nobody can say. */
+  /** Fails even for a local image, as its freshness cannot be checked. */
   @Test
   void withoutARegistryAPullFailsAtOnce() {
     try (DockerWorld world = parts().start()) {

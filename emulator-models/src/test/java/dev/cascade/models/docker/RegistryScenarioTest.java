@@ -79,7 +79,7 @@ class RegistryScenarioTest {
     }
   }
 
-  /** Whoever asks, its interface sends one byte after the other. */
+  /** All clients share the registry's network interface, which sends serially. */
   @Test
   void layersGoOutOneAfterTheOther() {
     try (TestWorld world = world(Settings.NONE)) {

@@ -21,12 +21,12 @@ class EtcdScenarioTest {
   private static final Duration TTL = Duration.ofSeconds(30);
 
   /**
-   * A follower stands 1 to 2 s after the leader's last heartbeat. One whose vote was refused, as
-   * the other had heard later, stands again after 1 to 2 s more.
+   * A follower starts an election 1 to 2 s after the last heartbeat. If the other had more recent
+   * contact and refuses its vote, it retries after another 1 to 2 s.
    */
   private static final Duration ELECTED = Duration.ofMillis(4_200);
 
-  /** The leader looks every 500 ms, and the command takes some milliseconds. */
+  /** The leader checks every 500 ms, and the command takes some milliseconds. */
   private static final Duration EXPIRED = Duration.ofMillis(600);
 
   private final Asker asker = new Asker();
@@ -98,7 +98,7 @@ class EtcdScenarioTest {
       Address first = leader(world);
 
       world.engine().crashProcess(first);
-      world.runFor(Duration.ofMillis(890)); // nobody stands before 1 s less a heartbeat has passed
+      world.runFor(Duration.ofMillis(890)); // no election before 1 s minus a heartbeat
       assertThat(world.count("raft_elections_won_total")).isEqualTo(1);
       world.runFor(ELECTED.minusMillis(890));
 
@@ -125,7 +125,7 @@ class EtcdScenarioTest {
     }
   }
 
-  /** So a cluster that was away for long comes back to find everybody dead. */
+  /** After a long outage the cluster therefore finds all registrations expired. */
   @Test
   void noKeyDiesWhileNobodyLeadsAndAllThatAreDueDieWhenSomebodyDoes() {
     try (TestWorld world = world(2)) {

@@ -103,9 +103,7 @@ class AutomationScenarioTest {
     assertThat(events(run, "check-started")).hasSize(12); // at 0, and each minute before the end
   }
 
-  /**
-   * A cluster's profile says which nodes may serve it; others may be well, and are no candidates.
-   */
+  /** Only nodes with the cluster's profile are candidates, even if others are healthy. */
   @Test
   void nodesOfAnotherProfileAreLeft() {
     RunResult run = run("topology.pilot.classifier.services.0.profile=core");
@@ -115,7 +113,7 @@ class AutomationScenarioTest {
         .containsExactly("shut-1", "shut-2", "shut-1", "shut-2");
   }
 
-  /** Four of four are more than half: they stay, and people are told instead. */
+  /** Four of four addresses are more than half: none moves, and operators are paged. */
   @Test
   void aBatchBeyondTheBoundIsNotBegun() {
     RunResult run =
@@ -128,7 +126,7 @@ class AutomationScenarioTest {
     assertThat(pages(run)).containsExactly("too-many-moves", "too-many-moves"); // at 0 and 60 s
   }
 
-  /** Nodes that swallow what comes: the first address goes back, and the others stay. */
+  /** The new nodes drop traffic: the first address moves back, and the others stay. */
   @Test
   void aFirstAddressThatDoesNotAnswerGoesBackAndNoOtherMoves() {
     RunResult run =
@@ -145,9 +143,9 @@ class AutomationScenarioTest {
   }
 
   /**
-   * All four move. At 150 s, in the third move, the program is restarted, which takes two minutes:
-   * without its progress it begins with a new check, and what it had moved stands as it is. With
-   * it, it asks again for the third, as it did not see that end, and learns that it is done.
+   * All four addresses move. At 150 s, during the third move, the program restarts, which takes two
+   * minutes. Without saved progress it starts a new check and leaves completed moves in place. With
+   * it, it requests the third move again and learns that it has completed.
    */
   @ParameterizedTest
   @CsvSource({"false, 0, 2, 4", "true, 1, 1, 4"})
@@ -168,7 +166,7 @@ class AutomationScenarioTest {
     assertThat(again).isBetween(150 + 120.0, 150 + 120.1);
   }
 
-  /** All four are asked for at once, and the provider takes as many. */
+  /** All four moves are requested at once, and the provider runs them in parallel. */
   @Test
   void movesThatAreAskedForAtOnceAreDoneTogether() {
     RunResult run =
@@ -200,7 +198,7 @@ class AutomationScenarioTest {
             "batch-ended");
   }
 
-  /** Two attempts at each of four addresses, with nothing to show for it: people must know. */
+  /** Two attempts fail for each of four addresses, so operators must be paged. */
   @Test
   void aProviderThatAlwaysStumblesIsAskedSoOftenAndPeopleAreToldThatNothingMoved() {
     RunResult run =
@@ -220,7 +218,7 @@ class AutomationScenarioTest {
     assertThat(pages(run)).containsExactly("nothing-moved");
   }
 
-  /** What the provider does not take is left, and the rest is moved. */
+  /** Moves that the provider rejects are skipped; the rest proceed. */
   @Test
   void beyondTheQuotaNothingIsMoved() {
     RunResult run =
@@ -236,7 +234,7 @@ class AutomationScenarioTest {
     assertThat(pages(run)).startsWith("batch-ended");
   }
 
-  /** A batch is a background job: it keeps the program from being restarted only if told to. */
+  /** A batch is a background job: it blocks a restart only if configured to. */
   @Test
   void aRestartThatWaitsForTheBatchIsRefusedUntilItsEnd() {
     RunResult run =

@@ -29,8 +29,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The incident of {@code config/scenarios/torn-classifier.yaml}, point by point, for two seeds
- * each, for five with {@code -Pfull}. Moves take 45 to 65 s, 5 s more where the provider's
- * interface stumbles, as it does once in a hundred times.
+ * each, for five with {@code -Pfull}. Moves take 45 to 65 s, 5 s more where the provider's API
+ * fails, as it does once in a hundred times.
  */
 class TornClassifierScenarioTest {
   private static final Path FILE = Path.of("..", "config", "scenarios", "torn-classifier.yaml");
@@ -102,7 +102,7 @@ class TornClassifierScenarioTest {
     return moves.get(moves.size() - 1);
   }
 
-  /** By how much all counters of a name grew together of which this is true. */
+  /** Total increase of the counters with this name that match the predicate. */
   private static double grew(
       RunResult run, String name, Predicate<SeriesKey> which, double from, double to) {
     SeriesStore store = run.recording().series();
@@ -115,7 +115,7 @@ class TornClassifierScenarioTest {
         .sum();
   }
 
-  /** Of the measurements of which their senders know, of one protocol's or of all. */
+  /** Failed share of the points whose outcome the selected senders know. */
   private static double failedShare(
       RunResult run, Predicate<SeriesKey> senders, double from, double to) {
     double failed = grew(run, POINTS, senders.and(label("result", "failed")), from, to);
@@ -146,7 +146,7 @@ class TornClassifierScenarioTest {
         });
   }
 
-  /** The move that the restart interrupts is the provider's by then, and ends. */
+  /** The move interrupted by the restart is already with the provider, and completes. */
   @Test
   void everyAddressMovesOneAfterTheOtherAboutOneAMinute() {
     forSeeds(
@@ -184,7 +184,7 @@ class TornClassifierScenarioTest {
         });
   }
 
-  /** UDP's senders do not know, but its servers get less; what they got before is the measure. */
+  /** UDP senders see no errors, so the servers' intake is compared with its earlier level. */
   @Test
   void noProtocolIsSpared() {
     forSeeds(
@@ -227,9 +227,9 @@ class TornClassifierScenarioTest {
   }
 
   /**
-   * What the canary sees of an address it stores by that address: the rule hears of it when it
-   * works again. Of its three bad minutes the first ends after that, and the third two later; the
-   * last ends after the last of the addresses is back.
+   * The canary stores results through the address it probes, so the alarm rule sees them only once
+   * that address recovers. The first of the rule's three bad minutes ends after that, and the third
+   * two minutes later; the last ends after all addresses are back.
    */
   @Test
   void theAlarmComesWhenTheWorstIsOver() {

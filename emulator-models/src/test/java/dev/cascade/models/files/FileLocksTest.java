@@ -6,7 +6,7 @@ import dev.cascade.node.Address;
 import dev.cascade.node.ReplyTo;
 import org.junit.jupiter.api.Test;
 
-/** Who has a lock, and who has it next. */
+/** The order in which file locks are granted. */
 class FileLocksTest {
   private final FileLocks locks = new FileLocks();
 

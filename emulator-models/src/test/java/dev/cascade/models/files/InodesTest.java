@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Files, names, and who has them open. */
+/** Files, names and open handles. */
 class InodesTest {
   private static final Address READER = Address.of("h", "reader");
   private static final Address WRITER = Address.of("h", "writer");

@@ -27,7 +27,7 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Test;
 
-/** Machines with a fleetd and something that takes units in the init system's place. */
+/** Machines with a fleetd and a stub init system. */
 class FleetScenarioTest {
   private static final List<Address> ETCD = Programs.addresses("etcd", 3);
   private static final Address FLEETCTL = Programs.address("fleetctl", 1);
@@ -35,7 +35,7 @@ class FleetScenarioTest {
   /** An election in etcd takes 4.2 s at most; the fourth try to register comes after 7 s. */
   private static final Duration STARTED = Duration.ofSeconds(12);
 
-  /** A watch tells engine and agents of what changed, or they look after 2 s and 5 s. */
+  /** A watch notifies engine and agents of changes; otherwise they poll after 2 s and 5 s. */
   private static final Duration DONE = Duration.ofSeconds(8);
 
   /** Tries to register come 1, 3, 7, 15, 31 and 63 s after the start, and take 1 s at most each. */
@@ -44,12 +44,12 @@ class FleetScenarioTest {
   private static final Duration TTL = FleetConfig.DEFAULT.agentTtl();
 
   /**
-   * A key was set half its life ago at most; etcd's leader looks every 500 ms, the engine every 2
-   * s, the agent that gets the unit every 5 s.
+   * A key was refreshed at most half its TTL ago; etcd's leader polls every 500 ms, the engine
+   * every 2 s, the agent that gets the unit every 5 s.
    */
   private static final Duration MOVED = TTL.plusMillis(500).plusSeconds(2 + 5 + 1);
 
-  /** What runs where, and how often it was started, by unit. */
+  /** Running units by machine. */
   private final SortedMap<String, TreeSet<String>> running = new TreeMap<>();
 
   private final List<String> starts = new ArrayList<>();
@@ -147,7 +147,7 @@ class FleetScenarioTest {
 
       submit(world, units("a", "b", "c", "d", "e", "f"));
 
-      // What is submitted is seen one by one, and each finds the machines as the one before left.
+      // Units are scheduled one by one, each seeing the previous placements.
       assertThat(on(1)).containsExactly("a", "e");
       assertThat(on(2)).containsExactly("b", "f");
       assertThat(on(3)).containsExactly("c");
@@ -207,11 +207,11 @@ class FleetScenarioTest {
     }
   }
 
-  /** fleet 0.13: however soon it is back, its key must die first. */
+  /** fleet 0.13: however soon fleetd restarts, its old key must expire first. */
   @Test
   void aFleetdThatMayNotTakeOverItsOldKeyLosesItsUnitsHoweverSoonItIsBack() {
     try (TestWorld world = world(9, 3, false)) {
-      // Their first tries came too late for them and not for etcd: it had to elect a leader.
+      // Their first attempts timed out while etcd elected a leader, but were still applied.
       world.runFor(LAST_TRY);
       submit(world, units("a", "b", "c"));
       assertThat(on(2)).containsExactly("b");
@@ -248,7 +248,7 @@ class FleetScenarioTest {
       assertThat(leaders).hasSize(1);
 
       world.engine().crashProcess(fleetd(leaders.get(0)));
-      // The lease lives 10 s, etcd looks every 500 ms, the others every 2 s.
+      // The lease lives 10 s, etcd polls every 500 ms, the others every 2 s.
       world.runFor(Duration.ofMillis(10_000 + 500 + 2_000 + 500));
       assertThat(leaders(world)).hasSize(1).doesNotContainAnyElementsOf(leaders);
       submit(world, units("a"));
@@ -264,7 +264,7 @@ class FleetScenarioTest {
       List<Integer> leaders = leaders(world);
 
       world.engine().command(fleetd(leaders.get(0)), new Terminate(), Duration.ZERO);
-      world.runFor(Duration.ofMillis(2_000 + 500)); // the others look every 2 s
+      world.runFor(Duration.ofMillis(2_000 + 500)); // the others poll every 2 s
       assertThat(leaders(world)).hasSize(1).doesNotContainAnyElementsOf(leaders);
     }
   }
@@ -287,7 +287,7 @@ class FleetScenarioTest {
     }
   }
 
-  /** All keys die at once when etcd is back; who registers first may get everything. */
+  /** All keys expire when etcd returns; the first machine to register may get all units. */
   @Test
   void anOutageOfEtcdStopsNothingAndAfterItEachUnitRunsOnce() {
     try (TestWorld world = world(8, 4)) {

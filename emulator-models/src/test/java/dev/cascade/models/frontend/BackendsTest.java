@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Whose turn it is. */
+/** Round-robin selection of backends. */
 class BackendsTest {
   private static Backends backends(String... instances) {
     TreeMap<String, String> keys = new TreeMap<>();

@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Test;
 
-/** What a proxy answers when backends come and go; they say in etcd that they are there. */
+/** A proxy's responses as backends register in etcd and disappear. */
 class FrontEndScenarioTest {
   private static final List<Address> ETCD = Programs.addresses("etcd", 1);
   private static final Address PROXY = Address.of("front-1", FrontEnd.PROCESS);
@@ -145,7 +145,7 @@ class FrontEndScenarioTest {
     }
   }
 
-  /** What it has read last it goes on with: etcd's death is none of its own. */
+  /** The proxy survives an etcd failure using the backends it last read. */
   @Test
   void withoutEtcdItGoesOnWithWhatItKnows() {
     try (TestWorld world = world()) {

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 class CapacityTest {
   private static final long SECOND = 1_000_000_000L;
-  private static final int GOSSIP_PACKETS = 15; // a second: to 3 members every 200 ms
+  private static final int GOSSIP_PACKETS = 15; // per second: to 3 members every 200 ms
   private static final int PACKETS_AT_ONCE = 5; // a round of gossip, a ping and an ack
 
   /**

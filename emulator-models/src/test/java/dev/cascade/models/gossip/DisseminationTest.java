@@ -92,7 +92,7 @@ class DisseminationTest {
     assertThat(epidemics(members, false)).isCloseTo(formula + EULER / 2, within(0.12));
   }
 
-  /** Members, pools of so many, and pieces of news in each. */
+  /** Pool size, number of pools, and updates per pool. */
   private static Stream<Arguments> pools() {
     return Stream.of(
         Arguments.of(30, 200, 1),

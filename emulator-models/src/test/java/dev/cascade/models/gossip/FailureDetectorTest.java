@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
-/** What one agent's probes say of others, and of itself. */
+/** How an agent's probes change its view of other members and of its own health. */
 class FailureDetectorTest {
   private static final long SECOND = 1_000_000_000L;
 

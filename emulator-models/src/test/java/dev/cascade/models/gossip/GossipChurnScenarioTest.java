@@ -17,7 +17,7 @@ import java.util.Objects;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What the documentation says of gossip-churn, with a seed that its table does not have. */
+/** Checks the documented results of gossip-churn with a seed not in the documentation's table. */
 class GossipChurnScenarioTest {
   private static final Path FILE = Path.of("..", "config", "scenarios", "gossip-churn.yaml");
 
@@ -42,7 +42,7 @@ class GossipChurnScenarioTest {
         .isEqualTo(Verdict.PASS);
     double returned =
         Objects.requireNonNull(result.findings().measurements().get("returned_to_an_agent"));
-    // A tenth of the thousand dead is usual; one that was taken up late is none that returned.
+    // Typically a tenth of the 1,000 dead return; a join processed late is not a return.
     assertThat(returned > 10).as("%s returned", returned).isEqualTo(doReturn);
   }
 }

@@ -23,9 +23,9 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 /**
- * A bare loop of memberlist's code over Cascade, with 2,000 agents. Five members a second join, and
- * die a minute later. The bare loop has no network, mailboxes, CPU or accounts. No test run
- * includes it: docs/performance.md has the command.
+ * Compares Cascade with a bare loop of its memberlist code, with 2,000 agents. Five members a
+ * second join, and die a minute later. The bare loop has no network, mailboxes, CPU or accounts. No
+ * test run includes it: docs/performance.md has the command.
  */
 class GossipRatio {
   private static final int AGENTS = 2000;

@@ -53,8 +53,8 @@ class GossipScenarioTest {
   }
 
   /**
-   * Rows of the table of memberlist's documentation on encryption: who rejects plain text, or has
-   * no key, does not hear the others.
+   * Rows of the table of memberlist's documentation on encryption: an agent that rejects plain
+   * text, or has no key, does not hear the others.
    */
   @ParameterizedTest(name = "verifyIncoming {0}, verifyOutgoing {1}: {2} members")
   @CsvSource({"true, true, 10", "false, true, 10", "false, false, 20"})

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Pools of agents against what can be said of them without running them. */
+/** Compares pools of agents with analytical predictions. */
 class GossipTheoryScenarioTest {
   private static final String POOL =
       """
@@ -57,7 +57,7 @@ class GossipTheoryScenarioTest {
         .read(new ScenarioSource("pool.yaml", POOL), Overrides.set(settings));
   }
 
-  /** Nothing but a death, and no more time than it takes to see it. */
+  /** A scenario with a single failure, just long enough to detect it. */
   private static ScenarioFile shortLived(String... settings) {
     return pool(
         Stream.concat(
@@ -85,11 +85,11 @@ class GossipTheoryScenarioTest {
    *
    * @param others members that each agent probes in a round
    * @param time in probe intervals
-   * @param phase of the agent's ticks, 0 to 1
+   * @param phase offset of the agent's ticks, 0 to 1
    */
   private static double silent(int others, double time, double phase) {
     double sum = 0;
-    for (int done = 0; done < others; done++) { // probes of its round that lie behind it
+    for (int done = 0; done < others; done++) { // probes completed in this round
       double end = done + phase + time;
       sum +=
           end < others

@@ -9,7 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Who has left on purpose and who has failed, as Serf tells them apart (serf.go, v0.8). */
+/** How Serf distinguishes members that left from members that failed (serf.go, v0.8). */
 class IntentsTest {
   private static final long SECOND = 1_000_000_000L;
   private static final Address SELF = Address.of("a-1", "agent");
@@ -48,7 +48,7 @@ class IntentsTest {
     members.hear(new Intent(X, isLeave, time), SECOND);
   }
 
-  /** What the agent passes on, and forgets. */
+  /** Takes the intents queued for broadcast. */
   private List<Intent> passedOn() {
     return intents.take(Memberlist.PACKET_BYTES, 1);
   }

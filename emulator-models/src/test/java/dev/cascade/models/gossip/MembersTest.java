@@ -10,8 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /**
- * The rules of memberlist's state.go from which dead members return: what one agent believes and
- * passes on.
+ * The rules of memberlist's state.go that let dead members return: one agent's view and broadcasts.
  */
 class MembersTest {
   private static final long SECOND = 1_000_000_000L;
@@ -59,7 +58,7 @@ class MembersTest {
     return belief == null ? null : belief.state();
   }
 
-  /** What the agent passes on, and forgets. */
+  /** Drains the broadcast queue and returns its states. */
   private List<State> passedOn() {
     List<State> states = new ArrayList<>();
     while (broadcasts.size() > 0) {

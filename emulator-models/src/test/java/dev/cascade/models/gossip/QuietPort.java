@@ -2,7 +2,7 @@ package dev.cascade.models.gossip;
 
 import dev.cascade.node.Address;
 
-/** Surroundings that lose all packets and ignore all reports; tests override some methods. */
+/** A port that drops all packets and ignores all reports; tests override some methods. */
 class QuietPort implements Memberlist.Port {
   @Override
   public void send(Address to, Packet packet) {}

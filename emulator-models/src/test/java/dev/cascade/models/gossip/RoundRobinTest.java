@@ -44,7 +44,7 @@ class RoundRobinTest {
       }
     }
 
-    /** The longest wait, those included that are not over. */
+    /** The longest wait, including those still in progress. */
     int longest() {
       return since.values().stream().mapToInt(before -> probes - before).reduce(longest, Math::max);
     }
@@ -73,7 +73,7 @@ class RoundRobinTest {
    * A new member gets a random place in the order, and the member from that place moves to the end,
    * so that none loses its turn. The bound then holds for the longest list that the agent had, dead
    * members included until they are forgotten. It counts probes: one that fails takes up to eight
-   * periods, as an agent without answers becomes patient.
+   * periods, as an agent without answers lengthens its timeouts.
    */
   @ParameterizedTest(name = "{0} members")
   @ValueSource(ints = {10, 100, 1000})

@@ -31,7 +31,7 @@ class TableSizeTest {
 
   /**
    * 4 log₁₀(n) probe intervals if two others confirm the suspicion, and six times as long if nobody
-   * does. The next round of gossip tells the death.
+   * does. The next round of gossip announces the death.
    */
   @ParameterizedTest(name = "{0} members: {1} ms")
   @CsvSource({"128, 8428", "1000, 12000", "5000, 14792", "41000, 18448"})
@@ -58,7 +58,7 @@ class TableSizeTest {
         / MILLI;
   }
 
-  /** 30 s, and as much again for each doubling beyond 32 members that has begun. */
+  /** 30 s, plus 30 s per doubling beyond 32 members, rounded up. */
   @ParameterizedTest(name = "{0} members: {1} s")
   @CsvSource({"32, 30", "128, 90", "1000, 180", "5000, 270", "41000, 360"})
   void anAgentExchangesTablesLessOftenInALargePool(int members, long periodSeconds) {

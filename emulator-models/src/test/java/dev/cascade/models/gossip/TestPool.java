@@ -131,7 +131,7 @@ final class TestPool {
     }
   }
 
-  /** Lets a member tell the others of new metadata. */
+  /** Makes a member broadcast new metadata. */
   void changeMetadata(Address address) {
     Member member = member(address);
     member.memberlist.members().changeMetadata(nowNanos);
@@ -147,12 +147,12 @@ final class TestPool {
     member.arm();
   }
 
-  /** Lets a member end without a word. */
+  /** Kills a member without notifying the others. */
   void kill(Address address) {
     member(address).isKilled = true;
   }
 
-  /** The same for one that nobody asks for any more; packets to it are lost. */
+  /** Kills and stops a member that is no longer needed; packets to it are lost. */
   void remove(Address address) {
     member(address).isKilled = true;
     member(address).memberlist.stop();

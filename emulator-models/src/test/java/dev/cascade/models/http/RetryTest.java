@@ -34,7 +34,7 @@ class RetryTest {
             10_000_000_000L);
   }
 
-  /** Of 1,000 uniform draws the least and greatest lie in the outer hundredths, but for e^-10. */
+  /** The extremes of 1,000 uniform draws lie in the outer 1 %, except with probability e^-10. */
   @Test
   void jitterShortensToHalfOrToNothing() {
     long wait = 4_000_000_000L;
@@ -100,7 +100,7 @@ class RetryTest {
     assertThat(some.retriesOn(RetryOn.RESET)).isFalse();
   }
 
-  /** Envoy's words cover what they do there, the others one kind of failure each. */
+  /** Envoy's retry conditions match as in Envoy; the others match one kind of failure each. */
   @ParameterizedTest
   @CsvSource({
     "SERVER_ERROR, TIMEOUT CONNECT_FAILURE RESET SERVER_ERROR",

@@ -10,14 +10,16 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A canary whose results take the way that they are about: when its alarm is heard. */
+/** Alarm timing for a canary that reports through the same path that it probes. */
 class CanaryScenarioTest {
   private static final Duration SECOND = Duration.ofSeconds(1);
   private static final Duration MINUTE = Duration.ofMinutes(1);
   private static final Patience PATIENCE =
       new Patience(SECOND.multipliedBy(5), SECOND, SECOND.multipliedBy(30), MINUTE);
 
-  /** Three nodes that let this in, before a store with an alarm after three bad minutes. */
+  /**
+   * Three nodes that admit these paths, in front of a store that alarms after three bad minutes.
+   */
   private static TestWorld world(String... open) {
     GatewayConfig edge =
         new GatewayConfig(
@@ -91,7 +93,7 @@ class CanaryScenarioTest {
     }
   }
 
-  /** What cannot be stored is no alarm: nobody hears of ten minutes without one address. */
+  /** Unstored results raise no alarm: a ten-minute outage of one address goes unnoticed. */
   @Test
   void ofAnAddressThatTakesNothingNothingIsHeardUntilItDoes() {
     try (TestWorld world = world("/probe", "/canary-ok", "/canary-failed")) {
@@ -105,7 +107,7 @@ class CanaryScenarioTest {
       world.engine().bootHost("edge-2");
       world.runFor(MINUTE.multipliedBy(5));
 
-      // Kept is what the last minute saw; up to 35 s of that, until the next attempt, were good.
+      // Only the last minute is buffered; up to 35 s of it, until the next attempt, were good.
       assertThat(stored(world, "bad")).isBetween(2L, 7L);
       assertThat(alarms(world)).isEmpty();
     }

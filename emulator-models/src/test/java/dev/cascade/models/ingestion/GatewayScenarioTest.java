@@ -15,7 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What a load-balancer node lets in, and where that goes. */
+/** Filtering and forwarding by a load-balancer node. */
 class GatewayScenarioTest {
   private static final Duration SECOND = Duration.ofSeconds(1);
   private static final Address EDGE = Address.of("edge-1", GatewayModel.PROCESS);
@@ -48,7 +48,7 @@ class GatewayScenarioTest {
     return world.count("gateway_batches_total", "result=\"" + result + "\"");
   }
 
-  /** The wrong profile: well in the eyes of those who check from inside, and shut to customers. */
+  /** With the wrong profile a node passes internal health checks but blocks customers. */
   @Test
   void aNodeWithTheWrongFirewallIsHealthyAndSwallowsEveryProtocol() {
     try (TestWorld world = world()) {
@@ -83,7 +83,7 @@ class GatewayScenarioTest {
     }
   }
 
-  /** It looks into nothing, and heals nothing: the client learns what the server says. */
+  /** The gateway passes the server's response through unchanged. */
   @Test
   void theAnswerIsTheServers() {
     try (TestWorld world = world("/line")) {
@@ -96,7 +96,7 @@ class GatewayScenarioTest {
     }
   }
 
-  /** One of three servers in turn is sick, and one silent: two of three datagrams are nowhere. */
+  /** Round robin over three servers, one failing and one silent, loses two of three datagrams. */
   @Test
   void aDatagramThatNoServerTakesIsCounted() {
     try (TestWorld world = world("/udp")) {

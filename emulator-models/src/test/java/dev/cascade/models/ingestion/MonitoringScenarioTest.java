@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** When an alarm is raised, who is told, and when somebody looks. */
+/** Timing of alarms, pages and operator responses. */
 class MonitoringScenarioTest {
   private static final Duration SECOND = Duration.ofSeconds(1);
   private static final Duration MINUTE = Duration.ofMinutes(1);
@@ -40,7 +40,7 @@ class MonitoringScenarioTest {
     return world;
   }
 
-  /** So many results of each kind, within a minute. */
+  /** Reports the given numbers of good and bad results within a minute. */
   private void minute(TestWorld world, int good, int bad) {
     for (int i = 0; i < good + bad; i++) {
       String path = i < good ? "/ok" : "/failed";
@@ -91,7 +91,7 @@ class MonitoringScenarioTest {
     }
   }
 
-  /** Of a minute without data it says nothing: two bad ones before it count no more. */
+  /** A minute without data resets the count: two bad minutes before it no longer count. */
   @Test
   void aMinuteWithoutDataBeginsAnew() {
     try (TestWorld world = world()) {
@@ -122,7 +122,7 @@ class MonitoringScenarioTest {
     }
   }
 
-  /** Who is on the way sees what was paged since; what is paged later brings somebody again. */
+  /** One response covers all pages sent before it; a later page triggers another. */
   @Test
   void peopleLookOnceForWhatIsPagedBeforeTheyComeAndAgainForWhatComesLater() {
     try (TestWorld world = world()) {

@@ -16,7 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** How measurements leave their senders, and what becomes of those that cannot. */
+/** How senders deliver measurements and handle failed deliveries. */
 class SenderScenarioTest {
   private static final Duration SECOND = Duration.ofSeconds(1);
   private static final Duration MINUTE = Duration.ofMinutes(1);
@@ -114,7 +114,7 @@ class SenderScenarioTest {
     }
   }
 
-  /** All that was made meanwhile waits behind the first that failed, and is late with it. */
+  /** Later batches queue behind the first failed one and are delayed with it. */
   @Test
   void whatWaitedIsCaughtUpWithAndWhatComesAfterIsOnTime() {
     try (TestWorld world = lines(MINUTE.multipliedBy(10))) {
@@ -137,8 +137,8 @@ class SenderScenarioTest {
   }
 
   /**
-   * While nobody answers, batches older than a minute go. Once somebody does, what is left is that
-   * of the last minute, one batch more or less, the one that was under way included.
+   * While the server is silent, batches older than a minute are dropped. On recovery the last
+   * minute's batches remain, give or take one, including the one in flight.
    */
   @Test
   void whatGetsTooOldIsDroppedAndCounted() {

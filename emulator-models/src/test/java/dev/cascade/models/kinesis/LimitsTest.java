@@ -39,7 +39,7 @@ class LimitsTest {
   @CsvSource({"200, 1000", "1000, 1000", "4000, 250", "1000000, 1"})
   void aShardTakesAThousandRecordsOrAMegabyteASecond(int bytes, int perSecond) {
     StreamShard shard = shard();
-    assertThat(shard.put(records(bytes, 5_000), 0)).isEqualTo(perSecond); // what the bucket held
+    assertThat(shard.put(records(bytes, 5_000), 0)).isEqualTo(perSecond); // the initial burst
 
     long taken = 0;
     for (int tenth = 1; tenth <= 600; tenth++) {
@@ -88,7 +88,7 @@ class LimitsTest {
     assertThat(shard.get("app1", 0, 0, true, 10 * SECOND)).isNotNull();
   }
 
-  /** It is not behind by what was there before it came, and reads what comes in the same second. */
+  /** Earlier records do not count as lag; later ones are read, even within the same second. */
   @Test
   void anApplicationThatBeginsAtTheLatestRecordReadsWhatComesAfterwards() {
     StreamShard shard = shard();

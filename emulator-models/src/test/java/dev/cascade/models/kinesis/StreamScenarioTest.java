@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Lines on their way from those who write them, through a stream's limits, to those who read. */
+/** Log lines flowing from writers to readers through a rate-limited stream. */
 class StreamScenarioTest {
   private static final Duration MINUTE = Duration.ofMinutes(1);
   private static final int FLOOD_MINUTES = 50;
@@ -28,7 +28,7 @@ class StreamScenarioTest {
   /** Bytes that come into a shard at its limit in a flood. */
   private static final double FLOOD_BYTES = FLOOD_MINUTES * 60 * Limits.WRITE_BYTES;
 
-  /** What a host writes: lines of 1 kB, five times a second, through a pipe that is wide enough. */
+  /** A host's output: 1 kB lines, five times a second, through a large enough pipe. */
   private static Writers.Config writers(int linesPerSecond, int minutes) {
     return new Writers.Config(
         LogConfig.of("logs").file(new Size(1_000_000), WhenFull.BLOCK),
@@ -39,7 +39,7 @@ class StreamScenarioTest {
         Duration.ofMinutes(minutes));
   }
 
-  /** Applications {@code app1} and so on, which share what shards give. */
+  /** Applications {@code app1} and so on, which share the shards' read capacity. */
   private static TestWorld world(int shards, Writers.Config writers, int hosts, int applications) {
     List<Entry> entries = new ArrayList<>();
     entries.add(TestWorld.entry("logs", new KinesisModel(), KinesisConfig.of(shards), 1));
@@ -56,7 +56,7 @@ class StreamScenarioTest {
     world.engine().command(Address.of(host, process), message, Duration.ZERO);
   }
 
-  /** Bytes that an application has not done, on average. */
+  /** Mean unprocessed bytes per application. */
   private static double lag(TestWorld world, int applications) {
     return world.gauge("kinesis_consumer_lag_bytes") / applications;
   }
@@ -86,10 +86,10 @@ class StreamScenarioTest {
   }
 
   /**
-   * D3: c applications share 2 MB/s, so that each reads R = 2/c. At W = 1 MB/s for 50 minutes each
-   * falls behind by (W - R) 50 min, and needs (W - R) 50 min / R for it afterwards: 1.0 GB and 25
-   * min for three, 1.5 GB and 50 min for four, 1.8 GB and 75 min for five. Five per cent is what an
-   * application may have in its hands and the last call of ten megabytes.
+   * When c applications share 2 MB/s, each reads R = 2/c. At W = 1 MB/s for 50 minutes each falls
+   * behind by (W - R) 50 min, and needs (W - R) 50 min / R for it afterwards: 1.0 GB and 25 min for
+   * three, 1.5 GB and 50 min for four, 1.8 GB and 75 min for five. The 5 % tolerance covers records
+   * in progress and the last call of ten megabytes.
    */
   @ParameterizedTest
   @ValueSource(ints = {3, 4, 5})
@@ -148,9 +148,9 @@ class StreamScenarioTest {
   }
 
   /**
-   * What four applications have to read after 40 minutes at 0.9 MB/s they have read at 0.5 MB/s
-   * after 72 minutes; all of them, as children are read when their parent is done. It is so whether
-   * the flood ends then, or goes on and goes to new shards: a parent is read no faster than before.
+   * Four applications at 0.5 MB/s each need 72 minutes to read 40 minutes of 0.9 MB/s, as child
+   * shards are read only after their parent. This holds whether the flood ends or continues on new
+   * shards: the parent is read no faster.
    */
   @Test
   void shardsAddedDuringTheFloodLeaveTheDrainOfOldRecordsAsItIs() {
@@ -204,7 +204,7 @@ class StreamScenarioTest {
     }
   }
 
-  /** What it had in its hands is done again after a crash, and nothing is left out. */
+  /** Records in progress are reprocessed after a crash, and none is skipped. */
   @Test
   void anApplicationThatCrashedGoesOnWhereItWas() {
     try (TestWorld world = world(2, writers(400, 4), 2, 1)) {

@@ -15,7 +15,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Pods from what is wanted to what is served, and what failures do to them. */
+/** The pod lifecycle from desired state to serving, and the effects of failures. */
 class ClusterScenarioTest {
   private static final ServerConfig SERVER =
       new ServerConfig(
@@ -117,7 +117,7 @@ class ClusterScenarioTest {
       world.runFor(STARTED);
 
       world.engine().crashProcess(firstPod(world));
-      world.runFor(Duration.ofSeconds(3)); // the kubelet looks once a second
+      world.runFor(Duration.ofSeconds(3)); // the kubelet polls once a second
       assertThat(endpoints(world)).isEqualTo(1);
 
       world.runFor(STARTED);
@@ -133,7 +133,7 @@ class ClusterScenarioTest {
       assertThat(endpoints(world)).isEqualTo(3);
 
       world.engine().crashHost("cluster-1");
-      world.runFor(Duration.ofSeconds(70)); // 50 s of grace, looked at every 5 s
+      world.runFor(Duration.ofSeconds(70)); // 50 s of grace, checked every 5 s
       assertThat(world.gauge("kubernetes_nodes_ready")).isEqualTo(2);
       assertThat(endpoints(world)).isEqualTo(2);
 

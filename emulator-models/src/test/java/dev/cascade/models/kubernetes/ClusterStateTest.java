@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What reports and decisions change of a cluster. */
+/** How node reports and controller decisions change cluster state. */
 class ClusterStateTest {
   private static final ServerConfig SERVER =
       new ServerConfig(

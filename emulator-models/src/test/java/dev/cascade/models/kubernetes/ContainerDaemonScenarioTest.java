@@ -143,7 +143,9 @@ class ContainerDaemonScenarioTest {
     }
   }
 
-  /** The reboot takes what runs; each of two pods then needs its minute on a core of its own. */
+  /**
+   * The reboot kills all containers; each of two pods then needs its minute on a core of its own.
+   */
   @Test
   void podsStartAnewAfterAReboot() {
     try (TestWorld world = world(1, LONG_STARTUP)) {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** How fast a zone's lost nodes get their turn. */
+/** The eviction rate of a zone's lost nodes. */
 class EvictionQueueTest {
   private static final long SECOND = Duration.ofSeconds(1).toNanos();
 

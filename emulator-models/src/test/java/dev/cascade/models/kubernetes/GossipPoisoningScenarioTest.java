@@ -26,7 +26,7 @@ class GossipPoisoningScenarioTest {
   private static final double NETWORK_RETURNS = 60 * 60;
   private static final double EVICTION_TIMEOUT = 5 * 60;
 
-  /** The controller sees a node's state at its next look, at most this late. */
+  /** The controller sees a node's state at its next check, at most this late. */
   private static final double MONITOR_PERIOD = 5;
 
   private static Emulation run;

@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Nodes that report or not, one pod on each, and a controller that looks every 5 s: its rules
+ * Nodes that report or not, one pod on each, and a controller that checks every 5 s: its rules
  * without actors and network.
  */
 final class LifecycleBench {
@@ -99,12 +99,12 @@ final class LifecycleBench {
     silent.clear();
   }
 
-  /** A controller that knows nothing takes the place of this one. */
+  /** Replaces the controller with one that has no state. */
   void restartController() {
     lifecycle = new NodeLifecycle(config);
   }
 
-  /** Nodes report every 10 s, the controller looks every 5 s, and at its queues every second. */
+  /** Nodes report every 10 s; the controller checks them every 5 s and its queues every second. */
   void run(long seconds) {
     for (long end = second + seconds; second < end; second++) {
       if (second % 10 == 0) {

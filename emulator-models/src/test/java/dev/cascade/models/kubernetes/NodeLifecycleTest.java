@@ -11,8 +11,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 /**
  * Which nodes lose their pods, and when: the rules and times of node_lifecycle_controller.go.
  *
- * <p>Every time counts from a report that a look notices at once, at a multiple of 10 s. A limit is
- * passed at the first look after it, so 5 s later.
+ * <p>Every time counts from a report that a check notices at once, at a multiple of 10 s. A limit
+ * is passed at the first check after it, so 5 s later.
  */
 class NodeLifecycleTest {
   private static final long GRACE = 55;
@@ -88,7 +88,7 @@ class NodeLifecycleTest {
     assertThat(bench.tainted()).doesNotContain("a-02");
   }
 
-  /** A controller that was away knows no report: it counts from its own start. */
+  /** A restarted controller has seen no reports, so it counts from its own start. */
   @Test
   void aNewControllerCountsFromNow() {
     LifecycleBench bench = new LifecycleBench(PODS).zone("a", 3);

@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Machines that fall silent, and which pods that costs. */
+/** Which pods are lost when machines stop responding. */
 class NodeLossScenarioTest {
   private static final ServerConfig SERVER =
       new ServerConfig(
@@ -25,7 +25,7 @@ class NodeLossScenarioTest {
   /** A pod's start takes 5 s, its first probe up to 10 s. */
   private static final Duration STARTED = Duration.ofSeconds(20);
 
-  /** 50 s of grace, looked at every 5 s. */
+  /** 50 s of grace, checked every 5 s. */
   private static final Duration LOST = Duration.ofSeconds(60);
 
   private final List<RecordedEvent> events = new ArrayList<>();

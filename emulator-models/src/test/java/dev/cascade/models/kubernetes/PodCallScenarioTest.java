@@ -79,7 +79,7 @@ class PodCallScenarioTest {
       }
     }
 
-    assertThat(served.get(1)).isCloseTo(served.get(0), within(2.0)); // that are under way
+    assertThat(served.get(1)).isCloseTo(served.get(0), within(2.0)); // requests in flight
   }
 
   @ParameterizedTest

@@ -94,7 +94,7 @@ class PodEndScenarioTest {
               Duration.ZERO);
 
       assertThat(secondsUntil(world, "pod-stopped", Duration.ofSeconds(40)))
-          .isBetween(least, most); // the controller looks once a second
+          .isBetween(least, most); // the controller polls once a second
     }
   }
 

@@ -7,11 +7,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** How many probes in a row change what is said of a pod. */
+/** Consecutive probes needed to change a pod's status. */
 class ProbeStateTest {
   @ParameterizedTest(name = "from {0}, {1}: {2}")
   @CsvSource({
-    // + a success, - a failure; what is said after each: p passing, f failing
+    // + a success, - a failure; the status after each: p passing, f failing
     "false, +, p",
     "false, ---, fff",
     "true, --, pp",

@@ -2,11 +2,11 @@ package dev.cascade.models.kubernetes;
 
 import dev.cascade.node.WireMessage;
 
-/** What an operator says to a cluster, for tests of other packages. */
+/** Operator commands to a cluster, for tests in other packages. */
 public final class ScaleOrders {
   private ScaleOrders() {}
 
-  /** Another number of pods. */
+  /** Returns a command that sets a deployment's replica count. */
   public static WireMessage deployment(String name, int replicas) {
     return new ApiServer.ScaleDeployment(name, replicas);
   }

@@ -22,7 +22,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What users send, and what they make of the answers. */
+/** The requests that users send, and how they handle responses. */
 class LoadScenarioTest {
   private static final Duration SECOND = Duration.ofSeconds(1);
   private static final Address SERVER = Address.of("server-1", ServiceModel.PROCESS);
@@ -60,7 +60,7 @@ class LoadScenarioTest {
     return world.count("http_client_attempts_total");
   }
 
-  /** A count of independent arrivals has the root of its mean as deviation; 4 of them here. */
+  /** Asserts a Poisson count within 4 standard deviations (the square root of the mean). */
   private static void assertPoisson(long count, double mean) {
     assertThat((double) count).isCloseTo(mean, within(4 * Math.sqrt(mean)));
   }
@@ -162,11 +162,11 @@ class LoadScenarioTest {
       assertThat(world.gauge("http_client_vus")).isEqualTo(10);
       long before = world.count("http_client_requests_total");
       world.runFor(SECOND.multipliedBy(60));
-      // 2 ms of a request's 2.002 s are its way; each user may have one more or less.
+      // 2 ms of a request's 2.002 s are latency; each user may have one more or less.
       assertThat((double) (world.count("http_client_requests_total") - before))
           .isCloseTo(10 * 60 / 2.002, within(10.0));
 
-      world.runFor(SECOND.multipliedBy(25)); // those who left have finished what they had asked
+      world.runFor(SECOND.multipliedBy(25)); // departing users have finished their requests
       assertThat(world.gauge("http_client_vus")).isEqualTo(2);
     }
   }
@@ -248,7 +248,7 @@ class LoadScenarioTest {
         .isEqualTo("timeout");
   }
 
-  /** The endings that requests came to, if it was one. */
+  /** Returns the names of all request outcomes that occurred, concatenated. */
   private static String endings(LoadConfig load) {
     try (TestWorld world = world(load)) {
       world.runFor(SECOND.multipliedBy(100));

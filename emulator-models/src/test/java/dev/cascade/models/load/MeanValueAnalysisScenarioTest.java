@@ -18,23 +18,24 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Users who think and servers behind each other against mean-value analysis (Reiser and Lavenberg,
- * 1980), which is exact for them: one server shares its core among as many threads as there are
- * users, the other serves one after the other, all times but the thinking are exponential.
+ * Compares users with think time and servers in series with mean-value analysis (Reiser and
+ * Lavenberg, 1980), which is exact for them: one server shares its core among as many threads as
+ * there are users, the other serves one after the other, all times but the thinking are
+ * exponential.
  */
 class MeanValueAnalysisScenarioTest {
   private static final int RUNS = 12;
   private static final Duration LENGTH = Duration.ofMinutes(10);
 
-  /** Twice through the network, 1 ms each time; as good as thought. */
+  /** Two network hops of 1 ms each; equivalent to think time. */
   private static final double ROUND_TRIP = 0.002;
 
-  /** What MVA says. */
+  /** The prediction of mean-value analysis. */
   private record Expected(double throughput, double responseSeconds) {}
 
   /**
-   * With n users, a station of demand D keeps one for D (1 + its queue with n - 1 users): who
-   * arrives sees the network as if it were not in it.
+   * With n users, the residence time at a station of demand D is D (1 + its queue with n - 1
+   * users): an arriving user sees the network as it would be without that user.
    */
   private static Expected analysis(int users, double thinkSeconds, double[] demands) {
     double[] queues = new double[demands.length];

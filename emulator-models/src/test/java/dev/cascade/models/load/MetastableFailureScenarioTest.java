@@ -87,7 +87,7 @@ class MetastableFailureScenarioTest {
       long attempts = attempts(world);
       Duration look = Duration.ofMinutes(9);
       assertThat(goodputOver(world, look)).isZero();
-      double requests = 280.0 * look.toSeconds(); // Poisson: deviation is the root; 4 of them
+      double requests = 280.0 * look.toSeconds(); // tolerance: 4 Poisson deviations
       assertThat((attempts(world) - attempts) / (double) look.toSeconds() / 560)
           .isBetween(1 - 4 / Math.sqrt(requests), 1 + 4 / Math.sqrt(requests));
 
@@ -103,11 +103,10 @@ class MetastableFailureScenarioTest {
   }
 
   /**
-   * One second's requests come twice, and some 260 wait then. Who finds 269 before him is answered
-   * after 269 / 300 + 0.1 s and the way, too late, and comes again: 560 requests have a Poisson
-   * deviation of 24, more than what lies between, so that both happens. How often says a
-   * calculation that knows arrivals, a queue and sending again, but no emulator; the two shares may
-   * differ by four deviations.
+   * One second's requests arrive twice, leaving about 260 queued. A request behind 269 others takes
+   * 269 / 300 + 0.1 s plus latency, times out and is retried. The Poisson deviation of 560
+   * requests, 24, exceeds that margin, so both outcomes occur. An independent calculation of
+   * arrivals, queue and retries gives the expected share; the two may differ by four deviations.
    */
   @Test
   void afterAllWasLostChanceDecidesBetweenTheTwoStates() {
@@ -134,7 +133,7 @@ class MetastableFailureScenarioTest {
     return LongStream.rangeClosed(1, last).parallel();
   }
 
-  /** Whether there is goodput so long after 10 s without network. */
+  /** Whether there is goodput at the given time after 10 s without network. */
   private static boolean recovers(long seed, Duration settled) {
     try (TestWorld world = world(seed)) {
       world.runFor(Duration.ofSeconds(10));

@@ -25,7 +25,7 @@ class RateScheduleTest {
     assertThat(schedule.dueNanos(SECOND, 0.5)).isEqualTo(SECOND + SECOND / 8);
   }
 
-  /** From 0 to 10/s in 10 s: t² / 2 requests are due until t. */
+  /** From 0 to 10/s in 10 s: t² / 2 requests are expected by t. */
   @ParameterizedTest
   @CsvSource({"0, 2, 2", "0, 50, 10", "2, 6, 4", "6, 32, 10", "6, 42, 11", "0, 60, 11"})
   void onARampTheAreaCounts(int fromSeconds, double requests, int dueSeconds) {

@@ -5,9 +5,9 @@ import org.apache.commons.rng.UniformRandomProvider;
 import org.apache.commons.rng.simple.RandomSource;
 
 /**
- * A calculation that knows nothing of the emulator: requests by chance, a queue before servers that
- * all take the same time, and users who send again once if no answer is there in time. Nothing that
- * was sent before it begins has arrived.
+ * A calculation independent of the emulator: random arrivals, a queue in front of servers with
+ * constant service time, and users who retry once on timeout. All requests sent before the start
+ * are lost.
  */
 final class ResendQueue {
   private static final double WAY_SECONDS = 0.001;

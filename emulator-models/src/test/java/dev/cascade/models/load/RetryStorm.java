@@ -53,7 +53,7 @@ final class RetryStorm implements AutoCloseable {
     world.runFor(time);
   }
 
-  /** The server stands still for so long, as under SIGSTOP; its listen queue does not. */
+  /** Pauses the server, as SIGSTOP does; its listen queue keeps accepting. */
   void stopServerFor(Duration time) {
     world.engine().pauseProcess(SERVER, true);
     world.runFor(time);

@@ -21,11 +21,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Users who send again keep a server overloaded after the cause is gone (Bronson et al.,
- * "Metastable Failures in Distributed Systems", HotOS 2021). If every attempt fails, a load of r
- * requests a second is one of 5 r attempts. The bad state feeds itself where 5 r is more than the
- * 10/s that the server can do, and the full queue makes each attempt wait longer than its user: 100
- * requests take 10 s, users wait 3 s. Nobody tells the server, so it works for those who left.
+ * Users who retry keep a server overloaded after the cause is gone (Bronson et al., "Metastable
+ * Failures in Distributed Systems", HotOS 2021). If every attempt fails, a load of r requests a
+ * second is one of 5 r attempts. The bad state feeds itself where 5 r is more than the 10/s that
+ * the server can do, and the full queue makes each attempt wait longer than its user: 100 requests
+ * take 10 s, users wait 3 s. The server is not notified, so it processes abandoned requests.
  *
  * <p>At 2/s both states have the same load, the capacity. The queue then wanders, and falls from
  * 100 to the 30 that can be served in time after d²/s² = 70² / 20 = 245 s on average (Brownian
@@ -68,7 +68,7 @@ class RetryStormScenarioTest {
       assertThat(storm.successRatioOver(look)).isZero();
 
       double perSecond = (storm.attempts() - before) / (double) look.toSeconds();
-      double requests = 5.0 * look.toSeconds(); // Poisson: deviation is the root; 4 of them
+      double requests = 5.0 * look.toSeconds(); // tolerance: 4 Poisson deviations
       assertThat(perSecond / 25)
           .isBetween(1 - 4 / Math.sqrt(requests), 1 + 4 / Math.sqrt(requests));
     }
@@ -91,11 +91,11 @@ class RetryStormScenarioTest {
     return Stream.of(
         // 5 + 20 % are 6 attempts a second, and the server can do 10.
         Arguments.of("a retry budget", queue, retries.budget(RetryBudget.of(0.2))),
-        // 3 s × 10/s = 30: whatever finds a place is served in time. Less room for its service.
+        // 3 s × 10/s = 30 queued requests can be served in time; 25 allows for service time.
         Arguments.of("a queue shorter than time-out × rate", QueueSpec.of(25), retries),
-        // Whoever is served has just come. The old ones keep their places, and wait for ever.
+        // The newest request is served first. Old ones stay queued forever.
         Arguments.of("the last come, first served", queue.discipline(Discipline.LIFO), retries),
-        // Saying no costs nothing, so that the one who is served has waited less than the limit.
+        // Dropping is free, so every served request has waited less than the limit.
         Arguments.of("expired work dropped", queue.expireAfter(Duration.ofSeconds(2)), retries),
         // All users wait at least 150 s: the queue, 10 s long, is empty before they come again.
         Arguments.of(
@@ -127,7 +127,7 @@ class RetryStormScenarioTest {
             queue,
             retries.backoff(
                 new Backoff(Duration.ofSeconds(10), Duration.ofSeconds(60), Jitter.FULL))),
-        // The refused come back sooner, and the queue is as long as before.
+        // Refused clients retry sooner, and the queue stays as long.
         Arguments.of("a full queue that refuses", queue.overflow(WhenFull.REFUSE), retries),
         Arguments.of("a full queue that rejects", queue.overflow(WhenFull.REJECT), retries));
   }
@@ -139,8 +139,8 @@ class RetryStormScenarioTest {
   }
 
   /**
-   * A lost SYN that is sent again after 1 s comes before its user gives up, so that dropping
-   * becomes less final: more knocks at the full queue, and the same bad state.
+   * A lost SYN is retransmitted after 1 s, before its user times out: more attempts hit the full
+   * queue, and the bad state is the same.
    */
   @ParameterizedTest
   @CsvSource({"100, 0", "25, 1"})
@@ -155,7 +155,7 @@ class RetryStormScenarioTest {
     return shareThatRecovers(perSecond, queue, retries, TestWorld.WITHOUT_RETRANSMITS);
   }
 
-  /** Good before, stopped for 30 s, left alone for an hour: whose users are served again? */
+  /** Share of runs that recover within an hour after a healthy server is paused for 30 s. */
   private static double shareThatRecovers(
       double perSecond, QueueSpec queue, Retries retries, NetworkPlan network) {
     int recovered = 0;

@@ -8,7 +8,7 @@ import dev.cascade.models.records.Lines;
 import dev.cascade.node.Size;
 import org.junit.jupiter.api.Test;
 
-/** What lies between a process and its agent is bounded in bytes. */
+/** The buffer between a process and its log agent is bounded in bytes. */
 class LogFileTest {
   private static final LineKind INFO = new LineKind("shop", "went", Level.INFO, 100);
   private static final LineKind ERROR = new LineKind("shop", "failed", Level.ERROR, 300);
@@ -39,7 +39,7 @@ class LogFileTest {
     assertThat(rotated.entries()).containsExactly(new Lines(INFO, 4, 0), errors);
     assertThat(rotated.count()).isEqualTo(6);
     assertThat(rotated.bytes()).isEqualTo(1_000);
-    assertThat(files.entries()).containsExactly(infos, errors); // it is a value
+    assertThat(files.entries()).containsExactly(infos, errors); // immutable
   }
 
   @Test

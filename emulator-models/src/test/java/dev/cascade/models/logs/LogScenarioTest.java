@@ -53,7 +53,7 @@ class LogScenarioTest {
     return world.count("writer_turns_total");
   }
 
-  /** Nothing is held any more: what was written can be read, or was dropped and counted. */
+  /** Asserts that buffers are empty and each line is either readable or counted as dropped. */
   private static void assertAllLinesAreAccountedFor(TestWorld world) {
     world.runFor(MINUTE);
     assertThat(world.gauge("log_lines_queued")).isZero();
@@ -62,10 +62,9 @@ class LogScenarioTest {
   }
 
   /**
-   * A stream that takes no more stops the agent, which stops the appender, which stops the program.
-   * What is held is bounded: a request under way, three batches, one that is gathered (and one more
-   * for the portion that found it full), a pipe of 65 lines, the queue, as much again with the
-   * appender, and what waits outside.
+   * A full stream blocks the agent, then the appender, then the program. Buffering is bounded: a
+   * request in flight, three batches, one being filled (and one for its overflow), a pipe of 65
+   * lines, the queue, as much again in the appender, and lines waiting to enter the queue.
    */
   @Test
   void aFullStreamBlocksTheProcess() {
@@ -130,7 +129,7 @@ class LogScenarioTest {
       world.runFor(MINUTE);
 
       assertThat(turns(world)).isEqualTo(TURNS);
-      // 100 a second, and what the bucket held.
+      // 100 a second, plus the initial burst.
       assertThat(written(world) - dropped(world, "rate-limit")).isBetween(6_000L, 6_100L);
 
       assertAllLinesAreAccountedFor(world);

@@ -27,7 +27,7 @@ class PublishQueueTest {
     assertThat(queue.take(500, 5_000_000)).containsExactly(records(500, 1));
     queue.done(List.of(200));
     assertThat(queue.take(500, 5_000_000)).containsExactly(records(200, 1), records(300, 2));
-    queue.undone(); // nobody knows: all of it again
+    queue.undone(); // outcome unknown: resend everything
     assertThat(queue.take(500, 5_000_000)).containsExactly(records(200, 1), records(300, 2));
     queue.done(List.of(0, 0));
     assertThat(queue.take(500, 5_000_000)).containsExactly(records(200, 2));

@@ -17,17 +17,17 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
-/** Hosts with one process each that writes so many equal lines every so often, for some time. */
+/** Hosts with one process each that periodically writes identical log lines for a limited time. */
 public final class Writers implements Model<Writers.Config> {
   /** The process of each host. */
   public static final String PROCESS = "writer";
 
   /**
-   * What they write.
+   * The writers' settings.
    *
-   * @param bytes of a line
-   * @param lines each time
-   * @param until the first time that nothing is written
+   * @param bytes size of a line
+   * @param lines lines per period
+   * @param until time at which writing stops
    */
   public record Config(
       LogConfig logs, Level level, int bytes, int lines, Duration period, Duration until) {}

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Which server has which key, and whose keys move when one is left out. */
+/** Assignment of keys to servers, and which keys move when a server is removed. */
 class ServerRingTest {
   private static final int KEYS = 20_000;
   private static final List<Address> SERVERS =
@@ -32,7 +32,8 @@ class ServerRingTest {
 
   /**
    * Hashes are as good as random. On a ring of 4 x 160 points a server's share has a deviation of
-   * 1/4 · sqrt(3/4 / 160) = 0.017 (the sum of 160 of 640 spacings); keys add 0.003. Five of them.
+   * 1/4 · sqrt(3/4 / 160) = 0.017 (the sum of 160 of 640 spacings); keys add 0.003. The tolerance
+   * is five deviations.
    */
   @ParameterizedTest
   @EnumSource
@@ -65,8 +66,9 @@ class ServerRingTest {
   }
 
   /**
-   * Of 12 residues modulo 4 and 3, the keys of servers a, c and d stay where h mod 4 and the same
-   * server's place among three agree: a for h = 0, c (2 to 1) for h = 10, d (3 to 2) for h = 11.
+   * Among the 12 residues modulo 4 and 3, the keys of servers a, c and d stay where h mod 4 and the
+   * same server's place among three agree: a for h = 0, c (2 to 1) for h = 10, d (3 to 2) for h =
+   * 11.
    */
   @Test
   void theModuloMovesThreeOfFourKeys() {

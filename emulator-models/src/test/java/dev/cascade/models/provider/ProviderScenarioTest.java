@@ -22,17 +22,17 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Test;
 
-/** What a provider does with moves, and what happens to those who come by an address meanwhile. */
+/** How a provider moves addresses, and the effect on their clients. */
 class ProviderScenarioTest {
   private static final Address API = Address.of("hoster-1", ProviderApi.PROCESS);
   private static final Duration MOVE = Duration.ofSeconds(50);
   private static final Duration SECOND = Duration.ofSeconds(1);
 
-  /** A host that tells its own name to who asks, and asks who it is told to. */
+  /** A host that replies with its name, and queries other hosts on command. */
   private static final class Peer implements Model<Peer.Config> {
     static final String PROCESS = "peer";
 
-    /** Nothing to choose. */
+    /** No settings. */
     record Config() {}
 
     record WhoAreYou(ReplyTo replyTo) implements WireRequest {}
@@ -166,7 +166,7 @@ class ProviderScenarioTest {
       ask(world, "vip-1");
       ask(world, "vip-2");
       ask(world, "vip-3");
-      assertThat(told(world, "a-1")).isEqualTo(2); // dealt out in turn
+      assertThat(told(world, "a-1")).isEqualTo(2); // assigned round robin
       assertThat(told(world, "a-2")).isEqualTo(1);
       assertThat(world.gauge("vip_away")).isZero();
 
@@ -235,7 +235,7 @@ class ProviderScenarioTest {
     }
   }
 
-  /** One is under way, and two wait: where the fourth would, it is turned away. */
+  /** One move is running and two are queued, so the fourth is rejected. */
   @Test
   void moreThanMayWaitIsTurnedAway() {
     try (TestWorld world = world(1, 50)) {
@@ -278,7 +278,7 @@ class ProviderScenarioTest {
     }
   }
 
-  /** The quota counts what was taken in the last hour; after that it is free again. */
+  /** The quota counts moves accepted in the last hour. */
   @Test
   void moreThanTheQuotaOfAnHourIsTurnedAway() {
     try (TestWorld world = world(3, 2)) {

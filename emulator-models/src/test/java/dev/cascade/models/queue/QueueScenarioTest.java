@@ -34,7 +34,7 @@ class QueueScenarioTest {
     return DurationDistribution.constant(Duration.ofNanos(Math.round(seconds * 1e9)));
   }
 
-  /** So many jobs a second for a minute, and none later. */
+  /** A load at the given rate that stops after a minute. */
   private static LoadConfig aMinuteOf(double perSecond) {
     return aMinuteOf("jobs", perSecond);
   }
@@ -125,7 +125,7 @@ class QueueScenarioTest {
       blocked = offered * blocked / (i + offered * blocked);
     }
     double load = offered / threads;
-    double wait = blocked / (1 - load * (1 - blocked)) / (threads - offered); // of 1 s services
+    double wait = blocked / (1 - load * (1 - blocked)) / (threads - offered); // service time 1 s
     WorkerConfig workers =
         WorkerConfig.of("jobs", threads, DurationDistribution.exponential(Duration.ofSeconds(1)));
     double[] waits = new double[12];
@@ -187,7 +187,7 @@ class QueueScenarioTest {
       assertThat(count(world, "redelivered") > 0).isEqualTo(protocol == Protocol.RABBITMQ);
 
       world.runFor(MINUTE.multipliedBy(2));
-      assertThat(count(world, "redelivered")).isBetween(10L, 50L); // of 10/s, 5 s each
+      assertThat(count(world, "redelivered")).isBetween(10L, 50L); // 10/s, 5 s each
       assertThat(count(world, "deleted")).isEqualTo(count(world, "sent"));
     }
   }

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** What a member wrote is what it finds when it starts again. */
+/** A member's log survives a restart. */
 class RaftLogTest {
   private static final class Texts implements Storage {
     final TreeMap<String, String> files = new TreeMap<>();

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Raft's promises under crashes and cuts drawn from the seed, with disks that stay: no two leaders
+ * Raft's safety under seeded random crashes and partitions, with persistent disks: no two leaders
  * in one term, and nothing lost that was confirmed. Consul's servers with the multiplier 1 are the
  * vehicle, as their elections take seconds.
  */
@@ -86,7 +86,7 @@ class RaftSafetyScenarioTest {
           assertThat(terms.add(event.fields().get("term"))).as("%s", event).isTrue();
         }
       }
-      assertThat(terms).hasSizeGreaterThan(1); // or the faults were none
+      assertThat(terms).hasSizeGreaterThan(1); // otherwise the faults had no effect
       int confirmed = 0;
       for (Map.Entry<String, Integer> put : puts.entrySet()) {
         if (asker.answer(put.getValue()) instanceof Outcome.Reply reply
@@ -101,11 +101,11 @@ class RaftSafetyScenarioTest {
           assertThat(Asker.message(found)).isEqualTo(new ConsulReply.Value(put.getKey()));
         }
       }
-      assertThat(confirmed).isPositive(); // or nothing was promised
+      assertThat(confirmed).isPositive(); // otherwise the check is vacuous
     }
   }
 
-  /** Crashes one, lets one come back, cuts some off, or heals all cuts. */
+  /** Crashes or restarts a server, partitions some, or heals all partitions. */
   private static void doHarm(TestWorld world, RandomStream random) {
     Address server = SERVERS[random.nextInt(MEMBERS)];
     boolean runs = world.engine().isRunning(server);

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Rules of the protocol that matter too seldom for drawn faults to hit upon them. */
+/** Protocol rules that random faults exercise too rarely. */
 class RaftTest {
   private static final RaftTiming TIMING =
       new RaftTiming(
@@ -58,7 +58,7 @@ class RaftTest {
     assertThat(raft.isReady()).isTrue();
   }
 
-  /** It gets all from the beginning, whatever it confirmed once. */
+  /** The member gets the whole log again, regardless of its earlier acknowledgements. */
   @Test
   void aMemberThatLostItsDiskGetsTheWholeLogAgain() {
     raft.receive(new RaftMessage.Appended(1, 3, true, 2), now);
@@ -97,8 +97,8 @@ class RaftTest {
   }
 
   /**
-   * A member whose log is too short asks for votes in a later term. In hashicorp/raft the others,
-   * who have all there is, stand when they would have stood; in etcd they wait anew.
+   * A member whose log is too short asks for votes in a later term. In hashicorp/raft the
+   * up-to-date members keep their election timers; in etcd they reset them.
    */
   @ParameterizedTest
   @ValueSource(booleans = {true, false})

@@ -12,8 +12,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Consistent hashing as its theory has it. Of nB points that fall independently, the gaps are as of
- * a Dirichlet distribution, so that an instance's share, the sum of its B gaps, is Beta(B, nB - B):
+ * Consistent hashing compared with theory. The gaps between nB independent points follow a
+ * Dirichlet distribution, so that an instance's share, the sum of its B gaps, is Beta(B, nB - B):
  * mean 1/n, relative deviation sqrt((n - 1) / (nB + 1)), which is about 1/sqrt(B).
  */
 class RingTest {
@@ -29,7 +29,10 @@ class RingTest {
     return Math.sqrt((instances - 1.0) / ((double) instances * buckets + 1));
   }
 
-  /** The deviation of n observations is itself off by 1/sqrt(2(n - 1)); 4 of that. */
+  /**
+   * The deviation of n observations is itself off by 1/sqrt(2(n - 1)); the tolerance is 4 times
+   * that.
+   */
   @ParameterizedTest
   @CsvSource({"200, 1000", "200, 100", "200, 10", "50, 1000"})
   void theSpreadOfTheLoadFallsWithTheRootOfTheBuckets(int instances, int buckets) {
@@ -60,7 +63,7 @@ class RingTest {
     assertShare(moved, keys, 201);
   }
 
-  /** Only what the one who leaves had moves, to all others: 1/n of the keys. */
+  /** Only the leaving instance's keys move, to all others: 1/n of the keys. */
   @Test
   void whoLeavesIsInheritedByAllOthers() {
     int keys = 100_000;
@@ -78,11 +81,11 @@ class RingTest {
       }
     }
     assertShare(moved, keys, 201);
-    // 498 keys fall on 200 heirs: one of them gets none with a probability of exp(-2.5), 16 do.
+    // 498 keys go to 200 instances: each gets none with probability exp(-2.5), about 16 in all.
     assertThat(Arrays.stream(inherited).filter(count -> count == 0).count()).isLessThan(40);
   }
 
-  /** The share's own deviation and that of counting, 4 of both. */
+  /** Allows 4 standard deviations, combining those of the share and of sampling. */
   private static void assertShare(int moved, int keys, int instances) {
     double share = 1.0 / instances;
     double ofShare = share * deviation(instances, 1000);

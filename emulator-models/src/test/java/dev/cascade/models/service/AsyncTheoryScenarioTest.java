@@ -70,9 +70,9 @@ class AsyncTheoryScenarioTest {
   }
 
   /**
-   * One event loop, requests that only wait, and a limit of K: Erlang's K lines. Of a requests at
-   * once that would be there B(K) find all taken, with B(0) = 1 and B(k) = a B(k-1) / (k + a
-   * B(k-1)), whatever the law of their length.
+   * One event loop, requests that only wait, and a limit of K form an Erlang loss system. At
+   * offered load a, a share B(K) is rejected, with B(0) = 1 and B(k) = a B(k-1) / (k + a B(k-1)),
+   * for any service time distribution.
    */
   @ParameterizedTest
   @CsvSource({"5, 40, true", "5, 40, false", "20, 200, true"})
@@ -114,7 +114,10 @@ class AsyncTheoryScenarioTest {
     assertHolds(means, 0.1 + ROUND_TRIP); // M/G/infinity: nobody waits for anybody
   }
 
-  /** CPU it shares: one loop on four cores is one server, M/M/1, 1 / (rate of service - load). */
+  /**
+   * Requests share the loop's CPU: one loop on four cores is one server, M/M/1, 1 / (rate of
+   * service - load).
+   */
   @Test
   void aLoopUsesOneCoreForAllItsRequests() {
     ServiceConfig loop =
@@ -134,8 +137,8 @@ class AsyncTheoryScenarioTest {
   }
 
   /**
-   * c threads and a limit of K, those that wait included: M/M/c/K. Of n requests there with a
-   * probability in proportion to a^n / (1 · 2 ··· c · c ···), those lost find K.
+   * c threads and a limit of K, including queued requests: M/M/c/K. The probability of n requests
+   * is proportional to a^n / (1 · 2 ··· c · c ···); arrivals that find K are lost.
    */
   @ParameterizedTest
   @CsvSource({"1, 5, 12", "4, 10, 45"})
@@ -159,13 +162,13 @@ class AsyncTheoryScenarioTest {
     assertHolds(losses, weight / total);
   }
 
-  /** Refusals cost CPU, and what they take of the core the requests do not have. */
+  /** Rejections use CPU time that accepted requests then lack. */
   @Test
   void sayingNoCostsWhatItCosts() {
     ServiceConfig server =
         new ServiceConfig(
                 1,
-                QueueSpec.of(10), // it is not the queue that says no
+                QueueSpec.of(10), // rejections do not come from the queue
                 List.of(Endpoint.cpu("/", DurationDistribution.constant(Duration.ofMillis(100)))),
                 1,
                 CpuDiscipline.PROCESSOR_SHARING)

@@ -37,10 +37,10 @@ class CallScenarioTest {
   private static final Duration MINUTE = Duration.ofMinutes(1);
   private static final Call CALL = Call.of("back", "/", MINUTE);
 
-  /** Ten threads; what is asked of them holds one for a second. */
+  /** Ten threads; each request holds one for a second. */
   private static final ServiceConfig BACK = back(10, QueueSpec.of(100));
 
-  /** Its one thread is busy for an hour, and it says so to everybody else. */
+  /** Its only thread is busy for an hour, and it rejects all other requests. */
   private static final ServiceConfig BUSY =
       ServiceConfig.of(
           1, QueueSpec.of(0).overflow(WhenFull.REJECT), List.of(held("/", Duration.ofHours(1))));
@@ -58,7 +58,7 @@ class CallScenarioTest {
         threads, QueueSpec.of(1000), List.of(held("/", Duration.ZERO).calls(calls)));
   }
 
-  /** Asks so often, one every {@code gap}, each waiting until the deadline; notes the answers. */
+  /** Sends one request every {@code gap}, each with the deadline, and records the outcomes. */
   private static Entry client(
       int requests, Duration gap, Duration deadline, List<String> outcomes) {
     return Entry.of(
@@ -166,7 +166,7 @@ class CallScenarioTest {
   void whatAServerCanDoWithoutDoesNotFailIt() {
     Call optional = Call.of("back", "/", Duration.ofMillis(1500)).optional();
     try (TestWorld world = run(front(1, optional), BUSY, 2, Duration.ofSeconds(5))) {
-      assertThat(outcomes).containsExactly("200 1", "200 5"); // one times out, one is told 503
+      assertThat(outcomes).containsExactly("200 1", "200 5"); // one times out, one gets 503
       assertThat(world.count("http_client_call_fallbacks_total")).isEqualTo(2);
       assertThat(world.count("http_client_calls_failed")).isEqualTo(2);
     }
@@ -222,7 +222,7 @@ class CallScenarioTest {
   void retriesAreMadeAfterTheirWaitAndOnlyAfterWhatTheySay() {
     Backoff second = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(1), Backoff.Jitter.NONE);
     Call call = Call.of("back", "/nothing", MINUTE).retries(Retries.atOnce(3).backoff(second));
-    assertThat(ask(1, front(1, call))).containsExactly("502 0"); // a 404 is as it is
+    assertThat(ask(1, front(1, call))).containsExactly("502 0"); // a 404 is not retried
 
     outcomes.clear();
     Call hasty =
@@ -386,7 +386,7 @@ class CallScenarioTest {
       assertThat(world.count("http_server_requests_total", "service=\"back\"")).isEqualTo(5);
     }
     try (TestWorld world = run(front(10, call), deaf.withDeadlines(), 5, Duration.ZERO)) {
-      // One is served at 0 s and one at 1 s; when that is done, all have left since 1.5 s.
+      // One is served at 0 s and one at 1 s; before that one ends, all clients gave up at 1.5 s.
       assertThat(world.count("http_server_requests_total", "service=\"back\"")).isEqualTo(2);
       assertThat(world.count("service_rejected_total", "reason=\"deadline\"")).isEqualTo(3);
     }

@@ -52,9 +52,9 @@ class CallTheoryScenarioTest {
   }
 
   /**
-   * Connections that nobody waits for are Erlang's lines: of a calls at once that would like to be,
-   * B(c) find all c lines busy, with B(0) = 1 and B(c) = a B(c-1) / (c + a B(c-1)), whatever the
-   * law of their length.
+   * A pool without a wait queue is an Erlang loss system. At offered load a, a share B(c) finds all
+   * c connections busy, with B(0) = 1 and B(c) = a B(c-1) / (c + a B(c-1)), for any distribution of
+   * call durations.
    */
   @ParameterizedTest
   @CsvSource({"1, 5", "5, 30", "5, 80", "20, 150"})
@@ -83,9 +83,9 @@ class CallTheoryScenarioTest {
   }
 
   /**
-   * Users who think and c threads that only wait for their call (a closed loop, the machine
-   * repairman's with c of them): n of N are not thinking with a probability in proportion to N! /
-   * (N - n)! (S / Z)^n / (1 · 2 ··· c · c ···); threads, and not the idle target, bound the
+   * Users with think time and c threads that only wait for their call (a closed loop, the machine
+   * repairman model with c repairmen): n of N are not thinking with a probability in proportion to
+   * N! / (N - n)! (S / Z)^n / (1 · 2 ··· c · c ···); threads, and not the idle target, bound the
    * throughput.
    */
   @ParameterizedTest

@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Work that servers begin by themselves. */
+/** Background jobs of servers. */
 class JobScenarioTest {
   private static TestWorld world(Job job) {
     Endpoint endpoint = Endpoint.cpu("/", DurationDistribution.constant(Duration.ofMillis(1)));

@@ -23,7 +23,7 @@ class QueueingTheoryScenarioTest {
   private static final DurationDistribution NOTHING = DurationDistribution.constant(Duration.ZERO);
   private static final Duration LENGTH = Duration.ofMinutes(10);
 
-  /** Enough that the loss, of some percent, is known to a fifth of it. */
+  /** Enough to estimate a loss rate of a few percent to within a fifth. */
   private static final int CUSTOMERS = 27_000;
 
   /**
@@ -84,9 +84,9 @@ class QueueingTheoryScenarioTest {
   }
 
   /**
-   * Users who think and one server (the machine repairman's): n of N wait or are served with a
-   * probability in proportion to N! / (N - n)! (S / Z)^n, whatever the law of the thinking; the two
-   * ways through the network, 1 ms each, are as good as thought.
+   * Users with think time and one server (machine repairman model): the probability that n of N are
+   * queued or in service is proportional to N! / (N - n)! (S / Z)^n, for any think time
+   * distribution. The two 1 ms network hops count as think time.
    */
   @ParameterizedTest
   @CsvSource({"3, 1", "10, 1", "20, 1"})

@@ -33,7 +33,7 @@ class ServerScenarioTest {
     return new Endpoint(path, path, NOTHING, SECOND, maxConcurrency);
   }
 
-  /** A client that asks for all paths at once, and notes what becomes of each, and when. */
+  /** A client that requests all paths at once and records each outcome and its time. */
   private static Entry client(List<String> paths, List<String> outcomes) {
     return Entry.of(
         "client",

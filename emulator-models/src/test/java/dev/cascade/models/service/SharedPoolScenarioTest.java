@@ -65,7 +65,7 @@ class SharedPoolScenarioTest {
     return TestWorld.start(seed, entries.toArray(Entry[]::new));
   }
 
-  /** Erlang's formula B: the share that finds all lines busy, of a load that knows no queue. */
+  /** Erlang B: the share of calls that find all connections busy, without queueing. */
   private static double erlangB(double load) {
     double loss = 1;
     for (int c = 1; c <= CONNECTIONS; c++) {
@@ -74,7 +74,7 @@ class SharedPoolScenarioTest {
     return loss;
   }
 
-  /** Two Poisson streams together are one: what one call uses the other one lacks. */
+  /** Two Poisson streams that compete for one pool act as a single stream. */
   @Test
   void callsThatShareAPoolLoseWhatTheirLoadsTogetherLose() {
     ConnectionPool pool = ConnectionPool.withoutPending(CONNECTIONS).named("db");

@@ -55,7 +55,7 @@ class ShortNamesScenarioTest {
         .scenario(mitigation);
   }
 
-  /** The first stage has the target 2, which is no name. */
+  /** The first stage's target, 2, is not treated as a name. */
   @Test
   void numbersInPathsAreStillPlaces() {
     LoadConfig users = (LoadConfig) read("long-end").entry("users").orElseThrow().config();

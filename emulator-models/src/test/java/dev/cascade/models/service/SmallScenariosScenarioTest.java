@@ -18,10 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * The small scenarios of calls, locks and queues do what they say, with a seed that nobody looked
- * at.
- */
+/** The small scenarios of calls, locks and queues behave as described, with an untuned seed. */
 class SmallScenariosScenarioTest {
   private static final Path SCENARIOS = Path.of("..", "config", "scenarios");
   private static final String SEED = "seed=4711";

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.cascade.models.shipper.Backlog.Position;
 import org.junit.jupiter.api.Test;
 
-/** Lines that are worked out from the time. */
+/** A backlog of lines computed from elapsed time. */
 class BacklogTest {
   private static final long SECOND = 1_000_000_000;
   private static final Position NONE = new Position(0, 0, 0);

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Waits of the clients that the presets stand for, at the ends of what chance may add. */
+/** Reconnect delays of each preset's client, at the extremes of its jitter. */
 class ReconnectBackoffTest {
   private static List<Long> millis(Preset preset, int failures, double random) {
     ReconnectBackoff backoff = preset.backoff();

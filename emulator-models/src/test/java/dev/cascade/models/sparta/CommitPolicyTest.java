@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What becomes of a commit, and of what a peer sends. */
+/** How each policy handles commits and updates from peers. */
 class CommitPolicyTest {
   private static final Allocation HELD = new Allocation(7, List.of(1, 1));
 

@@ -61,9 +61,9 @@ class DutyTest {
     Duty duty = Duty.settled();
     assertThat(duty.notice(0, CONNECTED, 0)).isFalse();
     assertThat(duty.notice(2, CONNECTED, 0)).isTrue();
-    assertThat(duty.notice(1, GONE, 0)).isFalse(); // of a session that was given up long ago
+    assertThat(duty.notice(1, GONE, 0)).isFalse(); // from a long-abandoned session
     assertThat(duty.notice(2, DISCONNECTED, 0)).isTrue();
-    assertThat(duty.notice(2, CONNECTED, 0)).isFalse(); // was under way longer than its end
+    assertThat(duty.notice(2, CONNECTED, 0)).isFalse(); // arrives after the session's end
   }
 
   @Test

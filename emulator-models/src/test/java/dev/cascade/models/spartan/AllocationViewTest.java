@@ -7,7 +7,7 @@ import dev.cascade.models.sparta.Wire;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A client takes in only what follows on what it knows, and nothing that is older. */
+/** A client applies only updates that continue from its version, never older ones. */
 class AllocationViewTest {
   private static final int OWNED = 1; // as a share is encoded
   private final AllocationView view = new AllocationView(0, 2);

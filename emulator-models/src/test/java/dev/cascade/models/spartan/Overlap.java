@@ -45,7 +45,9 @@ final class Overlap {
     java.util.Arrays.fill(copies, new Copy(2, STAGES, STAGES));
   }
 
-  /** The share of pairs, moved so many units apart, in which some copy's version falls. */
+  /**
+   * The share of pairs, moved the given number of units apart, in which some copy's version falls.
+   */
   static double rate(double apart, int pairs, long seed) {
     Random random = new Random(seed);
     int rollbacks = 0;
@@ -69,7 +71,7 @@ final class Overlap {
     steps.add(new Step(time, order++, what));
   }
 
-  /** The home of a service: what waits for its only worker, and which stage a pause is before. */
+  /** A service's home instance: the queue of its only worker and its pauses between stages. */
   private final class Home {
     private final int service;
     private final ArrayDeque<Integer> due = new ArrayDeque<>(); // stages; -1 for the next one

@@ -26,7 +26,7 @@ class RollbackRateScenarioTest {
   private static final Duration UNIT = Duration.ofSeconds(1);
   private static final int CLUSTERS = 40;
 
-  /** 99 % of a standard normal lie within so many deviations. */
+  /** 99 % of a standard normal lie within this many standard deviations. */
   private static final double Z99 = 2.576;
 
   private static TestWorld world(long seed, CommitPolicy commit) {
@@ -47,7 +47,7 @@ class RollbackRateScenarioTest {
         entries.toArray(Entry[]::new));
   }
 
-  /** How many of the tries rolled back, in each of which two sessions move so far apart. */
+  /** Counts the trials that roll back when two sessions move the given time apart. */
   private static int rollbacks(CommitPolicy commit, double apart, int rounds) {
     int rollbacks = 0;
     try (TestWorld world = world(1, commit)) {
@@ -65,7 +65,7 @@ class RollbackRateScenarioTest {
                     Duration.ofNanos(Math.round(service * apart * UNIT.toNanos())));
           }
         }
-        // What follows from a move is over after a unit and four workers: 15 leaves enough.
+        // A move's effects end after one unit and four workers, so 15 units suffice.
         world.runFor(UNIT.multipliedBy(15 + (long) Math.ceil(apart)));
         for (int i = 0; i < CLUSTERS; i++) {
           rollbacks += decreases(world, i) > before[i] ? 1 : 0;
@@ -93,9 +93,7 @@ class RollbackRateScenarioTest {
     assertThat(seen).isCloseTo(expected, within(Z99 * deviation));
   }
 
-  /**
-   * One is done with when the other begins: 15 units are beyond five workers' 99.9th percentile.
-   */
+  /** One move ends before the other begins: 15 units are beyond five workers' 99.9th percentile. */
   @Test
   void withoutOverlapNothingRollsBack() {
     assertThat(Overlap.rate(15, 10_000, 1)).isZero();
@@ -105,6 +103,6 @@ class RollbackRateScenarioTest {
   @ParameterizedTest
   @ValueSource(strings = {"COMPARE_AND_SET", "SINGLE_WRITER"})
   void fixedCommitsNeverRollBack(CommitPolicy commit) {
-    assertThat(rollbacks(commit, 0, 25)).isZero(); // of 1,000
+    assertThat(rollbacks(commit, 0, 25)).isZero(); // in 1,000 trials
   }
 }

@@ -12,7 +12,7 @@ import dev.cascade.node.Address;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** Sessions, and what becomes of services that have none. */
+/** Sessions, and the behavior of services without one. */
 class SessionScenarioTest {
   private static final Duration UNIT = Duration.ofSeconds(1);
 
@@ -104,7 +104,7 @@ class SessionScenarioTest {
     }
   }
 
-  /** What a service that has left the ring is asked is dropped, all of it. */
+  /** A service that has left the ring drops all its requests. */
   @Test
   void aServiceWithoutAnAllocationDropsAllThatIsItsOwn() {
     try (TestWorld world = world(1, 10)) {
@@ -113,7 +113,7 @@ class SessionScenarioTest {
       world.engine().crashHost("sparta-1");
       world.engine().crashHost("sparta-2");
       world.engine().crashHost("sparta-3");
-      world.runFor(Duration.ofMinutes(1)); // 30 s after it last heard of them it leaves the ring
+      world.runFor(Duration.ofMinutes(1)); // it leaves the ring 30 s after the last contact
       long done = world.count("spartan_requests_total");
       long dropped = world.count("spartan_requests_dropped_total");
 

@@ -24,8 +24,8 @@ class TightLoopScenarioTest {
   private static final int MOVES = 20;
 
   /**
-   * Sessions for each client at worst, of their attempts the share that failed, and of an
-   * allocator's 16 cores the share in use, at most.
+   * Peak sessions per client, the share of failed attempts, and peak utilization of an allocator's
+   * 16 cores.
    */
   private record Outcome(double sessionsEach, double failed, double utilization) {}
 
@@ -110,7 +110,8 @@ class TightLoopScenarioTest {
   }
 
   /**
-   * Five retries are over in 5 s, half of the client's time-out: who is told closes its session.
+   * Five retries are over in 5 s, half of the client's time-out: a client that gets the error
+   * closes its session.
    */
   @Test
   void retriesThatEndDoNot() {

@@ -53,7 +53,7 @@ final class InitModel implements Model<InitModel.Nothing> {
     return world(Streams.KEPT_ON_RESTART, units);
   }
 
-  /** The same, whose standard outputs survive these ends of journald. */
+  /** The same, with a setting for which journald exits the standard outputs survive. */
   static TestWorld world(Streams streams, UnitFile... units) {
     List<UnitFile> all = new ArrayList<>(List.of(units));
     List<String> enabled = new ArrayList<>();
@@ -63,7 +63,7 @@ final class InitModel implements Model<InitModel.Nothing> {
         1, TestWorld.entry(HOST, new InitModel(streams, all, enabled), new Nothing(), 1));
   }
 
-  /** A world of one machine with journald and these units, which nobody starts, and of another. */
+  /** A world with another entry and one machine that starts journald but not these units. */
   static TestWorld sleeping(Entry other, UnitFile... units) {
     InitModel model =
         new InitModel(Streams.KEPT_ON_RESTART, List.of(units), List.of(Journald.PROCESS));
@@ -93,7 +93,7 @@ final class InitModel implements Model<InitModel.Nothing> {
             });
   }
 
-  /** A program that ends after so long. */
+  /** A program that exits after the given time. */
   static Program endsAfter(Duration time, int code) {
     return (env, exec) ->
         Behaviors.withTimers(
@@ -103,7 +103,7 @@ final class InitModel implements Model<InitModel.Nothing> {
             });
   }
 
-  /** A program that puts its things in order for so long when it gets SIGTERM, then ends. */
+  /** A program that cleans up for the given time after SIGTERM, then exits. */
   static Program ignoresTermFor(Duration time) {
     return new Program() {
       @Override

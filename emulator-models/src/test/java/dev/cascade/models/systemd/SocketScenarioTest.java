@@ -81,7 +81,7 @@ class SocketScenarioTest {
     }
   }
 
-  /** Who waits has it started again and again, until the limit of five starts is met. */
+  /** A waiting connection keeps activating the unit until the limit of five starts is reached. */
   @Test
   void whoWaitsForAUnitThatIsGivenUpIsRefused() {
     UnitFile broken = greeter(InitModel.endsAfter(Duration.ofMillis(300), 1));

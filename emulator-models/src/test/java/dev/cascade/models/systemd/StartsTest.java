@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Start limits, and ends that are clean. */
+/** Start limits and clean exits. */
 class StartsTest {
   private static final long SECOND = 1_000_000_000L;
 

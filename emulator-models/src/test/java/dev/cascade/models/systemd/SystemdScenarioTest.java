@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Which units come back, by themselves or at all. */
+/** When systemd restarts units, and when it leaves them down. */
 class SystemdScenarioTest {
   private static final StartLimit NO_LIMIT = new StartLimit(0, Duration.ofSeconds(10));
 
@@ -22,7 +22,7 @@ class SystemdScenarioTest {
         .restart(restart, UnitFile.RESTART_SEC, StartLimit.DEFAULT);
   }
 
-  /** Two commands: what systemd keeps for journald over a restart is gone in between. */
+  /** Stops and starts journald separately, which loses the streams systemd keeps over a restart. */
   private static void stopAndStartJournal(TestWorld world) {
     InitModel.type(world, UnitCall.StopUnit::new, Journald.PROCESS);
     InitModel.type(world, UnitCall.StartUnit::new, Journald.PROCESS);
@@ -44,7 +44,7 @@ class SystemdScenarioTest {
   void standardOutputsSurviveWhatTheirSystemdKeeps(Streams streams, String end, int lost) {
     UnitFile talker = talker(Language.IGNORES_SIGPIPE, Restart.NO);
     try (TestWorld world = InitModel.world(streams, talker)) {
-      for (int i = 0; i < 2; i++) { // an end that was kept tells nothing about the next
+      for (int i = 0; i < 2; i++) { // surviving one exit does not prove surviving the next
         InitModel.type(world, Systemctl.RestartUnit::new, "talker");
         world.runFor(Duration.ofMillis(10_500));
         long before = world.count("journal_lines_lost_total");
@@ -59,7 +59,7 @@ class SystemdScenarioTest {
     }
   }
 
-  /** Go before 1.6 bears nine broken writes; SIGPIPE at the tenth is a clean end. */
+  /** Go before 1.6 survives nine broken writes; SIGPIPE at the tenth is a clean exit. */
   @ParameterizedTest
   @CsvSource({"NO, 1", "ON_FAILURE, 1", "ALWAYS, 2"})
   void aGoProgramDiesAtItsTenthBrokenWrite(Restart restart, int starts) {
@@ -156,7 +156,7 @@ class SystemdScenarioTest {
     }
   }
 
-  /** Requires= hands on no end that nobody asked for (core/unit.c, unit_notify). */
+  /** Requires= does not propagate an unrequested exit (core/unit.c, unit_notify). */
   @Test
   void whatRequiresAUnitThatEndsRunsOn() {
     UnitFile below = UnitFile.of("below", InitModel.endsAfter(Duration.ofSeconds(10), 1));
@@ -169,7 +169,7 @@ class SystemdScenarioTest {
     }
   }
 
-  /** systemd restarts what it restarts by itself with all that runs on it. */
+  /** An automatic restart propagates to dependent units. */
   @Test
   void anAutomaticRestartIsHandedOn() {
     UnitFile below =
@@ -208,7 +208,7 @@ class SystemdScenarioTest {
     }
   }
 
-  /** A step that fails fails the start, unless it may. */
+  /** A failed step fails the start, unless the step is allowed to fail. */
   @ParameterizedTest
   @CsvSource({"true, 1", "false, 0"})
   void stepsBeforeTheStartMayFailOnlyIfTheUnitSaysSo(boolean mayFail, int starts) {
@@ -222,7 +222,7 @@ class SystemdScenarioTest {
     }
   }
 
-  /** Its jobs are over when what they wait for is given up: none is left on its way up for ever. */
+  /** Start jobs end when systemd gives up on their dependency; none stays pending forever. */
   @Test
   void whatWaitsForAUnitThatIsGivenUpIsGivenUpToo() {
     UnitFile below =
@@ -244,7 +244,7 @@ class SystemdScenarioTest {
     }
   }
 
-  /** The second is not looked for before it has been asked for. */
+  /** The second dependency is not checked before its start has been requested. */
   @Test
   void whatRequiresTwoUnitsWaitsForBoth() {
     UnitFile quick = UnitFile.of("a-quick", InitModel.idles());
@@ -261,7 +261,7 @@ class SystemdScenarioTest {
     }
   }
 
-  /** Requires= hands a restart on, though not the end of what is required. */
+  /** Requires= propagates a dependency's restart, but not its exit. */
   @Test
   void whatRequiresAUnitIsRestartedWithIt() {
     UnitFile below = UnitFile.of("below", InitModel.idles());
@@ -275,7 +275,9 @@ class SystemdScenarioTest {
     }
   }
 
-  /** Faults tell nobody; two looks a second apart do. A step's process is looked for as well. */
+  /**
+   * Faults send no notification; two polls a second apart detect them, also for a step's process.
+   */
   @Test
   void aProcessThatAFaultEndsIsStartedAgain() {
     UnitFile unit =

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Consul's servers get a gossip key: what Vault's lock needs to outlive that. */
+/** Conditions under which Vault's lock survives giving Consul's servers a gossip key. */
 class EncryptedVaultScenarioTest {
   private static final String HEAD =
       """
@@ -35,7 +35,7 @@ class EncryptedVaultScenarioTest {
           - {name: agents, at: 2m, action: encrypt, target: vault, key: second}
       """;
 
-  /** Consul's way for a pool that runs: all know the key, then all use it, then all ask for it. */
+  /** Consul's procedure for a live pool: distribute the key, then use it, then require it. */
   private static final String IN_THREE_STEPS =
       """
           - {name: a1, at: 2m, action: encrypt, target: consul, key: second, verifyIncoming: false, verifyOutgoing: false}

@@ -20,7 +20,7 @@ final class FakeConsul {
   Predicate<ConsulCall> holds = call -> false;
   final List<ConsulCall> held = new ArrayList<>();
 
-  /** Numbers of calls by their word. */
+  /** Call counts by call name. */
   final TreeMap<String, Integer> asked = new TreeMap<>();
 
   static Predicate<ConsulCall> about(String key) {

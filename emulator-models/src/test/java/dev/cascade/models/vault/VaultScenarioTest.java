@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Three Vault servers and three of Consul: who is active, and who answers what. */
+/** Active server election and request handling with three Vault and three Consul servers. */
 class VaultScenarioTest {
   private static final String TOPOLOGY =
       """
@@ -95,7 +95,7 @@ class VaultScenarioTest {
     }
   }
 
-  /** The agent goes on to the next server: whoever asked the one that is gone does not notice. */
+  /** The agent fails over to the next server, so callers do not notice. */
   @Test
   void noRequestFailsWhenAFollowerOfConsulStops() {
     for (int i = 1; i <= 3; i++) {

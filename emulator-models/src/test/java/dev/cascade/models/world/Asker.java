@@ -17,7 +17,7 @@ import java.util.function.Function;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
-/** A client on a host of its own that asks what a test tells it to ask, and notes the answers. */
+/** A client on its own host that sends a test's requests and records the outcomes. */
 public final class Asker {
   private static final Address SELF = Address.of("asker-1", "asker");
 
@@ -31,7 +31,7 @@ public final class Asker {
   private final List<Question> questions = new ArrayList<>();
   private final TreeMap<Integer, Outcome> answers = new TreeMap<>();
 
-  /** Its place in the world. */
+  /** Returns the client's topology entry. */
   public Entry entry() {
     return Entry.of(
         "asker",
@@ -62,7 +62,7 @@ public final class Asker {
         });
   }
 
-  /** Asks soon; tells the number of the question. */
+  /** Schedules a request and returns its number. */
   public int ask(
       TestWorld world,
       Address to,
@@ -74,7 +74,7 @@ public final class Asker {
     return number;
   }
 
-  /** Asks, and runs on until there must be an answer. */
+  /** Sends a request and advances time until it must have an outcome. */
   public Outcome askNow(
       TestWorld world,
       Address to,
@@ -85,12 +85,12 @@ public final class Asker {
     return answer(number);
   }
 
-  /** Whether there is an answer to a question. */
+  /** Whether the request has completed. */
   public boolean hasAnswer(int number) {
     return answers.containsKey(number);
   }
 
-  /** The answer to a question, once there is one. */
+  /** Returns the outcome of a completed request. */
   public Outcome answer(int number) {
     Outcome outcome = answers.get(number);
     if (outcome == null) {
@@ -99,7 +99,7 @@ public final class Asker {
     return outcome;
   }
 
-  /** The message that answered a question. */
+  /** Returns the reply message; fails for any other outcome. */
   public static WireMessage message(Outcome outcome) {
     if (outcome instanceof Outcome.Reply reply) {
       return reply.message();

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** A run tells which defaults it rests on that nobody has measured. */
+/** A run reports the unmeasured defaults it depends on. */
 class GuessesTest {
   private static final String SCENARIO =
       """
@@ -57,9 +57,9 @@ class GuessesTest {
     assertThat(values(scenario()))
         .containsOnly(
             entry("topology.shop.cores", "4"),
-            // The list is shared by reference, and set where it stands.
+            // The list is shared by reference, and set where it is defined.
             entry("configuration.pages.page.responseBody", "2kB"),
-            entry("topology.rows.apply", "1ms"), // its cores are written down
+            entry("topology.rows.apply", "1ms"), // its cores are set explicitly
             entry("topology.edge.resync", "10s"),
             entry("configuration.checks.spread", "50ms"),
             entry("configuration.checks.aligned", "true"),
@@ -76,7 +76,7 @@ class GuessesTest {
         .containsKey("network.loopback");
   }
 
-  /** The claim of all paths: setting one removes the guess, and nothing is wrong with it. */
+  /** Setting any reported path is valid and removes the guess. */
   @Test
   void everyAlternativeCanBeSetAtItsPath() {
     for (GuessedValue guess : scenario().guesses()) {

@@ -7,8 +7,8 @@ import java.util.Locale;
 import org.apache.commons.statistics.distribution.TDistribution;
 
 /**
- * Where the expectation of independent observations lies, by Student's t, with an error of one in
- * 10,000: a wrong alarm in a hundred years of nightly builds of a few such tests.
+ * Confidence interval for the mean of independent observations, by Student's t, with an error rate
+ * of one in 10,000: one false alarm in a hundred years of nightly builds of a few such tests.
  *
  * @param low its lower end
  * @param high its upper end
@@ -16,7 +16,7 @@ import org.apache.commons.statistics.distribution.TDistribution;
 public record Interval(double low, double high) {
   private static final double ERROR = 1e-4;
 
-  /** A wider interval would hold too many wrong answers as well to say anything. */
+  /** A wider interval would accept too many wrong values to be meaningful. */
   private static final double WIDEST_HALF = 0.2;
 
   /** The interval that the observations give. */

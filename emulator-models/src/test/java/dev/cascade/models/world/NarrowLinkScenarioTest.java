@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** What crosses a narrow link in a shipped scenario has a size, and takes its time. */
+/** Messages in a shipped scenario have sizes, so a low-bandwidth link delays them. */
 class NarrowLinkScenarioTest {
   private static final Path QUEUE = Path.of("..", "config", "scenarios", "queue.yaml");
 

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
-/** Programs started by nobody but their host's boot: no init system, no containers. */
+/** Programs started directly at host boot, without an init system or containers. */
 public final class Programs {
   private Programs() {}
 
@@ -36,17 +36,17 @@ public final class Programs {
         });
   }
 
-  /** Where such an entry's programs are. */
+  /** Returns the addresses of an entry's programs. */
   public static List<Address> addresses(String name, int hosts) {
     return IntStream.rangeClosed(1, hosts).mapToObj(i -> address(name, i)).toList();
   }
 
-  /** Where one of them is. */
+  /** Returns the address of one program. */
   public static Address address(String name, int number) {
     return Address.of(name + "-" + number, name);
   }
 
-  /** A process that is a program, with a storage of this life. */
+  /** A process that runs a program, with storage of the given lifetime. */
   public static ProcessSpec<WireMessage> spec(Disk.Lifetime storage, Program program) {
     return ProcessSpec.of(env -> program.main(env, new PlainExec(env, storage)));
   }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.TreeMap;
 
 /**
- * What one host's processes measured, by name and labels as Prometheus writes them: {@code
+ * Metrics of one host's processes, by name and labels as Prometheus writes them: {@code
  * requests_total{path="/"}}.
  */
 final class Readings implements Metrics {

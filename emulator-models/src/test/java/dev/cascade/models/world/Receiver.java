@@ -14,24 +14,24 @@ import java.util.List;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
-/** Servers that are well, sick or silent as a test says, and that note what reaches them. */
+/** Test servers that succeed, fail or stay silent on command, and record incoming requests. */
 public final class Receiver {
-  /** How all of them take requests. */
+  /** How servers respond to requests. */
   public enum Mood {
     /** They answer 200. */
     WELL,
     /** They answer 503. */
     SICK,
-    /** They let connections fall. */
+    /** They drop connections. */
     SILENT
   }
 
   /**
-   * A request that came.
+   * A received request.
    *
-   * @param host whom to
-   * @param path what for
-   * @param seconds when
+   * @param host receiving host
+   * @param path requested path
+   * @param seconds arrival time
    */
   public record Arrival(String host, String path, double seconds) {}
 
@@ -47,7 +47,7 @@ public final class Receiver {
     this.name = name;
   }
 
-  /** Their place in the world; at first all are well. */
+  /** Returns the servers' topology entry; all start healthy. */
   public Entry entry(int hosts) {
     return Entry.of(
         name,
@@ -81,22 +81,22 @@ public final class Receiver {
         });
   }
 
-  /** Where one of them is. */
+  /** Returns the address of one server. */
   public Address address(int number) {
     return Address.of(name + "-" + number, PROCESS);
   }
 
-  /** One of them takes requests so from now on. */
+  /** Sets how one server responds from now on. */
   public void become(TestWorld world, int number, Mood mood) {
     world.engine().command(address(number), new Be(mood), Duration.ZERO);
   }
 
-  /** What has come, in the order of time. */
+  /** Returns all received requests in arrival order. */
   public List<Arrival> arrivals() {
     return arrivals;
   }
 
-  /** What has come for a path. */
+  /** Returns the requests received for a path. */
   public List<Arrival> arrivals(String path) {
     return arrivals.stream().filter(arrival -> arrival.path().equals(path)).toList();
   }

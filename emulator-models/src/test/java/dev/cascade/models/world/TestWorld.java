@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
-/** Entries of a topology that run in virtual time, and what they measured. */
+/** Runs topology entries in virtual time and exposes their metrics. */
 public final class TestWorld implements AutoCloseable {
   /** One millisecond between any two hosts, and no lost SYN is sent again. */
   public static final NetworkPlan WITHOUT_RETRANSMITS =
@@ -52,7 +52,7 @@ public final class TestWorld implements AutoCloseable {
     return Entry.of(name, model, config, replicas, List.of(""));
   }
 
-  /** Runs on for so long. */
+  /** Advances virtual time by the given duration. */
   public void runFor(Duration time) {
     engine.runUntil(engine.nowNanos() + time.toNanos());
     requireNoFailure();
@@ -104,7 +104,7 @@ public final class TestWorld implements AutoCloseable {
         .toArray();
   }
 
-  /** All series that there are, without those of hosts twice. */
+  /** Returns all series, deduplicated across hosts. */
   public List<String> series() {
     return hosts.values().stream()
         .flatMap(
