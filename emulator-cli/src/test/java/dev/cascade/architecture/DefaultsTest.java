@@ -3,10 +3,19 @@ package dev.cascade.architecture;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import dev.cascade.models.broker.Topic;
+import dev.cascade.models.load.LoadConfig;
 import dev.cascade.models.vault.VaultConfig;
 import dev.cascade.scenario.Settings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,19 +23,56 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Java code gets the defaults that scenario files get. */
 class DefaultsTest {
+  private static final List<JavaClass> RECORDS =
+      new ClassFileImporter()
+              .withImportOption(new ImportOption.DoNotIncludeTests())
+              .importPackages("dev.cascade.models")
+              .stream()
+              .filter(JavaClass::isRecord)
+              .toList();
+
   static Stream<Class<?>> recordsWithAConstant() {
-    return new ClassFileImporter()
-            .withImportOption(new ImportOption.DoNotIncludeTests())
-            .importPackages("dev.cascade.models")
-            .stream()
-            .filter(type -> type.isRecord() && type.tryGetField("DEFAULT").isPresent())
-            .map(type -> type.reflect());
+    return RECORDS.stream()
+        .filter(type -> type.tryGetField("DEFAULT").isPresent())
+        .map(type -> type.reflect());
   }
 
   @ParameterizedTest
   @MethodSource("recordsWithAConstant")
   void aConstantAgreesWithTheAnnotations(Class<? extends Record> type) throws Exception {
     assertThat(type.getField("DEFAULT").get(null)).isEqualTo(Settings.defaults(type));
+  }
+
+  @Test
+  void aFactoryGivesTheRecordThatAFileGives() {
+    assertThat(Topic.of("orders", 3))
+        .isEqualTo(Settings.of(Topic.class, "{name: orders, partitions: 3}"));
+    assertThat(LoadConfig.atRate("shop", "/", 5))
+        .isEqualTo(
+            Settings.of(
+                LoadConfig.class,
+                "{executor: constant-arrival-rate, target: shop, path: /, rate: 5/s}"));
+  }
+
+  /** The compiler does not check these names, and no other test calls some of the constructors. */
+  @Test
+  void everyDefaultThatAConstructorNamesExists() throws IOException {
+    Pattern call = Pattern.compile("defaultOf\\(\\s*(\\w+)\\.class,\\s*\"(\\w+)\"");
+    List<Object> found = new ArrayList<>();
+    for (JavaClass type : RECORDS) {
+      String file = type.getName().replaceFirst("\\$.*", "").replace('.', '/') + ".java";
+      call.matcher(Files.readString(Path.of("../emulator-models/src/main/java", file)))
+          .results()
+          .filter(match -> match.group(1).equals(type.getSimpleName()))
+          .forEach(
+              match ->
+                  found.add(
+                      Settings.defaultOf(type.reflect().asSubclass(Record.class), match.group(2))));
+    }
+
+    assertThat(found).isNotEmpty();
+    assertThatThrownBy(() -> Settings.defaultOf(Topic.class, "name"))
+        .hasMessage("The component (name) of Topic has no default.");
   }
 
   @Test

@@ -20,6 +20,7 @@ import static java.util.stream.Collectors.toUnmodifiableSet;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.lang.ArchRule;
+import dev.cascade.scenario.Settings;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.InstantSource;
@@ -304,6 +305,7 @@ final class Rules {
                     used ->
                         used.getBaseComponentType().isPrimitive()
                             || FUTURES.test(used.getBaseComponentType())
+                            || used.isEquivalentTo(Settings.class) // docs/adr/0013
                             || (PACKAGES_FOR_MODELS.test(used.getBaseComponentType())
                                 && !NOT_FOR_MODELS.test(used.getBaseComponentType()))))
             .because(

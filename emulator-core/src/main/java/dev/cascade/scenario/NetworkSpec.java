@@ -7,7 +7,6 @@ import dev.cascade.random.DurationDistribution;
 import dev.cascade.random.DurationText;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,12 +35,7 @@ public record NetworkSpec(
    * five times before it doubles it, and resends a SYN at most ten times: tcp_syn_linear_timeouts,
    * 4, and tcp_syn_retries, 6 (net/ipv4/tcp_timer.c).
    */
-  public static final NetworkSpec DEFAULT =
-      new NetworkSpec(
-          Link.DEFAULT,
-          null,
-          new DurationDistribution.Uniform(Duration.ofNanos(40_000), Duration.ofNanos(60_000)),
-          LongStream.of(1, 2, 3, 4, 5, 7, 11, 19, 35, 67).mapToObj(Duration::ofSeconds).toList());
+  public static final NetworkSpec DEFAULT = Settings.defaults(NetworkSpec.class);
 
   public NetworkSpec {
     synRetransmits = List.copyOf(synRetransmits);

@@ -4,10 +4,20 @@ import dev.cascade.scenario.config.Problems;
 import dev.cascade.scenario.config.RecordBinder;
 import dev.cascade.scenario.config.Tree;
 import dev.cascade.scenario.config.YamlParser;
+import java.lang.reflect.RecordComponent;
+import java.util.Map;
 import java.util.Optional;
 
 /** Builds a model's settings in Java, with the defaults and checks of a scenario file. */
 public final class Settings {
+  private static final ClassValue<Map<String, Object>> DEFAULTS =
+      new ClassValue<>() {
+        @Override
+        protected Map<String, Object> computeValue(Class<?> type) {
+          return RecordBinder.defaults(type);
+        }
+      };
+
   private Settings() {}
 
   /**
@@ -32,5 +42,40 @@ public final class Settings {
         tree == null ? Optional.empty() : new RecordBinder(problems).bind(tree, type);
     problems.throwIfAny();
     return bound.orElseThrow();
+  }
+
+  /**
+   * Sets a record's defaults in its generated builder: {@code
+   * withDefaults(TopicCopy.builder()).name("orders").partitions(3).build()}. The caller sets the
+   * components that have no default.
+   *
+   * @param builder has a public setter named after each component, and {@code build()}
+   */
+  public static <B> B withDefaults(B builder) {
+    Class<?> type = builder.getClass();
+    try {
+      Class<?> built = type.getMethod("build").getReturnType();
+      for (RecordComponent component : built.getRecordComponents()) {
+        Object value = DEFAULTS.get(built).get(component.getName());
+        if (value != null) {
+          type.getMethod(component.getName(), component.getType()).invoke(builder, value);
+        }
+      }
+      return builder;
+    } catch (ReflectiveOperationException cause) {
+      throw new IllegalArgumentException(
+          "The class (%s) is not the builder of a record.".formatted(type.getName()), cause);
+    }
+  }
+
+  /** Returns the default of one component, for a constructor that omits it. */
+  @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // V is the component's type
+  public static <V> V defaultOf(Class<? extends Record> type, String component) {
+    Object value = DEFAULTS.get(type).get(component);
+    if (value == null) {
+      throw new IllegalArgumentException(
+          "The component (%s) of %s has no default.".formatted(component, type.getSimpleName()));
+    }
+    return (V) value;
   }
 }

@@ -55,6 +55,24 @@ public final class RecordBinder {
     return cast(type, value(tree, type(type)));
   }
 
+  /** Returns the values that a record's omitted keys get, by the names of its components. */
+  public static Map<String, Object> defaults(Class<?> type) {
+    Problems problems = new Problems();
+    RecordBinder binder = new RecordBinder(problems);
+    Mapping empty = RecordWriter.mapping(new LinkedHashMap<>());
+    List<RecordKey> keys = RecordShape.of(type).keys();
+    Map<String, Object> defaults = new LinkedHashMap<>();
+    for (int i = 0; i < keys.size(); i++) {
+      RecordKey key = keys.get(i);
+      Object value = key.required() || key.sameAs() != null ? null : binder.component(empty, key);
+      if (value != null) {
+        defaults.put(type.getRecordComponents()[i].getName(), value);
+      }
+    }
+    problems.throwIfAny();
+    return defaults;
+  }
+
   /** Binds a mapping to a record, ignoring the keys in {@code taken}. */
   public <T> Optional<T> bindRest(Mapping mapping, Class<T> type, Collection<String> taken) {
     return cast(type, record(mapping.without(taken), type, taken));
@@ -245,7 +263,7 @@ public final class RecordBinder {
       return List.of();
     }
     if (key.type().isMapLikeType()) {
-      return new LinkedHashMap<>();
+      return Collections.emptyMap();
     }
     problems.error(
         tree == null ? mapping.location() : tree.location(),

@@ -1,16 +1,21 @@
 package dev.cascade.models.autoscaler;
 
+import static dev.cascade.scenario.Settings.defaultOf;
+import static dev.cascade.scenario.Settings.withDefaults;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.node.Durations;
 import dev.cascade.node.Guess;
 import dev.cascade.node.Ratio;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 
 /**
  * Autoscaler settings for one service. Names, defaults and rules follow Kubernetes'
  * HorizontalPodAutoscaler unless noted.
  */
+@RecordBuilder
 public record AutoscalerConfig(
     @JsonPropertyDescription(
             "Service that the autoscaler scales, starting from the service's own replicas. It can"
@@ -119,23 +124,19 @@ public record AutoscalerConfig(
         downscaleStabilization,
         startTime,
         terminationGracePeriod,
-        Duration.ofSeconds(50),
-        Duration.ofSeconds(300));
+        defaultOf(AutoscalerConfig.class, "unreachableAfter"),
+        defaultOf(AutoscalerConfig.class, "replaceAfter"));
   }
 
   /** Kubernetes' defaults. */
   public static AutoscalerConfig of(
       String target, int min, int max, ScalingMetric metric, double utilization) {
-    return new AutoscalerConfig(
-        target,
-        min,
-        max,
-        metric,
-        new Ratio(utilization),
-        Duration.ofSeconds(15),
-        new Ratio(0.1),
-        Duration.ofSeconds(300),
-        Duration.ofSeconds(30),
-        Duration.ofSeconds(30));
+    return withDefaults(AutoscalerConfigCopy.builder())
+        .target(target)
+        .minReplicas(min)
+        .maxReplicas(max)
+        .metric(metric)
+        .averageUtilization(new Ratio(utilization))
+        .build();
   }
 }

@@ -1,15 +1,19 @@
 package dev.cascade.models.aws;
 
+import static dev.cascade.scenario.Settings.withDefaults;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.node.Durations;
 import dev.cascade.node.Guess;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 
 /**
  * How a load balancer's nodes check targets. The defaults are those of AWS ("Health checks for
  * Application Load Balancer target groups"), except as noted for {@code spread}.
  */
+@RecordBuilder
 public record HealthCheckConfig(
     @JsonProperty(defaultValue = "true")
         @JsonPropertyDescription(
@@ -75,6 +79,10 @@ public record HealthCheckConfig(
 
   /** AWS's thresholds, with an interval and a time-out. */
   public static HealthCheckConfig of(String path, Duration interval, Duration timeout) {
-    return new HealthCheckConfig(true, path, interval, timeout, 5, 2, Duration.ofMillis(50), true);
+    return withDefaults(HealthCheckConfigCopy.builder())
+        .path(path)
+        .interval(interval)
+        .timeout(timeout)
+        .build();
   }
 }

@@ -1,14 +1,18 @@
 package dev.cascade.models.aws;
 
+import static dev.cascade.scenario.Settings.withDefaults;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.node.Durations;
 import dev.cascade.node.Guess;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.List;
 import java.util.TreeSet;
 
 /** An application load balancer. */
+@RecordBuilder
 public record LoadBalancerConfig(
     @JsonPropertyDescription("Target groups that serve the requests in turn, at least one.")
         List<TargetGroupConfig> targetGroups,
@@ -17,7 +21,7 @@ public record LoadBalancerConfig(
             "Settings of the health checks that each node makes of each target of each group (AWS:"
                 + " Health checks for Application Load Balancer target groups).")
         HealthCheckConfig healthCheck,
-    @JsonProperty(defaultValue = "1000")
+    @JsonProperty(defaultValue = "" + LoadBalancerConfig.QUOTA)
         @JsonPropertyDescription(
             "Maximum number of registered targets; 0 stands for AWS's quota of 1000. The default is"
                 + " AWS's.")
@@ -64,8 +68,10 @@ public record LoadBalancerConfig(
   /** AWS's defaults, with these groups and checks. */
   public static LoadBalancerConfig of(
       List<TargetGroupConfig> targetGroups, HealthCheckConfig healthCheck) {
-    return new LoadBalancerConfig(
-        targetGroups, healthCheck, QUOTA, Duration.ofSeconds(60), Duration.ofSeconds(10));
+    return withDefaults(LoadBalancerConfigCopy.builder())
+        .targetGroups(targetGroups)
+        .healthCheck(healthCheck)
+        .build();
   }
 
   /** Returns the maximum number of registered targets. */

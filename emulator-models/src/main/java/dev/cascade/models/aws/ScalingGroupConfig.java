@@ -1,10 +1,14 @@
 package dev.cascade.models.aws;
 
+import static dev.cascade.scenario.Settings.defaultOf;
+import static dev.cascade.scenario.Settings.withDefaults;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.models.kubernetes.NodeConfig;
 import dev.cascade.node.Durations;
 import dev.cascade.node.Guess;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.List;
 
@@ -12,6 +16,7 @@ import java.util.List;
  * An Auto Scaling group whose instances are nodes of a Kubernetes cluster. The entry's replicas are
  * its initial size.
  */
+@RecordBuilder
 public record ScalingGroupConfig(
     @JsonPropertyDescription("Minimum number of instances.") int min,
     @JsonPropertyDescription("Maximum number of instances.") int max,
@@ -85,26 +90,21 @@ public record ScalingGroupConfig(
         loadBalancers,
         launchTime,
         deregistrationDelay,
-        true,
-        Duration.ofSeconds(60),
-        2,
+        defaultOf(ScalingGroupConfig.class, "replaceUnhealthy"),
+        defaultOf(ScalingGroupConfig.class, "statusCheckInterval"),
+        defaultOf(ScalingGroupConfig.class, "statusCheckFailures"),
         retry);
   }
 
   /** The defaults. */
   public static ScalingGroupConfig of(
       int min, int max, String cluster, NodeConfig node, List<String> loadBalancers) {
-    return new ScalingGroupConfig(
-        min,
-        max,
-        cluster,
-        node,
-        loadBalancers,
-        Duration.ofSeconds(150),
-        Duration.ofSeconds(300),
-        true,
-        Duration.ofSeconds(60),
-        2,
-        Duration.ofSeconds(10));
+    return withDefaults(ScalingGroupConfigCopy.builder())
+        .min(min)
+        .max(max)
+        .cluster(cluster)
+        .node(node)
+        .loadBalancers(loadBalancers)
+        .build();
   }
 }

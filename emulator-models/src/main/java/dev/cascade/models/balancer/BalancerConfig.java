@@ -1,5 +1,7 @@
 package dev.cascade.models.balancer;
 
+import static dev.cascade.scenario.Settings.withDefaults;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.models.discovery.Dns;
@@ -45,7 +47,7 @@ public record BalancerConfig(
             "Share of healthy hosts below which the proxy uses all hosts, healthy or not. With 0%"
                 + " it never does, and answers 503 if none is healthy. The default is Envoy's.")
         Ratio healthyPanicThreshold,
-    @JsonProperty(defaultValue = "1024")
+    @JsonProperty(defaultValue = "" + BalancerConfig.DEFAULT_MAX_CONNECTIONS)
         @JsonPropertyDescription(
             "Maximum number of requests that one proxy has open at all hosts together; further"
                 + " requests are answered with 503. The default is that of thresholds in Envoy's"
@@ -140,18 +142,11 @@ public record BalancerConfig(
 
   /** Returns a proxy without CPU cost, health checks or outlier detection. */
   public static BalancerConfig of(String target, LbPolicy lbPolicy) {
-    return new BalancerConfig(
-        target,
-        lbPolicy,
-        2,
-        SelectionMethod.N_CHOICES,
-        null,
-        null,
-        new Ratio(0.5),
-        DEFAULT_MAX_CONNECTIONS,
-        Duration.ofSeconds(15),
-        DurationDistribution.constant(Duration.ZERO),
-        1);
+    return withDefaults(BalancerConfigCopy.builder())
+        .target(target)
+        .lbPolicy(lbPolicy)
+        .cpu(DurationDistribution.constant(Duration.ZERO))
+        .build();
   }
 
   /** Returns a copy that compares the given number of hosts. */

@@ -1,5 +1,7 @@
 package dev.cascade.models.balancer;
 
+import static dev.cascade.scenario.Settings.defaultOf;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.node.Durations;
@@ -99,11 +101,11 @@ public record OutlierDetection(
         baseEjectionTime,
         maxEjectionTime,
         maxEjectionPercent,
-        false,
+        defaultOf(OutlierDetection.class, "alwaysEjectOneHost"),
         successfulActiveHealthCheckUnejectHost,
-        5,
-        100,
-        1.9);
+        defaultOf(OutlierDetection.class, "successRateMinimumHosts"),
+        defaultOf(OutlierDetection.class, "successRateRequestVolume"),
+        defaultOf(OutlierDetection.class, "successRateStdevFactor"));
   }
 
   /** Returns a copy that may always eject one host. */

@@ -1,10 +1,14 @@
 package dev.cascade.models.broker;
 
+import static dev.cascade.scenario.Settings.defaultOf;
+import static dev.cascade.scenario.Settings.withDefaults;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.node.Bandwidth;
 import dev.cascade.node.QueueSpec;
 import dev.cascade.random.DurationDistribution;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.List;
 
@@ -12,6 +16,7 @@ import java.util.List;
  * Broker settings. Each replica is one broker; without replicated topics, the first coordinates all
  * groups.
  */
+@RecordBuilder
 public record BrokerConfig(
     @JsonPropertyDescription("Topics that producers publish to and consumers read.")
         List<Topic> topics,
@@ -90,7 +95,7 @@ public record BrokerConfig(
         diskBandwidth,
         groupInitialRebalanceDelay,
         cores,
-        Replication.KRAFT);
+        defaultOf(BrokerConfig.class, "replication"));
   }
 
   /** Whether any topic has replicas: only then is there a controller. */
@@ -100,13 +105,6 @@ public record BrokerConfig(
 
   /** Brokers with Kafka's defaults. */
   public static BrokerConfig of(Topic... topics) {
-    return new BrokerConfig(
-        List.of(topics),
-        8,
-        QueueSpec.of(500),
-        DurationDistribution.constant(Duration.ofNanos(50_000)),
-        new Bandwidth(250e6),
-        Duration.ofSeconds(3),
-        4);
+    return withDefaults(BrokerConfigCopy.builder()).topics(List.of(topics)).build();
   }
 }

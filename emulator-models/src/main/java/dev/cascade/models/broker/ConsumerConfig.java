@@ -1,5 +1,8 @@
 package dev.cascade.models.broker;
 
+import static dev.cascade.scenario.Settings.defaultOf;
+import static dev.cascade.scenario.Settings.withDefaults;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.node.Durations;
@@ -158,7 +161,7 @@ public record ConsumerConfig(
         maxPartitionFetchBytes,
         requestTimeout,
         cores,
-        false);
+        defaultOf(ConsumerConfig.class, "staticMembership"));
   }
 
   /**
@@ -166,22 +169,12 @@ public record ConsumerConfig(
    * begin at the oldest record, so that a test reads everything it publishes.
    */
   public static ConsumerConfig of(String broker, String topic, DurationDistribution hold) {
-    return new ConsumerConfig(
-        broker,
-        topic,
-        null,
-        DurationDistribution.constant(Duration.ZERO),
-        hold,
-        500,
-        Duration.ofMinutes(5),
-        Duration.ofSeconds(45),
-        Duration.ofSeconds(3),
-        Duration.ofSeconds(5),
-        Assignor.RANGE,
-        Duration.ofMillis(500),
-        new Size(1 << 20),
-        Duration.ofSeconds(30),
-        4);
+    return withDefaults(ConsumerConfigCopy.builder())
+        .broker(broker)
+        .topic(topic)
+        .autoOffsetReset(AutoOffsetReset.EARLIEST)
+        .hold(hold)
+        .build();
   }
 
   /** Returns a copy with the given batch size and poll interval limits. */

@@ -1,5 +1,7 @@
 package dev.cascade.models.broker;
 
+import static dev.cascade.scenario.Settings.defaults;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.node.Durations;
@@ -55,16 +57,7 @@ public record Replication(
                 + " The default is that of Kafka's offsets.topic.replication.factor.")
         int offsetsReplicationFactor) {
   /** Kafka's defaults with KRaft. */
-  public static final Replication KRAFT =
-      new Replication(
-          Duration.ofSeconds(9),
-          Duration.ofSeconds(2),
-          Duration.ofSeconds(30),
-          Duration.ofMillis(500),
-          new Size(1 << 20),
-          Duration.ofSeconds(1),
-          Duration.ofMinutes(5),
-          3);
+  public static final Replication KRAFT = defaults(Replication.class);
 
   public Replication {
     Durations.requirePositive("brokerSessionTimeout", brokerSessionTimeout);

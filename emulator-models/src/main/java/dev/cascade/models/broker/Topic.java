@@ -1,5 +1,8 @@
 package dev.cascade.models.broker;
 
+import static dev.cascade.scenario.Settings.defaultOf;
+import static dev.cascade.scenario.Settings.withDefaults;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.node.Durations;
@@ -84,12 +87,21 @@ public record Topic(
       Size recordSize,
       Duration retention,
       @Nullable Size retentionBytes) {
-    this(name, partitions, recordSize, retention, retentionBytes, 1, Acks.ALL, 1, false);
+    this(
+        name,
+        partitions,
+        recordSize,
+        retention,
+        retentionBytes,
+        defaultOf(Topic.class, "replicationFactor"),
+        defaultOf(Topic.class, "acks"),
+        defaultOf(Topic.class, "minInsyncReplicas"),
+        defaultOf(Topic.class, "uncleanLeaderElection"));
   }
 
   /** A topic that keeps records as long as Kafka does. */
   public static Topic of(String name, int partitions) {
-    return new Topic(name, partitions, new Size(1_000), Duration.ofDays(7), null);
+    return withDefaults(TopicCopy.builder()).name(name).partitions(partitions).build();
   }
 
   /** Returns a copy with the given retention limits. */

@@ -1,5 +1,7 @@
 package dev.cascade.models.cache;
 
+import static dev.cascade.scenario.Settings.withDefaults;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.node.QueueSpec;
@@ -78,8 +80,12 @@ public record CacheConfig(
    */
   public static CacheConfig of(Size maxMemory, Eviction eviction) {
     DurationDistribution cpu = DurationDistribution.constant(Duration.ofNanos(10_000));
-    return new CacheConfig(
-        maxMemory, eviction, new Size(60), cpu, cpu, 4, QueueSpec.of(1024), 4, null);
+    return withDefaults(CacheConfigCopy.builder())
+        .maxMemory(maxMemory)
+        .eviction(eviction)
+        .getCpu(cpu)
+        .setCpu(cpu)
+        .build();
   }
 
   /** Returns a copy that reads through to the given origin. */

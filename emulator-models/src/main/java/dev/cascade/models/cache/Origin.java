@@ -1,5 +1,8 @@
 package dev.cascade.models.cache;
 
+import static dev.cascade.scenario.Settings.defaultOf;
+import static dev.cascade.scenario.Settings.withDefaults;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.models.call.Call;
@@ -48,7 +51,6 @@ public record Origin(
             "Maximum number of requests that wait for the origin at once; further requests are"
                 + " answered with 503. The default is that of nginx's worker_connections.")
         int maxFetching) {
-  private static final Duration DEFAULT_LOCK = Duration.ofSeconds(5);
 
   public Origin {
     if (call.cache() != null) {
@@ -95,15 +97,15 @@ public record Origin(
         ttlJitter,
         staleWhileRevalidate,
         cacheLock,
-        DEFAULT_LOCK,
-        DEFAULT_LOCK,
+        defaultOf(Origin.class, "cacheLockTimeout"),
+        defaultOf(Origin.class, "cacheLockAge"),
         itemSize,
         maxFetching);
   }
 
   /** Returns an origin without a cache lock: every miss fetches separately. */
   public static Origin of(Call call, @Nullable Duration ttl) {
-    return new Origin(call, ttl, Ratio.ZERO, null, false, new Size(1_000), 512);
+    return withDefaults(OriginCopy.builder()).call(call).ttl(ttl).build();
   }
 
   /** Returns a copy in which concurrent misses of an item wait for the first fetch. */

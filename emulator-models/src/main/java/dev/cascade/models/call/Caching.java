@@ -1,5 +1,7 @@
 package dev.cascade.models.call;
 
+import static dev.cascade.scenario.Settings.withDefaults;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.models.memcache.CacheSet;
@@ -103,20 +105,7 @@ public record Caching(
 
   /** Returns default settings with the given time to live; null means that items never expire. */
   public static Caching of(String target, @Nullable Duration ttl) {
-    return new Caching(
-        target,
-        ttl,
-        Ratio.ZERO,
-        null,
-        Coalescing.NONE,
-        new Size(1_000),
-        Duration.ofSeconds(10),
-        Duration.ofMillis(10),
-        Duration.ofSeconds(1),
-        ServerRing.Distribution.KETAMA,
-        false,
-        2,
-        Duration.ofSeconds(30));
+    return withDefaults(CachingCopy.builder()).target(target).ttl(ttl).build();
   }
 
   /** Returns a copy with the given coalescing of concurrent misses. */

@@ -1,5 +1,7 @@
 package dev.cascade.models.call;
 
+import static dev.cascade.scenario.Settings.withDefaults;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.models.discovery.Dns;
@@ -8,9 +10,9 @@ import dev.cascade.node.Demand;
 import dev.cascade.node.Ratio;
 import dev.cascade.node.Reference;
 import dev.cascade.node.SameAs;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.function.ToDoubleBiFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * A server's call to another entry of the topology. Each has a client of its own in each server
  * process: connections, breaker and retry budget are not shared with other calls.
  */
+@RecordBuilder
 public record Call(
     @JsonPropertyDescription(
             "Name of the call in metrics and in the paths of overlays, unique in its server;"
@@ -169,8 +172,12 @@ public record Call(
 
   /** Returns a call protected only by a timeout. */
   public static Call of(String target, String path, Duration timeout) {
-    return new Call(
-        target, target, path, new Ratio(1), false, timeout, null, null, null, null, false);
+    return withDefaults(CallCopy.builder())
+        .name(target)
+        .target(target)
+        .path(path)
+        .timeout(timeout)
+        .build();
   }
 
   /** A call with the default limit for all its attempts together. */
@@ -245,56 +252,52 @@ public record Call(
 
   /** Returns a copy with the given timeout for all attempts together. */
   public Call totalTimeout(Duration newTotalTimeout) {
-    return with(parts -> parts.totalTimeout = newTotalTimeout);
+    return CallCopy.of(this).totalTimeout(newTotalTimeout).build();
   }
 
   /** Returns a copy that checks the given cache first. */
   public Call cache(Caching newCache) {
-    return with(parts -> parts.cache = newCache);
+    return CallCopy.of(this).cache(newCache).build();
   }
 
   /** Returns a copy that resolves its target through DNS. */
   public Call dns(Dns newDns) {
-    return with(parts -> parts.dns = newDns);
+    return CallCopy.of(this).dns(newDns).build();
   }
 
   /** Returns a copy with retries. */
   public Call retries(Retries newRetries) {
-    return with(parts -> parts.retries = newRetries);
+    return CallCopy.of(this).retries(newRetries).build();
   }
 
   /** Returns a copy with the given connection pool. */
   public Call connectionPool(ConnectionPool newPool) {
-    return with(parts -> parts.connectionPool = newPool);
+    return CallCopy.of(this).connectionPool(newPool).build();
   }
 
   /** Returns a copy with a breaker. */
   public Call circuitBreaker(CircuitBreaker newBreaker) {
-    return with(parts -> parts.circuitBreaker = newBreaker);
+    return CallCopy.of(this).circuitBreaker(newBreaker).build();
   }
 
   /** Returns a copy with the given hedging policy. */
   public Call hedging(Hedging newHedging) {
-    return with(parts -> parts.hedging = newHedging);
+    return CallCopy.of(this).hedging(newHedging).build();
   }
 
   /** Returns a copy whose failure does not fail the request. */
   public Call optional() {
-    return with(parts -> parts.fallback = true);
+    return CallCopy.of(this).fallback(true).build();
   }
 
   /** Returns an optional copy whose fallback has the given cost. */
   public Call optional(FallbackCost newCost) {
-    return optional().with(parts -> parts.fallbackCost = newCost);
+    return CallCopy.of(optional()).fallbackCost(newCost).build();
   }
 
   /** Returns a renamed copy that runs in parallel with the previous call. */
   public Call beside(String newName) {
-    return with(
-        parts -> {
-          parts.name = newName;
-          parts.parallel = true;
-        });
+    return CallCopy.of(this).name(newName).parallel(true).build();
   }
 
   /** Whether its connections are those of the shared pool of this name. */
@@ -305,68 +308,5 @@ public record Call(
   /** Returns the maximum number of attempts, including the first. */
   public int maxAttempts() {
     return hedging != null ? hedging.maxAttempts() : 1 + (retries == null ? 0 : retries.max());
-  }
-
-  /** Returns a modified copy. */
-  private Call with(Consumer<Parts> change) {
-    Parts parts = new Parts(this);
-    change.accept(parts);
-    return parts.build();
-  }
-
-  /** All components, to be changed one by one. */
-  private static final class Parts {
-    private String name;
-    private final String target;
-    private final String path;
-    private final Ratio share;
-    private boolean parallel;
-    private final Duration timeout;
-    private @Nullable Duration totalTimeout;
-    private @Nullable Retries retries;
-    private @Nullable ConnectionPool connectionPool;
-    private @Nullable CircuitBreaker circuitBreaker;
-    private @Nullable Hedging hedging;
-    private boolean fallback;
-    private @Nullable FallbackCost fallbackCost;
-    private @Nullable Caching cache;
-    private @Nullable Dns dns;
-
-    Parts(Call call) {
-      name = call.name;
-      target = call.target;
-      path = call.path;
-      share = call.share;
-      parallel = call.parallel;
-      timeout = call.timeout;
-      totalTimeout = call.totalTimeout;
-      retries = call.retries;
-      connectionPool = call.connectionPool;
-      circuitBreaker = call.circuitBreaker;
-      hedging = call.hedging;
-      fallback = call.fallback;
-      fallbackCost = call.fallbackCost;
-      cache = call.cache;
-      dns = call.dns;
-    }
-
-    Call build() {
-      return new Call(
-          name,
-          target,
-          path,
-          share,
-          parallel,
-          timeout,
-          totalTimeout,
-          retries,
-          connectionPool,
-          circuitBreaker,
-          hedging,
-          fallback,
-          fallbackCost,
-          cache,
-          dns);
-    }
   }
 }

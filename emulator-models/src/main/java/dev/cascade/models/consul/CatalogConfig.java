@@ -1,5 +1,7 @@
 package dev.cascade.models.consul;
 
+import static dev.cascade.scenario.Settings.defaults;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.node.Durations;
@@ -10,30 +12,23 @@ import java.time.Duration;
 /** How servers keep the catalog. */
 public record CatalogConfig(
     @Guess("a node and its checks in msgpack, a kilobyte")
-        @JsonProperty(defaultValue = CatalogConfig.ENTRY_CPU)
+        @JsonProperty(defaultValue = "10us")
         @JsonPropertyDescription(
             "CPU time for each node or service that a query returns, a write changes or a reconciliation pass compares.")
         Duration entryCpu,
-    @JsonProperty(defaultValue = CatalogConfig.RECONCILE_INTERVAL)
+    @JsonProperty(defaultValue = "60s")
         @JsonPropertyDescription(
             "Interval between the starts of two reconciliation passes over all members. The"
                 + " default is Consul 1.2.3's (agent/consul/config.go).")
         Duration reconcileInterval,
-    @JsonProperty(defaultValue = CatalogConfig.RECONCILE_QUEUE)
+    @JsonProperty(defaultValue = "256")
         @JsonPropertyDescription(
             "Capacity of the leader's queue of member events; more are dropped. The default is"
                 + " Consul 1.2.3's (agent/consul/server.go); earlier versions had 32.")
         int reconcileQueue) {
-  static final String ENTRY_CPU = "10us";
-  static final String RECONCILE_INTERVAL = "60s";
-  static final String RECONCILE_QUEUE = "256";
 
   /** The defaults. */
-  public static final CatalogConfig DEFAULT =
-      new CatalogConfig(
-          DurationText.parse(ENTRY_CPU),
-          DurationText.parse(RECONCILE_INTERVAL),
-          Integer.parseInt(RECONCILE_QUEUE));
+  public static final CatalogConfig DEFAULT = defaults(CatalogConfig.class);
 
   public CatalogConfig {
     Durations.requirePositive("reconcileInterval", reconcileInterval);

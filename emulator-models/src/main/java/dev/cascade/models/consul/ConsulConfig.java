@@ -1,5 +1,7 @@
 package dev.cascade.models.consul;
 
+import static dev.cascade.scenario.Settings.defaults;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.models.raft.RaftTiming;
@@ -37,9 +39,7 @@ public record ConsulConfig(
         @JsonPropertyDescription("Time that the disk takes to make a write durable.")
         Duration sync) {
   /** The default settings. */
-  public static final ConsulConfig DEFAULT =
-      new ConsulConfig(
-          5, Duration.ofSeconds(7), 1000, 16_384, Duration.ofNanos(100_000), Duration.ofMillis(2));
+  public static final ConsulConfig DEFAULT = defaults(ConsulConfig.class);
 
   public ConsulConfig {
     if (raftMultiplier < 1 || raftMultiplier > 10) {

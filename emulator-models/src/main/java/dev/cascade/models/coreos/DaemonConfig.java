@@ -1,5 +1,7 @@
 package dev.cascade.models.coreos;
 
+import static dev.cascade.scenario.Settings.defaultOf;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.models.systemd.FatalWrite;
@@ -42,7 +44,13 @@ public record DaemonConfig(
       StartLimit startLimit,
       Duration idleLine,
       boolean ignoresSigpipe) {
-    this(restart, restartSec, startLimit, idleLine, ignoresSigpipe, FatalWrite.TENTH);
+    this(
+        restart,
+        restartSec,
+        startLimit,
+        idleLine,
+        ignoresSigpipe,
+        defaultOf(DaemonConfig.class, "fatalWrite"));
   }
 
   /** Applies these settings to a unit file. */

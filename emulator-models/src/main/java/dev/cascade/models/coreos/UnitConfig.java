@@ -1,5 +1,7 @@
 package dev.cascade.models.coreos;
 
+import static dev.cascade.scenario.Settings.defaultOf;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.models.consul.ConsulConfig;
@@ -147,7 +149,7 @@ public record UnitConfig(
         startLimit,
         requiresDocker,
         idleLine,
-        false);
+        defaultOf(UnitConfig.class, "bindsToDocker"));
   }
 
   public UnitConfig {

@@ -1,5 +1,7 @@
 package dev.cascade.models.database;
 
+import static dev.cascade.scenario.Settings.defaultOf;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.random.DurationDistribution;
@@ -55,7 +57,7 @@ public record Query(
       DurationDistribution hold,
       @Nullable RowLock lock,
       boolean write) {
-    this(name, path, cpu, hold, lock, write, null, false);
+    this(name, path, cpu, hold, lock, write, null, defaultOf(Query.class, "mustExist"));
   }
 
   /** Returns a copy that accesses a row of the given table. */

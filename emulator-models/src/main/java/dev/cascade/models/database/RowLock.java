@@ -1,5 +1,7 @@
 package dev.cascade.models.database;
 
+import static dev.cascade.scenario.Settings.withDefaults;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.models.keys.KeyDistribution;
@@ -62,12 +64,15 @@ public record RowLock(
 
   /** Returns a lock on one of {@code keys} equally likely rows, with InnoDB's timeout. */
   public static RowLock uniform(int keys) {
-    return new RowLock("rows", keys, KeyDistribution.Law.UNIFORM, 1, Duration.ofSeconds(50));
+    return withDefaults(RowLockCopy.builder())
+        .keys(keys)
+        .distribution(KeyDistribution.Law.UNIFORM)
+        .build();
   }
 
   /** A lock on the row that the request's key selects, with InnoDB's time-out. */
   public static RowLock ofRequest() {
-    return new RowLock("rows", null, KeyDistribution.Law.UNIFORM, 1, Duration.ofSeconds(50));
+    return withDefaults(RowLockCopy.builder()).distribution(KeyDistribution.Law.UNIFORM).build();
   }
 
   /** Returns the popularity distribution of rows; null if the request selects the row. */

@@ -1,5 +1,7 @@
 package dev.cascade.models.discovery;
 
+import static dev.cascade.scenario.Settings.defaultOf;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.node.Durations;
@@ -72,7 +74,7 @@ public record Dns(
 
   /** A client that looks the name up once. */
   public static Dns once() {
-    return new Dns(Duration.ofSeconds(60), ClientCache.FOREVER, null);
+    return new Dns(defaultOf(Dns.class, "ttl"), ClientCache.FOREVER, null);
   }
 
   /** Returns the cache time that applies with {@code clientCache: fixed}. */

@@ -1,5 +1,7 @@
 package dev.cascade.models.docker;
 
+import static dev.cascade.scenario.Settings.defaultOf;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.models.systemd.FatalWrite;
@@ -135,8 +137,8 @@ public record DockerConfig(
         layerTries,
         layerPause,
         pullTimeout,
-        FatalWrite.TENTH,
-        Restart.NO);
+        defaultOf(DockerConfig.class, "fatalWrite"),
+        defaultOf(DockerConfig.class, "restart"));
   }
 
   public DockerConfig {

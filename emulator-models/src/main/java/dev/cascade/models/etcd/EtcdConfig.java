@@ -1,5 +1,8 @@
 package dev.cascade.models.etcd;
 
+import static dev.cascade.scenario.Settings.defaultOf;
+import static dev.cascade.scenario.Settings.defaults;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.models.raft.RaftTiming;
@@ -57,18 +60,7 @@ public record EtcdConfig(
             "Number of entries before a snapshot that stay in the log. Members further behind get the snapshot. The default is etcd's (numberOfCatchUpEntries in etcdserver/raft.go).")
         long catchUpEntries) {
   /** The default settings. */
-  public static final EtcdConfig DEFAULT =
-      new EtcdConfig(
-          Duration.ofMillis(100),
-          Duration.ofSeconds(1),
-          10_000,
-          Duration.ofSeconds(7),
-          Duration.ofMillis(500),
-          1000,
-          1000,
-          1000,
-          Duration.ofNanos(100_000),
-          Duration.ofMillis(2));
+  public static final EtcdConfig DEFAULT = defaults(EtcdConfig.class);
 
   /** A member of etcd 2. */
   public EtcdConfig(
@@ -93,8 +85,8 @@ public record EtcdConfig(
         openCalls,
         messageCpu,
         sync,
-        false,
-        5000);
+        defaultOf(EtcdConfig.class, "checkQuorum"),
+        defaultOf(EtcdConfig.class, "catchUpEntries"));
   }
 
   public EtcdConfig {

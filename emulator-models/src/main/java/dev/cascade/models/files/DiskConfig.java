@@ -1,5 +1,7 @@
 package dev.cascade.models.files;
 
+import static dev.cascade.scenario.Settings.defaults;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.node.Durations;
@@ -31,13 +33,7 @@ public record DiskConfig(
         @JsonPropertyDescription("Timeout of a call, including one for a lock, as disks may hang.")
         Duration giveUpAfter) {
   /** The default settings. */
-  public static final DiskConfig DEFAULT =
-      new DiskConfig(
-          4096,
-          new DurationDistribution.Uniform(Duration.ofMillis(1), Duration.ofMillis(3)),
-          new DurationDistribution.Uniform(Duration.ofMillis(1), Duration.ofMillis(5)),
-          Duration.ofNanos(5_000),
-          Duration.ofMinutes(1));
+  public static final DiskConfig DEFAULT = defaults(DiskConfig.class);
 
   public DiskConfig {
     Durations.requirePositive("giveUpAfter", giveUpAfter);

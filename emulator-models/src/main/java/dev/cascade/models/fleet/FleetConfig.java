@@ -1,5 +1,7 @@
 package dev.cascade.models.fleet;
 
+import static dev.cascade.scenario.Settings.defaults;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.node.Durations;
@@ -41,16 +43,7 @@ public record FleetConfig(
         @JsonPropertyDescription("CPU time that each unit adds when fleetd reads all of them.")
         Duration unitCpu) {
   /** The default settings. */
-  public static final FleetConfig DEFAULT =
-      new FleetConfig(
-          Duration.ofSeconds(30),
-          Duration.ofSeconds(2),
-          Duration.ofSeconds(5),
-          Duration.ofSeconds(1),
-          Duration.ofSeconds(1),
-          Duration.ofSeconds(60),
-          Duration.ofNanos(100_000),
-          Duration.ofNanos(50_000));
+  public static final FleetConfig DEFAULT = defaults(FleetConfig.class);
 
   /** Maximum attempts per heartbeat. */
   static final int HEARTBEAT_TRIES = 4;

@@ -1,5 +1,7 @@
 package dev.cascade.models.http;
 
+import static dev.cascade.scenario.Settings.defaultOf;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.node.Durations;
@@ -46,7 +48,7 @@ public record Backoff(
 
   /** Creates a backoff with no minimum wait. */
   public Backoff(Duration base, Duration max, Jitter jitter) {
-    this(base, max, jitter, Duration.ZERO);
+    this(base, max, jitter, defaultOf(Backoff.class, "min"));
   }
 
   /**

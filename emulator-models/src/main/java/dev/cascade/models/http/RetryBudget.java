@@ -1,5 +1,7 @@
 package dev.cascade.models.http;
 
+import static dev.cascade.scenario.Settings.defaultOf;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.node.Ratio;
@@ -27,6 +29,6 @@ public record RetryBudget(
 
   /** A budget with the default burst. */
   public static RetryBudget of(double ratio) {
-    return new RetryBudget(new Ratio(ratio), 10);
+    return new RetryBudget(new Ratio(ratio), defaultOf(RetryBudget.class, "burst"));
   }
 }

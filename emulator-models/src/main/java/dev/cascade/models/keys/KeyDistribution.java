@@ -1,10 +1,14 @@
 package dev.cascade.models.keys;
 
+import static dev.cascade.scenario.Settings.withDefaults;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.node.Ratio;
+import io.soabase.recordbuilder.core.RecordBuilder;
 
 /** The popularity distribution of keys; distributions and hotspot setting names follow YCSB. */
+@RecordBuilder
 public record KeyDistribution(
     @JsonPropertyDescription("Number of keys, 1 to 10000000. The most popular one is 0.") int count,
     @JsonProperty(defaultValue = "uniform")
@@ -57,12 +61,19 @@ public record KeyDistribution(
 
   /** Returns a uniform distribution over {@code count} keys. */
   public static KeyDistribution uniform(int count) {
-    return new KeyDistribution(count, Law.UNIFORM, 1, new Ratio(0.2), new Ratio(0.8));
+    return withDefaults(KeyDistributionCopy.builder())
+        .count(count)
+        .distribution(Law.UNIFORM)
+        .build();
   }
 
   /** Returns a Zipf distribution over {@code count} keys. */
   public static KeyDistribution zipf(int count, double exponent) {
-    return new KeyDistribution(count, Law.ZIPF, exponent, new Ratio(0.2), new Ratio(0.8));
+    return withDefaults(KeyDistributionCopy.builder())
+        .count(count)
+        .distribution(Law.ZIPF)
+        .exponent(exponent)
+        .build();
   }
 
   /**
@@ -70,7 +81,12 @@ public record KeyDistribution(
    * uniform.
    */
   public static KeyDistribution hotKey(int count, double share) {
-    return new KeyDistribution(count, Law.HOTSPOT, 1, Ratio.ZERO, new Ratio(share));
+    return withDefaults(KeyDistributionCopy.builder())
+        .count(count)
+        .distribution(Law.HOTSPOT)
+        .hotspotDataFraction(Ratio.ZERO)
+        .hotspotOpnFraction(new Ratio(share))
+        .build();
   }
 
   /** Number of hot keys in a hotspot distribution. */

@@ -1,12 +1,16 @@
 package dev.cascade.models.kinesis;
 
+import static dev.cascade.scenario.Settings.withDefaults;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.node.Durations;
 import dev.cascade.node.Guess;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 
 /** A stream; the limits of its shards are Amazon's. */
+@RecordBuilder
 public record KinesisConfig(
     @JsonProperty(defaultValue = "1")
         @JsonPropertyDescription(
@@ -39,6 +43,6 @@ public record KinesisConfig(
 
   /** Returns a stream with the given shard count and default settings. */
   public static KinesisConfig of(int shards) {
-    return new KinesisConfig(shards, Duration.ofHours(24), Duration.ofSeconds(30));
+    return withDefaults(KinesisConfigCopy.builder()).shards(shards).build();
   }
 }

@@ -1,5 +1,7 @@
 package dev.cascade.models.kinesis;
 
+import static dev.cascade.scenario.Settings.withDefaults;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.node.Durations;
@@ -94,28 +96,21 @@ public record KinesisConsumerConfig(
 
   /** An application that uses shared throughput, begins at the oldest record, and shows lines. */
   public static KinesisConsumerConfig of(String stream) {
-    return new KinesisConsumerConfig(
-        stream,
-        Duration.ofSeconds(1),
-        FanOut.SHARED,
-        Duration.ofNanos(10_000),
-        Duration.ZERO,
-        true,
-        4);
+    return withDefaults(KinesisConsumerConfigCopy.builder()).stream(stream)
+        .library(ClientLibrary.KCL_1)
+        .initialPosition(InitialPosition.TRIM_HORIZON)
+        .pollInterval(Duration.ofSeconds(1))
+        .fanOut(FanOut.SHARED)
+        .shows(true)
+        .build();
   }
 
   /** An application with the defaults of a library, which shows lines. */
   public static KinesisConsumerConfig of(String stream, ClientLibrary library) {
-    return new KinesisConsumerConfig(
-        stream,
-        library,
-        InitialPosition.LATEST,
-        null,
-        null,
-        Duration.ofNanos(10_000),
-        Duration.ZERO,
-        true,
-        4);
+    return withDefaults(KinesisConsumerConfigCopy.builder()).stream(stream)
+        .library(library)
+        .shows(true)
+        .build();
   }
 
   /** Returns a copy with the given fan-out. */

@@ -1,12 +1,17 @@
 package dev.cascade.models.kubernetes;
 
+import static dev.cascade.scenario.Settings.defaultOf;
+import static dev.cascade.scenario.Settings.withDefaults;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.node.Durations;
 import dev.cascade.node.Guess;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 
 /** How the cluster grows and shrinks. The defaults are those of cluster-autoscaler 0.5. */
+@RecordBuilder
 public record AutoscalerConfig(
     @JsonPropertyDescription("Scaling group that the autoscaler resizes, an entry of the topology.")
         String group,
@@ -83,23 +88,13 @@ public record AutoscalerConfig(
         scaleDown,
         scaleDownThreshold,
         scaleDownUnneeded,
-        Duration.ofMinutes(20),
+        defaultOf(AutoscalerConfig.class, "scaleDownUnready"),
         scaleDownAfterAdd,
-        Duration.ofMinutes(15));
+        defaultOf(AutoscalerConfig.class, "provisionMax"));
   }
 
   /** The defaults for a group. */
   public static AutoscalerConfig of(String group) {
-    return new AutoscalerConfig(
-        group,
-        Duration.ofSeconds(10),
-        0,
-        1000,
-        true,
-        0.5,
-        Duration.ofMinutes(10),
-        Duration.ofMinutes(20),
-        Duration.ofMinutes(10),
-        Duration.ofMinutes(15));
+    return withDefaults(AutoscalerConfigCopy.builder()).group(group).build();
   }
 }

@@ -1,11 +1,16 @@
 package dev.cascade.models.kubernetes;
 
+import static dev.cascade.scenario.Settings.defaultOf;
+import static dev.cascade.scenario.Settings.defaults;
+import static dev.cascade.scenario.Settings.withDefaults;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.models.logs.LogConfig;
 import dev.cascade.node.Durations;
 import dev.cascade.node.Guess;
 import dev.cascade.node.Suggestion;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -13,6 +18,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** A cluster: its control plane, and what runs on it. */
+@RecordBuilder
 public record ClusterConfig(
     @JsonPropertyDescription("Deployments that run on the cluster.")
         List<DeploymentConfig> deployments,
@@ -90,16 +96,7 @@ public record ClusterConfig(
               "Mechanism and rate limits of the eviction of pods from lost nodes.")
           Eviction eviction) {
     /** Kubernetes' defaults. */
-    public static final Control DEFAULT =
-        new Control(
-            Duration.ofSeconds(1),
-            Duration.ofSeconds(1),
-            40,
-            Duration.ofSeconds(5),
-            Duration.ofSeconds(50),
-            Duration.ofSeconds(60),
-            Duration.ofMinutes(5),
-            Eviction.DEFAULT);
+    public static final Control DEFAULT = defaults(Control.class);
 
     /** Creates settings with the default eviction limits and startup grace period. */
     public Control(
@@ -115,9 +112,9 @@ public record ClusterConfig(
           podsPerSecond,
           nodeMonitorPeriod,
           nodeMonitorGracePeriod,
-          Duration.ofSeconds(60),
+          defaultOf(Control.class, "nodeStartupGracePeriod"),
           podEvictionTimeout,
-          Eviction.DEFAULT);
+          defaultOf(Control.class, "eviction"));
     }
 
     public Control {
@@ -212,13 +209,22 @@ public record ClusterConfig(
       Scoring scoring,
       @Nullable AutoscalerConfig autoscaler,
       NodeConfig node) {
-    this(deployments, control, scoring, true, autoscaler, node);
+    this(
+        deployments,
+        control,
+        scoring,
+        defaultOf(ClusterConfig.class, "topologySpread"),
+        autoscaler,
+        node);
   }
 
   /** A cluster with the default control plane, and without machines of its own. */
   public static ClusterConfig of(
       List<DeploymentConfig> deployments, @Nullable AutoscalerConfig autoscaler) {
-    return new ClusterConfig(
-        deployments, Control.DEFAULT, Scoring.LEAST_REQUESTED, autoscaler, NodeConfig.of(2, 2));
+    return withDefaults(ClusterConfigCopy.builder())
+        .deployments(deployments)
+        .autoscaler(autoscaler)
+        .node(NodeConfig.of(2, 2))
+        .build();
   }
 }

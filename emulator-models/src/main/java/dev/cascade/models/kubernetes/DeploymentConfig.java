@@ -1,5 +1,7 @@
 package dev.cascade.models.kubernetes;
 
+import static dev.cascade.scenario.Settings.defaultOf;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.models.call.Call;
@@ -138,14 +140,14 @@ public record DeploymentConfig(
         ingress,
         readiness,
         liveness,
-        Sigterm.EXIT,
-        Duration.ZERO,
+        defaultOf(DeploymentConfig.class, "onSigterm"),
+        defaultOf(DeploymentConfig.class, "preStop"),
         List.of(),
         null,
         null,
         null,
         null,
-        RollingUpdate.DEFAULT,
+        defaultOf(DeploymentConfig.class, "rollingUpdate"),
         null);
   }
 

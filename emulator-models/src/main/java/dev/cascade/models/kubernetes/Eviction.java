@@ -1,5 +1,7 @@
 package dev.cascade.models.kubernetes;
 
+import static dev.cascade.scenario.Settings.defaults;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.node.Rate;
@@ -45,8 +47,7 @@ public record Eviction(
   }
 
   /** kube-controller-manager's defaults. */
-  public static final Eviction DEFAULT =
-      new Eviction(Mechanism.TAINTS, new Rate(0.1), new Rate(0.01), new Ratio(0.55), 50);
+  public static final Eviction DEFAULT = defaults(Eviction.class);
 
   /** Nodes evicted each second in a zone. */
   double perSecond(ZoneState state, int zoneSize) {

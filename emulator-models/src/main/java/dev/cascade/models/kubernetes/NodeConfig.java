@@ -1,5 +1,7 @@
 package dev.cascade.models.kubernetes;
 
+import static dev.cascade.scenario.Settings.withDefaults;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.node.Durations;
@@ -119,19 +121,10 @@ public record NodeConfig(
 
   /** A machine with the defaults. */
   public static NodeConfig of(int cores, double allocatableCores) {
-    return new NodeConfig(
-        cores,
-        allocatableCores,
-        Duration.ofSeconds(30),
-        Duration.ofSeconds(10),
-        DurationDistribution.constant(Duration.ofSeconds(5)),
-        Duration.ofSeconds(30),
-        Duration.ofSeconds(10),
-        Duration.ofSeconds(300),
-        Duration.ofSeconds(1),
-        Duration.ofSeconds(30),
-        Duration.ofSeconds(1),
-        null);
+    return withDefaults(NodeConfigCopy.builder())
+        .cores(cores)
+        .allocatableCores(allocatableCores)
+        .build();
   }
 
   /** Returns a copy with a shared container daemon. */

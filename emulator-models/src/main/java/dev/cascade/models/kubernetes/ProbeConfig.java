@@ -1,11 +1,15 @@
 package dev.cascade.models.kubernetes;
 
+import static dev.cascade.scenario.Settings.withDefaults;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.node.Durations;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 
 /** Settings of a kubelet's probe. The defaults are those of the Kubernetes API (V1Probe). */
+@RecordBuilder
 public record ProbeConfig(
     @JsonPropertyDescription("Path that the probe requests.") String path,
     @JsonProperty(defaultValue = "0s")
@@ -57,7 +61,6 @@ public record ProbeConfig(
 
   /** The API's defaults. */
   public static ProbeConfig of(String path) {
-    return new ProbeConfig(
-        path, Duration.ZERO, Duration.ofSeconds(10), Duration.ofSeconds(1), 1, 3);
+    return withDefaults(ProbeConfigCopy.builder()).path(path).build();
   }
 }

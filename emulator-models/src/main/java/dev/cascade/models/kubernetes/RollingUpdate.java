@@ -1,5 +1,7 @@
 package dev.cascade.models.kubernetes;
 
+import static dev.cascade.scenario.Settings.defaults;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.models.kubernetes.ClusterView.Pod;
@@ -23,7 +25,7 @@ public record RollingUpdate(
                 + " default is Kubernetes'.")
         Ratio maxUnavailable) {
   /** Kubernetes' defaults. */
-  public static final RollingUpdate DEFAULT = new RollingUpdate(new Ratio(0.25), new Ratio(0.25));
+  public static final RollingUpdate DEFAULT = defaults(RollingUpdate.class);
 
   /** Tolerance for floating-point error, so that 20 % of 5 pods is exactly 1. */
   private static final double ROUNDING = 1e-9;

@@ -1,5 +1,7 @@
 package dev.cascade.models.load;
 
+import static dev.cascade.scenario.Settings.withDefaults;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.models.discovery.Dns;
@@ -9,12 +11,13 @@ import dev.cascade.node.Durations;
 import dev.cascade.node.Guess;
 import dev.cascade.node.Rate;
 import dev.cascade.random.DurationDistribution;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Load on an entry of the topology. Terms and executors follow k6. */
+@RecordBuilder
 public record LoadConfig(
     @JsonPropertyDescription(
             "Executor that starts the requests: at a rate, by virtual users or by timers.")
@@ -52,7 +55,7 @@ public record LoadConfig(
                 + " constant-vus and ramping-vus.")
         DurationDistribution thinkTime,
     @Guess("a bound beyond any use")
-        @JsonProperty(value = "maxVUs", defaultValue = "100000")
+        @JsonProperty(value = "maxVUs", defaultValue = "" + LoadConfig.DEFAULT_MAX_VUS)
         @JsonPropertyDescription(
             "Maximum number of open requests on a host. Further requests at a rate or by timers are"
                 + " counted, but not sent.")
@@ -262,27 +265,23 @@ public record LoadConfig(
 
   /** Timers that ask for one path, without retries. */
   public static LoadConfig timers(String target, String path, Timers timers) {
-    return atRate(target, path, 0)
-        .with(
-            parts -> {
-              parts.executor = Executor.TIMERS;
-              parts.rate = null;
-              parts.timers = timers;
-            });
+    return LoadConfigCopy.of(atRate(target, path, 0))
+        .executor(Executor.TIMERS)
+        .rate(null)
+        .timers(timers)
+        .build();
   }
 
   /** Users who come and go in stages and think between requests, for one path. */
   public static LoadConfig rampingUsers(
       String target, String path, int startVus, List<Stage> stages, DurationDistribution think) {
-    return atRate(target, path, 0)
-        .with(
-            parts -> {
-              parts.executor = Executor.RAMPING_VUS;
-              parts.rate = null;
-              parts.stages = stages;
-              parts.thinkTime = think;
-              parts.startVus = startVus;
-            });
+    return LoadConfigCopy.of(atRate(target, path, 0))
+        .executor(Executor.RAMPING_VUS)
+        .rate(null)
+        .stages(stages)
+        .thinkTime(think)
+        .startVus(startVus)
+        .build();
   }
 
   private static LoadConfig of(
@@ -293,77 +292,62 @@ public record LoadConfig(
       @Nullable Rate startRate,
       List<Stage> stages,
       @Nullable Integer vus) {
-    return new LoadConfig(
-        executor,
-        target,
-        path,
-        List.of(),
-        rate,
-        startRate,
-        stages,
-        Arrivals.POISSON,
-        vus,
-        DurationDistribution.constant(Duration.ZERO),
-        DEFAULT_MAX_VUS,
-        Duration.ofSeconds(60),
-        null,
-        Pick.RANDOM);
+    return withDefaults(LoadConfigCopy.builder())
+        .executor(executor)
+        .target(target)
+        .path(path)
+        .rate(rate)
+        .startRate(startRate)
+        .stages(stages)
+        .vus(vus)
+        .build();
   }
 
   /** Returns a copy with another time-out and other retries. */
   public LoadConfig patience(Duration newTimeout, Retries newRetries) {
-    return with(
-        parts -> {
-          parts.timeout = newTimeout;
-          parts.retries = newRetries;
-        });
+    return LoadConfigCopy.of(this).timeout(newTimeout).retries(newRetries).build();
   }
 
   /** Returns a copy with other arrivals. */
   public LoadConfig arrivals(Arrivals newArrivals) {
-    return with(parts -> parts.arrivals = newArrivals);
+    return LoadConfigCopy.of(this).arrivals(newArrivals).build();
   }
 
   /** Returns a copy with a rate that changes in stages. */
   public LoadConfig inStages(Rate newStart, List<Stage> newStages) {
-    return with(
-        parts -> {
-          parts.executor = Executor.RAMPING_ARRIVAL_RATE;
-          parts.rate = null;
-          parts.startRate = newStart;
-          parts.stages = newStages;
-          parts.vus = null;
-          parts.startVus = null;
-        });
+    return LoadConfigCopy.of(this)
+        .executor(Executor.RAMPING_ARRIVAL_RATE)
+        .rate(null)
+        .startRate(newStart)
+        .stages(newStages)
+        .vus(null)
+        .startVus(null)
+        .build();
   }
 
   /** Returns a copy with a mix of paths. */
   public LoadConfig paths(List<PathWeight> newPaths) {
-    return with(
-        parts -> {
-          parts.path = null;
-          parts.paths = newPaths;
-        });
+    return LoadConfigCopy.of(this).path(null).paths(newPaths).build();
   }
 
   /** Returns a copy with another choice of addresses. */
   public LoadConfig pick(Pick newPick) {
-    return with(parts -> parts.pick = newPick);
+    return LoadConfigCopy.of(this).pick(newPick).build();
   }
 
   /** Returns a copy with keys. */
   public LoadConfig keys(KeyDistribution newKeys) {
-    return with(parts -> parts.keys = newKeys);
+    return LoadConfigCopy.of(this).keys(newKeys).build();
   }
 
   /** Returns a copy that resolves its target through DNS. */
   public LoadConfig dns(Dns newDns) {
-    return with(parts -> parts.dns = newDns);
+    return LoadConfigCopy.of(this).dns(newDns).build();
   }
 
   /** Returns a copy with another think time. */
   public LoadConfig thinkTime(DurationDistribution newThinkTime) {
-    return with(parts -> parts.thinkTime = newThinkTime);
+    return LoadConfigCopy.of(this).thinkTime(newThinkTime).build();
   }
 
   /** The paths that are asked for, with their weights; at least one. */
@@ -406,61 +390,5 @@ public record LoadConfig(
       peak = Math.max(peak, stage.target().level());
     }
     return peak;
-  }
-
-  /** Returns a copy with the change applied. */
-  private LoadConfig with(Consumer<Parts> change) {
-    Parts parts = new Parts(this);
-    change.accept(parts);
-    return parts.build();
-  }
-
-  /** Mutable copy of the record's components. */
-  private static final class Parts {
-    private Executor executor;
-    private final String target;
-    private @Nullable String path;
-    private List<PathWeight> paths;
-    private @Nullable Rate rate;
-    private @Nullable Rate startRate;
-    private List<Stage> stages;
-    private Arrivals arrivals;
-    private @Nullable Integer vus;
-    private DurationDistribution thinkTime;
-    private final int maxVus;
-    private Duration timeout;
-    private @Nullable Retries retries;
-    private Pick pick;
-    private @Nullable Integer startVus;
-    private @Nullable KeyDistribution keys;
-    private @Nullable Dns dns;
-    private @Nullable Timers timers;
-
-    Parts(LoadConfig load) {
-      executor = load.executor;
-      target = load.target;
-      path = load.path;
-      paths = load.paths;
-      rate = load.rate;
-      startRate = load.startRate;
-      stages = load.stages;
-      arrivals = load.arrivals;
-      vus = load.vus;
-      thinkTime = load.thinkTime;
-      maxVus = load.maxVus;
-      timeout = load.timeout;
-      retries = load.retries;
-      pick = load.pick;
-      startVus = load.startVus;
-      keys = load.keys;
-      dns = load.dns;
-      timers = load.timers;
-    }
-
-    LoadConfig build() {
-      return new LoadConfig(
-          executor, target, path, paths, rate, startRate, stages, arrivals, vus, thinkTime, maxVus,
-          timeout, retries, pick, startVus, keys, dns, timers);
-    }
   }
 }

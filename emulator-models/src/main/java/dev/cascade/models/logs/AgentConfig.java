@@ -1,5 +1,7 @@
 package dev.cascade.models.logs;
 
+import static dev.cascade.scenario.Settings.defaults;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.node.Durations;
@@ -108,18 +110,7 @@ public record AgentConfig(
   }
 
   /** The defaults. */
-  public static final AgentConfig DEFAULT =
-      new AgentConfig(
-          Duration.ofSeconds(1),
-          MAX_RECORDS,
-          new Size(MAX_BYTES),
-          100,
-          null,
-          PartitionKey.RANDOM,
-          Duration.ofNanos(25_000),
-          Duration.ofMillis(100),
-          Duration.ofSeconds(10),
-          Duration.ofSeconds(60));
+  public static final AgentConfig DEFAULT = defaults(AgentConfig.class);
 
   /** Returns how many lines of the given size fit in one record. */
   int linesPerRecord(int lineBytes) {

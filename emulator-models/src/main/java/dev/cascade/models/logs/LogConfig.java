@@ -1,5 +1,7 @@
 package dev.cascade.models.logs;
 
+import static dev.cascade.scenario.Settings.withDefaults;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.node.Bandwidth;
@@ -104,19 +106,7 @@ public record LogConfig(
 
   /** Logback's defaults, and a pipe to the agent. */
   public static LogConfig of(String stream) {
-    return new LogConfig(
-        stream,
-        null,
-        new Size(200),
-        1,
-        Duration.ofNanos(20_000),
-        256,
-        new Ratio(0.2),
-        false,
-        null,
-        new Size(64 << 10),
-        WhenFull.BLOCK,
-        AgentConfig.DEFAULT);
+    return withDefaults(LogConfigCopy.builder()).stream(stream).build();
   }
 
   /** Returns a copy with the given bandwidth of baseline INFO lines. */

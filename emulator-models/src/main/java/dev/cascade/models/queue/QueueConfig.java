@@ -1,5 +1,7 @@
 package dev.cascade.models.queue;
 
+import static dev.cascade.scenario.Settings.withDefaults;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.node.Durations;
@@ -76,7 +78,7 @@ public record QueueConfig(
 
   /** A queue with all defaults of a protocol. */
   public static QueueConfig of(Protocol protocol) {
-    return new QueueConfig(protocol, null, null, null, null, null, 1_000_000);
+    return withDefaults(QueueConfigCopy.builder()).protocol(protocol).build();
   }
 
   /** Returns a copy with another time limit for acknowledgements. */

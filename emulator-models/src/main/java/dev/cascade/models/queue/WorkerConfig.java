@@ -1,5 +1,7 @@
 package dev.cascade.models.queue;
 
+import static dev.cascade.scenario.Settings.withDefaults;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.models.call.Call;
@@ -73,7 +75,12 @@ public record WorkerConfig(
   /** Returns workers whose jobs take the given time and make no calls. */
   public static WorkerConfig of(String queue, int threads, DurationDistribution hold) {
     DurationDistribution none = DurationDistribution.constant(Duration.ZERO);
-    return new WorkerConfig(queue, threads, null, null, none, hold, List.of(), 4);
+    return withDefaults(WorkerConfigCopy.builder())
+        .queue(queue)
+        .threads(threads)
+        .cpu(none)
+        .hold(hold)
+        .build();
   }
 
   /** Returns a copy with the given prefetch limit. */

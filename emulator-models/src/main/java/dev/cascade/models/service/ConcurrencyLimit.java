@@ -1,5 +1,8 @@
 package dev.cascade.models.service;
 
+import static dev.cascade.scenario.Settings.defaultOf;
+import static dev.cascade.scenario.Settings.withDefaults;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.node.Durations;
@@ -106,18 +109,13 @@ public record ConcurrencyLimit(
 
   /** Netflix's defaults, with another algorithm and first limit. */
   public static ConcurrencyLimit of(Algorithm algorithm, int initialLimit) {
-    return new ConcurrencyLimit(
-        algorithm,
-        initialLimit,
-        Math.min(20, initialLimit),
-        200,
-        new Ratio(0.9),
-        Duration.ofSeconds(5),
-        1.5,
-        new Ratio(0.2),
-        4,
-        600,
-        DurationDistribution.constant(Duration.ZERO));
+    int minLimit = defaultOf(ConcurrencyLimit.class, "minLimit");
+    return withDefaults(ConcurrencyLimitCopy.builder())
+        .algorithm(algorithm)
+        .initialLimit(initialLimit)
+        .minLimit(Math.min(minLimit, initialLimit))
+        .rejectCpu(DurationDistribution.constant(Duration.ZERO))
+        .build();
   }
 
   /** Returns a copy with other bounds, and another time-out of aimd. */

@@ -1,5 +1,8 @@
 package dev.cascade.models.service;
 
+import static dev.cascade.scenario.Settings.defaultOf;
+import static dev.cascade.scenario.Settings.withDefaults;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.models.call.Call;
@@ -49,8 +52,6 @@ public record Endpoint(
                 + " call to its last, like a database transaction; each call has its own"
                 + " connection if absent.")
         @Nullable String transaction) {
-  /** Default size of a response body: a guess. */
-  private static final Size BODY = new Size(2_000);
 
   /** Maximum number of calls per endpoint, all of which may be parallel. */
   private static final int MAX_PARALLEL = WorkerPool.MAX_AWAITED;
@@ -129,7 +130,14 @@ public record Endpoint(
       DurationDistribution cpu,
       DurationDistribution hold,
       @Nullable Integer maxConcurrency) {
-    this(name, path, cpu, hold, maxConcurrency, List.of(), BODY);
+    this(
+        name,
+        path,
+        cpu,
+        hold,
+        maxConcurrency,
+        List.of(),
+        defaultOf(Endpoint.class, "responseBody"));
   }
 
   /** Returns a copy with calls. */
@@ -144,7 +152,7 @@ public record Endpoint(
 
   /** An endpoint that only uses CPU, and may use all threads. */
   public static Endpoint cpu(String path, DurationDistribution cpu) {
-    return new Endpoint(path, path, cpu, DurationDistribution.constant(Duration.ZERO), null);
+    return withDefaults(EndpointCopy.builder()).name(path).path(path).cpu(cpu).build();
   }
 
   /** The expected time that a request occupies a thread, if there is CPU enough, without calls. */

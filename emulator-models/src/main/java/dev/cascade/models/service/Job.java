@@ -1,15 +1,19 @@
 package dev.cascade.models.service;
 
+import static dev.cascade.scenario.Settings.withDefaults;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.node.Durations;
 import dev.cascade.random.DurationDistribution;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 
 /**
  * Work that a server begins by itself: a scheduled task, a report, a refresh. It has threads of its
  * own.
  */
+@RecordBuilder
 public record Job(
     @JsonPropertyDescription("Name of the job in metrics and in the paths of overlays.")
         String name,
@@ -52,6 +56,11 @@ public record Job(
   /** A job that only uses CPU, one run at a time. */
   public static Job of(String name, Duration every, Duration cpu) {
     DurationDistribution none = DurationDistribution.constant(Duration.ZERO);
-    return new Job(name, every, DurationDistribution.constant(cpu), none, 1, false);
+    return withDefaults(JobCopy.builder())
+        .name(name)
+        .every(every)
+        .cpu(DurationDistribution.constant(cpu))
+        .hold(none)
+        .build();
   }
 }

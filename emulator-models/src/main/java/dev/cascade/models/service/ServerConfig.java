@@ -1,5 +1,7 @@
 package dev.cascade.models.service;
 
+import static dev.cascade.scenario.Settings.defaultOf;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.models.call.Caching;
@@ -103,7 +105,14 @@ public record ServerConfig(
 
   /** Creates a server that ignores deadlines. */
   public ServerConfig(int threads, QueueSpec queue, List<Endpoint> endpoints) {
-    this(threads, queue, endpoints, false, Style.THREADS, null, null);
+    this(
+        threads,
+        queue,
+        endpoints,
+        defaultOf(ServerConfig.class, "deadlines"),
+        defaultOf(ServerConfig.class, "style"),
+        null,
+        null);
   }
 
   /** A server without jobs. */

@@ -1,5 +1,8 @@
 package dev.cascade.models.service;
 
+import static dev.cascade.scenario.Settings.defaultOf;
+import static dev.cascade.scenario.Settings.withDefaults;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.models.logs.LogConfig;
@@ -25,7 +28,7 @@ public record ServiceConfig(
                 + " with 404 at no cost.")
         List<Endpoint> endpoints,
     @Guess("a small instance")
-        @JsonProperty(defaultValue = "4")
+        @JsonProperty(defaultValue = "" + ServiceConfig.DEFAULT_CORES)
         @JsonPropertyDescription("Number of CPU cores of each host.")
         int cores,
     @JsonProperty(defaultValue = "processor-sharing")
@@ -111,13 +114,26 @@ public record ServiceConfig(
       List<Endpoint> endpoints,
       int cores,
       CpuDiscipline cpuDiscipline) {
-    this(threads, queue, endpoints, cores, cpuDiscipline, false, Style.THREADS, null, null, null);
+    this(
+        threads,
+        queue,
+        endpoints,
+        cores,
+        cpuDiscipline,
+        defaultOf(ServiceConfig.class, "deadlines"),
+        defaultOf(ServiceConfig.class, "style"),
+        null,
+        null,
+        null);
   }
 
   /** A service with the default hosts. */
   public static ServiceConfig of(int threads, QueueSpec queue, List<Endpoint> endpoints) {
-    return new ServiceConfig(
-        threads, queue, endpoints, DEFAULT_CORES, CpuDiscipline.PROCESSOR_SHARING);
+    return withDefaults(ServiceConfigCopy.builder())
+        .threads(threads)
+        .queue(queue)
+        .endpoints(endpoints)
+        .build();
   }
 
   /** Returns a copy that honors deadlines. */

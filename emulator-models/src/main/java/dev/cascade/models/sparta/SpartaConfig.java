@@ -1,16 +1,20 @@
 package dev.cascade.models.sparta;
 
+import static dev.cascade.scenario.Settings.withDefaults;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.models.logs.LogConfig;
 import dev.cascade.node.Durations;
 import dev.cascade.node.Guess;
 import dev.cascade.node.QueueSpec;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A cluster of allocators. Sparta's internals are unpublished; terms follow its post-mortem. */
+@RecordBuilder
 public record SpartaConfig(
     @JsonPropertyDescription(
             "Entries to whose replicas the cluster allocates work. It knows all of them from the start.")
@@ -121,25 +125,11 @@ public record SpartaConfig(
 
   /** Returns the defaults with the given base time unit. */
   public static SpartaConfig of(Duration unit, CommitPolicy commit, String... services) {
-    return new SpartaConfig(
-        List.of(services),
-        unit,
-        new WorkTime(0.45, 0.6),
-        0.25,
-        3,
-        new Span(0.02, 0.2),
-        Duration.ofSeconds(30),
-        Duration.ofSeconds(2),
-        200,
-        QueueSpec.of(100),
-        Duration.ofNanos(500_000),
-        Duration.ofMillis(20),
-        Duration.ofMillis(2),
-        commit,
-        Recovery.NONE,
-        true,
-        null,
-        16);
+    return withDefaults(SpartaConfigCopy.builder())
+        .services(List.of(services))
+        .unit(unit)
+        .commit(commit)
+        .build();
   }
 
   /** Converts a number of base time units to a duration. */

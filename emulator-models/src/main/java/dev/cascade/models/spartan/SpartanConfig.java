@@ -1,5 +1,7 @@
 package dev.cascade.models.spartan;
 
+import static dev.cascade.scenario.Settings.withDefaults;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.models.logs.LogConfig;
@@ -8,11 +10,13 @@ import dev.cascade.node.Durations;
 import dev.cascade.node.Guess;
 import dev.cascade.node.QueueSpec;
 import dev.cascade.node.Rate;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Services with a Sparta client; each replica is a service of its own. */
+@RecordBuilder
 public record SpartanConfig(
     @JsonPropertyDescription("Entry of the cluster that allocates work to these services.")
         String sparta,
@@ -153,31 +157,13 @@ public record SpartanConfig(
   /** Returns the defaults with the given base time unit and number of callees per service. */
   public static SpartanConfig of(
       Duration unit, OnOlder onOlder, int calls, String sparta, String... services) {
-    return new SpartanConfig(
-        sparta,
-        List.of(services),
-        unit,
-        calls,
-        null,
-        1000,
-        new Span(0.05, 1),
-        new Span(0.2, 2),
-        null,
-        onOlder,
-        Duration.ofSeconds(1),
-        Duration.ofSeconds(10),
-        Duration.ofSeconds(20),
-        Duration.ofSeconds(30),
-        Duration.ofSeconds(10),
-        16,
-        QueueSpec.of(1000),
-        Duration.ofMillis(1),
-        new Rate(2),
-        10,
-        0,
-        5,
-        null,
-        2);
+    return withDefaults(SpartanConfigCopy.builder())
+        .sparta(sparta)
+        .services(List.of(services))
+        .unit(unit)
+        .calls(calls)
+        .onOlder(onOlder)
+        .build();
   }
 
   private static void requireLines(String key, int least, int lines) {

@@ -1,5 +1,7 @@
 package dev.cascade.models.systemd;
 
+import static dev.cascade.scenario.Settings.defaultOf;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.node.Durations;
@@ -35,6 +37,6 @@ public record JournaldConfig(
 
   /** journald as of systemd 219 to 232. */
   public JournaldConfig(Duration line, boolean oldJournals, Ratio burn) {
-    this(line, oldJournals, burn, Streams.KEPT_ON_RESTART);
+    this(line, oldJournals, burn, defaultOf(JournaldConfig.class, "streams"));
   }
 }

@@ -1,5 +1,7 @@
 package dev.cascade.models.systemd;
 
+import static dev.cascade.scenario.Settings.defaults;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.node.Durations;
@@ -16,7 +18,7 @@ public record StartLimit(
             "Interval in which systemd counts the starts. The default is systemd's DefaultStartLimitInterval.")
         Duration interval) {
   /** systemd's default limit. */
-  public static final StartLimit DEFAULT = new StartLimit(5, Duration.ofSeconds(10));
+  public static final StartLimit DEFAULT = defaults(StartLimit.class);
 
   public StartLimit {
     Durations.requirePositive("interval", interval);
