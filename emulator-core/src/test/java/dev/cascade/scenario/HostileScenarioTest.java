@@ -55,6 +55,7 @@ class HostileScenarioTest {
         Arguments.of("alias of itself", "a: &a [*a]\n", "contains itself"),
         Arguments.of("deep lists", "[".repeat(100_000), "Nesting Depth"),
         Arguments.of("deep mappings", "{a: ".repeat(100_000), "Nesting Depth"),
+        Arguments.of("one long word", "\n" + "a".repeat(15_000_000), "line 2 has a word"),
         Arguments.of("no mapping", "- a\n", "a scenario is a mapping"),
         Arguments.of("nothing", "# nothing\n", "The file is empty."),
         Arguments.of("two documents", HEAD + "---\n" + HEAD, "expected a single document"),

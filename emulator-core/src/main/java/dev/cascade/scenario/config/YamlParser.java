@@ -7,7 +7,6 @@ import dev.cascade.scenario.config.Tree.Mapping;
 import dev.cascade.scenario.config.Tree.Quotes;
 import dev.cascade.scenario.config.Tree.Scalar;
 import dev.cascade.scenario.config.Tree.Sequence;
-import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,7 +18,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.DumperOptions.ScalarStyle;
 import org.yaml.snakeyaml.LoaderOptions;
-import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.composer.Composer;
 import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.error.YAMLException;
@@ -29,7 +28,10 @@ import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.NodeTuple;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
+import org.yaml.snakeyaml.parser.ParserImpl;
 import org.yaml.snakeyaml.reader.ReaderException;
+import org.yaml.snakeyaml.reader.StreamReader;
+import org.yaml.snakeyaml.resolver.Resolver;
 
 /**
  * Parses YAML into a {@link Tree}. SnakeYAML only composes nodes here and constructs nothing; files
@@ -38,6 +40,9 @@ import org.yaml.snakeyaml.reader.ReaderException;
 public final class YamlParser {
   /** Maximum number of nodes in a document after alias expansion. */
   static final int MAX_NODES = 1_000_000;
+
+  /** Characters of one word or comment; the size of the largest file that 0.1 read. */
+  private static final int MAX_WORD = 4 << 20;
 
   private static final int MAX_DEPTH = 50;
   private static final int MAX_ALIASES = 50;
@@ -73,7 +78,9 @@ public final class YamlParser {
     options.setMaxAliasesForCollections(MAX_ALIASES);
     options.setNestingDepthLimit(MAX_DEPTH);
     try {
-      Node root = new Yaml(options).compose(new StringReader(text));
+      Node root =
+          new Composer(new ParserImpl(new BoundedReader(text), options), new Resolver(), options)
+              .getSingleNode();
       if (root == null) {
         problems.error(at(1, 1), "The file is empty.");
         return null;
@@ -91,6 +98,23 @@ public final class YamlParser {
       problems.error(at(1, 1), "The file is refused: " + refused.getMessage() + ".");
     }
     return null;
+  }
+
+  /** SnakeYAML 2.6 copies a word or comment for each 1,024 characters of it: quadratic time. */
+  private static final class BoundedReader extends StreamReader {
+    BoundedReader(String text) {
+      super(text);
+    }
+
+    @Override
+    public int peek(int ahead) {
+      if (ahead > MAX_WORD) {
+        throw new YAMLException(
+            "line %d has a word or comment of more than %d characters"
+                .formatted(getLine() + 1, MAX_WORD));
+      }
+      return super.peek(ahead);
+    }
   }
 
   private static String explain(MarkedYAMLException unparsable, String line) {
