@@ -7,7 +7,9 @@ import dev.cascade.scenario.config.RecordShape;
 import dev.cascade.scenario.config.RecordShape.RecordKey;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 
 /** Markdown tables of a model's settings, metrics and events, from their descriptions in Java. */
 public final class ModelTables {
@@ -16,6 +18,7 @@ public final class ModelTables {
 
   private final StringBuilder text = new StringBuilder();
   private final Deque<Class<?>> inside = new ArrayDeque<>();
+  private final Set<String> sources = new LinkedHashSet<>();
   private final String home;
 
   private ModelTables(String home) {
@@ -33,7 +36,9 @@ public final class ModelTables {
     table.row("setting", "default", "meaning");
     table.row("---", "---", "---");
     table.keys(group, "");
-    return table.text.toString();
+    return table.text
+        + "\nDefined in %s (package `%s`).\n"
+            .formatted(String.join(", ", table.sources), table.home);
   }
 
   /** Metrics of a model. */
@@ -60,6 +65,7 @@ public final class ModelTables {
 
   private void keys(Class<?> type, String prefix) {
     inside.push(type);
+    sources.add("`" + type.getNestHost().getSimpleName() + "`");
     for (RecordKey key : RecordShape.of(type).keys()) {
       String given = key.defaultText();
       String value = key.required() ? "required" : given == null ? "" : "`" + given + "`";
