@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
@@ -527,8 +528,8 @@ class CrashScenarioTest {
   }
 
   @Test
-  void moreProcessesMayDieInOneInstantThanMayTakeTurnsInOne() {
-    int each = HostRuntime.TURNS_PER_INSTANT / 5;
+  void moreProcessesMayDieInOneInstantThanAChainMayHaveTurns() {
+    int each = HostRuntime.CHAIN_MAX / 5;
     ProcessSpec<Object> idle = ProcessSpec.of(env -> Behaviors.empty());
     World world =
         World.of()
@@ -554,6 +555,12 @@ class CrashScenarioTest {
                                           });
                                     }))));
     try (Engine engine = World.run(world.start(), Duration.ofNanos(6_500_000))) {
+      assertThat(
+              IntStream.range(0, 6 * each)
+                  .filter(i -> engine.isRunning(Address.of("node-1", "p" + i)))
+                  .count())
+          .isGreaterThan(HostRuntime.CHAIN_MAX);
+
       engine.crashHost("node-1");
       World.run(engine, ms(10));
       assertThat(engine.isUp("node-1")).isFalse();
