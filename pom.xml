@@ -503,7 +503,7 @@
       </properties>
     </profile>
 
-    <!-- The claims about incidents of full size, for as many seeds as they are made for: five minutes more. -->
+    <!-- Five times the seeds in the slowest tests, and every mitigation of every scenario on several shards. -->
     <profile>
       <id>full</id>
       <properties>
@@ -547,13 +547,25 @@
         <checks>-XDchecks=none</checks>
         <!-- Despite its name: compiles the changed files, not their whole module. -->
         <maven.compiler.useIncrementalCompilation>false</maven.compiler.useIncrementalCompilation>
-        <!-- A few tests end before the optimizing compiler pays. -->
-        <test.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1</test.jvm>
-        <test.forks>1</test.forks>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
         <enforcer.skip>true</enforcer.skip>
         <spotless.apply.skip>true</spotless.apply.skip>
         <spotless.check.skip>true</spotless.check.skip>
+      </properties>
+    </profile>
+
+    <!-- mvn -Dunchecked -DskipSlow test: the tests of a model without those marked @Slow. -->
+    <profile>
+      <id>skip-slow</id>
+      <activation>
+        <property>
+          <name>skipSlow</name>
+        </property>
+      </activation>
+      <properties>
+        <!-- These tests end before the optimizing compiler or a second JVM pays. -->
+        <test.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1</test.jvm>
+        <test.forks>1</test.forks>
       </properties>
     </profile>
 

@@ -22,7 +22,7 @@ class TurmoilScenarioTest {
   private static final Duration LONG = Duration.ofSeconds(1);
 
   static LongStream seeds() {
-    return LongStream.rangeClosed(1, 20);
+    return LongStream.rangeClosed(1, 4 * Long.getLong("cascade.seeds", 5)); // 20 with -Pfull
   }
 
   private record Result(

@@ -18,6 +18,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -27,9 +29,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ShippedScenariosScenarioTest {
   static final Path FOLDER = Path.of("..", "config", "scenarios");
 
+  /** Reading a file checks all its variants, so it is done once. */
+  private static final Map<Path, ScenarioFile> SHORTENED = new TreeMap<>();
+
   /** The file with a duration that a test can wait for. */
   static ScenarioFile read(Path file) {
-    return read(file, shortened(file));
+    return SHORTENED.computeIfAbsent(file, unused -> read(file, shortened(file)));
   }
 
   static ScenarioFile read(Path file, Overrides overrides) {
@@ -70,14 +75,19 @@ class ShippedScenariosScenarioTest {
         : Overrides.set("duration=5m10s");
   }
 
+  /** Only with -Pfull; {@link ElsewhereScenarioTest} runs the first one in every build. */
+  private static Stream<String> mitigations(Path file) {
+    return Long.getLong("cascade.seeds", 5) < 5
+        ? Stream.empty()
+        : read(file).mitigations().stream().map(Mitigation::name);
+  }
+
   static Stream<Arguments> variants() throws IOException {
     try (Stream<Path> files = Files.list(FOLDER)) {
       return files.sorted().toList().stream()
           .flatMap(
               file ->
-                  Stream.concat(
-                          Stream.of("base"),
-                          read(file).mitigations().stream().map(Mitigation::name))
+                  Stream.concat(Stream.of("base"), mitigations(file))
                       .map(variant -> Arguments.of(file.getFileName().toString(), variant)));
     }
   }

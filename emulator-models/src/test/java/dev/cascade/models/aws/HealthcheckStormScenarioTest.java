@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 import static org.assertj.core.data.Percentage.withPercentage;
 
+import dev.cascade.models.world.Slow;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.Verdict;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * cluster, and waits grow with the checks. Most runs leave out the largest service's users, who
  * share nothing with the small ones: they are two thirds of the work.
  */
+@Slow
 class HealthcheckStormScenarioTest {
   private static final Path FILE = Path.of("..", "config", "scenarios", "healthcheck-storm.yaml");
 

@@ -9,6 +9,7 @@ import dev.cascade.models.service.Endpoint;
 import dev.cascade.models.service.ServiceConfig;
 import dev.cascade.models.service.ServiceModel;
 import dev.cascade.models.world.Interval;
+import dev.cascade.models.world.Slow;
 import dev.cascade.models.world.TestWorld;
 import dev.cascade.node.QueueSpec;
 import dev.cascade.random.DurationDistribution;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Policies against closed forms; each seed is one observation. */
+@Slow
 class BalancingTheoryScenarioTest {
   private static final int RUNS = 14;
 

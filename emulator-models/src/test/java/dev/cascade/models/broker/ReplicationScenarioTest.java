@@ -10,6 +10,7 @@ import dev.cascade.models.keys.KeyDistribution;
 import dev.cascade.models.load.LoadConfig;
 import dev.cascade.models.load.LoadConfig.Arrivals;
 import dev.cascade.models.load.LoadModel;
+import dev.cascade.models.world.Slow;
 import dev.cascade.models.world.TestWorld;
 import dev.cascade.network.HostSet;
 import dev.cascade.network.LinkFault;
@@ -64,6 +65,7 @@ class ReplicationScenarioTest {
    * The leader's last heartbeat was sent up to 2 s before it died, and its session lasts for 9 s
    * from then on: nobody takes records for 7 to 9 s.
    */
+  @Slow
   @Test
   void aNewLeaderTakesOverWhenTheSessionOfTheOldOneIsOver() {
     try (TestWorld world =
@@ -92,6 +94,7 @@ class ReplicationScenarioTest {
    * reply. Newer records exist only on the leader: half a round trip's worth, averaged over crash
    * times.
    */
+  @Slow
   @Test
   void acknowledgedRecordsThatNoFollowerHasAreLostWithTheirLeader() {
     double inARoundTrip = 500 * 0.1;
@@ -199,6 +202,7 @@ class ReplicationScenarioTest {
    * With acks=1 the old one acknowledges a third of all records, those of clients that ask it, and
    * loses them when it hears of the other. With all it acknowledges nothing.
    */
+  @Slow
   @Test
   void aLeaderThatIsCutOffLosesWhatItAcknowledges() {
     for (Acks acks : List.of(Acks.LEADER, Acks.ALL)) {
@@ -248,6 +252,7 @@ class ReplicationScenarioTest {
   }
 
   /** Members and offsets are on other brokers, too: a group goes on where it was. */
+  @Slow
   @Test
   void aGroupMovesToAnotherCoordinatorWithoutARebalance() {
     Topic topic = Topic.of("orders", 6).replicas(3, Acks.ALL, 2);

@@ -16,6 +16,7 @@ import dev.cascade.models.service.Endpoint;
 import dev.cascade.models.service.ServiceConfig;
 import dev.cascade.models.service.ServiceModel;
 import dev.cascade.models.world.Interval;
+import dev.cascade.models.world.Slow;
 import dev.cascade.models.world.TestWorld;
 import dev.cascade.node.Address;
 import dev.cascade.node.MetricInfo;
@@ -102,6 +103,7 @@ class CacheScenarioTest {
    * found L T times on average; while it is fetched and put in, d, others miss it, too: 1 + L d
    * misses. There is room for all.
    */
+  @Slow
   @ParameterizedTest
   @CsvSource({"100, 20, 0", "100, 20, 50", "5, 1, 200"})
   void itemsThatExpireAreFoundAsOftenAsTheyAreAskedForInTheirTime(
@@ -140,6 +142,7 @@ class CacheScenarioTest {
   }
 
   /** 10,000 keys by Zipf's law and room for 500: Che's hit rate, as in {@link HitRateTest}. */
+  @Slow
   @Test
   void lookingAsideFindsWhatFitsInto() {
     double[] rates = new double[10];

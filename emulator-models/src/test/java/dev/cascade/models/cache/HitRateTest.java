@@ -7,6 +7,7 @@ import dev.cascade.models.keys.KeyDistribution;
 import dev.cascade.models.keys.Keys;
 import dev.cascade.models.memcache.CacheSet;
 import dev.cascade.models.world.Interval;
+import dev.cascade.models.world.Slow;
 import dev.cascade.random.RandomStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -91,6 +92,7 @@ class HitRateTest {
    * for an exponential time (Fricker, Robert and Roberts, 2012, who find errors well below 1 % of
    * requests): 0.005 are added to the interval of the sample.
    */
+  @Slow
   @ParameterizedTest
   @CsvSource({
     "10000, 0.8, 500, LRU",

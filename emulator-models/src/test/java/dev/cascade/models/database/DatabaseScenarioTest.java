@@ -8,6 +8,7 @@ import dev.cascade.models.load.LoadConfig;
 import dev.cascade.models.load.LoadConfig.Arrivals;
 import dev.cascade.models.load.LoadModel;
 import dev.cascade.models.world.Interval;
+import dev.cascade.models.world.Slow;
 import dev.cascade.models.world.TestWorld;
 import dev.cascade.node.HostSpec.CpuDiscipline;
 import dev.cascade.node.MetricInfo;
@@ -68,6 +69,7 @@ class DatabaseScenarioTest {
    * One row that is locked for exponential times is M/M/1: its queries wait for load / (1 - load)
    * holds on average, whatever the number of connections.
    */
+  @Slow
   @Test
   void oneRowIsAServerWithAQueue() {
     DurationDistribution hold = DurationDistribution.exponential(Duration.ofMillis(100));

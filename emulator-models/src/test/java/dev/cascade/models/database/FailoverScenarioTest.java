@@ -9,6 +9,7 @@ import dev.cascade.models.keys.KeyDistribution;
 import dev.cascade.models.load.LoadConfig;
 import dev.cascade.models.load.LoadConfig.Arrivals;
 import dev.cascade.models.load.LoadModel;
+import dev.cascade.models.world.Slow;
 import dev.cascade.models.world.TestWorld;
 import dev.cascade.network.HostSet;
 import dev.cascade.network.LinkFault;
@@ -111,6 +112,7 @@ class FailoverScenarioTest {
    * A replica fetches once in a round trip. A primary that dies at any time in between has on
    * average half a round trip of writes not yet replicated.
    */
+  @Slow
   @Test
   void asynchronousReplicationLosesTheWritesOfTheLatency() {
     Duration latency = Duration.ofMillis(200);
@@ -266,6 +268,7 @@ class FailoverScenarioTest {
    * Poisson writes of one row, each applied for 100 ms one after the other: a read misses one while
    * the replica is busy, which is the share rate × time to apply (M/D/1), whatever its queue.
    */
+  @Slow
   @Test
   void readsAreStaleWhileTheReplicaIsBusy() {
     double perSecond = 4;

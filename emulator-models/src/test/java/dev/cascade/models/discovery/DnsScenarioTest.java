@@ -17,6 +17,7 @@ import dev.cascade.models.service.ServiceConfig;
 import dev.cascade.models.service.ServiceModel;
 import dev.cascade.models.service.UsageAgent;
 import dev.cascade.models.world.Interval;
+import dev.cascade.models.world.Slow;
 import dev.cascade.models.world.TestWorld;
 import dev.cascade.node.Address;
 import dev.cascade.node.QueueSpec;
@@ -89,6 +90,7 @@ class DnsScenarioTest {
    * Phases are random, so the share of clients with the old address falls linearly from 1 to 0 over
    * the time to live T: each fails for 3/8 T in its first half, and for 1/8 T in the second.
    */
+  @Slow
   @Test
   void theShareOfFailingClientsFallsLinearlyOverTheTtl() {
     double[] firstHalf = new double[14];
@@ -110,6 +112,7 @@ class DnsScenarioTest {
    * A client looks up a record that the resolver has had for a random part of its time to live T,
    * and keeps it for its own time K: (T + K) / 2 on average, T + K at the most.
    */
+  @Slow
   @Test
   void aCacheTimeOfTheClientsOwnAddsToTheTtl() {
     double[] failed = new double[8];

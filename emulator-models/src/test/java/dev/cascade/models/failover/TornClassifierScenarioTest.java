@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import dev.cascade.metrics.CounterSeries;
 import dev.cascade.metrics.SeriesKey;
 import dev.cascade.metrics.SeriesStore;
+import dev.cascade.models.world.Slow;
 import dev.cascade.property.Result;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.JournalEntry;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * each, for five with {@code -Pfull}. Moves take 45 to 65 s, 5 s more where the provider's API
  * fails, as it does once in a hundred times.
  */
+@Slow
 class TornClassifierScenarioTest {
   private static final Path FILE = Path.of("..", "config", "scenarios", "torn-classifier.yaml");
   private static final int VIPS = 7;

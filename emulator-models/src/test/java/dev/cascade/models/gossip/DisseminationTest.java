@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.cascade.models.world.Interval;
+import dev.cascade.models.world.Slow;
 import dev.cascade.node.Address;
 import dev.cascade.random.RandomStream;
 import java.util.ArrayList;
@@ -36,6 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * its 4.6 for 10,000. The retransmit limit adds nothing: most members know before the first ones
  * stop sending.
  */
+@Slow
 class DisseminationTest {
   private static final long SECOND = 1_000_000_000L;
   private static final long UNTIL_ALL_KNOW = 15 * SECOND;

@@ -2,6 +2,7 @@ package dev.cascade.models.gossip;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.cascade.models.world.Slow;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.MetricVocabulary;
 import dev.cascade.run.RunResult;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks the documented results of gossip-churn with a seed not in the documentation's table. */
+@Slow
 class GossipChurnScenarioTest {
   private static final Path FILE = Path.of("..", "config", "scenarios", "gossip-churn.yaml");
 

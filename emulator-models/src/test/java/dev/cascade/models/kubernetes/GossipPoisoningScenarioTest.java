@@ -2,6 +2,7 @@ package dev.cascade.models.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.cascade.models.world.Slow;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.JournalEntry;
 import dev.cascade.run.RunResult;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** One run of {@code config/scenarios/gossip-poisoning.yaml}, from the trigger to the recovery. */
+@Slow
 class GossipPoisoningScenarioTest {
   private static final Path CONFIG = Path.of("..", "config");
   private static final String REPEAT = "./cascade run gossip-poisoning --seed 1";

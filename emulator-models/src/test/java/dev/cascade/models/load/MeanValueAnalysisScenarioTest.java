@@ -6,6 +6,7 @@ import dev.cascade.models.service.Endpoint;
 import dev.cascade.models.service.ServiceConfig;
 import dev.cascade.models.service.ServiceModel;
 import dev.cascade.models.world.Interval;
+import dev.cascade.models.world.Slow;
 import dev.cascade.models.world.TestWorld;
 import dev.cascade.node.HostSpec.CpuDiscipline;
 import dev.cascade.node.QueueSpec;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * there are users, the other serves one after the other, all times but the thinking are
  * exponential.
  */
+@Slow
 class MeanValueAnalysisScenarioTest {
   private static final int RUNS = 12;
   private static final Duration LENGTH = Duration.ofMinutes(10);

@@ -7,6 +7,7 @@ import dev.cascade.models.http.Retries;
 import dev.cascade.models.service.Endpoint;
 import dev.cascade.models.service.ServiceConfig;
 import dev.cascade.models.service.ServiceModel;
+import dev.cascade.models.world.Slow;
 import dev.cascade.models.world.TestWorld;
 import dev.cascade.network.HostSet;
 import dev.cascade.network.LinkFault;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * lost, and when it is over one second's requests come twice: 560 - 300 = 260 wait then, just below
  * 300, and chance decides.
  */
+@Slow
 class MetastableFailureScenarioTest {
   private static final int CAPACITY = 300;
   private static final int QUEUE = 10_000;

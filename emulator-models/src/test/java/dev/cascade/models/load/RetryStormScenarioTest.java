@@ -6,6 +6,7 @@ import dev.cascade.models.http.Backoff;
 import dev.cascade.models.http.Backoff.Jitter;
 import dev.cascade.models.http.Retries;
 import dev.cascade.models.http.RetryBudget;
+import dev.cascade.models.world.Slow;
 import dev.cascade.models.world.TestWorld;
 import dev.cascade.network.NetworkPlan;
 import dev.cascade.node.QueueSpec;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * motion held below 100; arrivals and service each have a variance of 10 a second). That it takes
  * an hour has a probability of about exp(-π² s² / 8 d² · 3600) = 1e-8.
  */
+@Slow
 class RetryStormScenarioTest {
   private static final int SEEDS = 10;
   private static final Duration STOP = Duration.ofSeconds(30);

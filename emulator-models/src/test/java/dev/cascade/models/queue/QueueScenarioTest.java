@@ -11,6 +11,7 @@ import dev.cascade.models.service.Endpoint;
 import dev.cascade.models.service.ServiceConfig;
 import dev.cascade.models.service.ServiceModel;
 import dev.cascade.models.world.Interval;
+import dev.cascade.models.world.Slow;
 import dev.cascade.models.world.TestWorld;
 import dev.cascade.node.Address;
 import dev.cascade.node.QueueSpec;
@@ -116,6 +117,7 @@ class QueueScenarioTest {
   }
 
   /** Erlang's formula C: how long a message waits for one of 4 threads, at a load of 0.6. */
+  @Slow
   @Test
   void messagesWaitAsInAQueueWithSoManyServers() {
     int threads = 4;

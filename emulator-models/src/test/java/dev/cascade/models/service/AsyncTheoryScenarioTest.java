@@ -10,6 +10,7 @@ import dev.cascade.models.load.LoadConfig;
 import dev.cascade.models.load.LoadModel;
 import dev.cascade.models.service.ConcurrencyLimit.Algorithm;
 import dev.cascade.models.world.Interval;
+import dev.cascade.models.world.Slow;
 import dev.cascade.models.world.TestWorld;
 import dev.cascade.node.HostSpec.CpuDiscipline;
 import dev.cascade.node.QueueSpec;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Event loops and limits against closed forms; each seed is one observation. */
+@Slow
 class AsyncTheoryScenarioTest {
   private static final int RUNS = 10;
   private static final Duration LENGTH = Duration.ofMinutes(10);

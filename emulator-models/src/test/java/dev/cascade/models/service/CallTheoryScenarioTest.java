@@ -6,6 +6,7 @@ import dev.cascade.models.call.Hedging;
 import dev.cascade.models.load.LoadConfig;
 import dev.cascade.models.load.LoadModel;
 import dev.cascade.models.world.Interval;
+import dev.cascade.models.world.Slow;
 import dev.cascade.models.world.TestWorld;
 import dev.cascade.node.QueueSpec;
 import dev.cascade.random.DurationDistribution;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Calls against closed forms; each run of a seed is one observation. */
+@Slow
 class CallTheoryScenarioTest {
   private static final int RUNS = 12;
   private static final Duration LENGTH = Duration.ofMinutes(2);

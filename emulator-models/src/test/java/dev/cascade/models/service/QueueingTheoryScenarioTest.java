@@ -3,6 +3,7 @@ package dev.cascade.models.service;
 import dev.cascade.models.load.LoadConfig;
 import dev.cascade.models.load.LoadModel;
 import dev.cascade.models.world.Interval;
+import dev.cascade.models.world.Slow;
 import dev.cascade.models.world.TestWorld;
 import dev.cascade.node.HostSpec.CpuDiscipline;
 import dev.cascade.node.QueueSpec;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Servers and users against closed forms; each run of a seed is one observation. */
+@Slow
 class QueueingTheoryScenarioTest {
   private static final int RUNS = 12;
   private static final double SERVICE_SECONDS = 0.1;

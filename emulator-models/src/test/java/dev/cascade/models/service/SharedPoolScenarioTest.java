@@ -12,6 +12,7 @@ import dev.cascade.models.http.Retries;
 import dev.cascade.models.load.LoadConfig;
 import dev.cascade.models.load.LoadModel;
 import dev.cascade.models.world.Interval;
+import dev.cascade.models.world.Slow;
 import dev.cascade.models.world.TestWorld;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.QueueSpec;
@@ -75,6 +76,7 @@ class SharedPoolScenarioTest {
   }
 
   /** Two Poisson streams that compete for one pool act as a single stream. */
+  @Slow
   @Test
   void callsThatShareAPoolLoseWhatTheirLoadsTogetherLose() {
     ConnectionPool pool = ConnectionPool.withoutPending(CONNECTIONS).named("db");

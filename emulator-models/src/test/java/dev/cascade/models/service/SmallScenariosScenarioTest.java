@@ -2,6 +2,7 @@ package dev.cascade.models.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.cascade.models.world.Slow;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.RunResult;
 import dev.cascade.scenario.ModelCatalog;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The small scenarios of calls, locks and queues behave as described, with an untuned seed. */
+@Slow
 class SmallScenariosScenarioTest {
   private static final Path SCENARIOS = Path.of("..", "config", "scenarios");
   private static final String SEED = "seed=4711";

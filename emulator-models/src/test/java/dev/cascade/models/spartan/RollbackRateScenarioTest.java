@@ -8,6 +8,7 @@ import dev.cascade.engine.Entry;
 import dev.cascade.models.sparta.CommitPolicy;
 import dev.cascade.models.sparta.SpartaConfig;
 import dev.cascade.models.sparta.SpartaModel;
+import dev.cascade.models.world.Slow;
 import dev.cascade.models.world.TestWorld;
 import dev.cascade.node.Address;
 import java.time.Duration;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * the same rules. Many clusters of two services each run side by side, and each is tried again and
  * again; clients keep what they know, so that nothing follows from a rollback.
  */
+@Slow
 class RollbackRateScenarioTest {
   private static final Duration UNIT = Duration.ofSeconds(1);
   private static final int CLUSTERS = 40;
