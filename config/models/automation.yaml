@@ -1,5 +1,5 @@
 # Generated from the model's configuration by SchemaFileTest: not to be edited.
-# automation: Keeps virtual addresses on nodes that may have them, as a classifier says.
+# automation: Keeps virtual addresses on healthy nodes that a classifier marks as eligible.
 # Defaults of the settings that a scenario omits. Keys in comments have no default. Mechanisms and
 # sources: docs/models/failover.md.
 
@@ -38,7 +38,7 @@
 #     profile:
 
 #   Number of classes of each node, besides its role. With 10, a file of 40 nodes has some 13 KiB.
-#   The default is a guess: a grown Puppet tree. (a whole number)
+#   The default is a guess: a mature Puppet code base. (a whole number)
 #   classes: 10
 
 #   Number of jobs that change an entry now and then. The default is a guess: 5 to 10 jobs of a busy
@@ -82,7 +82,7 @@ disk: {}
 #   call: 5us
 
 #   Timeout of a call, including one for a lock, as disks may hang. The default is a guess: a
-#   patient program. (a duration such as 500ms)
+#   program with a generous timeout. (a duration such as 500ms)
 #   giveUpAfter: 1m
 
 # Service whose addresses the automation looks after, by its name in the classifier. (a text;
@@ -161,11 +161,11 @@ calls: {}
 #   listTimeout: 30s
 
 #   Limit of attempts at a move that fails through the provider's fault. The default is a guess: a
-#   script that is meant to get through. (a whole number)
+#   script that retries persistently. (a whole number)
 #   attempts: 5
 
 #   Delay before the automation repeats a request, also for an address that is already being moved.
-#   The default is a guess: a script that is meant to be polite. (a duration such as 500ms)
+#   The default is a guess: a script that avoids overloading the API. (a duration such as 500ms)
 #   retryAfter: 5s
 
 # Time from the end of the automation's process to the start of the next one. The default is a

@@ -1,5 +1,5 @@
 # Generated from the model's configuration by SchemaFileTest: not to be edited.
-# balancer: A proxy that spreads requests over the hosts of an entry, and avoids those not well.
+# balancer: A proxy that spreads requests over the hosts of an entry, and avoids unhealthy ones.
 # Defaults of the settings that a scenario omits. Keys in comments have no default. Mechanisms and
 # sources: docs/models/balancer.md.
 

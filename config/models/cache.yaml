@@ -1,5 +1,5 @@
 # Generated from the model's configuration by SchemaFileTest: not to be edited.
-# cache: Servers that keep items in memory, to look aside at or to read through.
+# cache: In-memory cache servers, look-aside or read-through.
 # Defaults of the settings that a scenario omits. Keys in comments have no default. Mechanisms and
 # sources: docs/models/cache.md.
 
@@ -209,7 +209,8 @@ cores: 4
 #       Time to live of items; they never expire if absent. (a duration such as 500ms)
 #       ttl:
 
-#       Maximum share of the ttl by which chance shortens each item's life. (a ratio such as 5%)
+#       Maximum share of the ttl by which each item's lifetime is randomly shortened. (a ratio such
+#       as 5%)
 #       ttlJitter: 0%
 
 #       Time after the ttl for which an item is still served while one request refreshes it in the
@@ -275,7 +276,8 @@ cores: 4
 #   Time to live of items; they never expire if absent. (a duration such as 500ms)
 #   ttl:
 
-#   Maximum share of the ttl by which chance shortens each item's life. (a ratio such as 5%)
+#   Maximum share of the ttl by which each item's lifetime is randomly shortened. (a ratio such as
+#   5%)
 #   ttlJitter: 0%
 
 #   Time after the ttl for which an item is still served while one request refreshes it in the

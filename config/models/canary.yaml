@@ -1,5 +1,5 @@
 # Generated from the model's configuration by SchemaFileTest: not to be edited.
-# canary: Asks all addresses of a service, and stores what it saw of each by that way.
+# canary: Probes all addresses of a service and stores each result through that address.
 # Defaults of the settings that a scenario omits. Keys in comments have no default. Mechanisms and
 # sources: docs/models/ingestion.md.
 
@@ -15,7 +15,7 @@ okPath: /canary-ok
 # Path under which the canary stores that an address did not answer. (a text)
 failedPath: /canary-failed
 
-# Interval between two rounds of probes. The default is a guess: the resolution of a usual series.
+# Interval between two rounds of probes. The default is a guess: a typical time series resolution.
 # (a duration such as 500ms)
 every: 10s
 
@@ -39,6 +39,6 @@ patience: {}
 #   off. (a duration such as 500ms)
 #   longestWait: 30s
 
-#   Age at which unacknowledged data are dropped. The default is a guess: some memory of a small
-#   agent. (a duration such as 500ms)
+#   Age at which unacknowledged data are dropped. The default is a guess: a small agent's memory
+#   buffer. (a duration such as 500ms)
 #   buffer: 60s

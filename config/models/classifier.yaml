@@ -38,7 +38,7 @@
 #     profile:
 
 #   Number of classes of each node, besides its role. With 10, a file of 40 nodes has some 13 KiB.
-#   The default is a guess: a grown Puppet tree. (a whole number)
+#   The default is a guess: a mature Puppet code base. (a whole number)
 #   classes: 10
 
 #   Number of jobs that change an entry now and then. The default is a guess: 5 to 10 jobs of a busy
@@ -82,7 +82,7 @@ disk: {}
 #   call: 5us
 
 #   Timeout of a call, including one for a lock, as disks may hang. The default is a guess: a
-#   patient program. (a duration such as 500ms)
+#   program with a generous timeout. (a duration such as 500ms)
 #   giveUpAfter: 1m
 
 # Service whose nodes the readers look up. (a text; required)

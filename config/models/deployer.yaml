@@ -23,8 +23,8 @@ rate: 0/s
 # limitConcurrent. The default is a guess: a small installation. (a whole number)
 concurrency: 20
 
-# Capacity of the queue of deployments that wait; more fail. The default is a guess: a bound beyond
-# any use. (a whole number)
+# Capacity of the queue of deployments that wait; more fail. The default is a guess: a limit too
+# high to be reached. (a whole number)
 waiting: 1000
 
 # Time budget of a deployment, from its first call to a healthy instance. The default is a guess: a
@@ -32,7 +32,7 @@ waiting: 1000
 budget: 30m
 
 # Time between the order to start an instance and its registration. The default is a guess: a
-# container whose image is there. (a duration such as 500ms)
+# container whose image is already pulled. (a duration such as 500ms)
 startTime: 5s
 
 # Timeout and tries of calls to Consul, Vault and agents. (a mapping)

@@ -7,11 +7,11 @@
 # etcd:
 
 # Interval at which the front end reads the keys of its backends. The default is a guess: a confd
-# that looks often. (a duration such as 500ms)
+# that polls often. (a duration such as 500ms)
 refresh: 2s
 
-# Timeout of a request to a backend, which has then failed. The default is a guess: a proxy's
-# patience with a small request. (a duration such as 500ms)
+# Timeout of a request to a backend, which has then failed. The default is a guess: a typical proxy
+# timeout for a small request. (a duration such as 500ms)
 timeout: 2s
 
 # Limit of backends that the front end asks for one request. The default matches HAProxy's 3

@@ -232,7 +232,8 @@ deployments: []
 #           Time to live of items; they never expire if absent. (a duration such as 500ms)
 #           ttl:
 
-#           Maximum share of the ttl by which chance shortens each item's life. (a ratio such as 5%)
+#           Maximum share of the ttl by which each item's lifetime is randomly shortened. (a ratio
+#           such as 5%)
 #           ttlJitter: 0%
 
 #           Time after the ttl for which an item is still served while one request refreshes it in
@@ -807,12 +808,12 @@ deployments: []
 #       lineCpu: 25us
 
 #       Wait before throttled records are sent again, shortened at random by up to half. It doubles
-#       while less than half are taken, and halves while more are. The default is a guess: the SDKs
-#       begin so. (a duration such as 500ms)
+#       while less than half are taken, and halves while more are. The default is a guess: the SDKs'
+#       initial back-off. (a duration such as 500ms)
 #       retryBackoff: 100ms
 
 #       Upper limit of the wait before throttled records are sent again. The default is a guess: the
-#       SDKs end there. (a duration such as 500ms)
+#       SDKs' maximum back-off. (a duration such as 500ms)
 #       retryBackoffMax: 10s
 
 #       Timeout of a request to the stream. The default is a guess: a minute is a usual default. (a
@@ -891,11 +892,11 @@ deployments: []
 control: {}
 
 #   Interval of the deployment controller's loop, which stands for a watch that takes about as long.
-#   The default is a guess: a loop that stands for a watch. (a duration such as 500ms)
+#   The default is a guess: a polling loop in place of a watch. (a duration such as 500ms)
 #   controllerInterval: 1s
 
 #   Interval of the scheduler's loop. Kubernetes' scheduler first waits as long for a pod that fits
-#   nowhere. The default is a guess: a loop that stands for a watch. (a duration such as 500ms)
+#   nowhere. The default is a guess: a polling loop in place of a watch. (a duration such as 500ms)
 #   schedulerInterval: 1s
 
 #   Number of pods that the scheduler binds per second. The default is a guess: 2018; the project's
@@ -966,7 +967,7 @@ topologySpread: true
 #   nodesMin: 0
 
 #   Number of nodes beyond which the autoscaler never grows the cluster (--max-nodes-total). The
-#   default is a guess: a bound beyond any use. (a whole number)
+#   default is a guess: a limit too high to be reached. (a whole number)
 #   nodesMax: 1000
 
 #   Whether the autoscaler gives back nodes that are not needed. The default is that of
@@ -1004,7 +1005,8 @@ node: {}
 #   allocatableCores: 2
 
 #   Time from a new machine's boot to its registration with the API server. The default is a guess:
-#   with 150 s of boot within the 2 to 4 minutes that AWS takes. (a duration such as 500ms)
+#   with 150 s of boot, the total is within the 2 to 4 minutes that AWS takes. (a duration such as
+#   500ms)
 #   registerAfter: 30s
 
 #   Interval between the kubelet's reports to the API server. The default is the kubelet's

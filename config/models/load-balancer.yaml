@@ -57,5 +57,5 @@ targetsMax: 1000
 idleTimeout: 60s
 
 # Interval at which a node fetches the full list of targets. The default is a guess: no source: a
-# node asks again, lest a message was lost. (a duration such as 500ms)
+# node polls in case a message was lost. (a duration such as 500ms)
 resync: 10s

@@ -1,5 +1,5 @@
 # Generated from the model's configuration by SchemaFileTest: not to be edited.
-# load: Users that ask for paths at a rate or one after the other, and repeat what fails.
+# load: Load generators that send requests at a rate or from virtual users, and retry failures.
 # Defaults of the settings that a scenario omits. Keys in comments have no default. Mechanisms and
 # sources: docs/models/load.md.
 
@@ -55,7 +55,7 @@ arrivals: poisson
 thinkTime: 0s
 
 # Maximum number of open requests on a host. Further requests at a rate or by timers are counted,
-# but not sent. The default is a guess: a bound beyond any use. (a whole number)
+# but not sent. The default is a guess: a limit too high to be reached. (a whole number)
 maxVUs: 100000
 
 # Timeout after which an attempt is given up. The default is k6's. (a duration such as 500ms)

@@ -3,7 +3,8 @@
 # Defaults of the settings that a scenario omits. Keys in comments have no default. Mechanisms and
 # sources: docs/models/coreos.md.
 
-# Number of CPU cores of each machine. The default is a guess: a middling instance. (a whole number)
+# Number of CPU cores of each machine. The default is a guess: a medium-sized instance. (a whole
+# number)
 cores: 4
 
 # Journal of each machine. (a mapping)
@@ -75,7 +76,7 @@ docker: {}
 #   stream: 50us
 
 #   Limit of clients attached to one container. The daemon refuses more. The default is a guess:
-#   more than watch one container; daemons suffer from twenty. (a whole number)
+#   above the usual number of attached clients; twenty already slow a daemon. (a whole number)
 #   streams: 100
 
 #   Mean time between two lines that the daemon logs when nothing happens. The default is a guess:
@@ -93,8 +94,8 @@ docker: {}
 #   attempt, as in docker's xfer/download.go. (a duration such as 500ms)
 #   layerPause: 5s
 
-#   Timeout of a request to a registry. The default is a guess: no time-out is to be seen in
-#   docker's client of registries. (a duration such as 500ms)
+#   Timeout of a request to a registry. The default is a guess: docker's registry client has no
+#   apparent timeout. (a duration such as 500ms)
 #   pullTimeout: 5m
 
 #   Write to a broken standard output that kills the client, and a daemon that does not ignore
@@ -330,11 +331,11 @@ units: []
 #     layer: 50MB
 
 #     Bandwidth at which the registry sends layers, one after the other. The default is a guess: the
-#     interface of a middling instance. (a bandwidth such as 1Gbit/s)
+#     network interface of a medium-sized instance. (a bandwidth such as 1Gbit/s)
 #     bandwidth: 1Gbit/s
 
 #     Time that the registry waits for its configuration before it gives up and exits. The default
-#     is a guess: an HTTP client's usual patience. (a duration such as 500ms)
+#     is a guess: a typical HTTP client timeout. (a duration such as 500ms)
 #     configTimeout: 10s
 
 #   Store from which a registry reads its settings when it starts. If absent, it needs none. Other

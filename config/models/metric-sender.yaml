@@ -35,8 +35,8 @@ patience: {}
 #   off. (a duration such as 500ms)
 #   longestWait: 30s
 
-#   Age at which unacknowledged data are dropped. The default is a guess: some memory of a small
-#   agent. (a duration such as 500ms)
+#   Age at which unacknowledged data are dropped. The default is a guess: a small agent's memory
+#   buffer. (a duration such as 500ms)
 #   buffer: 60s
 
 # Size of a measurement in a datagram. The default is a guess: a line of Graphite's protocol. (a

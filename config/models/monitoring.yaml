@@ -1,5 +1,5 @@
 # Generated from the model's configuration by SchemaFileTest: not to be edited.
-# monitoring: Keeps what canaries saw, raises an alarm over it, and pages people.
+# monitoring: Stores canary results, evaluates an alarm rule, and pages operators.
 # Defaults of the settings that a scenario omits. Keys in comments have no default. Mechanisms and
 # sources: docs/models/ingestion.md.
 
@@ -10,16 +10,16 @@ okPath: /canary-ok
 failedPath: /canary-failed
 
 # Interval between two evaluations of the alarm rule, each over the results stored since the last.
-# One without results resets the rule. The default is a guess: an alarm rule as many have it. (a
-# duration such as 500ms)
+# One without results resets the rule. The default is a guess: a typical alarm rule. (a duration
+# such as 500ms)
 every: 1m
 
-# Share of good results below which the alarm rule is violated. The default is a guess: an alarm
-# rule as many have it. (a ratio such as 5%)
+# Share of good results below which the alarm rule is violated. The default is a guess: a typical
+# alarm rule. (a ratio such as 5%)
 threshold: 95%
 
-# Number of consecutive violations of the alarm rule that raise an alarm. The default is a guess: an
-# alarm rule as many have it. (a whole number)
+# Number of consecutive violations of the alarm rule that raise an alarm. The default is a guess: a
+# typical alarm rule. (a whole number)
 forTimes: 3
 
 # Time between a page and the moment when somebody looks. The default is a guess: twelve minutes

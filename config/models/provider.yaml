@@ -12,9 +12,9 @@
 # histogram, hdr-log)
 moveTime: {distribution: uniform, min: 45s, max: 65s}
 
-# Time after the change of a route during which its traffic is lost. The default is a guess: a
-# change of routes that networks agree upon. (a duration such as 500ms, or a mapping by its
-# distribution: constant, uniform, exponential, lognormal, mixture, histogram, hdr-log)
+# Time after the change of a route during which its traffic is lost. The default is a guess: the
+# time that routes take to converge. (a duration such as 500ms, or a mapping by its distribution:
+# constant, uniform, exponential, lognormal, mixture, histogram, hdr-log)
 swallow: {distribution: uniform, min: 1s, max: 5s}
 
 # Number of an account's moves that run at once; others wait. The default is usual for such
@@ -34,5 +34,6 @@ quotaPerHour: 50
 errors: 1%
 
 # Timeout of a router's answer to a change of its route. After it the move fails with 503. The
-# default is a guess: a network's own gear is near. (a duration such as 500ms)
+# default is a guess: the routers are nearby, in the provider's own network. (a duration such as
+# 500ms)
 routerTimeout: 5s

@@ -1,5 +1,5 @@
 # Generated from the model's configuration by SchemaFileTest: not to be edited.
-# registry: A Docker registry that somebody else runs.
+# registry: An externally operated Docker registry.
 # Defaults of the settings that a scenario omits. Keys in comments have no default. Mechanisms and
 # sources: docs/models/docker.md.
 
@@ -12,9 +12,9 @@ layers: 6
 layer: 50MB
 
 # Bandwidth at which the registry sends layers, one after the other. The default is a guess: the
-# interface of a middling instance. (a bandwidth such as 1Gbit/s)
+# network interface of a medium-sized instance. (a bandwidth such as 1Gbit/s)
 bandwidth: 1Gbit/s
 
 # Time that the registry waits for its configuration before it gives up and exits. The default is a
-# guess: an HTTP client's usual patience. (a duration such as 500ms)
+# guess: a typical HTTP client timeout. (a duration such as 500ms)
 configTimeout: 10s

@@ -22,7 +22,8 @@ node: {}
 #   allocatableCores: 2
 
 #   Time from a new machine's boot to its registration with the API server. The default is a guess:
-#   with 150 s of boot within the 2 to 4 minutes that AWS takes. (a duration such as 500ms)
+#   with 150 s of boot, the total is within the 2 to 4 minutes that AWS takes. (a duration such as
+#   500ms)
 #   registerAfter: 30s
 
 #   Interval between the kubelet's reports to the API server. The default is the kubelet's
@@ -106,7 +107,7 @@ node: {}
 loadBalancers: []
 
 # Time from the decision until a new instance has booted. The default is a guess: with 30 s of
-# registration within the 2 to 4 minutes that AWS takes. (a duration such as 500ms)
+# registration, the total is within the 2 to 4 minutes that AWS takes. (a duration such as 500ms)
 launchTime: 150s
 
 # Time between an instance's deregistration and its end. The default is AWS's. (a duration such as

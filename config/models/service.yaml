@@ -203,7 +203,8 @@ endpoints: []
 #       Time to live of items; they never expire if absent. (a duration such as 500ms)
 #       ttl:
 
-#       Maximum share of the ttl by which chance shortens each item's life. (a ratio such as 5%)
+#       Maximum share of the ttl by which each item's lifetime is randomly shortened. (a ratio such
+#       as 5%)
 #       ttlJitter: 0%
 
 #       Time after the ttl for which an item is still served while one request refreshes it in the
@@ -420,12 +421,12 @@ style: threads
 #     lineCpu: 25us
 
 #     Wait before throttled records are sent again, shortened at random by up to half. It doubles
-#     while less than half are taken, and halves while more are. The default is a guess: the SDKs
-#     begin so. (a duration such as 500ms)
+#     while less than half are taken, and halves while more are. The default is a guess: the SDKs'
+#     initial back-off. (a duration such as 500ms)
 #     retryBackoff: 100ms
 
 #     Upper limit of the wait before throttled records are sent again. The default is a guess: the
-#     SDKs end there. (a duration such as 500ms)
+#     SDKs' maximum back-off. (a duration such as 500ms)
 #     retryBackoffMax: 10s
 
 #     Timeout of a request to the stream. The default is a guess: a minute is a usual default. (a

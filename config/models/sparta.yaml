@@ -1,5 +1,5 @@
 # Generated from the model's configuration by SchemaFileTest: not to be edited.
-# sparta: Allocators that tell services which of them has which share of the work.
+# sparta: Allocators that assign shares of the work to services.
 # Defaults of the settings that a scenario omits. Keys in comments have no default. Mechanisms and
 # sources: docs/models/sparta.md.
 
@@ -175,18 +175,18 @@ settled: true
 #     lineCpu: 25us
 
 #     Wait before throttled records are sent again, shortened at random by up to half. It doubles
-#     while less than half are taken, and halves while more are. The default is a guess: the SDKs
-#     begin so. (a duration such as 500ms)
+#     while less than half are taken, and halves while more are. The default is a guess: the SDKs'
+#     initial back-off. (a duration such as 500ms)
 #     retryBackoff: 100ms
 
 #     Upper limit of the wait before throttled records are sent again. The default is a guess: the
-#     SDKs end there. (a duration such as 500ms)
+#     SDKs' maximum back-off. (a duration such as 500ms)
 #     retryBackoffMax: 10s
 
 #     Timeout of a request to the stream. The default is a guess: a minute is a usual default. (a
 #     duration such as 500ms)
 #     requestTimeout: 60s
 
-# Number of CPU cores of each host. The default is a guess: many workers slow each other down then.
-# (a whole number)
+# Number of CPU cores of each host. The default is a guess: few enough that many workers slow each
+# other down. (a whole number)
 cores: 16

@@ -1,5 +1,5 @@
 # Generated from the model's configuration by SchemaFileTest: not to be edited.
-# spartan: Services with a Sparta client, that answer what is theirs or pass it on by key.
+# spartan: Services with a Sparta client that serve requests or forward them to the key's owner.
 # Defaults of the settings that a scenario omits. Keys in comments have no default. Mechanisms and
 # sources: docs/models/spartan.md.
 
@@ -10,8 +10,8 @@
 # list, each a text)
 services: []
 
-# Base time unit, of which the client's delays are multiples. The default is a guess: as the
-# cluster's. (a duration such as 500ms)
+# Base time unit, of which the client's delays are multiples. The default is a guess: the same as
+# the cluster's. (a duration such as 500ms)
 unit: 10s
 
 # Number of other services in its entry that each service calls, and whose allocation it follows.
@@ -38,7 +38,7 @@ reconnect: {min: 0.05, max: 1}
 #   max:
 
 # Delay, in units, between leaving the ring and the attempt to join it again. The default is a
-# guess: fast and without back-off, as a cluster that stays down has it. (a mapping)
+# guess: fast and without back-off, consistent with a cluster that stays down. (a mapping)
 rejoin: {min: 0.2, max: 2}
 
 #   Minimum, in units. (a number; required)
@@ -194,12 +194,12 @@ dropLines: 5
 #     lineCpu: 25us
 
 #     Wait before throttled records are sent again, shortened at random by up to half. It doubles
-#     while less than half are taken, and halves while more are. The default is a guess: the SDKs
-#     begin so. (a duration such as 500ms)
+#     while less than half are taken, and halves while more are. The default is a guess: the SDKs'
+#     initial back-off. (a duration such as 500ms)
 #     retryBackoff: 100ms
 
 #     Upper limit of the wait before throttled records are sent again. The default is a guess: the
-#     SDKs end there. (a duration such as 500ms)
+#     SDKs' maximum back-off. (a duration such as 500ms)
 #     retryBackoffMax: 10s
 
 #     Timeout of a request to the stream. The default is a guess: a minute is a usual default. (a

@@ -51,12 +51,12 @@ storage: {}
 #   (DefaultParallelOperations, physical/physical.go; option max_parallel). (a whole number)
 #   parallel: 128
 
-#   Capacity of the queue of requests that wait; more fail at once. The default is a guess: a bound
-#   beyond any use. (a whole number)
+#   Capacity of the queue of requests that wait; more fail at once. The default is a guess: a limit
+#   too high to be reached. (a whole number)
 #   waiting: 10000
 
-# Limit of open client requests of a server; more are refused. The default is a guess: a bound
-# beyond any use. (a whole number)
+# Limit of open client requests of a server; more are refused. The default is a guess: a limit too
+# high to be reached. (a whole number)
 openRequests: 10000
 
 # CPU time of a request. The default is a guess: a token lookup, a policy check and some encryption.

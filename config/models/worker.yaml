@@ -178,7 +178,8 @@ calls: []
 #     Time to live of items; they never expire if absent. (a duration such as 500ms)
 #     ttl:
 
-#     Maximum share of the ttl by which chance shortens each item's life. (a ratio such as 5%)
+#     Maximum share of the ttl by which each item's lifetime is randomly shortened. (a ratio such as
+#     5%)
 #     ttlJitter: 0%
 
 #     Time after the ttl for which an item is still served while one request refreshes it in the

@@ -322,7 +322,7 @@ spec:
       tolerance: 3m
       follows: all-machines
       emergent: "ratio('front_end_requests_total{status=\"503\"}', 'front_end_requests_total', '1m') >= 0.5"
-    - {name: brought-up-manually, clock: "22:47", given: event('free-the-name')}   # 20 to 25 minutes after the beginning (H2.5)
+    - {name: brought-up-manually, clock: "22:47", given: event('free-the-name')}   # 20 to 25 minutes after the beginning
     - name: consul-back
       clock: "22:49"
       tolerance: 5m

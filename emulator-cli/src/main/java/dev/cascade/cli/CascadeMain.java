@@ -26,7 +26,7 @@ import picocli.CommandLine.Spec;
 /** The {@code cascade} command. */
 @Command(
     name = "cascade",
-    description = "Emulates distributed systems, so that outages happen in it.",
+    description = "Emulates distributed systems to reproduce outages.",
     mixinStandardHelpOptions = true,
     versionProvider = CascadeMain.VersionProvider.class,
     footer = {
@@ -78,7 +78,7 @@ public final class CascadeMain implements Callable<Integer> {
       split = ",",
       paramLabel = "JAR",
       scope = ScopeType.INHERIT,
-      description = "Jars with models of your own, or folders of such.")
+      description = "Jars with your own models, or folders of such jars.")
   List<Path> models = new ArrayList<>();
 
   private CascadeMain() {}
@@ -223,7 +223,7 @@ public final class CascadeMain implements Callable<Integer> {
       code = ExitCode.USAGE;
     } else {
       err.println("cascade: this should not have happened: " + thrown);
-      err.println(verbose ? "" : "  Maybe repeat it with -v, and report what it says.");
+      err.println(verbose ? "" : "  Maybe repeat it with -v, and report the output.");
     }
     if (verbose) {
       thrown.printStackTrace(err);

@@ -27,7 +27,7 @@ final class ChildJvm {
     int code = process.waitFor();
     if (code != 0) {
       throw new IllegalStateException(
-          "The JVM that repeats the run ended with " + code + ". What it said is above.");
+          "The JVM that repeats the run ended with " + code + ". Its output is above.");
     }
     return text;
   }

@@ -181,7 +181,7 @@ final class Comparison {
       String property, List<RunResult> results, DoubleFunction<String> figure) {
     List<Result> verdicts = verdicts(property, results);
     return verdicts.isEmpty()
-        ? List.of("is no property of it", "", "", "")
+        ? List.of("not in this variant", "", "", "")
         : List.of(
             outcome(verdicts),
             several() ? share(verdicts) : "",

@@ -11,7 +11,7 @@ import picocli.CommandLine.Spec;
 /** Prints a shell completion script for commands, options and scenario names. */
 @Command(
     name = "completion",
-    description = "Prints what makes a shell complete commands, options and scenarios.",
+    description = "Prints a shell completion script for commands, options and scenarios.",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     footer = {

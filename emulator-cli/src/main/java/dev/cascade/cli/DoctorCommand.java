@@ -20,7 +20,7 @@ import picocli.CommandLine.Mixin;
 /** Checks the environment that Cascade runs in. */
 @Command(
     name = "doctor",
-    description = "Looks at Java, memory, cores, folders and terminal, and gives advice.",
+    description = "Checks Java, memory, cores, folders and terminal, and gives advice.",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     footer = {"", "Exit codes: 0 all is well or could be better (!), 1 something is broken (✗)."})
@@ -150,7 +150,7 @@ final class DoctorCommand implements Callable<Integer> {
     return Check.of(
         Files.isReadable(Path.of(archive)) && !archive.isEmpty(),
         "start",
-        archive.isEmpty() ? "without an archive of classes" : "with " + archive,
+        archive.isEmpty() ? "without a class data sharing archive" : "with " + archive,
         "Maybe let ./cascade write to its folder or ~/.cache: it then starts faster.");
   }
 
@@ -174,7 +174,7 @@ final class DoctorCommand implements Callable<Integer> {
           "runs",
           State.BROKEN,
           "%s cannot be written: %s".formatted(folder, refused.getClass().getSimpleName()),
-          "Nothing can be kept. Maybe --out with a folder of yours?");
+          "Runs cannot be saved. Maybe --out with a folder of yours?");
     }
   }
 

@@ -280,7 +280,7 @@ final class ExperimentRuns {
                 ? Verdict.PASS
                 : match(code) == Match.DEVIATED ? Verdict.FAIL : Verdict.INCONCLUSIVE,
             title,
-            "%d of %d experiments came as expected."
+            "%d of %d experiments ended as expected."
                 .formatted(
                     answers.values().stream()
                         .filter(its -> judge(results(its)) == ExitCode.AS_EXPECTED)

@@ -50,7 +50,7 @@ final class ExplainCommand implements Callable<Integer> {
       paramLabel = "PATH",
       arity = "0..1",
       completionCandidates = Topics.class,
-      description = "Keys with dots between them; a model, fault or metric alone.")
+      description = "A dotted key path, or the name of a model, fault or metric.")
   @Nullable String path;
 
   @Mixin OutputOptions output = new OutputOptions();

@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
     name = "explore",
     description = {
       "Runs a scenario over many seeds or schedules, on all cores, until a property deviates.",
-      "Tells how often it does, and the command that repeats the first such run."
+      "Reports how often it deviates, and the command that repeats the first such run."
     },
     mixinStandardHelpOptions = true,
     sortOptions = false)
@@ -41,12 +41,12 @@ final class ExploreCommand implements Callable<Integer> {
       names = "--shrink",
       paramLabel = "FILE",
       description =
-          "Looks for a smaller scenario that fails, too, and writes it here; never over a file.")
+          "Also shrinks the failing scenario and writes it here; never overwrites a file.")
   @Nullable Path shrink;
 
   @Mixin ShrinkOptions shrinking = new ShrinkOptions();
 
-  @Option(names = "--no-report", description = "Writes no page of the run that was found.")
+  @Option(names = "--no-report", description = "Writes no HTML report for the run that was found.")
   boolean noReport;
 
   @Mixin JvmsOption jvms = new JvmsOption();

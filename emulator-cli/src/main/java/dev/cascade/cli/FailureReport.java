@@ -34,8 +34,8 @@ final class FailureReport {
 
   private static String kind(RunFailure failure) {
     return switch (failure.kind()) {
-      case MODEL -> "an exception that nobody supervises";
-      case CONTACT -> "hosts met past the network";
+      case MODEL -> "an unsupervised exception";
+      case CONTACT -> "hosts interacted outside the emulated network";
       case LIVELOCK -> "too many turns in one instant";
       case FOREIGN_THREAD -> "a foreign thread";
       case STUCK -> "a turn does not end";

@@ -38,7 +38,9 @@ import picocli.CommandLine.Parameters;
 final class InitCommand implements Callable<Integer> {
   private static final String NAME = "[a-z][a-z0-9]*(-[a-z0-9]+)*";
 
-  @Parameters(paramLabel = "NAME", description = "The scenario's: a-z, 0-9 and - between them.")
+  @Parameters(
+      paramLabel = "NAME",
+      description = "Name of the scenario: words of a-z and 0-9, joined by -.")
   String name = "";
 
   @Option(names = "--junit", description = "Writes a folder NAME with a Maven project and a test.")

@@ -164,7 +164,8 @@ final class ListCommand implements Callable<Integer> {
 
   private List<Map<String, String>> mitigations() {
     if (scenario == null) {
-      throw new UsageException("Whose mitigations? Maybe cascade list mitigations SCENARIO");
+      throw new UsageException(
+          "Listing mitigations needs a scenario. Maybe cascade list mitigations SCENARIO");
     }
     return read(scenario).mitigations().stream()
         .map(
@@ -175,7 +176,8 @@ final class ListCommand implements Callable<Integer> {
 
   private List<Map<String, String>> experiments() {
     if (scenario == null) {
-      throw new UsageException("Whose experiments? Maybe cascade list experiments SCENARIO");
+      throw new UsageException(
+          "Listing experiments needs a scenario. Maybe cascade list experiments SCENARIO");
     }
     return read(scenario).experiments().stream()
         .map(one -> row("name", one.name(), "title", plain(one.title())))

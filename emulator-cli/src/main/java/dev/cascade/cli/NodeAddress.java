@@ -37,7 +37,7 @@ final class NodeAddress {
       return Integer.parseInt(digits);
     }
     throw new UsageException(
-        "The address (%s) of %s is no HOST:PORT, such as 127.0.0.1:7400."
+        "The address (%s) of %s is not HOST:PORT, such as 127.0.0.1:7400."
             .formatted(address, option));
   }
 }

@@ -18,7 +18,7 @@ import picocli.CommandLine.Spec;
 /** Runs this machine as a cluster worker. */
 @Command(
     name = "node",
-    description = "Lends this machine to runs that are started elsewhere, until Ctrl-C.",
+    description = "Makes this machine a worker for runs started elsewhere, until Ctrl-C.",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     footer = {

@@ -37,7 +37,7 @@ final class OutputOptions {
 
   @Option(
       names = {"-v", "--verbose"},
-      description = "More: warnings, the journal while it runs, stack traces.")
+      description = "Verbose output: warnings, the journal while it runs, stack traces.")
   boolean verbose;
 
   @Option(names = "--no-color", description = "No colours; NO_COLOR does the same.")

@@ -37,19 +37,19 @@ final class QueryCommand implements Callable<Integer> {
       description = "As in properties: rate('http_requests_total', '10s').")
   String expression = "";
 
-  @Option(names = "--from", paramLabel = "TIME", description = "The measured part starts here.")
+  @Option(names = "--from", paramLabel = "TIME", description = "Start of the measured period.")
   @Nullable String from;
 
   @Option(
       names = "--to",
       paramLabel = "TIME",
-      description = "It ends here; the run's end if absent.")
+      description = "End of the measured period; the run's end if absent.")
   @Nullable String to;
 
   @Option(
       names = "--every",
       paramLabel = "TIME",
-      description = "One value each so often; one for the whole if absent.")
+      description = "Interval between values; one value for the whole period if absent.")
   @Nullable String every;
 
   @Mixin OutputOptions output = new OutputOptions();

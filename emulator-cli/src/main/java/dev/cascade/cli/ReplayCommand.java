@@ -210,17 +210,18 @@ final class ReplayCommand implements Callable<Integer> {
       console.println("    one JVM      " + words(found.here()));
       console.println("    another JVM  " + words(found.there()));
       console.println(
-          "  Maybe %s leans on an order that differs between JVMs: a hash table with identity"
+          "  Maybe %s depends on an order that differs between JVMs: a hash table with identity"
                   .formatted(culprit(found.first()))
               + " hashes, Set.of, Map.of?");
     } else if (!scenario(folder).hash().equals(about.path("scenarioHash").asText())) {
       console.println(
-          "  event    none: the file (%s) is not what the run had. Maybe it was changed since?"
+          ("  event    none: the file (%s) differs from the one that the run used. Maybe it was"
+                  + " changed since?")
               .formatted(folder.scenarioFile()));
     } else {
       console.println(
-          "  event    two more JVMs agreed with each other, so that it cannot be told. Maybe the"
-              + " run was made by another build, or leans on a clock?");
+          "  event    two more JVMs agreed with each other, so the event is unknown. Maybe the"
+              + " run was made by another build, or depends on a clock?");
     }
     console.println(
         "  scenario %s, seed %s"

@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
 /** Makes the page of a finished run again, from its folder alone. */
 @Command(
     name = "report",
-    description = "Makes a run's page again, from its folder alone.",
+    description = "Regenerates a run's HTML report from its folder.",
     mixinStandardHelpOptions = true,
     sortOptions = false)
 final class ReportCommand implements Callable<Integer> {
@@ -53,12 +53,12 @@ final class ReportCommand implements Callable<Integer> {
   @Option(
       names = "--why",
       description =
-          "Repeats the run for each property that was violated, and tells what led to it.")
+          "Repeats the run for each property that was violated, and explains what led to it.")
   boolean why;
 
   @Option(
       names = "--no-why",
-      description = "Doesn't repeat the run to tell what led to a violation.")
+      description = "Doesn't repeat the run to explain what led to a violation.")
   boolean noWhy;
 
   @Option(

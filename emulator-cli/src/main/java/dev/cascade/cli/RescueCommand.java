@@ -39,7 +39,7 @@ import picocli.CommandLine.Option;
     name = "rescue",
     description = {
       "Applies the mitigations of a run that went wrong in the middle of it, at several moments:",
-      "the last moment at which each still helps."
+      "finds the last moment at which each still helps."
     },
     mixinStandardHelpOptions = true,
     sortOptions = false)

@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
 /** Runs a scenario, evaluates its properties and saves the results. */
 @Command(
     name = "run",
-    description = "Runs a scenario, judges it and keeps it in a folder.",
+    description = "Runs a scenario, checks its properties and saves the run in a folder.",
     mixinStandardHelpOptions = true,
     sortOptions = false)
 final class RunCommand implements Callable<Integer> {

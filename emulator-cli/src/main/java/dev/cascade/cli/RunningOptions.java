@@ -58,18 +58,18 @@ final class RunningOptions {
       names = "--speed",
       defaultValue = "max",
       paramLabel = "SPEED",
-      description = "Virtual against real time: 1x, 10x or max (default).")
+      description = "Speed of virtual time relative to real time: 1x, 10x or max (default).")
   String speed = "max";
 
   @Option(
       names = "--check",
-      description = "Lets every message across hosts pass through its serialized form.")
+      description = "Serializes and deserializes every message between hosts.")
   boolean check;
 
   @Option(names = "--fail-fast", description = "Ends a run with the first property that deviates.")
   boolean failFast;
 
-  @Option(names = "--no-report", description = "Writes no page (report.html, compare.html).")
+  @Option(names = "--no-report", description = "Writes no HTML report (report.html, compare.html).")
   boolean noReport;
 
   @Option(
@@ -82,14 +82,14 @@ final class RunningOptions {
   @Option(
       names = "--why",
       description =
-          "Repeats a run for each property that was violated, and tells in its page what led to"
-              + " it.")
+          "Repeats a run for each property that was violated, and explains in its report what"
+              + " led to it.")
   boolean why;
 
   @Option(
       names = "--no-why",
       description =
-          "Doesn't repeat a run for its page. Without it the page tells what led to a violation if"
+          "Doesn't repeat a run for its report. By default the report explains a violation if"
               + " that takes up to a million events.")
   private boolean noWhy;
 
@@ -120,7 +120,7 @@ final class RunningOptions {
   /** Which page each run gets. */
   SavedRun.Page page() {
     if (noReport && why) {
-      throw new UsageException("--why tells it in the page, and --no-report writes none.");
+      throw new UsageException("--why adds to the report, so it cannot be used with --no-report.");
     }
     if (why && time == Time.real) {
       throw new UsageException(

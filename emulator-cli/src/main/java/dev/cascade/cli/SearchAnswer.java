@@ -126,8 +126,8 @@ record SearchAnswer(
       out.println(
           "    inconclusive "
               + (tally.choices() == 0
-                  ? "There was nothing to choose: no two messages are under way at once, or their"
-                      + " links let them come in one order only. Maybe give links a jitter?"
+                  ? "There was nothing to choose: no two messages are in flight at once, or"
+                      + " their links allow only one order. Maybe give links a jitter?"
                   : "All runs were the same schedule: whatever was chosen made no difference."));
     }
     Look hit = tally.hits().isEmpty() ? null : tally.hits().get(0);

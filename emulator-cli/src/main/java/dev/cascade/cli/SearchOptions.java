@@ -37,16 +37,14 @@ final class SearchOptions {
       names = "--steps",
       paramLabel = "K",
       description =
-          "Messages of a run, among which pct and delay draw; counted in a run if absent.")
+          "Messages per run that pct and delay choose from; measured in a pilot run if absent.")
   @Nullable Integer steps;
 
   @Option(
       names = "--among",
       split = ",",
       paramLabel = "ENTRY",
-      description =
-          "Only messages from one of these entries to one of them may come otherwise than drawn;"
-              + " all if absent.")
+      description = "Reorders only messages between these entries; all if absent.")
   List<String> among = new ArrayList<>();
 
   @Option(
@@ -90,7 +88,7 @@ final class SearchOptions {
   @Option(
       names = "--time",
       paramLabel = "TIME",
-      description = "Ends after so much time on the wall clock: 10m.")
+      description = "Ends after this much wall-clock time: 10m.")
   @Nullable String time;
 
   @Option(
@@ -103,7 +101,7 @@ final class SearchOptions {
   @Option(
       names = "--seed",
       paramLabel = "N",
-      description = "Keeps the scenario's seed, and varies the schedule's alone.")
+      description = "Fixes the scenario's seed at N, and varies only the schedule's seed.")
   @Nullable Long seed;
 
   /** Validates the options and their combination. */

@@ -37,7 +37,7 @@ record SeedList(List<Long> all) {
         long last = range.group(2) == null ? first : Long.parseLong(range.group(2));
         if (last < first || last - first >= MAX || seeds.size() + last - first >= MAX) {
           throw new TypeConversionException(
-              "The seeds (" + part + ") must be a range upwards, of at most " + MAX + " seeds.");
+              "The seeds (" + part + ") must be an ascending range of at most " + MAX + " seeds.");
         }
         for (long seed = first; seed <= last; seed++) {
           seeds.add(seed);

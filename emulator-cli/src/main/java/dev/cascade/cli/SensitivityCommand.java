@@ -30,15 +30,15 @@ import picocli.CommandLine.Option;
 @Command(
     name = "sensitivity",
     description = {
-      "Halves and doubles each guess that a scenario rests on; tells which turn a verdict.",
-      "A guess is a default nobody has measured; what the scenario writes down is yours."
+      "Halves and doubles each guess that a scenario uses; reports which change a verdict.",
+      "A guess is an unmeasured default; values set in the scenario are not guesses."
     },
     mixinStandardHelpOptions = true,
     sortOptions = false)
 final class SensitivityCommand implements Callable<Integer> {
   private static final String NO_GUESS =
-      "  The scenario rests on no guess, and nothing was run: what could be one is written down.\n"
-          + "  Maybe --vary topology.shop.threads=4 varies a value of your own.";
+      "  Nothing was run: the scenario uses no guessed defaults.\n  Maybe --vary"
+          + " topology.shop.threads=4 varies a value of your own.";
 
   @Mixin ScenarioOptions which = new ScenarioOptions();
   @Mixin ManyRuns how = new ManyRuns();
@@ -106,8 +106,8 @@ final class SensitivityCommand implements Callable<Integer> {
     String said =
         "%d of %s".formatted(turning(guesses, effects), Figures.count(guesses.size(), "guess"));
     return own.isEmpty()
-        ? said + " turn a verdict"
-        : "%s and %d of %s turn a verdict"
+        ? said + " change a verdict"
+        : "%s and %d of %s change a verdict"
             .formatted(
                 said,
                 turning(own, effects),

@@ -34,13 +34,13 @@ final class ShrinkCommand implements Callable<Integer> {
   @Parameters(
       index = "1",
       paramLabel = "FILE",
-      description = "Where the smaller scenario goes; never over a file that is there.")
+      description = "Output file for the smaller scenario; never overwrites a file.")
   Path file = Path.of("");
 
   @Option(
       names = "--property",
       paramLabel = "NAME",
-      description = "The property whose violation stays; the first that was violated if absent.")
+      description = "The property that must stay violated; the first that was violated if absent.")
   @Nullable String property;
 
   @Mixin ShrinkOptions how = new ShrinkOptions();
@@ -105,7 +105,7 @@ final class ShrinkCommand implements Callable<Integer> {
         "  %s  %s, in %s"
             .formatted(
                 output.paint().bold("SHRUNK"),
-                shrunk.gone().isEmpty() ? "nothing could be left out" : "left out, or made less",
+                shrunk.gone().isEmpty() ? "nothing could be left out" : "removed or reduced",
                 Figures.count(shrunk.runs(), "run")));
     shrunk.gone().forEach(line -> out.println("    " + line));
     out.println("    violated     at " + DurationText.format(shrunk.violation()));

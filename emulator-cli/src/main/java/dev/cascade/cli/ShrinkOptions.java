@@ -23,7 +23,7 @@ final class ShrinkOptions {
   @Option(
       names = "--shrink-time",
       paramLabel = "TIME",
-      description = "Shrinking ends after so much time on the wall clock: 10m.")
+      description = "Shrinking ends after this much wall-clock time: 10m.")
   @Nullable String time;
 
   Shrinking.Budget budget() {

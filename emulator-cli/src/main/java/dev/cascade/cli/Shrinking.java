@@ -80,7 +80,7 @@ final class Shrinking implements Shrinker.Trial {
   static void checkUnused(Path file) {
     if (Files.exists(file)) {
       throw new UsageException(
-          "The file (%s) is there already, and stays as it is. Maybe choose another name?"
+          "The file (%s) already exists and is not overwritten. Maybe choose another name?"
               .formatted(file));
     }
   }
@@ -210,7 +210,7 @@ final class Shrinking implements Shrinker.Trial {
             .formatted(
                 original.metadata().name(), property, DurationText.format(smallest.violation())));
     text.append("# From: %s\n".formatted(command));
-    text.append(gone.isEmpty() ? "# Nothing could be left out.\n" : "# Left out, or made less:\n");
+    text.append(gone.isEmpty() ? "# Nothing could be left out.\n" : "# Removed or reduced:\n");
     gone.forEach(line -> text.append("#   ").append(line).append('\n'));
     text.append(smallest.scenario().text());
     try {

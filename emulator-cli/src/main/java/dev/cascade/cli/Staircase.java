@@ -66,7 +66,7 @@ final class Staircase {
       }
     }
     if (rates.isEmpty()) {
-      throw notARate(varied, "it changes none");
+      throw notARate(varied, "it changes no load");
     }
     return new Staircase(first, varied.all(), hold, rates);
   }
@@ -105,7 +105,8 @@ final class Staircase {
 
   private static UsageException notARate(Levels varied, String why) {
     return new UsageException(
-        "With --down only the rate of a load can be varied, and (%s) is none: %s. Maybe load.NAME.rate?"
+        ("With --down only the rate of a load can be varied, and (%s) is not one: %s. Maybe"
+                + " load.NAME.rate?")
             .formatted(varied.path(), why));
   }
 

@@ -37,7 +37,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "sweep",
     description = {
-      "Tries many values of a setting: a curve, its knee, and where properties turn.",
+      "Tries many values of a setting: a curve, its knee, and where property results change.",
       "A --set may give a range (4..40:4, 2/s..10/s:1/s, 100ms..1s:100ms, 25..400:x2) or a list",
       "(fifo,lifo); one makes a curve, two make a map."
     },
@@ -68,21 +68,21 @@ final class SweepCommand implements Callable<Integer> {
       names = "--property",
       split = ",",
       paramLabel = "NAME",
-      description = "A property whose edge is looked for; all of them by default.")
+      description = "A property whose edge (where its result changes) to find; all by default.")
   List<String> chosen = new ArrayList<>();
 
-  @Option(names = "--no-report", description = "Writes no page.")
+  @Option(names = "--no-report", description = "Writes no HTML report.")
   boolean noReport;
 
   @Option(
       names = "--until",
       paramLabel = "NEAR",
-      description = "Goes towards the edges by halves until it is so near: 1%%, 0.1/s.")
+      description = "Bisects each edge down to this precision: 1%%, 0.1/s.")
   @Nullable String until;
 
   @Option(
       names = "--down",
-      description = "Lets a load go up in steps and down again within each run: hysteresis.")
+      description = "Steps a load up and down again within each run, to show hysteresis.")
   boolean down;
 
   @Option(
@@ -131,7 +131,7 @@ final class SweepCommand implements Callable<Integer> {
       }
       if (varied.size() > 2) {
         throw new UsageException(
-            "There are %d ranges, and a map has two. Maybe fix one of them?"
+            "There are %d ranges, and at most two can be swept. Maybe give one a single value?"
                 .formatted(varied.size()));
       }
       checkSearch(varied);
@@ -156,7 +156,7 @@ final class SweepCommand implements Callable<Integer> {
     }
     if (varied.size() > 1 || down) {
       throw new UsageException(
-          "A search (--until) goes along one range, and not up and down. Maybe leave out %s?"
+          "A search (--until) needs exactly one range and no --down. Maybe leave out %s?"
               .formatted(down ? "--down" : "one of the ranges"));
     }
     if (!varied.get(0).isRange()) {
@@ -173,10 +173,10 @@ final class SweepCommand implements Callable<Integer> {
           "With --down a run lasts as long as its levels. Maybe --hold in place of --duration?");
     }
     if (hold != null && !down) {
-      throw new UsageException("The option --hold belongs to --down. Maybe add that?");
+      throw new UsageException("The option --hold requires --down. Maybe add that?");
     }
     if (down && (varied.size() > 1 || varied.get(0).all().size() < 2)) {
-      throw new UsageException("With --down there is one range, of two levels or more.");
+      throw new UsageException("With --down exactly one range is needed, with two levels or more.");
     }
   }
 
@@ -187,7 +187,7 @@ final class SweepCommand implements Callable<Integer> {
     }
     if (runs > RUNS_MAX) {
       throw new UsageException(
-          "That would be %d runs, and more than %d are not made. Maybe longer steps, fewer seeds, or --until 1%%?"
+          "That would be %d runs, and the limit is %d. Maybe longer steps, fewer seeds, or --until 1%%?"
               .formatted(runs, RUNS_MAX));
     }
   }

@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
 /** Checks scenario files without running them. */
 @Command(
     name = "validate",
-    description = "Checks scenario files: file:line:column of all that is wrong.",
+    description = "Checks scenario files and reports each problem with file:line:column.",
     mixinStandardHelpOptions = true,
     sortOptions = false)
 final class ValidateCommand implements Callable<Integer> {

@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "why",
     description =
-        "Repeats a run up to the first violation of a property, and tells what led to it.",
+        "Repeats a run up to the first violation of a property, and explains what led to it.",
     mixinStandardHelpOptions = true,
     sortOptions = false)
 final class WhyCommand implements Callable<Integer> {

@@ -23,7 +23,7 @@ final class WhyWords {
           kind.subject().isEmpty()
               ? "step " + kind.at() + " of the method"
               : kind.at() + ": " + kind.subject();
-      case START -> kind.at() + " acts by timers of its own, since it started";
+      case START -> kind.at() + " runs on its own timers since it started";
       case LOCAL -> kind.at() + " goes on";
       case LAUNCHED -> "a host of " + kind.at() + " appears";
       case RECORDED -> kind.at() + " records " + kind.subject();
@@ -104,7 +104,7 @@ final class WhyWords {
     if (!deed.touches().isEmpty()) {
       parts.add(own + "had sent messages to processes of " + steps(deed.touches()));
     }
-    return parts.isEmpty() ? "not on the way" : String.join("; ", parts);
+    return parts.isEmpty() ? "not in the causal chain" : String.join("; ", parts);
   }
 
   private static String steps(List<Integer> numbers) {
@@ -122,10 +122,10 @@ final class WhyWords {
     if (byMessages) {
       return "Messages lead back to a step of the method.";
     }
-    return "Messages lead back to load that is always there, and to no step of the method."
+    return "Messages lead back to background load, not to a step of the method."
         + (struck.isEmpty()
             ? ""
-            : " %s %s reached them by the state of processes: compare before → since."
+            : " %s %s affected them through process state: compare before → since."
                 .formatted(struck.size() == 1 ? "Step" : "Steps", numbers(struck)));
   }
 

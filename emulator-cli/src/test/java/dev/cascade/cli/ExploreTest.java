@@ -193,7 +193,7 @@ class ExploreTest {
     Cli.Said again = cli.keeping("shrink", "race", small.toString());
 
     assertThat(again.code()).isEqualTo(ExitCode.USAGE.code);
-    assertThat(again.err()).contains("is there already");
+    assertThat(again.err()).contains("already exists");
     assertThat(Files.readString(small)).isEqualTo(text);
   }
 

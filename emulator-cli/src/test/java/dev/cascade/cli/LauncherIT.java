@@ -86,7 +86,8 @@ class LauncherIT {
     Ended replay = run("replay", "queue", "-q");
 
     assertThat(replay.code()).isEqualTo(1);
-    assertThat(replay.out()).contains("scenario.yaml) is not what the run had. Maybe it was chang");
+    assertThat(replay.out())
+        .contains("scenario.yaml) differs from the one that the run used. Maybe it was chang");
   }
 
   @Test

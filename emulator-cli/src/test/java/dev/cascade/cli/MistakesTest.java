@@ -45,7 +45,7 @@ class MistakesTest {
         Row.of("run QUEUE --sede 3", "There is no option (--sede). Maybe --seed?"),
         Row.of("run QUEUE --seed x", "--seed", "(x) is not a whole number"),
         Row.of("run QUEUE --seed 1 --seeds 2..3", "Either --seed or --seeds"),
-        Row.of("run QUEUE --seeds 5..1", "(5..1) must be a range upwards"),
+        Row.of("run QUEUE --seeds 5..1", "(5..1) must be an ascending range"),
         Row.of("run QUEUE --seeds few", "(few) cannot be read. Maybe 1..20"),
         Row.of("run QUEUE --shards 0", "at least one shard, not 0"),
         Row.of("run QUEUE --speed 0x", "must be above zero. Maybe 1x?"),

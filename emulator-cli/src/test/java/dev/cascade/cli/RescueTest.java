@@ -59,7 +59,7 @@ class RescueTest {
         .containsPattern("restarts-and-fast +█+ +always")
         .containsPattern("slower +·+ +never")
         .containsPattern("restart of shop +·+ +never")
-        .contains("more-servers: it needs other hosts of shop")
+        .contains("more-servers: it changes the hosts of shop")
         .containsPattern("no remedy +·+ +never");
     Path run = cli.runs().resolve("queue").resolve("latest");
     JsonNode kept = RunJson.MAPPER.readTree(run.resolve("rescue.json").toFile());

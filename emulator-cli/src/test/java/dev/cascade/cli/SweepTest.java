@@ -184,7 +184,7 @@ class SweepTest {
           --set configuration.rate=1/s..9/s:1/s --property quik | The scenario has no property (quik). Maybe "quick"?
           --set configuration.rate=1/s..9/s --until soon        | The --until (soon)
           --set configuration.rate=1/s,9/s --until 1%           | needs a range to halve
-          --set configuration.rate=1/s..9/s:1/s --hold 1m       | belongs to --down
+          --set configuration.rate=1/s..9/s:1/s --hold 1m       | requires --down
           --set topology.shop.threads=1..3:1 --down             | only the rate of a load can be varied
           --set load.users.maxVUs=10..30:10 --down              | it changes more of (users) than its rate
           --set configuration.rate=1/s..900/s:1/s --seeds 1000  | That would be 900000 runs
@@ -332,7 +332,7 @@ class SweepTest {
     assertThat(said.code()).as(said.err()).isZero();
     assertThat(said.out())
         .contains("topology.shop.cores", "half", "double", "load.users.maxVUs", "network.default")
-        .contains("turn a verdict", "sensitivity");
+        .contains("change a verdict", "sensitivity");
   }
 
   /** Values that the user supplies do not count as guesses. */
@@ -344,7 +344,7 @@ class SweepTest {
 
     assertThat(said.code()).as(said.err()).isZero();
     assertThat(said.out())
-        .containsPattern("\\d of \\d guesses and \\d of 1 value of your own turn");
+        .containsPattern("\\d of \\d guesses and \\d of 1 value of your own change");
   }
 
   @ParameterizedTest
@@ -352,7 +352,7 @@ class SweepTest {
       delimiter = '|',
       textBlock =
           """
-          topology.x=1            | The path (topology.x) leads nowhere
+          topology.x=1            | The path (topology.x) cannot be resolved
           topology.shop.thread=1  | The key (thread) is unknown. Maybe "threads"?
           configuration.rte=5/s   | Maybe "rate"?
           topology.shop.threads   | must be a path and its number. Maybe topology.shop.threads=4?
@@ -379,7 +379,8 @@ class SweepTest {
     Cli.Said said = cli.keeping("sensitivity", cli.file("known.yaml", known));
 
     assertThat(said.code()).as(said.err()).isZero();
-    assertThat(said.out()).contains("rests on no guess, and nothing was run", "--vary");
+    assertThat(said.out())
+        .contains("Nothing was run: the scenario uses no guessed defaults", "--vary");
     assertThat(said.err()).doesNotContain("runs done");
     assertThat(cli.runs()).doesNotExist();
     assertThat(cli.keeping("sensitivity", cli.queue(), "--no-report").err())

@@ -46,9 +46,9 @@ class WhyTest {
     assertThat(said.out())
         .contains("20s  power-cut: crash shop-1  (step 1, affected processes of step 3)")
         .containsPattern(" 1  power-cut: crash shop-1\\R +at 20s\\R")
-        .containsPattern(" 2  \\S+ acts by timers of its own")
+        .containsPattern(" 2  \\S+ runs on its own timers")
         .containsPattern("follows 2 and 1\\s+\\(state\\)");
-    assertThat(said.out()).contains("load that is always there");
+    assertThat(said.out()).contains("background load");
   }
 
   /** Successful requests need no explanation, even though they change most. */
@@ -90,7 +90,7 @@ class WhyTest {
     assertThat(cli.keeping("why", "checked", "all-well").out())
         .contains(
             "event('upstream-unhealthy')", "is refused by app/server", "down: crash app-1/server")
-        .doesNotContain("not on the way", "No message led there");
+        .doesNotContain("not in the causal chain", "No message led there");
   }
 
   @Test
@@ -151,7 +151,7 @@ class WhyTest {
     assertThat(page).contains("<summary>why quick</summary>").doesNotContain("./cascade why");
     assertThat(told.lines().filter(line -> line.contains("led here"))).allMatch(page::contains);
     assertThat(cli.keeping("run", cli.queue(), "--why", "--no-report").err())
-        .contains("--why tells it in the page, and --no-report writes none.");
+        .contains("--why adds to the report, so it cannot be used with --no-report.");
   }
 
   @Test

@@ -86,7 +86,7 @@ public final class EnvelopeSerializer extends SerializerWithStringManifest
     } else if (message instanceof Ready ready) {
       to.putInt(ready.member());
     } else {
-      throw new IllegalArgumentException("(%s) is no envelope.".formatted(message.getClass()));
+      throw new IllegalArgumentException("(%s) is not an envelope.".formatted(message.getClass()));
     }
   }
 

@@ -80,7 +80,7 @@ final class Loan {
   void work(ClusterMesh joined) {
     Worker lent = worker;
     if (lent == null) {
-      throw new IllegalStateException("This JVM lends no worker.");
+      throw new IllegalStateException("This JVM offers no worker.");
     }
     synchronized (this) {
       mesh = joined;

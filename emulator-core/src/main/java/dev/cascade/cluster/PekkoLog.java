@@ -57,6 +57,8 @@ public final class PekkoLog extends AbstractActor {
   }
 
   private static String sentence(String stranger) {
-    return "refused: a connection from " + stranger + " that is not one of Cascade, or has no key";
+    return "refused: a connection from "
+        + stranger
+        + " that is not from Cascade or lacks the cluster key";
   }
 }

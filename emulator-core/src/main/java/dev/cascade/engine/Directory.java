@@ -51,7 +51,7 @@ final class Directory {
     LinkEnd end = network.end(host);
     if (ends.putIfAbsent(host.name(), end) != null) {
       throw new IllegalArgumentException(
-          "There is a host named (" + host.name() + ") already. Maybe number it on?");
+          "There is a host named (" + host.name() + ") already. Maybe use a unique name?");
     }
     byEntry.computeIfAbsent(host.entry(), name -> new TreeMap<>()).put(host.name(), host);
     addresses.remove(host.entry());

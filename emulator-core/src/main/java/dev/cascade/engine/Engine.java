@@ -279,7 +279,7 @@ public final class Engine implements AutoCloseable {
    */
   public CauseLog startCauses(List<Changes> watched) {
     if (team.here().shards().size() > 1 || !team.isAlone()) {
-      throw new IllegalStateException("Causes are written down by one shard alone.");
+      throw new IllegalStateException("Recording causes requires a single shard.");
     }
     CauseLog causes = new CauseLog(watched);
     shard().startCauses(causes);
@@ -295,7 +295,7 @@ public final class Engine implements AutoCloseable {
     if (shard() instanceof ExploringShard exploring) {
       return exploring.startTape();
     }
-    throw new IllegalStateException("Messages are kept only where a schedule is looked at.");
+    throw new IllegalStateException("Recording messages requires a schedule.");
   }
 
   /** Records a new value of a host's gauge on the tape, if there is one. */

@@ -39,7 +39,7 @@ public record EngineSettings(
     }
     if (schedule != null && shards > 1) {
       throw new IllegalArgumentException(
-          "A schedule (%s) is for one shard, not %d: it chooses among all that is under way."
+          "A schedule (%s) requires one shard, not %d: it orders all messages in flight."
               .formatted(schedule, shards));
     }
     if (schedule != null && clock == Clock.REAL) {

@@ -52,7 +52,8 @@ sealed interface FleetChange {
 
     @Override
     Address to() {
-      throw new IllegalStateException("A change of the fleet is for every shard.");
+      throw new IllegalStateException(
+          "A fleet change goes to every shard and has no single receiver.");
     }
 
     @Override

@@ -83,7 +83,8 @@ final class Guard {
             + target.description()
             + " directly ("
             + MessageType.nameOf(payload)
-            + "). Hosts meet only on the network: use env.send with the other's Address.");
+            + "). Hosts communicate only over the network: use env.send with the receiver's"
+            + " Address.");
   }
 
   /** Checks that a system message, such as watch or stop, does not cross hosts. */
@@ -99,7 +100,7 @@ final class Guard {
         name
             + " reached "
             + target.description()
-            + " past the network ("
+            + " without using the network ("
             + message.getClass().getSimpleName()
             + "). Watch and stop only actors of your own host.");
   }
@@ -137,7 +138,7 @@ final class Guard {
     String message =
         "The thread ("
             + Thread.currentThread().getName()
-            + "), which is not the emulation's, brought "
+            + "), which does not belong to the emulation, submitted "
             + what
             + " ("
             + object.getClass().getName()
@@ -174,7 +175,8 @@ final class Guard {
         asker
             + " launched a host named ("
             + host
-            + "), but there is one already. Maybe number them on, or terminate the other first?",
+            + "), but there is one already. Maybe use a unique name, or terminate the other"
+            + " host first?",
         null);
   }
 
@@ -188,7 +190,11 @@ final class Guard {
   /** A message is faster than the layout allows; the run begins anew with another one. */
   void misplaced(Parcel parcel) {
     misplaced |= failure == null;
-    fail(RunFailure.Kind.INTERNAL, shard.currentName(), "too near for its shard: " + parcel, null);
+    fail(
+        RunFailure.Kind.INTERNAL,
+        shard.currentName(),
+        "A parcel arrives too soon for its shard: " + parcel,
+        null);
   }
 
   /** Fails the run with an internal engine error. */
@@ -202,8 +208,8 @@ final class Guard {
         RunFailure.Kind.STUCK,
         actor,
         actor
-            + " has not finished its turn for long. Maybe it waits for a future, a lock or a sleep?"
-            + " Time that a process waits is the hold of a Cost.",
+            + " is stuck in one turn. Maybe it waits for a future, a lock or a sleep? Model"
+            + " waiting time as the hold time of a Cost.",
         null);
     owner.interrupt();
   }

@@ -94,7 +94,7 @@ final class Message extends Parcel {
   @Override
   Address to() {
     if (to == null) {
-      throw new IllegalStateException("A message for nobody: " + this);
+      throw new IllegalStateException("The message has no receiver: " + this);
     }
     return to;
   }

@@ -19,7 +19,7 @@ abstract class Parcel extends Event {
   final Shard shard() {
     Shard arrival = shard;
     if (arrival == null) {
-      throw new IllegalStateException("It has entered no shard: " + this);
+      throw new IllegalStateException("The parcel has not entered a shard: " + this);
     }
     return arrival;
   }

@@ -47,7 +47,7 @@ final class ParcelWriter {
         out.number(copy.causeTurn());
         out.bytes(Values.write(copy.change(), FleetChange.class));
       } else {
-        throw new IllegalStateException("No parcel that crosses JVMs: " + parcel);
+        throw new IllegalStateException("This parcel cannot cross JVMs: " + parcel);
       }
     }
     return out.take();

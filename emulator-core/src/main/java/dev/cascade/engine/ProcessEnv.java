@@ -251,7 +251,9 @@ final class ProcessEnv<C> implements Env<C>, HostControl, Fleet {
     Address address = Address.of(host.name(), process);
     if (host.isRunning(process)) {
       throw new IllegalStateException(
-          "A process (" + address + ") runs already. Maybe kill it first, or number them on?");
+          "A process ("
+              + address
+              + ") is already running. Maybe kill it first, or use a unique name?");
     }
     if (isAlive()) {
       host.start(process, spec);
@@ -336,7 +338,7 @@ final class ProcessEnv<C> implements Env<C>, HostControl, Fleet {
       throw new IllegalArgumentException(
           "The event ("
               + name
-              + ") has a key without a value: fields are keys and values in turn.");
+              + ") has a key without a value: fields are alternating keys and values.");
     }
     if (!isAlive()) {
       return;

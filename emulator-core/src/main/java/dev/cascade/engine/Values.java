@@ -50,7 +50,7 @@ final class Values {
     try {
       return MAPPER.writerFor(type).writeValueAsBytes(value);
     } catch (IOException failed) {
-      throw new IllegalStateException("No value for another JVM: " + value, failed);
+      throw new IllegalStateException("Cannot serialize a value for another JVM: " + value, failed);
     }
   }
 

@@ -18,7 +18,7 @@ final class WireCodec {
               + payload
               + ") is not the same after it was written and read: ("
               + read
-              + "). Maybe a component is no value, or hidden from Jackson?");
+              + "). Maybe a component lacks value equality, or is hidden from Jackson?");
     }
     Message copy =
         new Message(

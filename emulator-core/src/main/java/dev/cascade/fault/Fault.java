@@ -160,7 +160,7 @@ public sealed interface Fault {
     }
   }
 
-  @JsonClassDescription("Lets paused hosts or processes go on.")
+  @JsonClassDescription("Resumes paused hosts or processes.")
   record Resume(@JsonPropertyDescription(TARGET) Target target) implements OnHosts {
     @Override
     public void inject(Injector injector) {
@@ -215,10 +215,10 @@ public sealed interface Fault {
     REFUSE
   }
 
-  @JsonClassDescription("Mends the cut of one partition step, or all cuts.")
+  @JsonClassDescription("Heals the partition of one step, or all partitions.")
   record Heal(
       @JsonPropertyDescription(
-              "Name of the partition step to undo. If absent, all cuts are mended.")
+              "Name of the partition step to undo. If absent, all partitions are healed.")
           @Nullable String step)
       implements Fault {
     @Override
@@ -303,7 +303,8 @@ public sealed interface Fault {
   }
 
   @JsonClassDescription(
-      "Delivers datagrams between the target and the others twice; what comes by connection, comes once.")
+      "Delivers datagrams between the target and the others twice; messages on connections"
+          + " arrive once.")
   record Duplicate(
       @JsonPropertyDescription(TARGET) Target target,
       @JsonPropertyDescription(AGAINST) @Nullable Target against,
@@ -329,7 +330,7 @@ public sealed interface Fault {
   }
 
   /** Excess messages wait at the sender. */
-  @JsonClassDescription("Narrows the links between the target and the others.")
+  @JsonClassDescription("Limits the bandwidth of the links between the target and the others.")
   record Bandwidth(
       @JsonPropertyDescription(TARGET) Target target,
       @JsonPropertyDescription(AGAINST) @Nullable Target against,
@@ -420,7 +421,7 @@ public sealed interface Fault {
     }
   }
 
-  @JsonClassDescription("Sets the clocks of hosts wrong.")
+  @JsonClassDescription("Skews the clocks of hosts.")
   record Clock(
       @JsonPropertyDescription(TARGET) Target target,
       @JsonPropertyDescription("Offset of the clocks: 5s sets them ahead, -5s sets them behind.")
@@ -474,7 +475,7 @@ public sealed interface Fault {
       throw new IllegalArgumentException(
           "The duration ("
               + DurationText.format(duration)
-              + ") of a fault must be positive. Maybe leave it out, if it is to last?");
+              + ") of a fault must be positive. Maybe leave it out for a permanent fault?");
     }
   }
 

@@ -62,7 +62,7 @@ public record Target(
         throw new IllegalArgumentException(
             "The name ("
                 + name
-                + ") says the process already. Maybe leave out the process ("
+                + ") already names the process. Maybe leave out the process ("
                 + process
                 + ")?");
       }
@@ -146,7 +146,7 @@ public record Target(
               ? "The mode (" + mode + ") needs a value. Maybe value: 1?"
               : "The value ("
                   + value
-                  + ") means nothing to mode ("
+                  + ") has no effect with mode ("
                   + mode
                   + "). Maybe mode: fixed or mode: percent?");
     }

@@ -39,7 +39,7 @@ final class DurationBuckets {
    */
   static long rank(double quantile, long total) {
     if (total == 0) {
-      throw new IllegalStateException("There is no quantile of nothing.");
+      throw new IllegalStateException("An empty histogram has no quantile.");
     }
     // 0.07 x 100 is a little more than 7 in binary: one step down keeps the rank at 7.
     long wanted = (long) Math.ceil(Math.nextDown(quantile) * total);

@@ -153,7 +153,8 @@ abstract sealed class Instrument {
     public void recordNanos(long nanos) {
       if (nanos < 0) {
         throw new IllegalArgumentException(
-            "The histogram %s takes no negative duration (%d ns). Maybe the ends are exchanged, or the clock is skewed."
+            ("The histogram %s takes no negative duration (%d ns). Maybe start and end are"
+                    + " swapped, or the clock is skewed.")
                 .formatted(key, nanos));
       }
       add(DurationBuckets.indexOf(nanos), 1);

@@ -61,7 +61,7 @@ public final class Readings {
     List<Series> series = matching(selector);
     if (!series.isEmpty() && series.get(0).kind() != kind) {
       throw new IllegalStateException(
-          "The metric %s is read as a %s, and was recorded as a %s. Maybe its model declares it otherwise than it uses it."
+          "The metric %s is read as a %s, and was recorded as a %s. Maybe its model declares one kind and records another."
               .formatted(selector.name(), kind, series.get(0).kind()));
     }
     return series;

@@ -139,7 +139,7 @@ public final class Selector {
       }
       skipSpace();
       if (place < text.length()) {
-        throw error("it should end here. Maybe labels stand in braces: name{label=\"value\"}");
+        throw error("the selector should end. Maybe put labels in braces: name{label=\"value\"}");
       }
       return new Selector(text, name, matchers, patterns);
     }
@@ -162,7 +162,7 @@ public final class Selector {
         return Pattern.compile(regex);
       } catch (PatternSyntaxException invalid) {
         place = start;
-        throw error("the regular expression is not RE2's: " + invalid.getMessage());
+        throw error("the regular expression is not valid RE2: " + invalid.getMessage());
       }
     }
 
@@ -174,13 +174,13 @@ public final class Selector {
           return each;
         }
       }
-      throw error("here should be one of = != =~ !~");
+      throw error("expected one of = != =~ !~");
     }
 
     private String quoted() {
       char quote = place < text.length() ? text.charAt(place) : ' ';
       if (quote != '"' && quote != '\'') {
-        throw error("here should be a value in quotes");
+        throw error("expected a quoted value");
       }
       int start = place++;
       StringBuilder value = new StringBuilder();
@@ -203,7 +203,7 @@ public final class Selector {
             case 'n' -> '\n';
             case 't' -> '\t';
             default ->
-                throw error("a backslash stands before \\, a quote, n or t. Maybe write two");
+                throw error("a backslash must be followed by \\, a quote, n or t. Maybe write two");
           };
       place += 2;
       return meant;
@@ -215,7 +215,7 @@ public final class Selector {
         place++;
       }
       if (place == start) {
-        throw error("here should be " + what);
+        throw error("expected " + what);
       }
       return text.substring(start, place);
     }
@@ -243,7 +243,7 @@ public final class Selector {
 
     private void expect(char wanted) {
       if (!take(wanted)) {
-        throw error("here should be a comma or " + wanted);
+        throw error("expected a comma or " + wanted);
       }
     }
 

@@ -36,7 +36,7 @@ public final class SeriesKey implements Comparable<SeriesKey> {
     }
     if (labels.length % 2 != 0) {
       throw new IllegalArgumentException(
-          "The labels %s of %s must be keys and values in turn. Maybe a value is missing."
+          "The labels %s of %s must be alternating keys and values. Maybe a value is missing."
               .formatted(Arrays.toString(labels), name));
     }
     return new SeriesKey(name, sorted(name, labels));

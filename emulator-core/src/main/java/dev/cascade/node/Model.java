@@ -56,7 +56,7 @@ public interface Model<C> {
               + service
               + ") does not exist."
               + (services.isEmpty()
-                  ? " Maybe ask the whole entry?"
+                  ? " Maybe target the whole entry?"
                   : Suggestion.maybe(service, services)));
     }
   }

@@ -116,7 +116,7 @@ final class PoolWorker<R> extends AbstractBehavior<PoolWorker.Command>
   public <T> Consumer<T> await(Consumer<T> whenDone) {
     if (callsOpen >= WorkerPool.MAX_AWAITED) {
       throw new IllegalStateException(
-          "The worker waits for " + callsOpen + " results at once, the most that there may be.");
+          "The worker waits for " + callsOpen + " results at once, which is the limit.");
     }
     callsOpen++;
     ActorRef<Command> self = getContext().getSelf();

@@ -64,12 +64,13 @@ public final class CompiledProperty {
               field,
               1,
               1,
-              "An event happens at an instant, and is never always. Maybe never or sometimes."));
+              "An event is instantaneous, so it cannot be used with always. Maybe never or"
+                  + " sometimes."));
     }
     if (spec.holdsFor() != null || spec.forDuration() != null) {
       problems.add(
           new ExpressionException.Problem(
-              field, 1, 1, "An event lasts no time. Maybe drop holdsFor and for."));
+              field, 1, 1, "An event has no duration. Maybe drop holdsFor and for."));
     }
   }
 

@@ -143,7 +143,7 @@ final class EventuallyTracker {
       return Finding.violated(firstViolation, 0).withSlowest(slowest);
     }
     if (!triggered) {
-      return Finding.unknown("Not reached: its trigger never came.");
+      return Finding.unknown("Not reached: its trigger never occurred.");
     }
     for (Trigger trigger : open) {
       doubt(

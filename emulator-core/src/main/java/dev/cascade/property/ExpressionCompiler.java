@@ -77,7 +77,7 @@ final class ExpressionCompiler {
     if (text.length() > LENGTH_MAX) {
       problem(
           0,
-          "The expression has %d characters, and at most %d can be read. Maybe a regular expression chooses the same series?"
+          "The expression has %d characters, and at most %d can be read. Maybe a regular expression matches the same series?"
               .formatted(text.length(), LENGTH_MAX));
       throw new ExpressionException(problems);
     }
@@ -90,7 +90,7 @@ final class ExpressionCompiler {
 
   private ExpressionException tooDeep() {
     problems.clear();
-    problem(0, "The expression is nested too deeply. Maybe make two of it?");
+    problem(0, "The expression is nested too deeply. Maybe split it in two?");
     return new ExpressionException(problems);
   }
 
@@ -161,7 +161,7 @@ final class ExpressionCompiler {
       }
     }
     throw new IllegalStateException(
-        "Language declares %s, and nobody reads it.".formatted(function));
+        "Language declares %s, but the compiler does not handle it.".formatted(function));
   }
 
   private Condition event(List<CelExpr> args) {
@@ -280,7 +280,8 @@ final class ExpressionCompiler {
               selector(args.get(0), MetricInfo.Kind.COUNTER), window(args, 1), aggregation);
       default ->
           throw new IllegalStateException(
-              "Language declares %s, and nobody reads it.".formatted(call.function()));
+              "Language declares %s, but the compiler does not handle it."
+                  .formatted(call.function()));
     };
   }
 
@@ -373,7 +374,7 @@ final class ExpressionCompiler {
     if (info.kind() != kind) {
       problem(
           expr,
-          "%s is a %s, and here should be a %s. Maybe %s."
+          "%s is a %s, but a %s is expected. Maybe %s."
               .formatted(info.name(), word(info.kind()), word(kind), functionsOf(info.kind())));
     }
     for (Selector.Matcher matcher : selector.matchers()) {
@@ -411,7 +412,7 @@ final class ExpressionCompiler {
         expr.getKind() == CelExpr.ExprKind.Kind.CONSTANT
             && expr.constant().getKind() == CelConstant.Kind.STRING_VALUE;
     if (!literal) {
-      problem(expr, what + " is written out in quotes, so that it can be checked.");
+      problem(expr, what + " must be a quoted literal, so that it can be checked.");
       return "none";
     }
     return expr.constant().stringValue();

@@ -92,7 +92,7 @@ final class PropertyMonitor {
         }
       }
       case EVENTUALLY -> eventually.happened(timeNanos);
-      case ALWAYS -> throw new IllegalStateException("always is never of events.");
+      case ALWAYS -> throw new IllegalStateException("always cannot be used with an event.");
     }
   }
 
@@ -216,7 +216,7 @@ final class PropertyMonitor {
           "The run ended at %s, in its warm-up.".formatted(Times.seconds(lastTickNanos)));
     }
     if (firstTrigger == null) {
-      return Finding.unknown("Not reached: its trigger never came.");
+      return Finding.unknown("Not reached: its trigger never occurred.");
     }
     return switch (property.spec().mode()) {
       case ALWAYS, NEVER -> safetyFinding();
@@ -260,7 +260,8 @@ final class PropertyMonitor {
     for (Selector selector : property.selectors()) {
       if (readings.matching(selector).isEmpty()) {
         notes.add(
-            "The selector (%s) chose no series in the whole run. Maybe a label's value is misspelt, or it never happened."
+            ("The selector (%s) matched no series in the whole run. Maybe a label's value is"
+                    + " misspelt, or it never happened.")
                 .formatted(selector));
       }
     }

@@ -78,11 +78,13 @@ public record PropertySpec(
     check(
         eventually != null || holdsFor == null,
         name,
-        "holdsFor belongs to eventually. Maybe for, which is how long a violation must last.");
+        "holdsFor applies only to eventually. Maybe for, which is how long a violation must"
+            + " last.");
     check(
         safety || forDuration == null,
         name,
-        "for belongs to always and never. Maybe holdsFor, which is how long it must stay true.");
+        "for applies only to always and never. Maybe holdsFor, which is how long it must stay"
+            + " true.");
     check(
         within == null || eventually != null || (safety && when != null),
         name,

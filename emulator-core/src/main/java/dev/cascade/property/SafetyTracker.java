@@ -101,7 +101,7 @@ final class SafetyTracker {
     }
     if (firstDoubt != null) {
       return Finding.unknown(
-          "There was no data at %s. Maybe orElse(…) says what that means."
+          "There was no data at %s. Maybe give a default with orElse(…)."
               .formatted(Times.seconds(firstDoubt)));
     }
     if (notTrueSince != null) {

@@ -29,7 +29,7 @@ final class SometimesTracker {
           "There was no tick to judge it at. Maybe the run is shorter than its warm-up and its longest window.");
     }
     return doubtful
-        ? Finding.unknown("It was never true where there was data, and there was not always data.")
+        ? Finding.unknown("It was never true, but some ticks had no data.")
         : Finding.violated(null, 0);
   }
 }

@@ -47,11 +47,12 @@ public record TimelineEntry(
     check(
         clock != null,
         name,
-        "it needs a clock, what the post-mortem's clock showed. Maybe clock: \"15:54\".");
+        "it needs a clock, the time in the post-mortem. Maybe clock: \"15:54\".");
     check(
         (given == null) != (emergent == null),
         name,
-        "it needs either given, what the method sets, or emergent, what must follow. Maybe emergent: event('…').");
+        "it needs either given (caused by the method) or emergent (an expected consequence)."
+            + " Maybe emergent: event('…').");
     check(
         forDuration == null || forDuration.compareTo(Duration.ZERO) > 0,
         name,
@@ -63,7 +64,7 @@ public record TimelineEntry(
     check(
         given == null || tolerance == null,
         name,
-        "what is given is not scored, and needs no tolerance. Maybe remove it?");
+        "a given entry is not scored, and needs no tolerance. Maybe remove it?");
   }
 
   private static void check(boolean holds, String name, String otherwise) {
@@ -93,7 +94,7 @@ public record TimelineEntry(
       throw new ExpressionException(
           List.of(
               new ExpressionException.Problem(
-                  key(), 1, 1, "An event lasts no time. Maybe drop for.")));
+                  key(), 1, 1, "An event has no duration. Maybe drop for.")));
     }
     return expression;
   }

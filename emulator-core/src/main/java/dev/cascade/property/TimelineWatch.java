@@ -75,7 +75,7 @@ public final class TimelineWatch {
           measured,
           tolerance,
           Result.UNKNOWN,
-          "The first entry (%s) never came, so that the two clocks do not meet."
+          "The first entry (%s) never occurred, so the clocks cannot be aligned."
               .formatted(arrivals.get(0).entry.name()));
     }
     Duration expected = first.plus(sinceFirst);
@@ -92,7 +92,7 @@ public final class TimelineWatch {
     }
     if (measured == null) {
       return new TimelineFinding(
-          entry, expected, null, tolerance, Result.VIOLATED, "It never came.");
+          entry, expected, null, tolerance, Result.VIOLATED, "It never occurred.");
     }
     boolean near = measured.minus(expected).abs().compareTo(tolerance) <= 0;
     return new TimelineFinding(

@@ -71,7 +71,7 @@ public final class DurationText {
     return WHOLE.matcher(respelt).matches() ? respelt : "500ms, 2s, 1m30s or 1h";
   }
 
-  /** Writes a duration so that {@link #parse} reads it back: {@code 1m30s}, {@code 1.5ms}. */
+  /** Writes a duration so that {@link #parse} reads it back: {@code 1m30s}, {@code 1ms500us}. */
   public static String format(Duration duration) {
     if (duration.isNegative()) {
       return "-" + format(duration.negated());

@@ -129,7 +129,7 @@ final class AnswerWords {
     Trigger trigger = facts.trigger();
     String through = through();
     if (trigger == null) {
-      return "No fault and no operator came before it%s."
+      return "No fault or operator action preceded it%s."
           .formatted(through.isEmpty() ? "" : ": " + through);
     }
     String deed = "the step `%s` %s".formatted(trigger.step(), trigger.deed());
@@ -175,8 +175,8 @@ final class AnswerWords {
           .formatted(DurationText.rounded(to.minus(undone)));
     }
     return undone == null
-        ? "It was over by itself."
-        : "It was over by itself, before the fault had ended.";
+        ? "It recovered on its own."
+        : "It recovered on its own before the fault ended.";
   }
 
   /** The last step after the trigger, up to a time, that may have been a repair. */

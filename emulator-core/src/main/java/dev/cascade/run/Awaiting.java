@@ -52,7 +52,7 @@ final class Awaiting implements ConditionEvaluationListener<Object> {
     }
     if (emulation.isOver()) {
       throw new ConditionTimeoutException(
-          "%s: not until the run was over at %s.%s"
+          "%s: still not met when the run ended at %s.%s"
               .formatted(alias, DurationText.format(now), lastSeen));
     }
     emulation.advanceToTick();

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An emulation: a scenario, its seed and its mitigations, ready to be run. The same class serves
- * the command line, tests and, later, the cluster.
+ * the command line, tests and the cluster.
  *
  * <p>{@link #run} runs it from start to end. Tests may also {@link #start} it and advance it in
  * stages; the result does not depend on where they pause.
@@ -207,7 +207,8 @@ public final class Emulation implements AutoCloseable {
   public Emulation start() {
     if (run != null) {
       throw new IllegalStateException(
-          "The emulation is started already. Maybe withSeed() or withMitigation() for another?");
+          "The emulation is started already. Maybe withSeed() or withMitigation() for a new"
+              + " emulation?");
     }
     if (ownJvms > 1 && jvms == null) {
       jvms = Jvms.start(ownJvms);

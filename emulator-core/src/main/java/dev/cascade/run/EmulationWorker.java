@@ -26,7 +26,8 @@ public final class EmulationWorker implements Worker {
     ClusterSettings settings = Parent.settings();
     if (settings == null) {
       throw new ClusterException(
-          "This program is started by others. Maybe ./cascade node, to lend this machine?");
+          "This worker must be started by a coordinator. Maybe ./cascade node, to use this"
+              + " machine as a worker?");
     }
     Parent.endWithParent();
     serve(settings);

@@ -37,7 +37,7 @@ record HostShare(Scenario scenario, int shards, boolean checked) {
     String hash = in.text();
     if (!scenario.hash().equals(hash)) {
       throw new IllegalStateException(
-          "The scenario (%s) reads back as another one: its hash is %s here and %s at the coordinator."
+          "The scenario (%s) differs in this worker: its hash is %s here and %s at the coordinator."
               .formatted(scenario.metadata().name(), scenario.hash(), hash));
     }
     return new HostShare(scenario, (int) in.number(), in.number() == 1);

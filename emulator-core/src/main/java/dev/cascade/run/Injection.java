@@ -203,7 +203,7 @@ final class Injection implements Injector {
       return List.of(new HostSet.Not(side.get(0)));
     }
     throw new UnsupportedScenarioException(
-        "A fault of links whose target has several zones needs an against. Maybe make it one step"
+        "A link fault whose target has several zones needs an against. Maybe make it one step"
             + " for each zone?");
   }
 }

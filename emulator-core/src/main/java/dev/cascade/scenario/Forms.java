@@ -97,7 +97,7 @@ public final class Forms {
       }
       if (after != null && when == null) {
         throw new IllegalArgumentException(
-            "The after (" + after + ") belongs to when. Maybe use when in place of at?");
+            "The after (" + after + ") can only be used with when. Maybe use when in place of at?");
       }
     }
   }
@@ -176,6 +176,7 @@ public final class Forms {
   public record Measurement(
       @JsonPropertyDescription("Expression that yields a number.") String expr,
       @JsonPropertyDescription(
-              "Changes by path, as in --set, for a control run with the same seed. The number that this run yields is subtracted.")
+              "Changes by path, as in --set, for a control run with the same seed. The control"
+                  + " run's value is subtracted.")
           Map<String, Tree> minus) {}
 }

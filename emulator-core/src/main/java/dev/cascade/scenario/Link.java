@@ -41,7 +41,8 @@ public record Link(
       latencyMin = latency.min().minus(jitter);
       if (latencyMin.isNegative() || latencyMin.isZero()) {
         throw new IllegalArgumentException(
-            "The latency (%s at the least, less %s of jitter) must be longer than zero: between hosts time passes. Maybe set latencyMin: 50us?"
+            ("The latency (%s at the least, less %s of jitter) must be longer than zero:"
+                    + " messages between hosts take time. Maybe set latencyMin: 50us?")
                 .formatted(DurationText.format(latency.min()), DurationText.format(jitter)));
       }
     }
@@ -49,7 +50,7 @@ public record Link(
       throw new IllegalArgumentException(
           "The latencyMin ("
               + DurationText.format(latencyMin)
-              + ") must be longer than zero: between hosts time passes. Maybe 50us?");
+              + ") must be longer than zero: messages between hosts take time. Maybe 50us?");
     }
     if (latencyMin.compareTo(latency.mean()) > 0) {
       throw new IllegalArgumentException(

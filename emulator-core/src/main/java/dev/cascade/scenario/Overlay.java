@@ -78,7 +78,7 @@ public final class Overlay {
     }
 
     private Tree nowhere(Tree tree, String why, String maybe) {
-      problems.error(at, "The path (%s) leads nowhere: %s.%s".formatted(path, why, maybe));
+      problems.error(at, "The path (%s) cannot be resolved: %s.%s".formatted(path, why, maybe));
       return tree;
     }
 

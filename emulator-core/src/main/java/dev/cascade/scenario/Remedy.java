@@ -169,7 +169,7 @@ public final class Remedy {
       Tree old = RecordWriter.write(before.config());
       Tree settings = RecordWriter.write(after.config());
       if (!isSameFleet) {
-        obstacles.add("it needs other hosts of " + before.name());
+        obstacles.add("it changes the hosts of " + before.name());
       } else if (!old.equals(settings)) {
         if (PlacementSketch.of(before).hosts().isEmpty()) {
           obstacles.add("%s runs on the hosts of others".formatted(before.name()));

@@ -517,7 +517,8 @@ final class ScenarioCheck {
       if (hosts > 1 && !namesHost) {
         problems.warn(
             where.of(path),
-            "The gauge (%s) is one of each of %d hosts, and unknown where several have it. Maybe max(gauge(…)), or min, sum or avg."
+            ("The gauge (%s) exists on each of %d hosts, and is unknown when several report it."
+                    + " Maybe max(gauge(…)), or min, sum or avg.")
                 .formatted(selector, hosts));
       }
     }
@@ -549,7 +550,7 @@ final class ScenarioCheck {
       if (!seen.add(name)) {
         problems.error(
             where.ofSecond(name, section.key),
-            "The name (%s) is there already. Maybe remove one?".formatted(name));
+            "The name (%s) is already used. Maybe remove one?".formatted(name));
       }
     }
   }

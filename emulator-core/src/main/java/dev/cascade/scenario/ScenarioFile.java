@@ -281,7 +281,7 @@ public final class ScenarioFile {
       if (opened.contains(part)) {
         problems.error(
             SourceLocations.in(spec()).ofWord(part, Section.MITIGATIONS.key, name, "combine"),
-            "The mitigation (%s) combines itself through (%s).".formatted(part, name));
+            "The mitigation (%s) includes itself through (%s).".formatted(part, name));
       } else {
         changed = laidOver(changed, part, opened, problems);
       }

@@ -123,7 +123,8 @@ public final class ScenarioReader {
           tree.location(), "This is " + tree.kind() + ", but a scenario is a mapping with a spec.");
     }
     problems.throwIfAny();
-    throw new IllegalStateException("A document that is no mapping left no problem.");
+    throw new IllegalStateException(
+        "No problem was reported for a document that is not a mapping.");
   }
 
   /** Parses a file and inlines the histogram logs that it references. */

@@ -52,12 +52,13 @@ public record ScenarioSource(String name, String text, @Nullable Path directory)
         bytes = stream.readNBytes(MAX_BYTES + 1);
       }
       if (bytes.length > MAX_BYTES) {
-        throw problem(path, "The file has more than " + MAX_BYTES + " bytes. Maybe no scenario?");
+        throw problem(
+            path, "The file has more than " + MAX_BYTES + " bytes. Maybe it is not a scenario?");
       }
       return new ScenarioSource(
           path.toString(), withPlainSpaces(FileText.of(bytes)), path.toAbsolutePath().getParent());
     } catch (CharacterCodingException notText) {
-      throw problem(path, "The file is no Unicode text. Maybe save it as UTF-8?");
+      throw problem(path, "The file is not Unicode text. Maybe save it as UTF-8?");
     } catch (IOException unreadable) {
       throw problem(path, "The file cannot be read (" + unreadable.getMessage() + ").");
     }

@@ -22,13 +22,12 @@ public enum Section {
       "Conditions that the run must fulfil: always, never, sometimes, or within a time."),
   THRESHOLDS(
       "thresholds",
-      "Limits of metrics in k6's words, judged at the end over the measured part of the run."),
+      "Limits on metrics in k6's syntax, checked at the end over the measured part of the run."),
   TIMELINE("timeline", "Clock times of a post-mortem, compared with the run without mitigations."),
-  MEASUREMENTS("measurements", "Numbers of the run by name, in base units."),
+  MEASUREMENTS("measurements", "Named values measured in the run, in base units."),
   MITIGATIONS("mitigations", "Named overlays on the scenario."),
   EXPERIMENTS(
-      "experiments",
-      "Questions to one system by name, each with its changes and expected results."),
+      "experiments", "Named what-if experiments, each with its changes and expected results."),
   EXPECT("expect", "Expected result of each property, without mitigations (base) and with each.");
 
   public final String key;

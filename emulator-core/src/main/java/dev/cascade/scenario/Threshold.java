@@ -136,7 +136,8 @@ record Threshold(String text, String aggregation, String relation, BigDecimal bo
     }
     if (selector.equals(metric.name())) {
       throw new IllegalArgumentException(
-          "The threshold (%s) is a share, and nothing says of what. Maybe name a part of the metric: %s{%s:…}?"
+          ("The threshold (%s) is a percentage but selects no subset of the metric. Maybe add a"
+                  + " label: %s{%s:…}?")
               .formatted(
                   text, metric.name(), metric.labels().stream().findFirst().orElse("label")));
     }
@@ -155,7 +156,7 @@ record Threshold(String text, String aggregation, String relation, BigDecimal bo
         };
     if (!fits) {
       throw new IllegalArgumentException(
-          "The unit (%s) of the threshold (%s) is not that of a %s's %s."
+          "The unit (%s) of the threshold (%s) does not fit a %s's %s."
               .formatted(unit, text, RecordShape.word(metric.kind()), aggregation));
     }
   }

@@ -59,7 +59,7 @@ final class TimelineCheck {
       if (!earlier.add(entry.name())) {
         problems.error(
             where.ofSecond(entry.name(), SECTION),
-            "The name (%s) is there already. Maybe remove one?".formatted(entry.name()));
+            "The name (%s) is already used. Maybe remove one?".formatted(entry.name()));
       }
       if (properties.contains(entry.name())) {
         problems.error(
@@ -75,7 +75,8 @@ final class TimelineCheck {
     if (first.isEmergent()) {
       problems.error(
           where.of(SECTION, first.name(), first.key()),
-          "The first entry (%s) is where the two clocks meet, so that it must be given. Maybe begin with the trigger?"
+          ("The first entry (%s) aligns the timeline with the run, so it must be given, not"
+                  + " emergent. Maybe begin with the trigger?")
               .formatted(first.name()));
     }
     boolean anyTimeOfDay = entries.stream().anyMatch(entry -> entry.clock().isTimeOfDay());

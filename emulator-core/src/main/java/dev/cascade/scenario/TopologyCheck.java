@@ -90,7 +90,7 @@ final class TopologyCheck {
         tell(
             entry.name(),
             name,
-            "The entry (%s) has the model (%s), where only (%s) can be.%s"
+            "The entry (%s) has the model (%s), but must have one of (%s).%s"
                 .formatted(
                     name,
                     meant.model().name(),

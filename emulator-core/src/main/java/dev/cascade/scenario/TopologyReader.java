@@ -115,7 +115,7 @@ public final class TopologyReader {
       spec.problems()
           .error(
               at,
-              "The step changes the number or place of hosts of (%s), but configure changes how they are configured."
+              "The step changes the number or place of hosts of (%s), but configure can only change their settings."
                   .formatted(name));
     }
     return Optional.of(after);

@@ -81,7 +81,8 @@ public record Schedule(Strategy strategy, int depth, int steps, @Nullable Long s
     }
     if (strategy == Strategy.RANDOM && (depth != 0 || steps != 0 || seed != null)) {
       throw new IllegalArgumentException(
-          "The schedule (random) takes no depth, steps or seed: it is what the run's seed draws.");
+          "The schedule (random) takes no depth, steps or seed: the run's seed determines its"
+              + " order.");
     }
   }
 

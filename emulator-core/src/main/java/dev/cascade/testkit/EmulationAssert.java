@@ -44,7 +44,7 @@ public final class EmulationAssert extends AbstractAssert<EmulationAssert, Emula
         .forEach(
             trivial -> {
               throw new AssertionError(
-                  trivial.sentence(name) + " A rate of it is the same for any system.");
+                  trivial.sentence(name) + " Its rate is the same for any system.");
             });
     return new Rate(
         "the property (%s)".formatted(name), run -> run.property(name).result().result());
@@ -75,7 +75,7 @@ public final class EmulationAssert extends AbstractAssert<EmulationAssert, Emula
       List<HandledMessage> other = second.log(parting.fromNanos(), parting.toNanos());
       throw new FailedRun(first)
           .failure(
-              "Expected the same history again, but something does not follow from scenario and seed. "
+              "Expected the same history again, but the run is not deterministic. "
                   + Replay.firstDifference(one, other)
                       .map(found -> "The first event that differs: " + found.first())
                       .orElse("Two more runs agreed."));
@@ -163,7 +163,7 @@ public final class EmulationAssert extends AbstractAssert<EmulationAssert, Emula
       if (against == null) {
         throw new AssertionError(message);
       }
-      throw new FailedRun(against).failure(message + " One of the others:");
+      throw new FailedRun(against).failure(message + " One counterexample:");
     }
   }
 }

@@ -40,7 +40,7 @@ final class Repeating {
           .formatted(Shell.quoted(file.toString()), scenario.timing().seed(), time, checked);
     }
     return test == null
-        ? "what built the scenario (%s), with seed %d"
+        ? "the code that built the scenario (%s), with seed %d"
             .formatted(scenario.metadata().name(), scenario.timing().seed())
         : "mvn test -Dtest=" + Shell.quoted(test);
   }

@@ -103,7 +103,7 @@ public final class RunAssert extends AbstractAssert<RunAssert, RunResult> {
     }
     if (!actual.recording().traceHash().equals(other.recording().traceHash())) {
       throw deviation(
-          "Expected the history %s, but it was %s: something does not follow from scenario and seed."
+          "Expected the history %s, but it was %s: the run is not deterministic."
               .formatted(other.recording().traceHash(), actual.recording().traceHash()));
     }
     return this;
@@ -116,7 +116,7 @@ public final class RunAssert extends AbstractAssert<RunAssert, RunResult> {
     requireTelling(verdict);
     if (verdict.result().result() != expected) {
       throw deviation(
-          "Expected of the property (%s): %s, but: %s."
+          "Expected the property (%s) to have the result %s, but it was %s."
               .formatted(property, expected.word(), verdict.result().result().word()));
     }
     return this;
@@ -127,7 +127,8 @@ public final class RunAssert extends AbstractAssert<RunAssert, RunResult> {
     Triviality trivial = Telling.triviality(actual.scenario(), property.spec());
     if (trivial != null) {
       throw deviation(
-          trivial.sentence(property.name()) + " What asserts about it is the same for any system.");
+          trivial.sentence(property.name())
+              + " An assertion on it gives the same result for any system.");
     }
   }
 

@@ -34,7 +34,10 @@ final class SequentialTest {
   SequentialTest(double rate, double confidence) {
     if (!(rate > 0 && rate < 1)) {
       throw new IllegalArgumentException(
-          "The rate (" + rate + ") must lie between 0 and 1; no number of runs shows all or none.");
+          "The rate ("
+              + rate
+              + ") must lie between 0 and 1; no number of runs can prove a rate of exactly 0 or"
+              + " 1.");
     }
     if (!(confidence >= 0.5 && confidence < 1)) {
       throw new IllegalArgumentException(

@@ -99,7 +99,9 @@ class PekkoTrapsScenarioTest {
                     }));
     assertThat(failure.kind()).isEqualTo(RunFailure.Kind.FOREIGN_THREAD);
     assertThat(failure.actor()).isEqualTo("node-3/main");
-    assertThat(failure.message()).contains("The thread (").contains("not the emulation");
+    assertThat(failure.message())
+        .contains("The thread (")
+        .contains("does not belong to the emulation");
   }
 
   @Test

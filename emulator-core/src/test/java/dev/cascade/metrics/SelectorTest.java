@@ -48,15 +48,15 @@ class SelectorTest {
         "`` | 0 | a metric's name",
         "9lives | 0 | a metric's name",
         "x{a} | 3 | one of = != =~ !~",
-        "x{a=b} | 4 | a value in quotes",
+        "x{a=b} | 4 | a quoted value",
         "x{a=\"b} | 4 | not closed",
         "x{a=\"b\" | 7 | a comma or }",
         "x{a=\"b\";c=\"d\"} | 7 | a comma or }",
         "x{=\"b\"} | 2 | a label",
         "x{a=~\"(\"} | 5 | RE2",
         "x{a=\"\\q\"} | 5 | backslash",
-        "x y | 2 | end here",
-        "x[5m] | 1 | end here",
+        "x y | 2 | should end",
+        "x[5m] | 1 | should end",
       })
   void whatIsNoneIsRefusedWithItsPlace(String text, int offset, String reason) {
     assertThatThrownBy(() -> Selector.parse(text))

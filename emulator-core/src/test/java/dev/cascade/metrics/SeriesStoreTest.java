@@ -118,7 +118,8 @@ class SeriesStoreTest {
         .hasMessageContaining("(-5 ns)");
     assertThatThrownBy(() -> metrics.gauge("g", "host", "b")).hasMessageContaining("(host)");
     assertThatThrownBy(() -> metrics.histogram("h", "le", "1")).hasMessageContaining("(le)");
-    assertThatThrownBy(() -> metrics.counter("x_total", "path")).hasMessageContaining("in turn");
+    assertThatThrownBy(() -> metrics.counter("x_total", "path"))
+        .hasMessageContaining("alternating");
     assertThatThrownBy(() -> metrics.counter("x_total", "a", "1", "a", "2"))
         .hasMessageContaining("once");
     assertThatThrownBy(() -> metrics.counter("x-total")).hasMessageContaining("(x-total)");

@@ -158,7 +158,7 @@ class PropertyWatchTest {
     assertThat(run.finish().notes())
         .singleElement()
         .asString()
-        .contains("(drops_total) chose no series");
+        .contains("(drops_total) matched no series");
   }
 
   @Test
@@ -374,7 +374,7 @@ class PropertyWatchTest {
 
     assertThat(run.finish().result()).isEqualTo(Result.UNKNOWN);
     assertThat(run.finish().reason())
-        .startsWith("The selector (queue_length) chooses several gauges");
+        .startsWith("The selector (queue_length) matches several gauges");
   }
 
   @Test
@@ -424,6 +424,6 @@ class PropertyWatchTest {
                 CompiledProperty.of(
                     PropertySpec.never("a", "event('leader-lost')").lasting(TWO),
                     Emulated.VOCABULARY))
-        .hasMessageContaining("lasts no time");
+        .hasMessageContaining("has no duration");
   }
 }

@@ -118,7 +118,7 @@ class TimelineWatchTest {
     run.ticks(2);
 
     assertThat(watch.finish().get(1).result()).isEqualTo(Result.VIOLATED);
-    assertThat(watch.finish().get(1).reason()).isEqualTo("It never came.");
+    assertThat(watch.finish().get(1).reason()).isEqualTo("It never occurred.");
   }
 
   @Test

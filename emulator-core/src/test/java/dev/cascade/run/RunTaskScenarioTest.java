@@ -246,7 +246,7 @@ class RunTaskScenarioTest {
     RunResult result = emulation.run();
 
     assertThatThrownBy(() -> OTHER_JVM.emulation(other))
-        .hasMessageStartingWith("The scenario (stage) is another one in this JVM: its hash is");
+        .hasMessageStartingWith("The scenario (stage) differs in this JVM: its hash is");
     assertThatThrownBy(
             () ->
                 ResultFormat.read(

@@ -40,9 +40,9 @@ class SeveralSeriesScenarioTest {
     assertThat(result.verdict()).isEqualTo(Verdict.INCONCLUSIVE);
     assertThat(result.findings().measurements()).containsEntry("clock", null);
     assertThat(result.findings().unmeasured().get("clock"))
-        .contains("(clock_seconds) chooses several gauges");
+        .contains("(clock_seconds) matches several gauges");
     assertThat(result.property("late").result().reason())
-        .contains("(clock_seconds) chooses several gauges");
+        .contains("(clock_seconds) matches several gauges");
     assertThat(RunJson.summary(result, null).path("unmeasured").path("clock").asText())
         .contains("Maybe wrap it in sum");
   }
@@ -60,7 +60,7 @@ class SeveralSeriesScenarioTest {
         .satisfies(
             warning ->
                 assertThat(warning.message())
-                    .contains("(clock_seconds) is one of each of 5 hosts", "Maybe max(gauge(…))"));
+                    .contains("(clock_seconds) exists on each of 5 hosts", "Maybe max(gauge(…))"));
     assertThat(one.warnings()).isEmpty();
   }
 }

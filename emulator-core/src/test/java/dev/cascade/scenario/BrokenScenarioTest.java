@@ -128,7 +128,7 @@ class BrokenScenarioTest {
             """
                 - {name: cut, clock: "09:00", emergent: event('slow')}
             """,
-            "48:45: The first entry (cut) is where the two clocks meet, so that it must be given. Maybe begin with the trigger?"),
+            "48:45: The first entry (cut) aligns the timeline with the run, so it must be given, not emergent. Maybe begin with the trigger?"),
         timeline(
             """
                 - {name: cut, clock: "09:00", given: event('slow')}
@@ -153,12 +153,12 @@ class BrokenScenarioTest {
                 - {name: cut, clock: "09:00", given: event('slow')}
                 - {name: effect, clock: "09:01", for: 1m, emergent: event('slow')}
             """,
-            "49:57: An event lasts no time. Maybe drop for."),
+            "49:57: An event has no duration. Maybe drop for."),
         timeline(
             """
                 - {name: cut, clock: "09:00", given: event('slow'), emergent: event('slow')}
             """,
-            "48:42: Entry cut: it needs either given, what the method sets, or emergent, what must follow. Maybe emergent: event('…')."),
+            "48:42: Entry cut: it needs either given (caused by the method) or emergent (an expected consequence). Maybe emergent: event('…')."),
         timeline(
             """
                 - {name: cut, clock: "09:00", given: event('slow')}
@@ -215,15 +215,15 @@ class BrokenScenarioTest {
         Row.of(
             "replicas: 1",
             "replicas: 1\n      replicas: 4",
-            "14:7: The key (replicas) is there already, in line 13. Maybe remove one?"),
+            "14:7: The key (replicas) is already defined in line 13. Maybe remove one?"),
         Row.of(
             "replicas: 1",
             "yes: 3",
-            "13:7: The key (yes) is a truth value to many YAML readers. Maybe quote it, or choose another name?"),
+            "13:7: The key (yes) is a boolean to many YAML readers. Maybe quote it, or choose another name?"),
         Row.of(
             "replicas: 1",
             "on: 3",
-            "13:7: The key (on) is a truth value to many YAML readers. Maybe quote it, or choose another name?"),
+            "13:7: The key (on) is a boolean to many YAML readers. Maybe quote it, or choose another name?"),
         Row.of(
             "replicas: 1",
             "<<: 1",
@@ -341,19 +341,19 @@ class BrokenScenarioTest {
         Row.of(
             "latency: 1ms, jitter: 200us",
             "latency: 0s",
-            "25:42: The latency (0s at the least, less 0s of jitter) must be longer than zero: between hosts time passes. Maybe set latencyMin: 50us?"),
+            "25:42: The latency (0s at the least, less 0s of jitter) must be longer than zero: messages between hosts take time. Maybe set latencyMin: 50us?"),
         Row.of(
             "latency: 1ms, jitter: 200us",
             "latency: 1ms, jitter: 1ms",
-            "25:42: The latency (1ms at the least, less 1ms of jitter) must be longer than zero: between hosts time passes. Maybe set latencyMin: 50us?"),
+            "25:42: The latency (1ms at the least, less 1ms of jitter) must be longer than zero: messages between hosts take time. Maybe set latencyMin: 50us?"),
         Row.of(
             "latency: 1ms, jitter: 200us",
             "latency: {distribution: exponential, mean: 1ms}",
-            "25:42: The latency (0s at the least, less 0s of jitter) must be longer than zero: between hosts time passes. Maybe set latencyMin: 50us?"),
+            "25:42: The latency (0s at the least, less 0s of jitter) must be longer than zero: messages between hosts take time. Maybe set latencyMin: 50us?"),
         Row.of(
             "warmup: 10s",
             "network: {default: {latency: 0s}}",
-            "7:32: The latency (0s at the least, less 0s of jitter) must be longer than zero: between hosts time passes. Maybe set latencyMin: 50us?"),
+            "7:32: The latency (0s at the least, less 0s of jitter) must be longer than zero: messages between hosts take time. Maybe set latencyMin: 50us?"),
         Row.of(
             "warmup: 10s",
             "network: {synRetransmits: [1s, 1s]}",
@@ -369,7 +369,7 @@ class BrokenScenarioTest {
             "25:14: The place (edge) is not an entry of the topology, a host or a zone. Maybe one of: pricing, shoppers, zone:a, zone:b?",
             "29:15: The name (edge) is not an entry of the topology. Maybe one of: pricing, shoppers?",
             "40:15: The target (edge) is not an entry of the topology or a host. Maybe one of: pricing, shoppers?",
-            "51:13: The path (topology.edge.healthCheck.interval) leads nowhere: no item is called (edge). Maybe one of: pricing?"),
+            "51:13: The path (topology.edge.healthCheck.interval) cannot be resolved: no item is called (edge). Maybe one of: pricing?"),
         Row.of(
             "name: shoppers",
             "name: edge",
@@ -381,7 +381,7 @@ class BrokenScenarioTest {
             "25:14: The place (edge) is not an entry of the topology, a host or a zone. Maybe \"Edge\"?",
             "29:15: The name (edge) is not an entry of the topology. Maybe \"Edge\"?",
             "40:15: The target (edge) is not an entry of the topology or a host. Maybe \"Edge\"?",
-            "51:13: The path (topology.edge.healthCheck.interval) leads nowhere: no item is called (edge). Maybe \"Edge\"?"),
+            "51:13: The path (topology.edge.healthCheck.interval) cannot be resolved: no item is called (edge). Maybe \"Edge\"?"),
         Row.of(
             "model: balancer",
             "model: balencer",
@@ -576,7 +576,7 @@ class BrokenScenarioTest {
         Row.of(
             "rate: 20/s",
             "rate: $(rate)",
-            "9:5: The configuration goes round in a circle (rate -> rate)."),
+            "9:5: The configuration has a circular reference (rate -> rate)."),
         Row.of(
             "rate: 20/s",
             "rate: 20/s\n    ratio: 3",
@@ -593,7 +593,7 @@ class BrokenScenarioTest {
         Row.of(
             "topology.edge.healthCheck.interval: 9s",
             "topology.egde.healthCheck.interval: 9s",
-            "51:13: The path (topology.egde.healthCheck.interval) leads nowhere: no item is called (egde). Maybe \"edge\"?"),
+            "51:13: The path (topology.egde.healthCheck.interval) cannot be resolved: no item is called (egde). Maybe \"edge\"?"),
         Row.of(
             "topology.edge.healthCheck.interval: 9s",
             "topology.edge.healthCheck.intervall: 9s",
@@ -605,7 +605,7 @@ class BrokenScenarioTest {
         Row.of(
             "topology.edge.healthCheck.interval: 9s",
             "configuration.rats: 9/s",
-            "51:13: The path (configuration.rats) leads nowhere: the configuration has no entry (rats). Maybe \"rate\"?"),
+            "51:13: The path (configuration.rats) cannot be resolved: the configuration has no entry (rats). Maybe \"rate\"?"),
         Row.of(
             "topology.edge.healthCheck.interval: 9s",
             "topology.edge.retries: 9",
@@ -617,11 +617,11 @@ class BrokenScenarioTest {
         Row.of(
             "topology.edge.healthCheck.interval: 9s",
             "toplogy.edge.replicas: 9",
-            "51:13: The path (toplogy.edge.replicas) leads nowhere: there is no toplogy. Maybe \"topology\"?"),
+            "51:13: The path (toplogy.edge.replicas) cannot be resolved: there is no toplogy. Maybe \"topology\"?"),
         Row.of(
             "topology.edge.healthCheck.interval: 9s",
             "topology.edge.healthCheck.interval.min: 9s",
-            "51:13: The path (topology.edge.healthCheck.interval.min) leads nowhere: (interval) is a value (5s)."),
+            "51:13: The path (topology.edge.healthCheck.interval.min) cannot be resolved: (interval) is a value (5s)."),
         Row.of(
             "    - name: calmer",
             "    - name: calmest\n      combine: [calmer, calm]\n    - name: calmer",
@@ -629,8 +629,8 @@ class BrokenScenarioTest {
         Row.of(
             "    - name: calmer",
             "    - name: a\n      combine: [b]\n    - name: b\n      combine: [a]\n    - name: calmer",
-            "51:17: The mitigation (b) combines itself through (a).",
-            "53:17: The mitigation (a) combines itself through (b)."),
+            "51:17: The mitigation (b) includes itself through (a).",
+            "53:17: The mitigation (a) includes itself through (b)."),
         Row.of(
             "    - name: calmer",
             "    - name: calmer\n    - name: calmer",

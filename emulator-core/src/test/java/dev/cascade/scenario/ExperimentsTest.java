@@ -134,7 +134,7 @@ class ExperimentsTest {
           experiments: [{name: a, expect: {quite: holds}}] | 16:36: The property (quite) does not exist. Maybe "quiet"?
           experiments: [{name: a, expect: {quiet: no}}] | 16:43: An expectation is holds, violated
           experiments: [{name: a, expects: {quiet: holds}}] | 16:27: The key (expects) is unknown. Maybe "expect"?
-          experiments: [{name: a, set: {topology.prizing.threads: 3}}] | 16:33: The path (topology.prizing.threads) leads nowhere
+          experiments: [{name: a, set: {topology.prizing.threads: 3}}] | 16:33: The path (topology.prizing.threads) cannot be resolved
           experiments: [{name: a, method: [{name: always-there, at: 1s, action: crash, target: pricing}]}] | 16:43: The name (always-there) is taken by another step.
           experiments: [{name: Schwarzer Freitag für alle, method: [{name: x, at: 1s, action: crash, target: pricin}]}] | 16:102: The target (pricin) is not an entry of the topology or a host. Maybe "pricing"?
           """)

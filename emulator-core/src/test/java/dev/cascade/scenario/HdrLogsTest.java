@@ -169,7 +169,7 @@ class HdrLogsTest {
     "../outside.hlog, must lie beside the scenario or below",
     "x/../../outside.hlog, must lie beside the scenario or below",
     "/etc/hostname, must lie beside the scenario or below",
-    "link.hlog, is a link that leads away from the scenario",
+    "link.hlog, is a link that points outside the scenario",
     "missing.hlog, does not exist beside the scenario",
     "s.yaml, has no line of an interval",
     "garbage.hlog, cannot be read",

@@ -131,7 +131,7 @@ class HostileScenarioTest {
     Files.write(file, new byte[] {(byte) 0xC3, (byte) 0x28});
 
     assertThatThrownBy(() -> ScenarioSource.file(file))
-        .hasMessageContaining("no Unicode text. Maybe save it as UTF-8?");
+        .hasMessageContaining("not Unicode text. Maybe save it as UTF-8?");
   }
 
   /** As Windows' editors and PowerShell's {@code >} write it. */

@@ -123,12 +123,12 @@ class OverlayTest {
       delimiter = '|',
       value = {
         "seed | --set seed: A setting is path=value. Maybe configuration.rate=200/s?",
-        "sed=1 | --set sed=1: The path (sed) leads nowhere: there is no sed. Maybe \"seed\"?",
+        "sed=1 | --set sed=1: The path (sed) cannot be resolved: there is no sed. Maybe \"seed\"?",
         "seed=x | --set seed=x: The value (x) is a text: expected a whole number.",
-        "configuration.clientRat=1/s | --set configuration.clientRat=1/s: The path (configuration.clientRat) leads nowhere: the configuration has no entry (clientRat). Maybe \"clientRate\"?",
-        "topology.edgy.replicas=1 | --set topology.edgy.replicas=1: The path (topology.edgy.replicas) leads nowhere: no item is called (edgy). Maybe \"edge\"?",
+        "configuration.clientRat=1/s | --set configuration.clientRat=1/s: The path (configuration.clientRat) cannot be resolved: the configuration has no entry (clientRat). Maybe \"clientRate\"?",
+        "topology.edgy.replicas=1 | --set topology.edgy.replicas=1: The path (topology.edgy.replicas) cannot be resolved: no item is called (edgy). Maybe \"edge\"?",
         "topology.edge.polizy=random | --set topology.edge.polizy=random: The key (polizy) is unknown. Maybe \"policy\"?",
-        "topology.pricing.endpoints.health.hold.mean=1ms | --set topology.pricing.endpoints.health.hold.mean=1ms: The path (topology.pricing.endpoints.health.hold.mean) leads nowhere: (hold) is a value ($(checkCost)). Maybe set configuration.checkCost?",
+        "topology.pricing.endpoints.health.hold.mean=1ms | --set topology.pricing.endpoints.health.hold.mean=1ms: The path (topology.pricing.endpoints.health.hold.mean) cannot be resolved: (hold) is a value ($(checkCost)). Maybe set configuration.checkCost?",
         "configuration.clientRate=5 | --set configuration.clientRate=5: The rate (5) has no unit. Maybe 5/s or 5/min? (Used at 55:13.)",
         "topology.edge.healthCheck.timeout=9s | --set topology.edge.healthCheck.timeout=9s: The timeout (9s) must be shorter than the interval (5s). Maybe raise the interval?",
       })

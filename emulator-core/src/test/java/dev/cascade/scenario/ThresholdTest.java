@@ -105,7 +105,7 @@ class ThresholdTest {
     assertThatThrownBy(() -> property("d_seconds", "p(95)<5%")).hasMessageContaining("(%)");
     assertThatThrownBy(() -> property("d_seconds", "count<5s")).hasMessageContaining("(s)");
     assertThatThrownBy(() -> property("r_total", "rate<1%"))
-        .hasMessageContaining("nothing says of what")
+        .hasMessageContaining("selects no subset of the metric")
         .hasMessageContaining("r_total{status:…}");
   }
 }

@@ -105,7 +105,7 @@ class TestKitScenarioTest {
     assertThatThrownBy(() -> assertThat(result).holds("is-heard"))
         .isInstanceOf(AssertionError.class)
         .message()
-        .contains("Expected of the property (is-heard): holds, but: violated.")
+        .contains("Expected the property (is-heard) to have the result holds, but it was violated.")
         .contains("beats: 23.0")
         .contains("seed: 7")
         .contains(
@@ -129,7 +129,7 @@ class TestKitScenarioTest {
 
     assertThat(faithful).isRepeatable();
     assertThatThrownBy(() -> assertThat(leaky).isRepeatable())
-        .hasMessageContaining("something does not follow from scenario and seed")
+        .hasMessageContaining("the run is not deterministic")
         .hasMessageContaining("receiver=ear-1/ear");
   }
 

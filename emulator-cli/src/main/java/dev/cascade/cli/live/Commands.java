@@ -36,7 +36,7 @@ final class Commands {
       json = RunJson.MAPPER.readTree(text);
     } catch (JsonProcessingException broken) {
       throw new RefusedException(
-          400, "The body is no JSON: %s".formatted(broken.getOriginalMessage()));
+          400, "The body is not JSON: %s".formatted(broken.getOriginalMessage()));
     }
     String command = json.path("do").asText("");
     try {
@@ -87,7 +87,7 @@ final class Commands {
       String value = field.getValue().asText("");
       if (OWN_KEYS.contains(field.getKey())) {
         throw new RefusedException(
-            400, "The key (%s) of a step is set here by itself.".formatted(field.getKey()));
+            400, "The key (%s) of a step is set automatically.".formatted(field.getKey()));
       }
       if (!value.isBlank()) {
         step.put(field.getKey(), value.strip());

@@ -207,7 +207,9 @@ public final class LiveServer implements AutoCloseable {
     byte[] body = exchange.getRequestBody().readNBytes(BODY_MAX + 1);
     if (body.length > BODY_MAX) {
       throw new RefusedException(
-          413, "The body has more than %d bytes; a command has some hundred.".formatted(BODY_MAX));
+          413,
+          "The body has more than %d bytes; a command needs only a few hundred."
+              .formatted(BODY_MAX));
     }
     return new String(body, StandardCharsets.UTF_8);
   }

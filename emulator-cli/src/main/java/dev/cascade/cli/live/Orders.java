@@ -33,7 +33,7 @@ final class Orders {
   <T> T give(Supplier<T> work) {
     Order<T> order = new Order<>(work, new CompletableFuture<>());
     if (!waiting.offer(order)) {
-      throw new RefusedException(503, "Too much was asked for at once. Maybe again in a moment?");
+      throw new RefusedException(503, "Too many requests at once. Maybe retry in a moment?");
     }
     try {
       return order.result().get(PATIENCE_SECONDS, TimeUnit.SECONDS);

@@ -262,7 +262,7 @@ public final class ComparePage {
     html.open("section", "id", "charts").element("h2", "Charts");
     html.element(
         "p",
-        "Seed %d, rates and 95th percentiles. Shaded upright: faults and operators of the base."
+        "Seed %d, rates and 95th percentiles. Vertical bands: faults and operators of the base."
                 .formatted(findings.shownSeed())
             + " Drag to zoom all charts; a name below a chart hides its line.",
         "class",

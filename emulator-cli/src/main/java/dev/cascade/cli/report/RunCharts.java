@@ -128,8 +128,8 @@ final class RunCharts {
     html.text(
         grid.isExact()
             ? "each tick."
-            : "several ticks each; what is shaded reaches to the extremes of single ticks.");
-    html.text(" Shaded upright: faults and operators, numbered as above; ticks at");
+            : "several ticks each; shading shows the extremes of single ticks.");
+    html.text(" Vertical bands: faults and operators, numbered as above; ticks at");
     html.text(" the bottom: state changes. Drag to zoom all charts;");
     html.text(" with the keyboard, arrows move the cursor, + and - zoom, 0 shows all.");
     html.close("p");

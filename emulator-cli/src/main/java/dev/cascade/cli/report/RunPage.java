@@ -125,9 +125,9 @@ public final class RunPage {
       html.element("h2", "Messages around the first violation of " + around.property());
       html.element(
           "p",
-          "Time runs downwards; rows are apart by the logarithm of the time between them. Blue"
-              + " arrows led to the violation, hovering shows what a message said; beside the lines"
-              + " stand events and gauges.",
+          "Time runs downwards; row spacing is logarithmic in time. Blue arrows led to the"
+              + " violation; hover to see a message's content. Events and gauges appear beside"
+              + " the lines.",
           "class",
           "quiet");
       html.open("div", "class", "wide").trusted(MessagesSvg.inline(around)).close("div");

@@ -104,7 +104,8 @@ public final class SweepPage {
     String note = sweep.asked().seeds().size() > 1 ? " Shaded: 95 % confidence of the mean." : "";
     html.element(
         "p",
-        "Over %s.%s Upright: where properties turn, and knees.".formatted(sweep.axis(), note),
+        "Over %s.%s Vertical lines: where property results change, and knees."
+            .formatted(sweep.axis(), note),
         "class",
         "quiet");
     html.open("p", "class", "controls", "hidden", "");

@@ -49,7 +49,8 @@ public final class Answers {
     if (!sweep.asked().until().isEmpty()) {
       line(
           "effort",
-          "%d runs; a grid as fine takes %d".formatted(sweep.runs(), sweep.asked().gridRuns()));
+          "%d runs; an equally fine grid takes %d"
+              .formatted(sweep.runs(), sweep.asked().gridRuns()));
     }
   }
 

@@ -189,7 +189,7 @@ public final class Levels {
   private static void requireFew(String text, long count) {
     if (count > MAX) {
       throw new IllegalArgumentException(
-          "The values (%s) are %d, and more than %d are not tried. Maybe a longer step, or --until 1%%?"
+          "The values (%s) make %d levels, and the limit is %d. Maybe a longer step, or --until 1%%?"
               .formatted(text, count, MAX));
     }
   }

@@ -103,7 +103,7 @@ class LiveServerIT {
   @CsvSource(
       delimiter = '|',
       value = {
-        "{\"do\"                            | The body is no JSON",
+        "{\"do\"                            | The body is not JSON",
         "[]                                 | There is no command ()",
         "{\"do\": \"fly\"}                  | There is no command (fly). Maybe",
         "{\"do\": \"act\"}                  | A step needs an action.",

@@ -79,7 +79,7 @@ class LevelsTest {
           1..10:        | cannot be read at ()
           0..10:x2      | must begin above 0
           1..10:x1      | by a factor above 1
-          1..100000:1   | are 100000, and more than 1000 are not tried
+          1..100000:1   | make 100000 levels, and the limit is 1000
           0..1:0.0001   | are 10001
           1,2,,3        | has a gap
           1,2,1         | has a value twice

@@ -48,7 +48,7 @@ public final class CelMessages {
       return "(%s) is unexpected here.%s"
           .formatted(token.group(1), token.group(1).startsWith("=") ? " Maybe ==?" : "");
     }
-    return "This is no CEL: " + message + ".";
+    return "Invalid CEL expression: " + message + ".";
   }
 
   private static List<String> functions() {

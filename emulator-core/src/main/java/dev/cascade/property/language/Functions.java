@@ -54,7 +54,7 @@ public final class Functions {
    *
    * @param name as in expressions
    * @param signature how it is called; a window in brackets may be left out, and is then the whole
-   *     measured part of the run
+   *     measured part of the run (10 s for {@code success})
    * @param help one sentence
    */
   public record Function(String name, String signature, String help) {}

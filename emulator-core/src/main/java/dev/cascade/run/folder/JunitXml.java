@@ -94,7 +94,8 @@ final class JunitXml {
   private static TestCase test(TimelineVerdict entry) {
     String name = "timeline: " + entry.name();
     if (!entry.isScored()) {
-      return new TestCase(name, How.SKIPPED, "With a mitigation history is meant to be another.");
+      return new TestCase(
+          name, How.SKIPPED, "Not scored: a mitigation is expected to change the timeline.");
     }
     String reason = entry.finding().reason();
     String message = entry.conclusion().reasoning() + (reason == null ? "" : " " + reason);

@@ -125,7 +125,8 @@ public final class HdrLogs {
     }
     if (!named.toRealPath().startsWith(directory.toRealPath())) {
       throw new IllegalArgumentException(
-          "The file (%s) is a link that leads away from the scenario. Maybe copy it there?"
+          ("The file (%s) is a link that points outside the scenario's directory. Maybe copy it"
+                  + " there?")
               .formatted(file));
     }
     try (var stream = Files.newInputStream(named)) {
@@ -163,7 +164,8 @@ public final class HdrLogs {
     }
     if (!hasIntervals) {
       throw new IllegalArgumentException(
-          "The file (%s) has no line of an interval (start,length,max,histogram). Maybe it is no HdrHistogram log?"
+          ("The file (%s) has no line of an interval (start,length,max,histogram). Maybe it is"
+                  + " not an HdrHistogram log?")
               .formatted(file));
     }
     return lines.toString().getBytes(StandardCharsets.UTF_8);
@@ -185,7 +187,8 @@ public final class HdrLogs {
       }
     } catch (RuntimeException garbled) { // the reader barely validates and may throw anything
       throw new IllegalArgumentException(
-          "The log cannot be read (" + garbled + "). Maybe it is no HdrHistogram log?", garbled);
+          "The log cannot be read (" + garbled + "). Maybe it is not an HdrHistogram log?",
+          garbled);
     }
     if (footprint > MAX_FOOTPRINT) {
       throw new IllegalArgumentException("The log has too many intervals. Maybe join them?");

@@ -169,7 +169,7 @@ public final class Substitution {
       circle.add(name);
       problems.error(
           configuration.keyLocation(name),
-          "The configuration goes round in a circle (" + String.join(" -> ", circle) + ").");
+          "The configuration has a circular reference (" + String.join(" -> ", circle) + ").");
       value = null;
     } else if (open.size() == MAX_DEPTH) {
       problems.error(at, "The configuration (" + name + ") is nested too deeply.");

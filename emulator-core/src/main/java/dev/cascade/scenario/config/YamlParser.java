@@ -203,7 +203,7 @@ public final class YamlParser {
             keyLocation,
             "The key ("
                 + key.getValue()
-                + ") is there already, in line "
+                + ") is already defined in line "
                 + before.key().line()
                 + ". Maybe remove one?");
         continue;
@@ -236,8 +236,7 @@ public final class YamlParser {
           location,
           "The key ("
               + text
-              + ") is a truth value to many YAML readers. Maybe quote it, or choose"
-              + " another name?");
+              + ") is a boolean to many YAML readers. Maybe quote it, or choose another name?");
       return false;
     }
 

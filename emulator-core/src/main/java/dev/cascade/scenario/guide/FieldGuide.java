@@ -262,7 +262,7 @@ public final class FieldGuide {
         of(MethodStep.Configure.ACTION, Forms.Configure.class, Forms.Configure.SUMMARY));
     for (Model<?> model : catalog.models().values()) {
       for (Action<?, ?> action : model.actions()) {
-        String summary = "%s Of the model %s.".formatted(action.summary(), model.name());
+        String summary = "%s Provided by the model %s.".formatted(action.summary(), model.name());
         actions.merge(
             action.name(),
             of(action.name(), action.parameters(), summary),

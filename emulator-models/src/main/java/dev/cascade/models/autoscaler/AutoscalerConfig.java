@@ -52,7 +52,7 @@ public record AutoscalerConfig(
                 + " removals. The default is Kubernetes'"
                 + " (--horizontal-pod-autoscaler-downscale-stabilization).")
         Duration downscaleStabilization,
-    @Guess("images, JIT and caches make minutes of it")
+    @Guess("image pulls, JIT and cache warm-up can stretch it to minutes")
         @JsonProperty(defaultValue = "30s")
         @JsonPropertyDescription(
             "Time from the decision until a new replica serves: scheduling, image and start of the"

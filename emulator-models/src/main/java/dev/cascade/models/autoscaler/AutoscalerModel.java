@@ -140,8 +140,8 @@ public final class AutoscalerModel implements Model<AutoscalerConfig> {
     return List.of(
         String.format(
             Locale.ROOT,
-            "%s needs up to %.0f s until a new replica of %s serves: it looks every %.0f s, at an"
-                + " average over so long, and a replica starts for %.0f s.",
+            "%s needs up to %.0f s until a new replica of %s serves: it checks every %.0f s,"
+                + " using an average over that period, and a replica takes %.0f s to start.",
             entry,
             worst,
             config.target(),

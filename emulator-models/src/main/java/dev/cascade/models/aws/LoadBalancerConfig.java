@@ -30,7 +30,7 @@ public record LoadBalancerConfig(
         @JsonPropertyDescription(
             "Timeout after which a request without an answer fails. The default is AWS's.")
         Duration idleTimeout,
-    @Guess("no source: a node asks again, lest a message was lost")
+    @Guess("no source: a node polls in case a message was lost")
         @JsonProperty(defaultValue = "10s")
         @JsonPropertyDescription("Interval at which a node fetches the full list of targets.")
         Duration resync) {

@@ -22,7 +22,7 @@ final class ResizeAction implements Action<ScalingGroupConfig, ResizeAction.Para
 
   @Override
   public String summary() {
-    return "Asks for another number of instances.";
+    return "Sets the desired number of instances.";
   }
 
   @Override

@@ -29,7 +29,7 @@ public record ScalingGroupConfig(
             "Load balancers that register every instance in all their target groups (AWS: Attach an"
                 + " Elastic Load Balancing load balancer to your Auto Scaling group).")
         List<String> loadBalancers,
-    @Guess("with 30 s of registration within the 2 to 4 minutes that AWS takes")
+    @Guess("with 30 s of registration, the total is within the 2 to 4 minutes that AWS takes")
         @JsonProperty(defaultValue = "150s")
         @JsonPropertyDescription("Time from the decision until a new instance has booted.")
         Duration launchTime,

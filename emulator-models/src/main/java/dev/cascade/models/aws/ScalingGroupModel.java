@@ -111,7 +111,7 @@ public final class ScalingGroupModel implements Model<ScalingGroupConfig> {
           others.problem(
               name,
               group.process(),
-              "The process (%s) of the target group (%s) is no nodePort of (%s).%s"
+              "The process (%s) of the target group (%s) is not a nodePort of (%s).%s"
                   .formatted(
                       group.process(),
                       group.name(),

@@ -25,7 +25,7 @@ public final class BalancerModel implements Model<BalancerConfig> {
 
   @Override
   public String summary() {
-    return "A proxy that spreads requests over the hosts of an entry, and avoids those not well.";
+    return "A proxy that spreads requests over the hosts of an entry, and avoids unhealthy ones.";
   }
 
   @Override
@@ -78,7 +78,7 @@ public final class BalancerModel implements Model<BalancerConfig> {
         : List.of(
             String.format(
                 Locale.ROOT,
-                "%s can hand on %.0f/s to %s: %d x one thread, %.3f ms of CPU each.",
+                "%s can forward %.0f/s to %s: %d x one thread, %.3f ms of CPU each.",
                 entry,
                 rate,
                 config.target(),

@@ -21,7 +21,7 @@ final class ProxyMeter {
               "balancer_requests_total", "Requests answered, by status.", "balancer", "status"),
           MetricInfo.histogram(
               "balancer_request_duration_seconds",
-              "From the moment that a proxy takes a request up until it answers.",
+              "Time from when a proxy starts on a request until it responds.",
               "balancer"),
           MetricInfo.counter(
               "balancer_upstream_requests_total",
@@ -61,7 +61,7 @@ final class ProxyMeter {
           MetricInfo.gauge("balancer_hosts", "Hosts that a proxy knows of.", "balancer"),
           MetricInfo.gauge(
               "balancer_healthy_hosts",
-              "Hosts that checks and outlier detection take for healthy.",
+              "Hosts that checks and outlier detection consider healthy.",
               "balancer"),
           MetricInfo.gauge(
               "balancer_panic",

@@ -58,7 +58,7 @@ public record BrokerConfig(
     }
     if (topics.stream().map(Topic::name).anyMatch(GroupRecord.TOPIC::equals)) {
       throw new IllegalArgumentException(
-          "The topic (" + GroupRecord.TOPIC + ") is the brokers' own. Maybe another name?");
+          "The topic (" + GroupRecord.TOPIC + ") is reserved for the brokers. Maybe another name?");
     }
     if (topics.stream().map(Topic::name).distinct().count() < topics.size()) {
       throw new IllegalArgumentException("The topics must differ in name.");

@@ -113,7 +113,7 @@ public final class BrokerModel implements Model<BrokerConfig> {
     List<Address> brokers = new ArrayList<>(boot.addresses(entry));
     if (brokers.isEmpty()) {
       throw new IllegalStateException(
-          "The broker (" + entry + ") serves nowhere. Maybe it has no replicas?");
+          "The broker (" + entry + ") has no address. Maybe it has no replicas?");
     }
     brokers.sort(Comparator.comparingInt(BrokerModel::number));
     return brokers;
@@ -135,7 +135,7 @@ public final class BrokerModel implements Model<BrokerConfig> {
                     "broker_records_out_total", "Records sent.", "broker", "topic", "group"),
                 MetricInfo.counter(
                     "broker_records_refetched_total",
-                    "Records sent to a group that had been sent them before.",
+                    "Records redelivered to a group.",
                     "broker",
                     "topic",
                     "group"),

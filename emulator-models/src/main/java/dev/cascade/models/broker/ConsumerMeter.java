@@ -18,7 +18,8 @@ final class ConsumerMeter {
               LABELS),
           MetricInfo.histogram(
               "consumer_record_latency_seconds",
-              "From the moment a record was appended until it was done, by both hosts' clocks.",
+              "Time from when a record was appended until it was processed, by both hosts'"
+                  + " clocks.",
               LABELS),
           MetricInfo.counter(
               "consumer_poll_interval_exceeded_total",

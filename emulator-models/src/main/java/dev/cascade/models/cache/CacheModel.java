@@ -32,7 +32,7 @@ public final class CacheModel implements Model<CacheConfig> {
 
   @Override
   public String summary() {
-    return "Servers that keep items in memory, to look aside at or to read through.";
+    return "In-memory cache servers, look-aside or read-through.";
   }
 
   @Override

@@ -21,7 +21,7 @@ public record Origin(
         @Nullable Duration ttl,
     @JsonProperty(defaultValue = "0%")
         @JsonPropertyDescription(
-            "Maximum share of the ttl by which chance shortens each item's life.")
+            "Maximum share of the ttl by which each item's lifetime is randomly shortened.")
         Ratio ttlJitter,
     @JsonPropertyDescription(
             "Time after the ttl for which an item is still served while one request refreshes it"
@@ -57,7 +57,8 @@ public record Origin(
       throw new IllegalArgumentException(
           "The cache ("
               + call.cache().target()
-              + ") of an origin's call cannot be: it is asked by one. Maybe leave it out?");
+              + ") is not allowed on an origin's call, which is already behind a cache. Maybe"
+              + " leave it out?");
     }
     Durations.requirePositive("cacheLockTimeout", cacheLockTimeout);
     Durations.requirePositive("cacheLockAge", cacheLockAge);

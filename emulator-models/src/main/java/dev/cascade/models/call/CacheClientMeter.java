@@ -25,7 +25,7 @@ final class CacheClientMeter {
               LABELS),
           MetricInfo.counter(
               "cache_client_refreshes_total",
-              "Items that were given out stale and fetched anew.",
+              "Stale items served and refreshed in the background.",
               LABELS));
 
   static final EventInfo SERVER_EJECTED =

@@ -25,7 +25,7 @@ public record Caching(
         @Nullable Duration ttl,
     @JsonProperty(defaultValue = "0%")
         @JsonPropertyDescription(
-            "Maximum share of the ttl by which chance shortens each item's life.")
+            "Maximum share of the ttl by which each item's lifetime is randomly shortened.")
         Ratio ttlJitter,
     @JsonPropertyDescription(
             "Time after the ttl for which an item is still served while one request refreshes it"

@@ -131,7 +131,7 @@ public record Call(
               + connectionPool.pendingTimeout()
               + ") must not be longer than the timeout ("
               + timeout
-              + "), which holds for both. Maybe leave it out?");
+              + "), which includes that wait. Maybe leave it out?");
     }
   }
 

@@ -26,7 +26,7 @@ final class CallMeter {
               "http_client_calls_failed", "Calls that ended in anything but success.", LABELS),
           MetricInfo.histogram(
               "http_client_call_duration_seconds",
-              "From the moment a thread makes a call until it goes on, however the call ended.",
+              "Time from when a thread makes a call until it resumes, whatever the result.",
               LABELS),
           MetricInfo.counter(
               "http_client_call_attempts_total", "Requests sent, retries and hedges too.", LABELS),
@@ -39,10 +39,12 @@ final class CallMeter {
               "Retries that the budget did not allow.",
               LABELS),
           MetricInfo.counter(
-              "http_client_call_hedges_total", "Attempts made beside an earlier one.", LABELS),
+              "http_client_call_hedges_total",
+              "Hedged attempts, made in parallel with an earlier one.",
+              LABELS),
           MetricInfo.counter(
               "http_client_call_fallbacks_total",
-              "Calls that failed and that their server did without.",
+              "Failed calls for which the server used a fallback.",
               LABELS),
           MetricInfo.gauge(
               "http_client_connections_in_use",

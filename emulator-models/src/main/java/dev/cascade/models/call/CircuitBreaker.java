@@ -57,7 +57,7 @@ public record CircuitBreaker(
               + minimumNumberOfCalls
               + ") must be 1 to the slidingWindowSize ("
               + slidingWindowSize
-              + "): it would never judge. Maybe "
+              + "): otherwise the failure rate is never evaluated. Maybe "
               + slidingWindowSize
               + "?");
     }

@@ -41,7 +41,7 @@ public record ConnectionPool(
       throw new IllegalArgumentException(
           "The maxConnections ("
               + maxConnections
-              + ") must be at least 1: nothing would be asked. Maybe leave the call out?");
+              + ") must be at least 1: no request would be sent. Maybe leave the call out?");
     }
     if (maxPendingRequests < 0) {
       throw new IllegalArgumentException(

@@ -22,7 +22,7 @@ public record ClassifierConfig(
     @JsonPropertyDescription("Nodes that the classifier lists, in groups.") List<Group> nodes,
     @JsonPropertyDescription("Services, each with the profile that it needs.")
         List<Service> services,
-    @Guess("a grown Puppet tree")
+    @Guess("a mature Puppet code base")
         @JsonProperty(defaultValue = "10")
         @JsonPropertyDescription(
             "Number of classes of each node, besides its role. With 10, a file of 40 nodes has some 13 KiB.")

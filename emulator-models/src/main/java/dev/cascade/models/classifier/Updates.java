@@ -42,7 +42,7 @@ public final class Updates {
           new EventInfo(
               "classifier-unreadable",
               List.of("bytes"),
-              "A job read this number of bytes, which are no valid YAML."));
+              "A job read this number of bytes, which are not valid YAML."));
 
   private final ClassifierConfig config;
   private final Metrics.Counter done;

@@ -240,7 +240,7 @@ public sealed interface ConsulCall extends LeaderCall {
             return operation;
           }
         }
-        throw new IllegalArgumentException("No command of Consul's: " + word);
+        throw new IllegalArgumentException("Not a Consul command: " + word);
       }
     }
 

@@ -19,7 +19,7 @@ final class LeaveAction implements Action<ConsulAgentConfig, LeaveAction.Paramet
 
   @Override
   public String summary() {
-    return "Agents tell the others that they leave, and end.";
+    return "Agents announce that they are leaving, then exit.";
   }
 
   @Override

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Settings of the machines and their systemd units. */
 public record MachineConfig(
-    @Guess("a middling instance")
+    @Guess("a medium-sized instance")
         @JsonProperty(defaultValue = "4")
         @JsonPropertyDescription("Number of CPU cores of each machine.")
         int cores,

@@ -98,7 +98,7 @@ public final class MachineModel implements Model<MachineConfig> {
   private static void checkNumber(int number, int machines, String whose) {
     if (number < 1 || number > machines) {
       throw new IllegalArgumentException(
-          "The machine (%d) of %s is none of 1 to %d. Maybe more replicas?"
+          "The machine (%d) of %s must be 1 to %d. Maybe more replicas?"
               .formatted(number, whose, machines));
     }
   }

@@ -25,7 +25,7 @@ final class ReplaceAction implements Action<MachineConfig, ReplaceAction.Paramet
               "Time from the stop of fleet on a machine, which moves its units away, to the machine's removal.")
           @JsonProperty(defaultValue = "2m")
           Duration drain,
-      @Guess("a machine of a cloud")
+      @Guess("a cloud instance")
           @JsonPropertyDescription(
               "Time from a machine's removal to the boot of the new one, which has the same name.")
           @JsonProperty(defaultValue = "90s")

@@ -45,7 +45,7 @@ final class RunAction implements Action<MachineConfig, RunAction.Parameters> {
 
   @Override
   public String summary() {
-    return "Somebody runs commands on machines, one machine after the other.";
+    return "Runs commands on one machine after the other.";
   }
 
   @Override

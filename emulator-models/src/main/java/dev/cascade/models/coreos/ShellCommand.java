@@ -53,7 +53,7 @@ record ShellCommand(Verb verb, String object, String value) {
     if (found == null) {
       List<String> known = List.of(Verb.values()).stream().map(verb -> verb.text).toList();
       throw new IllegalArgumentException(
-          "The command (%s) is none of %s.%s"
+          "The command (%s) is not one of %s.%s"
               .formatted(line, String.join(", ", known), Suggestion.maybe(line, known)));
     }
     String rest = line.substring(found.text.length()).strip();

@@ -162,7 +162,7 @@ public record UnitConfig(
       throw new IllegalArgumentException(
           "The machines ("
               + machines.size()
-              + ") must be one for each of the count ("
+              + ") must be as many as the count ("
               + count
               + "), or none.");
     }

@@ -25,7 +25,7 @@ final class UnitReferences {
   void check(UnitConfig unit) {
     if (units.stream().filter(other -> other.name().equals(unit.name())).count() > 1) {
       throw new IllegalArgumentException(
-          "The name (" + unit.name() + ") of a unit is there twice. Maybe rename one?");
+          "The name (" + unit.name() + ") of a unit is used twice. Maybe rename one?");
     }
     if (unit.consul() != null) {
       requirePlace(unit, "other servers");
@@ -48,7 +48,7 @@ final class UnitReferences {
               "The unit (%s), from which (%s) has its image, is not a registry. Maybe registry: {}?"
                   .formatted(other.name(), unit.name()));
         }
-        requirePlace(other, "those who pull");
+        requirePlace(other, "units that pull from it");
       }
     }
   }
@@ -104,20 +104,20 @@ final class UnitReferences {
       known.add(UnitFiles.FLEET);
     }
     if (!known.contains(command.object())) {
-      throw unknown(command, "no unit of these machines", known);
+      throw unknown(command, "which is not a unit on these machines", known);
     }
   }
 
   private static void requireBeginning(ShellCommand command, Set<String> known) {
     if (known.stream().noneMatch(name -> name.startsWith(command.object()))) {
-      throw unknown(command, "the beginning of no unit's name", known);
+      throw unknown(command, "which is not a prefix of any unit name", known);
     }
   }
 
   private static IllegalArgumentException unknown(
       ShellCommand command, String what, Set<String> known) {
     return new IllegalArgumentException(
-        "The command (%s) is about (%s), %s.%s"
+        "The command (%s) refers to (%s), %s.%s"
             .formatted(
                 command.text(), command.object(), what, Suggestion.maybe(command.object(), known)));
   }

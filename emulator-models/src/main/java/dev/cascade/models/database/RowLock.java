@@ -49,8 +49,8 @@ public record RowLock(
     }
     if (distribution == KeyDistribution.Law.HOTSPOT) {
       throw new IllegalArgumentException(
-          "The distribution (hotspot) is one of requests' keys. Maybe leave the lock's keys out, and"
-              + " give keys to the load?");
+          "The distribution (hotspot) applies only to request keys. Maybe leave the lock's keys"
+              + " out, and give keys to the load?");
     }
     if (!(exponent >= 0 && exponent <= 10)) {
       throw new IllegalArgumentException(

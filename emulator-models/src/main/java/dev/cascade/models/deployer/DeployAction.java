@@ -39,7 +39,7 @@ final class DeployAction implements Action<DeployerConfig, DeployAction.Paramete
     for (String cluster : parameters.clusters()) {
       if (!config.clusters().contains(cluster)) {
         throw new IllegalArgumentException(
-            "The cluster (%s) is none of the deployer's.%s"
+            "The cluster (%s) is not configured in the deployer.%s"
                 .formatted(cluster, Suggestion.maybe(cluster, config.clusters())));
       }
     }

@@ -27,7 +27,7 @@ public record DeployerConfig(
         @JsonPropertyDescription(
             "Limit of concurrent deployments; more wait. Each cluster has one at a time, as with Spinnaker's limitConcurrent.")
         int concurrency,
-    @Guess("a bound beyond any use")
+    @Guess("a limit too high to be reached")
         @JsonProperty(defaultValue = "1000")
         @JsonPropertyDescription("Capacity of the queue of deployments that wait; more fail.")
         int waiting,
@@ -36,7 +36,7 @@ public record DeployerConfig(
         @JsonPropertyDescription(
             "Time budget of a deployment, from its first call to a healthy instance.")
         Duration budget,
-    @Guess("a container whose image is there")
+    @Guess("a container whose image is already pulled")
         @JsonProperty(defaultValue = "5s")
         @JsonPropertyDescription(
             "Time between the order to start an instance and its registration.")

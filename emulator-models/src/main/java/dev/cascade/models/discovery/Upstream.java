@@ -29,7 +29,7 @@ public record Upstream(List<Address> addresses, @Nullable Address registry) {
       throw new IllegalStateException(
           "The target ("
               + entry
-              + ") serves nowhere. Maybe it has no replicas, or nothing that can be asked?");
+              + ") has no address. Maybe it has no replicas, or accepts no requests?");
     }
     return new Upstream(addresses, boot.registry(entry).orElse(null));
   }

@@ -59,7 +59,7 @@ public record DockerConfig(
         @JsonProperty(defaultValue = "50us")
         @JsonPropertyDescription("CPU time of sending a container's line to one attached client.")
         Duration stream,
-    @Guess("more than watch one container; daemons suffer from twenty")
+    @Guess("above the usual number of attached clients; twenty already slow a daemon")
         @JsonProperty(defaultValue = "100")
         @JsonPropertyDescription(
             "Limit of clients attached to one container. The daemon refuses more.")
@@ -80,7 +80,7 @@ public record DockerConfig(
         @JsonPropertyDescription(
             "Delay before the second attempt to pull a layer. It grows by the same time with each further attempt, as in docker's xfer/download.go.")
         Duration layerPause,
-    @Guess("no time-out is to be seen in docker's client of registries")
+    @Guess("docker's registry client has no apparent timeout")
         @JsonProperty(defaultValue = "5m")
         @JsonPropertyDescription("Timeout of a request to a registry.")
         Duration pullTimeout,

@@ -18,12 +18,12 @@ public record RegistryConfig(
         @JsonProperty(defaultValue = "50MB")
         @JsonPropertyDescription("Size of a layer.")
         Size layer,
-    @Guess("the interface of a middling instance")
+    @Guess("the network interface of a medium-sized instance")
         @JsonProperty(defaultValue = "1Gbit/s")
         @JsonPropertyDescription(
             "Bandwidth at which the registry sends layers, one after the other.")
         Bandwidth bandwidth,
-    @Guess("an HTTP client's usual patience")
+    @Guess("a typical HTTP client timeout")
         @JsonProperty(defaultValue = "10s")
         @JsonPropertyDescription(
             "Time that the registry waits for its configuration before it gives up and exits.")

@@ -24,7 +24,7 @@ public final class RegistryModel implements Model<RegistryConfig> {
 
   @Override
   public String summary() {
-    return "A Docker registry that somebody else runs.";
+    return "An externally operated Docker registry.";
   }
 
   @Override

@@ -211,7 +211,7 @@ public final class EtcdMember extends AbstractBehavior<WireMessage> {
 
     @Override
     public WireMessage read(LeaderCall call) {
-      throw new IllegalStateException("All calls for the leader are writes, but not " + call + ".");
+      throw new IllegalStateException("Calls for the leader must be writes, not " + call + ".");
     }
 
     @Override

@@ -78,7 +78,7 @@ final class EtcdStore implements StateMachine {
               Long.parseLong(fields.get(5)));
       case DELETE -> delete(fields.get(1), Long.parseLong(fields.get(2)));
       case EXPIRE -> expireAll(Long.parseLong(fields.get(1)));
-      default -> throw new IllegalArgumentException("No command of etcd's: " + command);
+      default -> throw new IllegalArgumentException("Not an etcd command: " + command);
     };
   }
 

@@ -32,7 +32,7 @@ public final class AutomationModel implements Model<AutomationConfig> {
 
   @Override
   public String summary() {
-    return "Keeps virtual addresses on nodes that may have them, as a classifier says.";
+    return "Keeps virtual addresses on healthy nodes that a classifier marks as eligible.";
   }
 
   @Override
@@ -72,7 +72,7 @@ public final class AutomationModel implements Model<AutomationConfig> {
         .orElseThrow(
             () ->
                 new IllegalStateException(
-                    "The entry (" + entry + ") serves nowhere. Maybe it has no replicas?"));
+                    "The entry (" + entry + ") has no address. Maybe it has no replicas?"));
   }
 
   @Override

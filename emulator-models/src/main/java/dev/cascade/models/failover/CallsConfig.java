@@ -16,12 +16,12 @@ public record CallsConfig(
         @JsonProperty(defaultValue = "30s")
         @JsonPropertyDescription("Timeout of a request for the list of routes.")
         Duration listTimeout,
-    @Guess("a script that is meant to get through")
+    @Guess("a script that retries persistently")
         @JsonProperty(defaultValue = "5")
         @JsonPropertyDescription(
             "Limit of attempts at a move that fails through the provider's fault.")
         int attempts,
-    @Guess("a script that is meant to be polite")
+    @Guess("a script that avoids overloading the API")
         @JsonProperty(defaultValue = "5s")
         @JsonPropertyDescription(
             "Delay before the automation repeats a request, also for an address that is already being moved.")

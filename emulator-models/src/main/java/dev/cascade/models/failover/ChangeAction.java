@@ -30,7 +30,7 @@ final class ChangeAction implements Action<AutomationConfig, ChangeAction.Now> {
   public void check(AutomationConfig config, Now now) {
     if (config.classifier().writers() == 0) {
       throw new IllegalArgumentException(
-          "The writers (0) leave no job that could change it. Maybe 1?");
+          "The writers (0) must be at least 1 to change the classifier. Maybe 1?");
     }
   }
 

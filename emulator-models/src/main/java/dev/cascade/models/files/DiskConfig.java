@@ -28,7 +28,7 @@ public record DiskConfig(
         @JsonProperty(defaultValue = "5us")
         @JsonPropertyDescription("CPU time of a system call, including the copy of a block.")
         Duration call,
-    @Guess("a patient program")
+    @Guess("a program with a generous timeout")
         @JsonProperty(defaultValue = "1m")
         @JsonPropertyDescription("Timeout of a call, including one for a lock, as disks may hang.")
         Duration giveUpAfter) {

@@ -9,11 +9,11 @@ import java.time.Duration;
 /** Settings of a front-end proxy. */
 public record FrontEndConfig(
     @JsonPropertyDescription("Topology entry whose machines run etcd.") String etcd,
-    @Guess("a confd that looks often")
+    @Guess("a confd that polls often")
         @JsonProperty(defaultValue = "2s")
         @JsonPropertyDescription("Interval at which the front end reads the keys of its backends.")
         Duration refresh,
-    @Guess("a proxy's patience with a small request")
+    @Guess("a typical proxy timeout for a small request")
         @JsonProperty(defaultValue = "2s")
         @JsonPropertyDescription("Timeout of a request to a backend, which has then failed.")
         Duration timeout,

@@ -25,7 +25,7 @@ final class GossipMeter {
               "Exchanges of member tables that an agent is reading or writing.",
               "entry"),
           MetricInfo.gauge(
-              "gossip_queue", "Members about whom an agent has news to spread.", "entry"),
+              "gossip_queue", "Members about which an agent has updates to gossip.", "entry"),
           MetricInfo.gauge(
               "gossip_health",
               "Lifeguard's local health score of an agent, from 0 (healthy) to 7 (slowest).",
@@ -39,7 +39,7 @@ final class GossipMeter {
               "gossip_bytes_sent_total", "Bytes of packets and tables sent.", "entry"),
           MetricInfo.counter(
               "gossip_packets_unreadable_total",
-              "Packets that came encrypted with another key, or not as they should be.",
+              "Packets rejected for an unknown key or missing encryption.",
               "entry"),
           MetricInfo.counter(
               "gossip_news_total",
@@ -54,7 +54,7 @@ final class GossipMeter {
               "state"),
           MetricInfo.histogram(
               "gossip_news_age_seconds",
-              "Age of news when an agent learns them.",
+              "Age of a gossip update when an agent receives it.",
               "entry",
               "state"),
           MetricInfo.counter(

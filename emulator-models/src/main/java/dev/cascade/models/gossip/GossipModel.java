@@ -133,11 +133,11 @@ public final class GossipModel implements Model<GossipConfig> {
         new JoinAction(),
         new RedeployAction(),
         new TellAction(
-            "leave", "Members tell the others that they leave, and end.", new Command.Leave()),
-        new TellAction("kill", "Members die without a word.", new Command.Die()),
+            "leave", "Members announce that they are leaving, then exit.", new Command.Leave()),
+        new TellAction("kill", "Kills members without a leave message.", new Command.Die()),
         new TellAction(
             "change-metadata",
-            "Members have new metadata, and tell the others.",
+            "Updates the metadata of members, which gossip the change.",
             new Command.ChangeMetadata()),
         new StallAction());
   }

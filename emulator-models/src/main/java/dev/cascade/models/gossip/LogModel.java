@@ -22,7 +22,7 @@ public final class LogModel implements Model<LogConfig> {
 
   @Override
   public String summary() {
-    return "Reads the logs of gossip agents, and tells how fast stalled ones were found.";
+    return "Reads the logs of gossip agents, and measures failure detection time.";
   }
 
   @Override

@@ -29,7 +29,7 @@ public record AskedPath(String target, String path) {
       others.problem(
           entry,
           target,
-          "The target (%s) answers no requests for paths.%s"
+          "The target (%s) serves no HTTP endpoints.%s"
               .formatted(target, maybe(others.offering())));
     } else if (!served.contains(path)) {
       others.problem(

@@ -22,7 +22,7 @@ public record CanaryConfig(
         @JsonPropertyDescription(
             "Path under which the canary stores that an address did not answer.")
         String failedPath,
-    @Guess("the resolution of a usual series")
+    @Guess("a typical time series resolution")
         @JsonProperty(defaultValue = "10s")
         @JsonPropertyDescription("Interval between two rounds of probes.")
         Duration every,

@@ -16,16 +16,16 @@ public record MonitoringConfig(
     @JsonProperty(defaultValue = "/canary-failed")
         @JsonPropertyDescription("Path under which canaries store bad results.")
         String failedPath,
-    @Guess("an alarm rule as many have it")
+    @Guess("a typical alarm rule")
         @JsonProperty(defaultValue = "1m")
         @JsonPropertyDescription(
             "Interval between two evaluations of the alarm rule, each over the results stored since the last. One without results resets the rule.")
         Duration every,
-    @Guess("an alarm rule as many have it")
+    @Guess("a typical alarm rule")
         @JsonProperty(defaultValue = "95%")
         @JsonPropertyDescription("Share of good results below which the alarm rule is violated.")
         Ratio threshold,
-    @Guess("an alarm rule as many have it")
+    @Guess("a typical alarm rule")
         @JsonProperty(defaultValue = "3")
         @JsonPropertyDescription(
             "Number of consecutive violations of the alarm rule that raise an alarm.")

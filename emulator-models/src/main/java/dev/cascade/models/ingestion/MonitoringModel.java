@@ -20,7 +20,7 @@ public final class MonitoringModel implements Model<MonitoringConfig> {
 
   @Override
   public String summary() {
-    return "Keeps what canaries saw, raises an alarm over it, and pages people.";
+    return "Stores canary results, evaluates an alarm rule, and pages operators.";
   }
 
   @Override

@@ -20,7 +20,7 @@ public record Patience(
         @JsonProperty(defaultValue = "30s")
         @JsonPropertyDescription("Upper limit of the wait between two attempts.")
         Duration longestWait,
-    @Guess("some memory of a small agent")
+    @Guess("a small agent's memory buffer")
         @JsonProperty(defaultValue = "60s")
         @JsonPropertyDescription("Age at which unacknowledged data are dropped.")
         Duration buffer) {

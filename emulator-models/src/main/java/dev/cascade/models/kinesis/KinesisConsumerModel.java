@@ -49,7 +49,7 @@ public final class KinesisConsumerModel implements Model<KinesisConsumerConfig> 
     List<Address> streams = boot.addresses(config.stream());
     if (streams.isEmpty()) {
       throw new IllegalStateException(
-          "The stream (" + config.stream() + ") serves nowhere. Maybe it has no replicas?");
+          "The stream (" + config.stream() + ") has no address. Maybe it has no replicas?");
     }
     String host = boot.host().name();
     int self = Integer.parseInt(host.substring(host.lastIndexOf('-') + 1)) - 1;

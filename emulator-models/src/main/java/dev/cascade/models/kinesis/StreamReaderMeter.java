@@ -18,7 +18,8 @@ final class StreamReaderMeter {
               "consumer"),
           MetricInfo.counter(
               "log_lines_visible_total",
-              "Lines that people can read. An operator's when: should look at nothing else.",
+              "Log lines visible to operators. Use only this metric in an operator's when:"
+                  + " condition.",
               "consumer",
               "service",
               "kind"),

@@ -26,7 +26,7 @@ public record AutoscalerConfig(
                 + " holds a cluster at a size for an experiment; cluster-autoscaler has no such"
                 + " setting.")
         int nodesMin,
-    @Guess("a bound beyond any use")
+    @Guess("a limit too high to be reached")
         @JsonProperty(defaultValue = "1000")
         @JsonPropertyDescription(
             "Number of nodes beyond which the autoscaler never grows the cluster"

@@ -54,13 +54,13 @@ public record ClusterConfig(
 
   /** Intervals, timeouts and rate limits of the control plane. */
   public record Control(
-      @Guess("a loop that stands for a watch")
+      @Guess("a polling loop in place of a watch")
           @JsonProperty(defaultValue = "1s")
           @JsonPropertyDescription(
               "Interval of the deployment controller's loop, which stands for a watch that takes"
                   + " about as long.")
           Duration controllerInterval,
-      @Guess("a loop that stands for a watch")
+      @Guess("a polling loop in place of a watch")
           @JsonProperty(defaultValue = "1s")
           @JsonPropertyDescription(
               "Interval of the scheduler's loop. Kubernetes' scheduler first waits as long for a"

@@ -95,7 +95,7 @@ public record DeploymentConfig(
                 + name
                 + ") has two sidecars ("
                 + sidecar.name()
-                + "); one will do.");
+                + "); their names must differ.");
       }
     }
     if (replicas < 0) {

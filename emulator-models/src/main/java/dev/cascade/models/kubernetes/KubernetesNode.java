@@ -43,7 +43,7 @@ public final class KubernetesNode {
     List<Address> control = boot.addresses(cluster);
     if (control.isEmpty()) {
       throw new IllegalStateException(
-          "The cluster (" + cluster + ") has no API server. Maybe it is no kubernetes entry?");
+          "The cluster (" + cluster + ") has no API server. Maybe it is not a kubernetes entry?");
     }
     Address apiServer = control.get(0);
     Duration registerAfter = boot.arguments().isEmpty() ? Duration.ZERO : config.registerAfter();

@@ -20,7 +20,7 @@ public record NodeConfig(
         @JsonPropertyDescription(
             "Number of cores that pods may request; the system needs the rest.")
         double allocatableCores,
-    @Guess("with 150 s of boot within the 2 to 4 minutes that AWS takes")
+    @Guess("with 150 s of boot, the total is within the 2 to 4 minutes that AWS takes")
         @JsonProperty(defaultValue = "30s")
         @JsonPropertyDescription(
             "Time from a new machine's boot to its registration with the API server.")

@@ -26,7 +26,7 @@ final class ScaleAction implements Action<ClusterConfig, ScaleAction.Parameters>
 
   @Override
   public String summary() {
-    return "Asks for another number of a deployment's pods.";
+    return "Sets a deployment's replica count.";
   }
 
   @Override

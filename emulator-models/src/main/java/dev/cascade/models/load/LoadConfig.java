@@ -54,7 +54,7 @@ public record LoadConfig(
             "Time that a virtual user waits before each request, the first included; for"
                 + " constant-vus and ramping-vus.")
         DurationDistribution thinkTime,
-    @Guess("a bound beyond any use")
+    @Guess("a limit too high to be reached")
         @JsonProperty(value = "maxVUs", defaultValue = "" + LoadConfig.DEFAULT_MAX_VUS)
         @JsonPropertyDescription(
             "Maximum number of open requests on a host. Further requests at a rate or by timers are"
@@ -135,7 +135,7 @@ public record LoadConfig(
     Durations.requirePositive("timeout", timeout);
     if (maxVus < 1) {
       throw new IllegalArgumentException(
-          "The maxVUs (" + maxVus + ") must be at least 1: nothing would be asked.");
+          "The maxVUs (" + maxVus + ") must be at least 1: no request would be sent.");
     }
     if (vus != null && vus < 1) {
       throw new IllegalArgumentException("The vus (" + vus + ") must be at least 1.");

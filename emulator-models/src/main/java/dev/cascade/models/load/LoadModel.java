@@ -31,7 +31,8 @@ public final class LoadModel implements Model<LoadConfig> {
 
   @Override
   public String summary() {
-    return "Users that ask for paths at a rate or one after the other, and repeat what fails.";
+    return "Load generators that send requests at a rate or from virtual users, and retry"
+        + " failures.";
   }
 
   @Override
@@ -59,7 +60,7 @@ public final class LoadModel implements Model<LoadConfig> {
       throw new IllegalStateException(
           "The target ("
               + config.target()
-              + ") serves nowhere. Maybe it has no replicas, or nothing that users can ask?");
+              + ") has no address. Maybe it has no replicas, or accepts no requests?");
     }
     String name = boot.host().name();
     int number = Integer.parseInt(name.substring(name.lastIndexOf('-') + 1)) - 1;
@@ -101,7 +102,7 @@ public final class LoadModel implements Model<LoadConfig> {
     Timers timers = config.timers();
     if (timers != null && timers.spread().isZero()) {
       return List.of(
-          "%d timers of %s ask %s at once every %s."
+          "%d timers of %s call %s at once every %s."
               .formatted(
                   timers.count(), entry, config.target(), DurationText.format(timers.interval())));
     }

@@ -47,13 +47,13 @@ public record AgentConfig(
         @JsonProperty(defaultValue = "25us")
         @JsonPropertyDescription("CPU time to read, parse and send a line.")
         Duration lineCpu,
-    @Guess("the SDKs begin so")
+    @Guess("the SDKs' initial back-off")
         @JsonProperty(defaultValue = "100ms")
         @JsonPropertyDescription(
             "Wait before throttled records are sent again, shortened at random by up to half. It"
                 + " doubles while less than half are taken, and halves while more are.")
         Duration retryBackoff,
-    @Guess("the SDKs end there")
+    @Guess("the SDKs' maximum back-off")
         @JsonProperty(defaultValue = "10s")
         @JsonPropertyDescription("Upper limit of the wait before throttled records are sent again.")
         Duration retryBackoffMax,

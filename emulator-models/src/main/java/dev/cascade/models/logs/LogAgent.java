@@ -130,7 +130,7 @@ public final class LogAgent extends AbstractBehavior<LogAgent.Command> {
     List<Address> streams = boot.addresses(config.stream());
     if (streams.isEmpty()) {
       throw new IllegalStateException(
-          "The stream (" + config.stream() + ") serves nowhere. Maybe it has no replicas?");
+          "The stream (" + config.stream() + ") has no address. Maybe it has no replicas?");
     }
     return spec(config.agent(), streams.get(0));
   }

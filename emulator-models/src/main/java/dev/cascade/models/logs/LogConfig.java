@@ -76,11 +76,13 @@ public record LogConfig(
   public LogConfig {
     if (lineSize.bytes() < 1 || lineSize.bytes() > MAX_LINE_BYTES) {
       throw new IllegalArgumentException(
-          "The lineSize (" + lineSize + ") must be 1B to 1MB, as a record's. Maybe 200B?");
+          "The lineSize ("
+              + lineSize
+              + ") must be 1B to 1MB, the size limit of a record. Maybe 200B?");
     }
     if (errorLines < 1) {
       throw new IllegalArgumentException(
-          "The errorLines (" + errorLines + ") must be at least 1. Maybe 30, as of a stack trace?");
+          "The errorLines (" + errorLines + ") must be at least 1. Maybe 30, as in a stack trace?");
     }
     if (lineCpu.isNegative()) {
       throw new IllegalArgumentException(

@@ -16,7 +16,7 @@ public record ProviderConfig(
         @JsonPropertyDescription(
             "Time that a move takes once it has begun. Hetzner says 40 to 60 s, Hosted Graphite's post-mortem \"around one per minute\"; VRRP needs 3 to 3.6 s (three adverts and a skew).")
         DurationDistribution moveTime,
-    @Guess("a change of routes that networks agree upon")
+    @Guess("the time that routes take to converge")
         @JsonProperty(defaultValue = "{distribution: uniform, min: 1s, max: 5s}")
         @JsonPropertyDescription(
             "Time after the change of a route during which its traffic is lost.")
@@ -37,7 +37,7 @@ public record ProviderConfig(
         @JsonProperty(defaultValue = "1%")
         @JsonPropertyDescription("Share of moves that the provider rejects with 503.")
         Ratio errors,
-    @Guess("a network's own gear is near")
+    @Guess("the routers are nearby, in the provider's own network")
         @JsonProperty(defaultValue = "5s")
         @JsonPropertyDescription(
             "Timeout of a router's answer to a change of its route. After it the move fails with 503.")

@@ -42,7 +42,7 @@ public final class VirtualIpModel implements Model<VirtualIpConfig> {
             throw new IllegalStateException(
                 "The target ("
                     + config.target()
-                    + ") serves nowhere. Maybe it has no replicas, or nothing that can be asked?");
+                    + ") has no address. Maybe it has no replicas, or accepts no requests?");
           }
           boot.start(VirtualIp.PROCESS, VirtualIp.spec(targets));
         });

@@ -47,7 +47,7 @@ final class QueueMeter {
               LABEL),
           MetricInfo.histogram(
               "queue_message_wait_seconds",
-              "From the moment a message came until its first delivery.",
+              "Time from a message's arrival until its first delivery.",
               LABEL),
           MetricInfo.counter(
               "queue_connections_closed_total",

@@ -66,7 +66,7 @@ public final class WorkQueueModel implements Model<QueueConfig> {
     List<Address> addresses = boot.addresses(queue);
     if (addresses.isEmpty()) {
       throw new IllegalStateException(
-          "The queue (" + queue + ") serves nowhere. Maybe it has no replicas?");
+          "The queue (" + queue + ") has no address. Maybe it has no replicas?");
     }
     return addresses.get(0);
   }

@@ -58,7 +58,7 @@ public record WorkerConfig(
       throw new IllegalArgumentException(
           "The prefetch ("
               + prefetch
-              + ") must be the threads ("
+              + ") must range from the threads ("
               + threads
               + ") to "
               + MAX_PREFETCH

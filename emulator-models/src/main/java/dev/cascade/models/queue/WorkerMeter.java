@@ -18,7 +18,7 @@ final class WorkerMeter {
               LABEL),
           MetricInfo.histogram(
               "worker_job_latency_seconds",
-              "From the moment a message was sent until its job succeeded.",
+              "Time from when a message was sent until its job succeeded.",
               LABEL),
           MetricInfo.gauge(
               "worker_messages_held", "Messages that a worker runs or keeps waiting.", LABEL));

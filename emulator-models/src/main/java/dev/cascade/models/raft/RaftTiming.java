@@ -57,7 +57,7 @@ public record RaftTiming(
       throw new IllegalArgumentException(
           "The lease ("
               + DurationText.format(lease)
-              + ") must be longer than heartbeats are apart ("
+              + ") must be longer than the heartbeat interval ("
               + DurationText.format(heartbeatMax)
               + ") and no longer than the followerTimeout ("
               + DurationText.format(followerTimeout)

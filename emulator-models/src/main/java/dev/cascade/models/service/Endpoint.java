@@ -80,8 +80,8 @@ public record Endpoint(
       throw new IllegalArgumentException(
           "The call ("
               + calls.get(0).name()
-              + ") is the first, and cannot be parallel to the one before it. Maybe say so of the"
-              + " next?");
+              + ") is the first, and cannot be parallel to the one before it. Maybe set that"
+              + " on the next one?");
     }
     if (transaction != null) {
       requireHeld(transaction, calls);

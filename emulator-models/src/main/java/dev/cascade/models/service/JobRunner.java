@@ -60,7 +60,7 @@ final class JobRunner extends AbstractBehavior<JobRunner.Command> {
             "service_jobs_started_total", "Runs of a server's jobs that began.", "service", "job"),
         MetricInfo.counter(
             "service_jobs_skipped_total",
-            "Runs that were due while as many as allowed were under way.",
+            "Runs skipped because maxConcurrency runs were in progress.",
             "service",
             "job"));
   }

@@ -228,13 +228,14 @@ public final class Server implements WorkerPool.Service<HttpRequest> {
             List.of(
                 MetricInfo.counter(
                     "http_server_requests_total",
-                    "Requests that a thread took up; the path is unknown if no endpoint has it.",
+                    "Requests that a thread started to serve; the path is unknown if no"
+                        + " endpoint has it.",
                     "service",
                     "path"),
                 MetricInfo.histogram(
                     "http_server_request_queueing_seconds",
-                    "From the moment a proxy opened the connection, by X-Request-Start, until a"
-                        + " thread took the request up; SYNs sent again are in it.",
+                    "Time from when a proxy opened the connection, by X-Request-Start, until a"
+                        + " thread started the request, including SYN retransmissions.",
                     "service",
                     "path"),
                 MetricInfo.gauge(

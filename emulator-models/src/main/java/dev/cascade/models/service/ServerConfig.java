@@ -67,13 +67,14 @@ public record ServerConfig(
       throw new IllegalArgumentException(
           "The maxInFlight ("
               + maxInFlight
-              + ") is of the style async; with threads each holds one. Maybe style: async?");
+              + ") applies only to style async; otherwise each thread serves one request."
+              + " Maybe style: async?");
     }
     if (maxInFlight != null && (maxInFlight < threads || maxInFlight > MAX_IN_FLIGHT)) {
       throw new IllegalArgumentException(
           "The maxInFlight ("
               + maxInFlight
-              + ") must be the threads ("
+              + ") must range from the threads ("
               + threads
               + ") to "
               + MAX_IN_FLIGHT

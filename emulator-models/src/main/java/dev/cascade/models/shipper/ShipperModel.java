@@ -65,8 +65,8 @@ public final class ShipperModel implements Model<ShipperConfig> {
     return List.of(
         String.format(
             Locale.ROOT,
-            "The %s ship %.0f lines/s from each host for %.2f cores. When %s returns after a minute,"
-                + " what waited takes %.1f s of CPU there.",
+            "The %s ship %.0f lines/s from each host for %.2f cores. When %s returns after a"
+                + " minute, the backlog takes %.1f s of CPU per host.",
             entry,
             lines,
             lines * config.lineCpu().toNanos() / 1e9,

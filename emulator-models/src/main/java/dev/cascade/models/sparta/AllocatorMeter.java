@@ -15,7 +15,7 @@ final class AllocatorMeter {
               "sparta_allocation_version", "The version that an instance holds.", "cluster"),
           MetricInfo.counter(
               "sparta_version_decreases_total",
-              "How often an instance took in an older version than it held.",
+              "How often an instance accepted an older version than it held.",
               "cluster",
               "by"),
           MetricInfo.counter("sparta_commits_total", "Commits by allocation workers.", "cluster"),
@@ -50,8 +50,8 @@ final class AllocatorMeter {
           new EventInfo(
               "version-decreased",
               List.of("cluster", "by", "from", "to"),
-              "An instance took in an older version than it held, for the first time in at least"
-                  + " a minute."),
+              "An instance accepted an older version than it held, for the first time in at"
+                  + " least a minute."),
           new EventInfo(
               "component-replaced",
               List.of("cluster", "commit", "recovery"),

@@ -90,7 +90,7 @@ public record SpartaConfig(
     @JsonPropertyDescription(
             "Logging configuration of the cluster. If absent, log lines go nowhere.")
         @Nullable LogConfig log,
-    @Guess("many workers slow each other down then")
+    @Guess("few enough that many workers slow each other down")
         @JsonProperty(defaultValue = "16")
         @JsonPropertyDescription("Number of CPU cores of each host.")
         int cores) {

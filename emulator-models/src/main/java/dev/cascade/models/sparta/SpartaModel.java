@@ -35,7 +35,7 @@ public final class SpartaModel implements Model<SpartaConfig> {
 
   @Override
   public String summary() {
-    return "Allocators that tell services which of them has which share of the work.";
+    return "Allocators that assign shares of the work to services.";
   }
 
   @Override

@@ -23,7 +23,7 @@ public record SpartanConfig(
     @JsonPropertyDescription(
             "All entries whose services have a Sparta client, in the order in which the cluster lists them.")
         List<String> services,
-    @Guess("as the cluster's")
+    @Guess("the same as the cluster's")
         @JsonProperty(defaultValue = "10s")
         @JsonPropertyDescription("Base time unit, of which the client's delays are multiples.")
         Duration unit,
@@ -45,7 +45,7 @@ public record SpartanConfig(
         @JsonPropertyDescription(
             "Delay, in units, between the loss of a connection and the next attempt.")
         Span reconnect,
-    @Guess("fast and without back-off, as a cluster that stays down has it")
+    @Guess("fast and without back-off, consistent with a cluster that stays down")
         @JsonProperty(defaultValue = "{min: 0.2, max: 2}")
         @JsonPropertyDescription(
             "Delay, in units, between leaving the ring and the attempt to join it again.")

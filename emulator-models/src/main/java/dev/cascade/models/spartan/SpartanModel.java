@@ -47,7 +47,7 @@ public final class SpartanModel implements Model<SpartanConfig> {
 
   @Override
   public String summary() {
-    return "Services with a Sparta client, that answer what is theirs or pass it on by key.";
+    return "Services with a Sparta client that serve requests or forward them to the key's owner.";
   }
 
   @Override
@@ -158,7 +158,8 @@ public final class SpartanModel implements Model<SpartanConfig> {
                     "spartan_requests_total", "Requests answered or passed on.", "service"),
                 MetricInfo.counter(
                     "spartan_requests_dropped_total",
-                    "Requests that nobody could be found for.",
+                    "Requests dropped because the service left the ring or the bucket had no"
+                        + " owner.",
                     "service",
                     "reason")))
         .flatMap(List::stream)

@@ -16,7 +16,7 @@ public final class UnitLog {
       List.of(
           MetricInfo.gauge(
               "systemd_units",
-              "Units in each state except inactive, by kind: app is that of app-17.",
+              "Units in each state except inactive, by kind (app for the unit app-17).",
               "unit",
               "state"),
           MetricInfo.counter(

@@ -18,7 +18,7 @@ public record StorageConfig(
             "Limit of parallel requests for keys; more wait. The default is Vault's"
                 + " (DefaultParallelOperations, physical/physical.go; option max_parallel).")
         int parallel,
-    @Guess("a bound beyond any use")
+    @Guess("a limit too high to be reached")
         @JsonProperty(defaultValue = "10000")
         @JsonPropertyDescription("Capacity of the queue of requests that wait; more fail at once.")
         int waiting) {

@@ -42,7 +42,7 @@ public record VaultConfig(
     @JsonProperty(defaultValue = "{}")
         @JsonPropertyDescription("Timeout and limits of requests to Consul.")
         StorageConfig storage,
-    @Guess("a bound beyond any use")
+    @Guess("a limit too high to be reached")
         @JsonProperty(defaultValue = "10000")
         @JsonPropertyDescription("Limit of open client requests of a server; more are refused.")
         int openRequests,

@@ -25,14 +25,14 @@ final class VaultMeter {
               "status"),
           MetricInfo.histogram(
               "vault_storage_seconds",
-              "Duration of requests for keys in storage, including the wait for a free place.",
+              "Duration of requests for keys in storage, including the wait for a free slot.",
               "entry",
               "op"),
           MetricInfo.counter(
               "vault_storage_errors_total", "Failed requests for keys in storage.", "entry", "op"),
           MetricInfo.gauge(
               "vault_storage_waiting",
-              "Requests for keys in storage that wait for a free place.",
+              "Requests for keys in storage that wait for a free slot.",
               "entry"));
 
   static final List<EventInfo> EVENTS =

@@ -57,18 +57,18 @@ class WrongMachineTest {
       quoteCharacter = '~',
       value = {
         "systemctl restart app-1 | systemctl restart app-3"
-            + " | The command (systemctl restart app-3) is about (app-3), no unit of these machines."
+            + " | The command (systemctl restart app-3) refers to (app-3), which is not a unit on these machines."
             + " Maybe \"app-1\"?",
         "systemctl restart app-1 | systemctl restart --failed ap1"
-            + " | The command (systemctl restart --failed ap1) is about (ap1), the beginning of no"
-            + " unit's name.",
+            + " | The command (systemctl restart --failed ap1) refers to (ap1), which is not a prefix"
+            + " of any unit name.",
         "systemctl restart app-1 | docker ps -a"
             + " | The command (docker ps -a) needs nothing after docker ps.",
         "fleetctl start app | fleetctl start shop"
-            + " | The command (fleetctl start shop) is about (shop), the beginning of no unit's name.",
+            + " | The command (fleetctl start shop) refers to (shop), which is not a prefix of any unit name.",
         "cluster: {members: 3} | cores: 4"
             + " | The command (fleetctl start app) needs fleet. Maybe cluster: {}?",
-        "fleetctl start app | systemctl start etc | is about (etc), no unit of these machines. Maybe"
+        "fleetctl start app | systemctl start etc | refers to (etc), which is not a unit on these machines. Maybe"
             + " \"etcd\"?",
         "{consul: consul, key: a} | {consul: konsul, key: a}"
             + " | The settings of (store) are to come from (konsul), which is not a unit with consul."
@@ -78,14 +78,14 @@ class WrongMachineTest {
         "machines: [1, 2], consul | consul"
             + " | The unit (consul) needs machines, or other servers could not find it.",
         "machines: [3], registry | registry"
-            + " | The unit (store) needs machines, or those who pull could not find it.",
-        "name: app, count | name: store, count | The name (store) of a unit is there twice.",
-        "machines: [1, 2] | machines: [1, 5] | The machine (5) of consul is none of 1 to 4.",
+            + " | The unit (store) needs machines, or units that pull from it could not find it.",
+        "name: app, count | name: store, count | The name (store) of a unit is used twice.",
+        "machines: [1, 2] | machines: [1, 5] | The machine (5) of consul must be 1 to 4.",
         "machine: 1, after | machine: 0, after | The machine (0) of the provision [fleetctl start app]"
-            + " is none of 1 to 4.",
+            + " must be 1 to 4.",
         "members: 3 | members: 5 | The members (5) of etcd are more than the machines (4).",
         "etcd: core | etcd: front"
-            + " | The entry (front) has the model (front-end), where only (machine) can be.",
+            + " | The entry (front) has the model (front-end), but must have one of (machine).",
         "streams: 100 | streams: 0 | The streams (0) must be at least 1",
         "core-1/docker | core-1/dokker | The process (dokker) runs on no host of the target."
       })

@@ -86,7 +86,7 @@ class PodCallScenarioTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "cluster | The target (cluster) answers no requests for paths. Maybe one of cluster/s1",
+        "cluster | The target (cluster) serves no HTTP endpoints. Maybe one of cluster/s1",
         "cluster/s2 | The deployment (s2) takes no connections from outside its cluster. Maybe nodePorts",
         "cluster/s12 | The service (s12) does not exist. Maybe \"s1\"?",
       })

@@ -46,8 +46,8 @@ class WrongShipperTest {
       quoteCharacter = '~',
       value = {
         "topic: logs | topic: log | The topic (log) does not exist in (kafka). Maybe \"logs\"?",
-        "broker: kafka | broker: web | The entry (web) has the model (service), where only (broker)"
-            + " can be. Maybe kafka?",
+        "broker: kafka | broker: web | The entry (web) has the model (service), but must have one of (broker)"
+            + ". Maybe kafka?",
         "beside: [web] | beside: [wbe] | The name (wbe) is not an entry of the topology. Maybe"
             + " \"web\"?",
         "beside: [web], | | The shippers run beside no entry. Maybe beside: [web]?",

@@ -28,14 +28,14 @@ class WrongScenarioTest {
         "healthcheck-storm | target: {name: cluster} | target: {name: cluster-control}"
             + " | The action (scale) needs an entry of the topology as target, not",
         "healthcheck-storm | cluster: cluster | cluster: alb-cart"
-            + " | The entry (alb-cart) has the model (load-balancer), where only (kubernetes) can"
-            + " be. Maybe cluster?",
+            + " | The entry (alb-cart) has the model (load-balancer), but must have one of (kubernetes)"
+            + ". Maybe cluster?",
         "healthcheck-storm | group: workers | group: alb-cart"
-            + " | The entry (alb-cart) has the model (load-balancer), where only (scaling-group)",
+            + " | The entry (alb-cart) has the model (load-balancer), but must have one of (scaling-group)",
         "healthcheck-storm | loadBalancers: [alb-cart, | loadBalancers: [cluster,"
-            + " | The entry (cluster) has the model (kubernetes), where only (load-balancer) can",
+            + " | The entry (cluster) has the model (kubernetes), but must have one of (load-balancer)",
         "healthcheck-storm | process: kube-proxy/30080 | process: kube-proxy/3008"
-            + " | The process (kube-proxy/3008) of the target group (http) is no nodePort of"
+            + " | The process (kube-proxy/3008) of the target group (http) is not a nodePort of"
             + " (cluster). Maybe",
         "healthcheck-storm | /cart: cart | /cart: carte"
             + " | The route of ingress to (carte) leads to no deployment. Maybe \"cart\"?",
@@ -53,9 +53,9 @@ class WrongScenarioTest {
         "retry-storm | target: server/server | target: server/srv"
             + " | The process (srv) runs on no host of the target. Maybe \"server\"?",
         "retry-storm | target: server\\n | target: users\\n"
-            + " | The target (users) answers no requests for paths. Maybe server?",
+            + " | The target (users) serves no HTTP endpoints. Maybe server?",
         "lost-orders | target: database/writer | target: database"
-            + " | The target (database) answers no requests for paths. Maybe database/writer?",
+            + " | The target (database) serves no HTTP endpoints. Maybe database/writer?",
         "lost-orders | detection: 30s | detection: 5s"
             + " | The detection (5s) must be longer than the heartbeat (10s). Maybe 30s?",
         "repeated-orders | replication: {} | cores: 4"
@@ -65,9 +65,9 @@ class WrongScenarioTest {
         "healthcheck-storm | target: alb-cart, path: /cart | target: alb-cart, path: /carte"
             + " | The path (/carte) is not an endpoint of (alb-cart). Maybe \"/cart\"?",
         "healthcheck-storm | target: alb-cart, path: /cart | target: cluster, path: /cart"
-            + " | The target (cluster) answers no requests for paths. Maybe one of cluster/cart,",
+            + " | The target (cluster) serves no HTTP endpoints. Maybe one of cluster/cart,",
         "healthcheck-storm | target: alb-cart, path: /cart | target: workers, path: /cart"
-            + " | The target (workers) answers no requests for paths.",
+            + " | The target (workers) serves no HTTP endpoints.",
         "healthcheck-storm | - name: zone-a-fails"
             + " | - {name: grow, at: 1m, action: resize, target: workers, desired: 101}"
             + "\\n    - name: zone-a-fails"
@@ -76,9 +76,9 @@ class WrongScenarioTest {
         "three-services | path: /orders, timeout: 10s | path: /order, timeout: 10s"
             + " | The path (/order) is not an endpoint of (orders). Maybe \"/orders\"?",
         "three-services | target: database, path: /query | target: users, path: /query"
-            + " | The target (users) answers no requests for paths. Maybe one of database,",
+            + " | The target (users) serves no HTTP endpoints. Maybe one of database,",
         "visibility-timeout | queue: jobs\\n | queue: renderer\\n"
-            + " | The entry (renderer) has the model (service), where only (work-queue) can be.",
+            + " | The entry (renderer) has the model (service), but must have one of (work-queue).",
         "visibility-timeout | queue: jobs\\n"
             + " | queue: jobs\\n        heartbeatInterval: 40s\\n"
             + " | The heartbeatInterval (40s) must be shorter than the visibilityTimeout (30s) of"
@@ -86,7 +86,7 @@ class WrongScenarioTest {
         "gray-replica | target: shop, | target: proxy,"
             + " | The target (proxy) is the balancer itself. Maybe the service behind it?",
         "retry-storm | model: service | model: service\\n      replicas: 0"
-            + " | The target (server) serves nowhere. Maybe it has no replicas"
+            + " | The target (server) has no address. Maybe it has no replicas"
       })
   void isRefused(String scenario, String old, String broken, String message) throws IOException {
     String good = Files.readString(SCENARIOS.resolve(scenario + ".yaml"));
