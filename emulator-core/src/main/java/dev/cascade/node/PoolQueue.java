@@ -95,7 +95,7 @@ final class PoolQueue<R> extends AbstractBehavior<PoolQueue.Command> {
     } else if (mayStart) {
       start(work, kind, 0);
     } else {
-      line.add(work, kind, env.nowNanos());
+      line.add(work, kind, env.monotonicNanos());
       meter.queueLength(line.size());
     }
     return this;
@@ -108,7 +108,7 @@ final class PoolQueue<R> extends AbstractBehavior<PoolQueue.Command> {
     idle.push(ready.worker());
     WaitingLine.Waiting<R> next = null;
     while (!idle.isEmpty() && (next = line.take(this::mayStart)) != null) {
-      long waited = env.nowNanos() - next.sinceNanos();
+      long waited = env.monotonicNanos() - next.sinceNanos();
       if (spec.expireAfter() != null && waited >= spec.expireAfter().toNanos()) {
         turnAway(next.work(), "expired");
       } else if (service.isPastDeadline(next.work())) {

@@ -12,6 +12,7 @@ import dev.cascade.scenario.ScenarioSource;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Programs measure time-outs and durations with the monotonic clock, whatever the date is. */
 class WallClockScenarioTest {
@@ -31,17 +32,45 @@ class WallClockScenarioTest {
         method: [{name: set, at: 20500ms, action: clock, target: %s, offset: %s}]
       """;
 
-  @ParameterizedTest(name = "{0} by {1}")
-  @CsvSource({"shop, 1h", "shop, -10s", "stock, 1h", "stock, -10s", "users, 1h", "users, -10s"})
-  void aWallClockThatIsSetFailsNoRequest(String target, String offset) {
+  private static Emulation start(String target, String offset, String... settings) {
     ModelCatalog models =
         ModelCatalog.load().withBuiltIns(MetricVocabulary.ENGINE_METRICS, List.of());
     ScenarioFile file =
         new ScenarioReader(models)
             .read(
                 new ScenarioSource("shop.yaml", SHOP.formatted(target, offset)),
-                Overrides.set(new String[0]));
-    try (Emulation run = Emulation.of(file, List.of(), 1).start()) {
+                Overrides.set(settings));
+    return Emulation.of(file, List.of(), 1).start();
+  }
+
+  /**
+   * One thread serves 20 of the 50 requests a second, so its queue is full when the clock is set.
+   */
+  @ParameterizedTest
+  @ValueSource(strings = {"1h", "-10s"})
+  void aWallClockThatIsSetChangesNoWaitInAQueue(String offset) {
+    try (Emulation run =
+        start(
+            "stock",
+            offset,
+            "topology.stock.threads=1",
+            "topology.stock.queue.capacity=10",
+            "topology.stock.endpoints.stock.hold=50ms")) {
+      run.runToEnd();
+
+      // The run goes on to its end: 3,000 arrivals, less four standard deviations and 2 s in
+      // flight.
+      assertThat(run.value("sum(total('http_client_requests_total'))"))
+          .isGreaterThan(3000.0 - 4 * 55 - 100);
+      assertThat(run.value("quantile(1, 'service_queue_wait_seconds{service=\"stock\"}')"))
+          .isBetween(9 * 0.05, 11 * 0.05);
+    }
+  }
+
+  @ParameterizedTest(name = "{0} by {1}")
+  @CsvSource({"shop, 1h", "shop, -10s", "stock, 1h", "stock, -10s", "users, 1h", "users, -10s"})
+  void aWallClockThatIsSetFailsNoRequest(String target, String offset) {
+    try (Emulation run = start(target, offset)) {
       run.runToEnd();
 
       assertThat(run.value("sum(total('http_client_requests_total'))")).isBetween(2900.0, 3100.0);
