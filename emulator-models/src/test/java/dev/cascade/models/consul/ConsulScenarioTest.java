@@ -99,6 +99,21 @@ class ConsulScenarioTest {
   }
 
   @Test
+  void aWriteWaitsForASlowDisk() {
+    Duration latency = Duration.ofMillis(400);
+    try (TestWorld world = world(1, Disk.Lifetime.MACHINE, ConsulConfig.DEFAULT)) {
+      world.runFor(STARTED);
+      Address leader = leader(world);
+
+      world.engine().slowDisk(leader.host(), latency);
+
+      assertThat(asker.askNow(world, leader, latency, to -> new ConsulCall.Put("a", "b", to)))
+          .isInstanceOf(Outcome.TimedOut.class);
+      put(world, leader, "with more patience");
+    }
+  }
+
+  @Test
   void anyServerTakesAWriteAndAllHaveItSoonAfter() {
     try (TestWorld world = world(1, Disk.Lifetime.MACHINE, ConsulConfig.DEFAULT)) {
       world.runFor(STARTED);
