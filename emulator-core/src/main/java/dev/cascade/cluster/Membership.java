@@ -164,7 +164,8 @@ final class Membership implements AutoCloseable {
       LOG.debug("{} starts again and joins one of {}", address, seeds);
     } catch (ClusterException taken) {
       LOG.debug("{} cannot start again yet: {}", address, taken.getMessage());
-      nodeHasEnded(); // once more in a second
+      await(Duration.ofSeconds(1), () -> closed);
+      nodeHasEnded(); // makes watch() try again
     }
   }
 
