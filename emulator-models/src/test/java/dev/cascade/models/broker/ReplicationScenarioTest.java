@@ -25,6 +25,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /** The effect of broker failures on partitions, records and groups. */
+@Slow
 class ReplicationScenarioTest {
   private static final Duration MINUTE = Duration.ofMinutes(1);
   private static final Duration SECOND = Duration.ofSeconds(1);
@@ -65,7 +66,6 @@ class ReplicationScenarioTest {
    * The leader's last heartbeat was sent up to 2 s before it died, and its session lasts for 9 s
    * from then on: nobody takes records for 7 to 9 s.
    */
-  @Slow
   @Test
   void aNewLeaderTakesOverWhenTheSessionOfTheOldOneIsOver() {
     try (TestWorld world =
@@ -94,7 +94,6 @@ class ReplicationScenarioTest {
    * reply. Newer records exist only on the leader: half a round trip's worth, averaged over crash
    * times.
    */
-  @Slow
   @Test
   void acknowledgedRecordsThatNoFollowerHasAreLostWithTheirLeader() {
     double inARoundTrip = 500 * 0.1;
@@ -202,7 +201,6 @@ class ReplicationScenarioTest {
    * With acks=1 the old one acknowledges a third of all records, those of clients that ask it, and
    * loses them when it hears of the other. With all it acknowledges nothing.
    */
-  @Slow
   @Test
   void aLeaderThatIsCutOffLosesWhatItAcknowledges() {
     for (Acks acks : List.of(Acks.LEADER, Acks.ALL)) {
@@ -252,7 +250,6 @@ class ReplicationScenarioTest {
   }
 
   /** Members and offsets are on other brokers, too: a group goes on where it was. */
-  @Slow
   @Test
   void aGroupMovesToAnotherCoordinatorWithoutARebalance() {
     Topic topic = Topic.of("orders", 6).replicas(3, Acks.ALL, 2);
