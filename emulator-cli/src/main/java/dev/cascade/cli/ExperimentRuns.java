@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Runs all experiments of a file over the same seeds and reports them in one table and page. */
@@ -139,6 +140,7 @@ final class ExperimentRuns {
     out.println("  verdict  " + verdict(code));
     answers.values().stream()
         .map(its -> its.get(0).kept().folder())
+        .filter(Objects::nonNull)
         .findFirst()
         .ifPresent(folder -> out.println("  results  " + Path.of(folder).getParent()));
     if (page != null) {

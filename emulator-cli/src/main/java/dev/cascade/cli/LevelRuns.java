@@ -111,7 +111,7 @@ final class LevelRuns {
     List<Crew.Job<Placed<T>>> jobs = new ArrayList<>();
     for (int i = 0; i < options.size(); i++) {
       int choice = i;
-      String command = "./cascade run " + options.get(i).typed();
+      String command = "./cascade run " + options.get(i).typed() + how.typedMitigations();
       Reading reading = new Reading(options.get(i), how.seeds.all().size());
       for (long seed : how.seeds.all()) {
         jobs.add(

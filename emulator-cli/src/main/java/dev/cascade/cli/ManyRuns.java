@@ -43,6 +43,10 @@ final class ManyRuns {
     return mitigations.typed() + " --seeds " + words(seeds.all());
   }
 
+  String typedMitigations() {
+    return mitigations.typed();
+  }
+
   private static String words(List<Long> all) {
     boolean counts =
         LongStream.rangeClosed(1, all.size()).boxed().toList().equals(all) && all.size() > 1;

@@ -1,11 +1,14 @@
 package dev.cascade.cli;
 
+import static java.util.stream.Collectors.joining;
+
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.cascade.cli.sweep.Effect;
 import dev.cascade.cli.sweep.Point;
 import dev.cascade.cli.sweep.RunOutcome;
 import dev.cascade.run.RunJson;
+import dev.cascade.run.Shell;
 import dev.cascade.run.folder.RunFolder;
 import dev.cascade.scenario.GuessedValue;
 import dev.cascade.scenario.Scenario;
@@ -216,7 +219,8 @@ final class SensitivityCommand implements Callable<Integer> {
       Scenario scenario, List<Effect> effects, LevelRuns runs, @Nullable Path folder) {
     ObjectNode json = RunJson.MAPPER.createObjectNode();
     json.put("scenario", scenario.metadata().name());
-    json.put("command", "./cascade sensitivity " + which.typed() + how.typed());
+    String varied = more.stream().map(each -> " --vary " + Shell.quoted(each)).collect(joining());
+    json.put("command", "./cascade sensitivity " + which.typed() + how.typed() + varied);
     how.seeds.all().forEach(json.putArray("seeds")::add);
     json.put("runs", runs.done());
     ArrayNode all = json.putArray("effects");

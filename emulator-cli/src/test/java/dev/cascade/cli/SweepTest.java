@@ -335,6 +335,22 @@ class SweepTest {
         .contains("change a verdict", "sensitivity");
   }
 
+  @Test
+  void sensitivityNamesTheVariedValuesInItsCommand() {
+    Cli.Said said =
+        cli.keeping(
+            "sensitivity",
+            cli.queue(),
+            "--seeds",
+            "1,",
+            "-o",
+            "json",
+            "--vary",
+            "topology.shop.threads=1");
+
+    assertThat(said.out()).as(said.err()).contains("--seeds 1, --vary topology.shop.threads=1");
+  }
+
   /** Values that the user supplies do not count as guesses. */
   @Test
   void sensitivityCountsValuesOfTheUsersOwnApart() {

@@ -114,7 +114,11 @@ public record GuessedValue(String path, String value, String unit, String note) 
             Duration.ofNanos(nanos.multiply(factor).setScale(0, RoundingMode.HALF_UP).longValue()));
       }
       case RATE -> new Rate(Rate.parse(text).perSecond() * factor.doubleValue()).toString();
-      case SIZE -> new Size(Math.round(Size.parse(text).bytes() * factor.doubleValue())).toString();
+      case SIZE ->
+          text.endsWith("/s")
+              ? new Bandwidth(Bandwidth.parse(text).bytesPerSecond() * factor.doubleValue())
+                  .toString()
+              : new Size(Math.round(Size.parse(text).bytes() * factor.doubleValue())).toString();
       case RATIO -> {
         BigDecimal percent = BigDecimal.valueOf(Ratio.parse(text).value()).multiply(HUNDRED);
         yield plain(percent.multiply(factor).min(HUNDRED)) + "%";

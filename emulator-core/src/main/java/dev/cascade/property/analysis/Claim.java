@@ -211,7 +211,9 @@ public record Claim(String quantity, String demand, double bound, Unit unit) {
 
   private static String ordinal(double number) {
     String text = String.format(Locale.ROOT, "%.4g", number).replaceAll("\\.?0*$", "");
-    return text + "th";
+    boolean isIrregular = text.matches("[2-9]?[123]");
+    return text
+        + (isIrregular ? List.of("st", "nd", "rd").get(Integer.parseInt(text) % 10 - 1) : "th");
   }
 
   private static String during(long windowNanos) {

@@ -31,6 +31,8 @@ class ClaimTest {
         "2 * 3 >= total('a_total{x!=\"ok\"}') | a (not ok) | at most 6",
         "!(rate('a_total', '1m') > 5) | a a second in 1m | at most 5/s",
         "quantile(0.95, 'b_seconds') < 0.1 | 95th percentile of b | below 100ms",
+        "quantile(0.92, 'b_seconds') < 0.1 | 92nd percentile of b | below 100ms",
+        "quantile(0.12, 'b_seconds') < 0.1 | 12th percentile of b | below 100ms",
         "max(gauge('c')) >= 4 | the highest c | at least 4",
         "`seconds() < 60 || orElse(sum(gauge('c')), 0.0) >= 1` | c | at least 1",
       })

@@ -94,6 +94,12 @@ class GuessesTest {
   }
 
   @Test
+  void aBandwidthIsHalvedAndDoubledToo() {
+    assertThat(new GuessedValue("disk", "250MB/s", "size", "").alternatives().values())
+        .containsExactlyInAnyOrder("125000000B/s", "500000000B/s");
+  }
+
+  @Test
   void alternativesAreHalfAndDouble() {
     Map<String, Map<String, String>> alternatives =
         scenario().guesses().stream()
