@@ -80,7 +80,7 @@ class LevelsTest {
           0..10:x2      | must begin above 0
           1..10:x1      | by a factor above 1
           1..100000:1   | make 100000 levels, and the limit is 1000
-          0..1:0.0001   | are 10001
+          0..1:0.0001   | make 10001
           1,2,,3        | has a gap
           1,2,1         | has a value twice
           1s,2/s        | a time (1s) and a rate (2/s)

@@ -44,6 +44,6 @@ class ShellCommandTest {
   void whatNobodyKnowsIsSaid() {
     assertThatThrownBy(() -> ShellCommand.parse("systemctl strat fleet"))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageContaining("none of systemctl start");
+        .hasMessageContaining("not one of systemctl start");
   }
 }
