@@ -66,7 +66,9 @@ public final class RecordBinder {
       RecordKey key = keys.get(i);
       Object value = key.required() || key.sameAs() != null ? null : binder.component(empty, key);
       if (value != null) {
-        defaults.put(type.getRecordComponents()[i].getName(), value);
+        defaults.put(
+            type.getRecordComponents()[i].getName(),
+            value instanceof Map<?, ?> map ? Collections.unmodifiableMap(map) : value);
       }
     }
     problems.throwIfAny();
@@ -263,7 +265,7 @@ public final class RecordBinder {
       return List.of();
     }
     if (key.type().isMapLikeType()) {
-      return Collections.emptyMap();
+      return new LinkedHashMap<>();
     }
     problems.error(
         tree == null ? mapping.location() : tree.location(),

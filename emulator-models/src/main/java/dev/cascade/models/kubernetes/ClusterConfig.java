@@ -224,7 +224,6 @@ public record ClusterConfig(
     return withDefaults(ClusterConfigCopy.builder())
         .deployments(deployments)
         .autoscaler(autoscaler)
-        .node(NodeConfig.of(2, 2))
         .build();
   }
 }

@@ -74,11 +74,10 @@ public record WorkerConfig(
 
   /** Returns workers whose jobs take the given time and make no calls. */
   public static WorkerConfig of(String queue, int threads, DurationDistribution hold) {
-    DurationDistribution none = DurationDistribution.constant(Duration.ZERO);
+
     return withDefaults(WorkerConfigCopy.builder())
         .queue(queue)
         .threads(threads)
-        .cpu(none)
         .hold(hold)
         .build();
   }
