@@ -394,6 +394,9 @@
           <version>3.6.1</version>
           <configuration>
             <argLine>${test.jvm}</argLine>
+            <systemPropertyVariables>
+              <cascade.seeds>${cascade.seeds}</cascade.seeds>
+            </systemPropertyVariables>
           </configuration>
           <executions>
             <execution>
@@ -503,7 +506,7 @@
       </properties>
     </profile>
 
-    <!-- Five times the seeds in the slowest tests, and every mitigation of every scenario on several shards. -->
+    <!-- All seeds, scenarios and mitigations in the slowest tests, and the tests that wait for a lost JVM. -->
     <profile>
       <id>full</id>
       <properties>

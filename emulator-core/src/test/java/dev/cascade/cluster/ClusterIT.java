@@ -16,6 +16,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 
 /** Real JVMs on one machine that join, work together and get lost. */
 class ClusterIT {
@@ -116,6 +117,7 @@ class ClusterIT {
   }
 
   @Test
+  @DisabledIfSystemProperty(named = "cascade.seeds", matches = "1", disabledReason = "-Pfull only")
   void aStoppedWorkerIsNoticedAndMayComeBack() {
     TestJvm victim;
     String name;
@@ -192,6 +194,7 @@ class ClusterIT {
   }
 
   @Test
+  @DisabledIfSystemProperty(named = "cascade.seeds", matches = "1", disabledReason = "-Pfull only")
   void workersOfALostCoordinatorAreFreeAgain() {
     try (TestJvm coordinator = TestJvm.start(Coordinator.class, cluster.address())) {
       await().atMost(JOIN).until(() -> coordinator.text().contains("has 3"));

@@ -14,6 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -118,6 +119,7 @@ class CutIT {
   }
 
   @Test
+  @DisabledIfSystemProperty(named = "cascade.seeds", matches = "1", disabledReason = "-Pfull only")
   void aCoordinatorThatIsCutOffGoesOnAloneAndFindsTheOthersAgain() {
     Path keys = scratch.resolve("keys");
     ClusterKey.make(keys);

@@ -32,7 +32,18 @@ class ElsewhereScenarioTest {
 
   @TempDir private Path runs;
 
+  /** With -Pfull all scenarios; else a sample that has most models. */
   static List<String> files() throws IOException {
+    if (Long.getLong("cascade.seeds", 5) < 5) {
+      return List.of(
+          "three-services.yaml",
+          "lost-orders.yaml",
+          "gossip-poisoning.yaml",
+          "healthcheck-storm.yaml",
+          "journald-restart.yaml",
+          "torn-classifier.yaml",
+          "version-rollback.yaml");
+    }
     try (Stream<Path> files = Files.list(ShippedScenariosScenarioTest.FOLDER)) {
       return files.map(file -> file.getFileName().toString()).sorted().toList();
     }

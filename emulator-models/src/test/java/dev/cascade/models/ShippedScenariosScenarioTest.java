@@ -75,7 +75,7 @@ class ShippedScenariosScenarioTest {
         : Overrides.set("duration=5m10s");
   }
 
-  /** Only with -Pfull; {@link ElsewhereScenarioTest} runs the first one in every build. */
+  /** Mitigations run only with -Pfull. */
   private static Stream<String> mitigations(Path file) {
     return Long.getLong("cascade.seeds", 5) < 5
         ? Stream.empty()
