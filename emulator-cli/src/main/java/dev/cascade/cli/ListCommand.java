@@ -34,7 +34,7 @@ import picocli.CommandLine.Parameters;
     mixinStandardHelpOptions = true,
     sortOptions = false)
 final class ListCommand implements Callable<Integer> {
-  /** What can be listed. */
+  /** The kinds of list. */
   enum Kind {
     scenarios,
     models,

@@ -2,7 +2,7 @@ package dev.cascade.fault;
 
 /** Which messages a fault of links strikes, as seen from its target. */
 public enum Direction {
-  /** What the target sends and what it is sent. */
+  /** Messages from and to the target. */
   BOTH,
   /** Only what it is sent. */
   TO,

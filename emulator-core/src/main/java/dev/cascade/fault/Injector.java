@@ -6,9 +6,9 @@ import java.util.function.DoubleUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The effects that faults are made of. A fault may combine different ones; a target that draws
- * among the same candidates draws the same hosts for each. The run lists the affected hosts in its
- * journal, and undoes the effects after the fault's duration.
+ * The effects that faults are made of. A fault may apply each effect once to a host; a target that
+ * draws among the same candidates draws the same hosts for each. The run lists the affected hosts
+ * in its journal, and undoes the effects after the fault's duration.
  *
  * <p>Not API: it grows with the engine.
  */
@@ -35,7 +35,7 @@ public interface Injector {
   /** Shifts the wall clocks of running hosts. Overlapping faults add up. */
   void skewClocks(Target target, Duration offset);
 
-  /** Adds latency to each disk access of running hosts. Overlapping faults add up. */
+  /** Adds to {@code Env.diskLatency()} of running hosts. Overlapping faults add up. */
   void slowDisks(Target target, Duration latency);
 
   /** Limits the sending rate of running hosts. Of overlapping faults the lowest limit holds. */

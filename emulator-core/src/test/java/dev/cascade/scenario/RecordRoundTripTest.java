@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What is written as YAML is read back to an equal value. */
+/** A record written as YAML is read back to an equal value. */
 class RecordRoundTripTest {
 
   private static final Duration SHORT = Duration.ofNanos(1_500_000);

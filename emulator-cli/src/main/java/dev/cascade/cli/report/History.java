@@ -24,7 +24,7 @@ final class History {
    * A step of the method.
    *
    * @param number from 1, as charts show it
-   * @param name of the step
+   * @param name the step's name
    * @param kind {@code fault}, {@code operator} or {@code action}
    * @param from when it was done, in seconds
    * @param to when it was undone; null if it was not
@@ -39,7 +39,7 @@ final class History {
       @Nullable Double to,
       String action,
       String target) {
-    /** What was done, and to what. */
+    /** Returns the action with its target. */
     String what() {
       return target.isEmpty() ? action : action + " " + target;
     }
@@ -62,7 +62,7 @@ final class History {
    */
   record Stretch(double from, double to) {}
 
-  /** What the journal says of a run that ended at a time, in seconds. */
+  /** Reads the journal of a run that ended at the given time, in seconds. */
   History(List<JsonNode> journal, double end) {
     this.journal = journal;
     this.end = end;
