@@ -29,7 +29,11 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
-    <!-- Seeds for each claim about an incident of full size; as many as it takes with -Pfull. -->
+    <!-- Tiers of tests: profile incidents adds those tagged incident, profile full also those tagged long. -->
+    <excludedGroups>incident,long</excludedGroups>
+    <!-- Whether tests use their full sizes, and all scenarios and mitigations instead of a sample. -->
+    <cascade.full>false</cascade.full>
+    <!-- Seeds for each claim that depends on chance. -->
     <cascade.seeds>1</cascade.seeds>
 
     <!-- Options of the JVMs that run tests: the launcher's collector, as emulations are slower with G1. -->
@@ -384,6 +388,7 @@
             <forkCount>${test.forks}</forkCount>
             <argLine>${test.jvm}</argLine>
             <systemPropertyVariables>
+              <cascade.full>${cascade.full}</cascade.full>
               <cascade.seeds>${cascade.seeds}</cascade.seeds>
             </systemPropertyVariables>
           </configuration>
@@ -395,6 +400,7 @@
           <configuration>
             <argLine>${test.jvm}</argLine>
             <systemPropertyVariables>
+              <cascade.full>${cascade.full}</cascade.full>
               <cascade.seeds>${cascade.seeds}</cascade.seeds>
             </systemPropertyVariables>
           </configuration>
@@ -506,10 +512,20 @@
       </properties>
     </profile>
 
-    <!-- All seeds, scenarios and mitigations in the slowest tests, and the tests that wait for a lost JVM. -->
+    <!-- The tier of .ci/run: adds whole scenarios and incidents, and the tests that wait for a lost JVM. -->
+    <profile>
+      <id>incidents</id>
+      <properties>
+        <excludedGroups>long</excludedGroups>
+      </properties>
+    </profile>
+
+    <!-- The tier of .ci/long: all tests, with five times the seeds and at their full sizes. -->
     <profile>
       <id>full</id>
       <properties>
+        <excludedGroups></excludedGroups>
+        <cascade.full>true</cascade.full>
         <cascade.seeds>5</cascade.seeds>
       </properties>
     </profile>

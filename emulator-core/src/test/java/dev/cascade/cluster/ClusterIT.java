@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 
 /** Real JVMs on one machine that join, work together and get lost. */
 class ClusterIT {
@@ -117,7 +117,7 @@ class ClusterIT {
   }
 
   @Test
-  @DisabledIfSystemProperty(named = "cascade.seeds", matches = "1", disabledReason = "-Pfull only")
+  @Tag("incident") // waits for a lost JVM
   void aStoppedWorkerIsNoticedAndMayComeBack() {
     TestJvm victim;
     String name;
@@ -194,7 +194,7 @@ class ClusterIT {
   }
 
   @Test
-  @DisabledIfSystemProperty(named = "cascade.seeds", matches = "1", disabledReason = "-Pfull only")
+  @Tag("incident") // waits for a lost JVM
   void workersOfALostCoordinatorAreFreeAgain() {
     try (TestJvm coordinator = TestJvm.start(Coordinator.class, cluster.address())) {
       await().atMost(JOIN).until(() -> coordinator.text().contains("has 3"));

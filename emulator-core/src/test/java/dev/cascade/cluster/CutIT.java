@@ -13,8 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -119,7 +119,7 @@ class CutIT {
   }
 
   @Test
-  @DisabledIfSystemProperty(named = "cascade.seeds", matches = "1", disabledReason = "-Pfull only")
+  @Tag("incident") // waits for a lost JVM
   void aCoordinatorThatIsCutOffGoesOnAloneAndFindsTheOthersAgain() {
     Path keys = scratch.resolve("keys");
     ClusterKey.make(keys);

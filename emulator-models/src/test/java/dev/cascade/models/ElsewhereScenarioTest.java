@@ -34,7 +34,7 @@ class ElsewhereScenarioTest {
 
   /** With -Pfull all scenarios; else a sample that has most models. */
   static List<String> files() throws IOException {
-    if (Long.getLong("cascade.seeds", 5) < 5) {
+    if (!Boolean.getBoolean("cascade.full")) {
       return List.of(
           "three-services.yaml",
           "lost-orders.yaml",

@@ -28,8 +28,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -149,7 +149,7 @@ class SharedHostsIT {
   }
 
   @Test
-  @DisabledIfSystemProperty(named = "cascade.seeds", matches = "1", disabledReason = "-Pfull only")
+  @Tag("incident") // waits for a lost JVM
   void aStoppedJvmIsLostAndDoesNoHarmWhenItReturns() {
     try (Jvms jvms = Jvms.start(3)) {
       ProcessHandle child = children().get(0);
@@ -254,7 +254,7 @@ class SharedHostsIT {
   }
 
   @Test
-  @DisabledIfSystemProperty(named = "cascade.seeds", matches = "1", disabledReason = "-Pfull only")
+  @Tag("incident") // waits for a lost JVM
   void childrenOfALostCoordinatorEndAndSayWhy() throws IOException {
     Process coordinator = start(System.getProperty("java.class.path"), Coordinator.class, scratch);
     awaitLine(coordinator, "at PT1M");

@@ -77,9 +77,9 @@ class ShippedScenariosScenarioTest {
 
   /** Mitigations run only with -Pfull. */
   private static Stream<String> mitigations(Path file) {
-    return Long.getLong("cascade.seeds", 5) < 5
-        ? Stream.empty()
-        : read(file).mitigations().stream().map(Mitigation::name);
+    return Boolean.getBoolean("cascade.full")
+        ? read(file).mitigations().stream().map(Mitigation::name)
+        : Stream.empty();
   }
 
   static Stream<Arguments> variants() throws IOException {

@@ -43,7 +43,7 @@ class DisseminationTest {
   private static final long UNTIL_ALL_KNOW = 15 * SECOND;
 
   /** Filling the tables of ten thousand agents takes half a minute. */
-  private static final int LARGEST = Long.getLong("cascade.seeds", 5) < 5 ? 3000 : 10_000;
+  private static final int LARGEST = Boolean.getBoolean("cascade.full") ? 10_000 : 3000;
 
   private static final double EULER = 0.5772156649; // γ
 
