@@ -120,6 +120,40 @@
     </dependency>
   </dependencies>
 
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- The build's version: Maven's, and a hash of the paths and contents of all modules' main sources. -->
+            <id>version</id>
+            <phase>process-resources</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <checksum algorithm="SHA-256" totalproperty="sources" forceoverwrite="true"
+                          todir="${project.build.directory}/checksums">
+                  <fileset dir="${project.basedir}/.." includes="pom.xml emulator-*/pom.xml emulator-*/src/main/**"/>
+                </checksum>
+                <!-- An unchanged file keeps its date, so that the jar is not packed again. -->
+                <concat destfile="${project.build.directory}/version.txt">${project.version}+${sources}</concat>
+                <copy todir="${project.build.outputDirectory}/dev/cascade/run" overwrite="true">
+                  <fileset file="${project.build.directory}/version.txt">
+                    <different targetdir="${project.build.outputDirectory}/dev/cascade/run"/>
+                  </fileset>
+                </copy>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+
   <profiles>
     <!-- mvn -Pbench -pl emulator-core verify [-Dbench="NameOfABenchmark -f 1"]: compiles src/jmh/java and runs it
          with JMH, or by a class with a main method (-Dbench.main=dev.cascade.engine.NetworkRatio). Kept apart from target/test-classes; no test runs, and the code that JMH generates is not ours

@@ -1,14 +1,36 @@
 package dev.cascade.run;
 
-import org.jspecify.annotations.Nullable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 
-/** This build's version. */
+/** This build's version. Builds of the same sources have the same one, on any machine. */
 public final class Version {
+  /** Digits kept of the sources' SHA-256: two builds share them once in a trillion times. */
+  private static final int HASH_DIGITS = 10;
+
+  private static final String VERSION = read();
+
   private Version() {}
 
-  /** The version from the jar's manifest; {@code development} if there is none. */
+  /**
+   * Maven's version and a hash of the main sources, as in {@code 0.1.0-SNAPSHOT+3fa9c1d27e}; {@code
+   * development} if Maven did not make this build.
+   */
   public static String of() {
-    @Nullable String version = Version.class.getPackage().getImplementationVersion();
-    return version == null ? "development" : version;
+    return VERSION;
+  }
+
+  private static String read() {
+    try (InputStream in = Version.class.getResourceAsStream("version.txt")) {
+      if (in == null) {
+        return "development";
+      }
+      String whole = new String(in.readAllBytes(), StandardCharsets.UTF_8);
+      return whole.substring(0, whole.indexOf('+') + 1 + HASH_DIGITS);
+    } catch (IOException unreadable) {
+      throw new UncheckedIOException(unreadable);
+    }
   }
 }
