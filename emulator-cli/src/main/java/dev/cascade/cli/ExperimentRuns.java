@@ -16,6 +16,7 @@ import dev.cascade.run.RunResult;
 import dev.cascade.run.Shell;
 import dev.cascade.run.Verdict;
 import dev.cascade.run.folder.RunFolder;
+import dev.cascade.run.folder.RunFolderWriter;
 import dev.cascade.scenario.Experiment;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.ScenarioFile;
@@ -79,7 +80,7 @@ final class ExperimentRuns {
                   Scenario scenario = emulation.scenario();
                   String name = scenario.metadata().labels().getOrDefault(Experiment.LABEL, "");
                   String command = Repeat.command(which.experiment(name), how, scenario);
-                  RunFolder.Begun begun = how.begin(scenario);
+                  RunFolderWriter begun = how.begin(scenario);
                   RunResult result = SavedRun.orDiscard(begun, () -> turn.run(emulation));
                   Felt felt = Felt.of(result);
                   SavedRun kept =

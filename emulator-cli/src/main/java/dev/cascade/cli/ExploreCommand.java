@@ -7,6 +7,7 @@ import dev.cascade.run.Emulation;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.Shell;
 import dev.cascade.run.folder.RunFolder;
+import dev.cascade.run.folder.RunFolderWriter;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.ScenarioFile;
 import dev.cascade.schedule.Schedule;
@@ -116,14 +117,14 @@ final class ExploreCommand implements Callable<Integer> {
 
   /** Reruns the first deviating run to its end and saves it. */
   private SavedRun keep(ScenarioFile file, Schedule schedule, Look hit) {
-    RunFolder.Begun[] begun = new RunFolder.Begun[1];
+    RunFolderWriter[] begun = new RunFolderWriter[1];
     Scenario scenario = file.scenario(mitigations.names);
     Schedule repeated =
         schedule.strategy() == Strategy.RANDOM
             ? null
             : asked.variant(scenario, schedule, hit.seed()).timing().schedule();
     try (Emulation emulation = Emulation.of(file, mitigations.names, seed(hit), repeated)) {
-      begun[0] = RunFolder.begin(runs.folder(), emulation.scenario());
+      begun[0] = RunFolderWriter.begin(runs.folder(), emulation.scenario());
       RunResult result = SavedRun.orDiscard(begun[0], emulation::run);
       return SavedRun.of(
           begun[0],

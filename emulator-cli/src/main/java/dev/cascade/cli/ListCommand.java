@@ -12,6 +12,7 @@ import dev.cascade.run.MetricVocabulary;
 import dev.cascade.run.RunJson;
 import dev.cascade.run.folder.RunFolder;
 import dev.cascade.run.folder.RunFolderException;
+import dev.cascade.run.folder.RunFolders;
 import dev.cascade.scenario.ScenarioException;
 import dev.cascade.scenario.ScenarioFile;
 import dev.cascade.scenario.ScenarioReader;
@@ -215,7 +216,7 @@ final class ListCommand implements Callable<Integer> {
 
   private List<Map<String, String>> runs() {
     List<Map<String, String>> rows = new ArrayList<>();
-    for (RunFolder run : RunFolder.list(runs.folder())) {
+    for (RunFolder run : RunFolders.list(runs.folder())) {
       rows.add(row(run));
     }
     if (rows.isEmpty() && output.isText() && !output.quiet) {

@@ -9,6 +9,7 @@ import dev.cascade.metrics.SeriesFile;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.run.RunJson;
 import dev.cascade.run.folder.RunFolder;
+import dev.cascade.run.folder.RunFolders;
 import dev.cascade.run.why.SpaceTime;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -83,7 +84,7 @@ final class ReportCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    RunFolder folder = RunFolder.find(runs, run);
+    RunFolder folder = RunFolders.find(runs, run);
     Path svg = null;
     Path page = file == null ? folder.path().resolve(RunPage.FILE) : file;
     try {

@@ -1,6 +1,7 @@
 package dev.cascade.cli;
 
 import dev.cascade.run.folder.RunFolder;
+import dev.cascade.run.folder.RunFolders;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
@@ -20,6 +21,6 @@ final class RunArgument {
    * @throws dev.cascade.run.folder.RunFolderException if there is none
    */
   RunFolder folder() {
-    return RunFolder.find(runs.folder(), name);
+    return RunFolders.find(runs.folder(), name);
   }
 }

@@ -10,7 +10,7 @@ import dev.cascade.run.RunListener;
 import dev.cascade.run.RunOptions;
 import dev.cascade.run.RunPool;
 import dev.cascade.run.RunResult;
-import dev.cascade.run.folder.RunFolder;
+import dev.cascade.run.folder.RunFolderWriter;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.ScenarioFile;
 import java.util.List;
@@ -80,7 +80,7 @@ final class RunCommand implements Callable<Integer> {
           new RunBatch(List.of(emulation), RunPool.here(1))
               .run(
                   (one, turn) -> {
-                    RunFolder.Begun begun = how.begin(scenario);
+                    RunFolderWriter begun = how.begin(scenario);
                     one.listener(SavedRun.keeping(begun, command, listener));
                     RunResult result = SavedRun.orDiscard(begun, () -> turn.run(one));
                     view.done();

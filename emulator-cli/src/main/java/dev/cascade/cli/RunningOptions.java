@@ -4,7 +4,7 @@ import dev.cascade.run.Jvms;
 import dev.cascade.run.Pace;
 import dev.cascade.run.RunOptions;
 import dev.cascade.run.RunPool;
-import dev.cascade.run.folder.RunFolder;
+import dev.cascade.run.folder.RunFolderWriter;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.ScenarioFile;
 import dev.cascade.schedule.Schedule;
@@ -113,8 +113,8 @@ final class RunningOptions {
   }
 
   /** Creates the folder for a run. */
-  RunFolder.Begun begin(Scenario scenario) {
-    return RunFolder.begin(runs.folder(), scenario).withTables(!noMetricFiles);
+  RunFolderWriter begin(Scenario scenario) {
+    return RunFolderWriter.begin(runs.folder(), scenario).withTables(!noMetricFiles);
   }
 
   /** Which page each run gets. */

@@ -11,6 +11,7 @@ import dev.cascade.run.RunResult;
 import dev.cascade.run.Snapshot;
 import dev.cascade.run.folder.RunFolder;
 import dev.cascade.run.folder.RunFolderException;
+import dev.cascade.run.folder.RunFolderWriter;
 import dev.cascade.run.folder.SideBySide;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,7 +54,7 @@ record SavedRun(
    * the disk is full.
    */
   static SavedRun of(
-      RunFolder.Begun begun, RunResult result, Answer answer, String command, Page page) {
+      RunFolderWriter begun, RunResult result, Answer answer, String command, Page page) {
     Map<String, List<String>> whys = new TreeMap<>();
     SideBySide repetition = new SideBySide();
     Violations violations = Violations.of(result);
@@ -63,7 +64,7 @@ record SavedRun(
     try {
       RunResult.Recording seen = result.recording();
       SeriesFile.Content series = new SeriesFile.Content(seen.series(), seen.metrics());
-      RunFolder.More more =
+      RunFolderWriter.More more =
           folder -> {
             SideBySide beside = new SideBySide();
             beside.begin(TraceFile.begin(folder, seen.requests()));
@@ -87,7 +88,7 @@ record SavedRun(
   }
 
   /** Wraps a listener so that snapshots are saved to the run folder during the run. */
-  static RunListener keeping(RunFolder.Begun begun, String command, RunListener listener) {
+  static RunListener keeping(RunFolderWriter begun, String command, RunListener listener) {
     return new RunListener() {
       @Override
       public void onProgress(Progress progress) {
@@ -136,7 +137,7 @@ record SavedRun(
   }
 
   /** Runs the action and discards the run folder if it throws. */
-  static <T> T orDiscard(RunFolder.Begun begun, Supplier<T> deed) {
+  static <T> T orDiscard(RunFolderWriter begun, Supplier<T> deed) {
     boolean done = false;
     try {
       T result = deed.get();

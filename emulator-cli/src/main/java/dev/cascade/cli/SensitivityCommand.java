@@ -9,7 +9,7 @@ import dev.cascade.cli.sweep.Point;
 import dev.cascade.cli.sweep.RunOutcome;
 import dev.cascade.run.RunJson;
 import dev.cascade.run.Shell;
-import dev.cascade.run.folder.RunFolder;
+import dev.cascade.run.folder.RunFolderWriter;
 import dev.cascade.scenario.GuessedValue;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.ScenarioException;
@@ -198,7 +198,7 @@ final class SensitivityCommand implements Callable<Integer> {
   private ExitCode finish(Scenario scenario, List<Effect> effects, LevelRuns runs, String tally) {
     Path folder = null;
     if (!effects.isEmpty()) {
-      folder = RunFolder.beside(how.runs.folder(), scenario, "sensitivity");
+      folder = RunFolderWriter.beside(how.runs.folder(), scenario, "sensitivity");
       try {
         Files.writeString(
             folder.resolve("sensitivity.json"),

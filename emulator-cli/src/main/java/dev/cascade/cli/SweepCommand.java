@@ -13,7 +13,7 @@ import dev.cascade.property.Result;
 import dev.cascade.random.DurationText;
 import dev.cascade.run.RunJson;
 import dev.cascade.run.Shell;
-import dev.cascade.run.folder.RunFolder;
+import dev.cascade.run.folder.RunFolderWriter;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.ScenarioFile;
 import java.io.IOException;
@@ -346,7 +346,7 @@ final class SweepCommand implements Callable<Integer> {
     Path folder = null;
     Path page = null;
     if (!sweep.points().isEmpty()) {
-      folder = RunFolder.beside(how.runs.folder(), scenario, "sweep");
+      folder = RunFolderWriter.beside(how.runs.folder(), scenario, "sweep");
       page = noReport ? null : folder.resolve(SweepPage.FILE);
       write(sweep, scenario, folder, page);
     }

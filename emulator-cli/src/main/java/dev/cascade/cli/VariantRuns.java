@@ -13,6 +13,7 @@ import dev.cascade.run.RunResult;
 import dev.cascade.run.Shell;
 import dev.cascade.run.Verdict;
 import dev.cascade.run.folder.RunFolder;
+import dev.cascade.run.folder.RunFolderWriter;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.ScenarioFile;
 import java.io.IOException;
@@ -69,7 +70,7 @@ final class VariantRuns {
             .run(
                 (emulation, turn) -> {
                   String command = Repeat.command(which, how, emulation.scenario());
-                  RunFolder.Begun begun = how.begin(emulation.scenario());
+                  RunFolderWriter begun = how.begin(emulation.scenario());
                   RunResult result = SavedRun.orDiscard(begun, () -> turn.run(emulation));
                   SavedRun kept = SavedRun.of(begun, result, Answer.of(result), command, kind);
                   tell(result, command, done.incrementAndGet(), emulations.size(), output, err);

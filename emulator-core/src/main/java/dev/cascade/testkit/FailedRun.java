@@ -5,7 +5,7 @@ import dev.cascade.random.DurationText;
 import dev.cascade.run.PropertyVerdict;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.TimelineVerdict;
-import dev.cascade.run.folder.RunFolder;
+import dev.cascade.run.folder.RunFolderWriter;
 import dev.cascade.scenario.Scenario;
 import java.nio.file.Path;
 import java.util.StringJoiner;
@@ -56,7 +56,7 @@ record FailedRun(RunResult result, @Nullable String test) {
                     ? ""
                     : ", mitigations: " + String.join(", ", scenario.active())));
     Path runs = Path.of(System.getProperty(FOLDER_PROPERTY, "target/cascade")).toAbsolutePath();
-    RunFolder.Begun begun = RunFolder.begin(runs, scenario);
+    RunFolderWriter begun = RunFolderWriter.begin(runs, scenario);
     String command = Repeating.command(result, begun.path().resolve("scenario.yaml"), test);
     lines.add("  run: " + begun.finish(result, command).path());
     lines.add("  repeat: " + command);

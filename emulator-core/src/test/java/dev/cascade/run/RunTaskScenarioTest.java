@@ -8,6 +8,7 @@ import dev.cascade.node.Model;
 import dev.cascade.node.Placement;
 import dev.cascade.node.ProcessSpec;
 import dev.cascade.run.folder.RunFolder;
+import dev.cascade.run.folder.RunFolderWriter;
 import dev.cascade.scenario.ModelCatalog;
 import dev.cascade.scenario.Overrides;
 import dev.cascade.scenario.Scenario;
@@ -118,7 +119,7 @@ class RunTaskScenarioTest {
     RunResult.End timeless =
         new RunResult.End(end.ending(), end.virtualTime(), Duration.ZERO, end.failure());
     RunFolder folder =
-        RunFolder.begin(runs, result.scenario(), Instant.EPOCH)
+        RunFolderWriter.begin(runs, result.scenario(), Instant.EPOCH)
             .finish(
                 new RunResult(
                     result.scenario(),

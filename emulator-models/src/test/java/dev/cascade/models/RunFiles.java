@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.cascade.run.RunJson;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.folder.RunFolder;
+import dev.cascade.run.folder.RunFolderWriter;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -38,7 +39,8 @@ final class RunFiles {
             result.findings(),
             result.recording());
     RunFolder folder =
-        RunFolder.begin(runs, result.scenario(), Instant.EPOCH).finish(timeless, "the command");
+        RunFolderWriter.begin(runs, result.scenario(), Instant.EPOCH)
+            .finish(timeless, "the command");
     Map<String, String> files = new TreeMap<>();
     try (Stream<Path> all = Files.list(folder.path())) {
       for (Path file : all.toList()) {

@@ -42,7 +42,7 @@ class RunFolderTest {
   @TempDir private Path runs;
 
   private RunFolder keep(RunResult result) {
-    return RunFolder.begin(runs, result.scenario(), START).finish(result, "the command");
+    return RunFolderWriter.begin(runs, result.scenario(), START).finish(result, "the command");
   }
 
   @Test
@@ -71,35 +71,35 @@ class RunFolderTest {
   @Test
   void runsOfOneSecondGetFoldersOfTheirOwn() {
     RunResult result = Stage.run(FILE);
-    RunFolder.Begun one = RunFolder.begin(runs, result.scenario(), START);
-    RunFolder.Begun two = RunFolder.begin(runs, result.scenario(), START);
+    RunFolderWriter one = RunFolderWriter.begin(runs, result.scenario(), START);
+    RunFolderWriter two = RunFolderWriter.begin(runs, result.scenario(), START);
     Path first = one.finish(result, "").path();
-    RunFolder.Begun three = RunFolder.begin(runs, result.scenario(), START);
+    RunFolderWriter three = RunFolderWriter.begin(runs, result.scenario(), START);
 
     assertThat(List.of(first, two.finish(result, "").path(), three.finish(result, "").path()))
         .extracting(path -> path.getFileName().toString())
         .containsExactly("20250102T030405-s3", "20250102T030405-s3.2", "20250102T030405-s3.3");
-    assertThat(RunFolder.list(runs)).hasSize(3);
+    assertThat(RunFolders.list(runs)).hasSize(3);
   }
 
   @Test
   void folderLooksPartialUntilItIsWhole() throws IOException {
     RunResult result = Stage.run(FILE);
-    RunFolder.Begun begun = RunFolder.begin(runs, result.scenario(), START);
+    RunFolderWriter begun = RunFolderWriter.begin(runs, result.scenario(), START);
 
     Path current = runs.resolve("stage").resolve("current");
     assertThat(current.toRealPath().getFileName().toString()).endsWith(RunFolder.PARTIAL);
-    assertThat(RunFolder.list(runs)).isEmpty();
+    assertThat(RunFolders.list(runs)).isEmpty();
 
     begun.finish(result, "");
     assertThat(current.toRealPath()).isEqualTo(begun.path().toRealPath());
-    assertThat(RunFolder.find(runs, "stage").path()).isEqualTo(begun.path().toRealPath());
+    assertThat(RunFolders.find(runs, "stage").path()).isEqualTo(begun.path().toRealPath());
   }
 
   @Test
   void runIsKeptThoughWhatIsMadeOfItGoesWrong() {
     RunResult result = Stage.run(FILE);
-    RunFolder.Begun begun = RunFolder.begin(runs, result.scenario(), START);
+    RunFolderWriter begun = RunFolderWriter.begin(runs, result.scenario(), START);
 
     assertThatThrownBy(
             () ->
@@ -111,8 +111,8 @@ class RunFolderTest {
                     }))
         .hasMessage("the page");
 
-    assertThat(RunFolder.find(runs, "stage").results().path("verdict").asText()).isNotEmpty();
-    assertThat(RunFolder.list(runs)).hasSize(1);
+    assertThat(RunFolders.find(runs, "stage").results().path("verdict").asText()).isNotEmpty();
+    assertThat(RunFolders.list(runs)).hasSize(1);
   }
 
   @Test
@@ -122,7 +122,7 @@ class RunFolderTest {
         Stage.file("mitigations: [{name: '%s', set: {duration: 50s}}]".formatted(name));
     Scenario scenario = Emulation.of(file, List.of(name), 3).scenario();
 
-    String folder = RunFolder.begin(runs, scenario, START).path().getFileName().toString();
+    String folder = RunFolderWriter.begin(runs, scenario, START).path().getFileName().toString();
 
     assertThat(folder).startsWith("20250102T030405-s3-a_b_ ü").hasSizeLessThan(110);
   }
@@ -168,7 +168,7 @@ class RunFolderTest {
   void fullDiskIsNamedAndLeavesNoFolder(String file) throws IOException {
     assumeTrue(Files.exists(Path.of("/dev/full")));
     RunResult result = Stage.run(FILE);
-    RunFolder.Begun begun = RunFolder.begin(runs, result.scenario(), START);
+    RunFolderWriter begun = RunFolderWriter.begin(runs, result.scenario(), START);
     Path current = runs.resolve("stage").resolve("current").toRealPath();
     Files.createSymbolicLink(current.resolve(file), Path.of("/dev/full"));
 
@@ -192,7 +192,7 @@ class RunFolderTest {
 
   @Test
   void discardedRunLeavesNothing() throws IOException {
-    RunFolder.begin(runs, FILE.scenario(), START).discard();
+    RunFolderWriter.begin(runs, FILE.scenario(), START).discard();
 
     try (var files = Files.list(runs)) {
       assertThat(files).isEmpty();
@@ -207,7 +207,7 @@ class RunFolderTest {
     Files.delete(folder.path().resolve("histories.bin"));
     Files.writeString(folder.path().resolve("results.json"), "{");
 
-    assertThatThrownBy(() -> RunFolder.find(runs, "nobody"))
+    assertThatThrownBy(() -> RunFolders.find(runs, "nobody"))
         .isInstanceOf(RunFolderException.class)
         .hasMessageContaining("There is no run (nobody)");
     assertThatThrownBy(folder::series)
@@ -226,7 +226,7 @@ class RunFolderTest {
   void placeThatTakesNoFoldersIsTold() throws IOException {
     Path file = Files.writeString(runs.resolve("file"), "");
 
-    assertThatThrownBy(() -> RunFolder.begin(file, FILE.scenario(), START))
+    assertThatThrownBy(() -> RunFolderWriter.begin(file, FILE.scenario(), START))
         .isInstanceOf(RunFolderException.class)
         .hasMessageContaining(file.toString())
         .hasMessageContaining("Maybe choose another with --out");

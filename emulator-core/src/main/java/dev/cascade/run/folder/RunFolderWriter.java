@@ -1,0 +1,361 @@
+package dev.cascade.run.folder;
+
+import static dev.cascade.run.folder.RunFolderException.unwritable;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.cascade.metrics.LatencyLog;
+import dev.cascade.metrics.SeriesFile;
+import dev.cascade.run.Answer;
+import dev.cascade.run.JournalEntry;
+import dev.cascade.run.JsonNumbers;
+import dev.cascade.run.RunJson;
+import dev.cascade.run.RunResult;
+import dev.cascade.run.Snapshot;
+import dev.cascade.run.Version;
+import dev.cascade.run.WallClock;
+import dev.cascade.scenario.Scenario;
+import dev.cascade.schedule.Schedule;
+import java.io.BufferedOutputStream;
+import java.io.BufferedWriter;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Writes the folder of a run, from the run's start to its end. */
+public final class RunFolderWriter {
+  /** Limit for the mitigations in a folder's name: file systems allow 255 bytes for all of it. */
+  private static final int NAME_BYTES_MAX = 150;
+
+  private static final DateTimeFormatter TIME =
+      DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss").withZone(ZoneOffset.UTC);
+
+  /** Adds files to a run folder after the standard ones. */
+  public interface More {
+    /** Adds no files. */
+    More NONE = folder -> {};
+
+    /** Writes the files; an I/O error fails the whole run folder. */
+    void into(RunFolder folder) throws IOException;
+  }
+
+  private final Scenario scenario;
+  private final Instant start;
+  private final Path partial;
+  private final Path whole;
+  private final SideBySide others = new SideBySide();
+  private boolean withTables = true;
+  private @Nullable Answer answer;
+
+  private RunFolderWriter(Scenario scenario, Instant start, Path partial, Path whole) {
+    this.scenario = scenario;
+    this.start = start;
+    this.partial = partial;
+    this.whole = whole;
+  }
+
+  /** Creates the folder of a run that starts now. */
+  public static RunFolderWriter begin(Path runs, Scenario scenario) {
+    return begin(runs, scenario, WallClock.date());
+  }
+
+  /**
+   * Creates the folder of a run.
+   *
+   * @param runs the folder of all runs
+   * @param start wall-clock start time
+   * @throws RunFolderException if no folder can be made there
+   */
+  public static RunFolderWriter begin(Path runs, Scenario scenario, Instant start) {
+    String name = TIME.format(start) + "-s" + scenario.timing().seed();
+    if (!scenario.active().isEmpty()) {
+      name += "-" + fileName(String.join("+", scenario.active()));
+    }
+    Path parent = runs.resolve(scenario.metadata().name());
+    try {
+      Files.createDirectories(parent);
+      Path partial = unused(parent, name);
+      String taken = String.valueOf(partial.getFileName());
+      Path whole = parent.resolve(taken.substring(0, taken.length() - RunFolder.PARTIAL.length()));
+      RunFolderWriter begun = new RunFolderWriter(scenario, start, partial, whole);
+      try {
+        Files.writeString(partial.resolve("scenario.yaml"), scenario.merged());
+        link(partial, "current");
+      } catch (IOException full) {
+        begun.discard();
+        throw full;
+      }
+      return begun;
+    } catch (IOException failed) {
+      throw unwritable(parent, failed);
+    }
+  }
+
+  /** Sanitizes and truncates a text to a portable file name. */
+  private static String fileName(String text) {
+    StringBuilder name = new StringBuilder();
+    int bytes = 0;
+    for (int character : text.codePoints().toArray()) {
+      boolean isTaken = character < ' ' || "/\\:*?\"<>|".indexOf(character) >= 0;
+      String next = isTaken ? "_" : Character.toString(character);
+      bytes += next.getBytes(StandardCharsets.UTF_8).length;
+      if (bytes > NAME_BYTES_MAX) {
+        break;
+      }
+      name.append(next);
+    }
+    return name.toString();
+  }
+
+  /**
+   * Creates a folder next to a scenario's runs for results that span many runs: {@code
+   * <scenario>/<time>-<kind>}.
+   *
+   * @param runs the folder of all runs
+   * @param kind the kind of analysis, such as {@code sweep}
+   * @throws RunFolderException if no folder can be made there
+   */
+  public static Path beside(Path runs, Scenario scenario, String kind) {
+    String name = TIME.format(WallClock.date()) + "-" + kind;
+    Path parent = runs.resolve(scenario.metadata().name());
+    try {
+      Files.createDirectories(parent);
+      for (int number = 1; ; number++) {
+        try {
+          return Files.createDirectory(parent.resolve(number == 1 ? name : name + "." + number));
+        } catch (FileAlreadyExistsException taken) {
+          // name taken within the same second: try the next number
+        }
+      }
+    } catch (IOException failed) {
+      throw unwritable(parent, failed);
+    }
+  }
+
+  /**
+   * Says whether to write metrics.csv and metrics.om, which {@link RunFolder#export} can make
+   * later.
+   */
+  public RunFolderWriter withTables(boolean wanted) {
+    withTables = wanted;
+    return this;
+  }
+
+  /** Gives the answer that results.json begins with; without one it is made from the result. */
+  public RunFolderWriter answering(Answer given) {
+    answer = given;
+    return this;
+  }
+
+  /** The folder's final path. */
+  public Path path() {
+    return whole;
+  }
+
+  /**
+   * Writes the measurements so far to the unfinished folder.
+   *
+   * @param command the command that reproduces the run
+   * @throws RunFolderException if it cannot be written
+   */
+  public void keep(Snapshot snapshot, String command) {
+    try {
+      snapshot.write(partial, scenario, command);
+    } catch (IOException failed) {
+      throw unwritable(partial, failed);
+    }
+  }
+
+  /**
+   * Writes the run's files and renames the folder to its final name.
+   *
+   * @param command the command that reproduces the run
+   * @throws RunFolderException if it cannot be written; the partial folder is then deleted
+   */
+  public RunFolder finish(RunResult result, String command) {
+    return finish(result, command, More.NONE);
+  }
+
+  /**
+   * As {@link #finish(RunResult, String)}, with files that are made from the others.
+   *
+   * @param more writes the derived files before the folder is renamed
+   */
+  public RunFolder finish(RunResult result, String command, More more) {
+    try {
+      write(result, command);
+      RuntimeException defect = defectOf(more);
+      others.await();
+      Files.move(partial, whole, StandardCopyOption.ATOMIC_MOVE);
+      link(whole, "latest");
+      link(whole, "current");
+      if (defect != null) {
+        throw defect;
+      }
+    } catch (UncheckedIOException failed) {
+      discard();
+      throw unwritable(whole, Objects.requireNonNull(failed.getCause()));
+    } catch (IOException failed) {
+      discard();
+      throw unwritable(whole, failed);
+    }
+    return RunFolder.at(whole);
+  }
+
+  /**
+   * Writes the derived files and returns any runtime exception, so that a bug in them does not lose
+   * the run.
+   */
+  private @Nullable RuntimeException defectOf(More more) throws IOException {
+    try {
+      more.into(RunFolder.at(partial));
+      return null;
+    } catch (UncheckedIOException unwritten) {
+      throw unwritten.getCause();
+    } catch (RuntimeException defect) {
+      return defect;
+    }
+  }
+
+  /** Removes the folder: there is no run to be kept. */
+  public void discard() {
+    others.end();
+    try {
+      for (Path file : RunFolders.content(partial)) {
+        Files.delete(file);
+      }
+      Files.deleteIfExists(partial);
+      Path current = partial.resolveSibling("current");
+      if (Files.isSymbolicLink(current) && !Files.exists(current)) {
+        Files.delete(current);
+      }
+      Path parent = partial.resolve("..").normalize();
+      if (RunFolders.content(parent).isEmpty()) {
+        Files.deleteIfExists(parent);
+      }
+    } catch (IOException failed) {
+      throw unwritable(partial, failed);
+    }
+  }
+
+  private void write(RunResult result, String command) throws IOException {
+    RunResult.Recording recording = result.recording();
+    if (withTables) {
+      SeriesFile.Content series = new SeriesFile.Content(recording.series(), recording.metrics());
+      for (MetricFile table : MetricFile.values()) {
+        BufferedWriter out = writer(table.fileName);
+        others.begin(
+            () -> {
+              try (out) {
+                table.write(series, MetricFile.START, out);
+              }
+            });
+      }
+    }
+    OutputStream latencies = stream("latency.hlog");
+    others.begin(
+        () -> {
+          try (latencies) {
+            LatencyLog.write(recording.series(), latencies);
+          }
+        });
+    text("results.json", RunJson.text(RunJson.results(result, answerOf(result))));
+    try (BufferedWriter out = writer("journal.jsonl")) {
+      for (JournalEntry entry : recording.journal()) {
+        out.write(RunJson.line(RunJson.journal(entry)));
+      }
+    }
+    try (OutputStream out = stream("series.bin")) {
+      SeriesFile.write(recording.series(), recording.metrics(), out);
+    }
+    try (OutputStream out = stream("histories.bin")) {
+      recording.checkpoints().write(out);
+    }
+    text("cascade.log", RunLog.of(result));
+    text("junit.xml", JunitXml.of(result));
+    text("run.json", RunJson.text(about(result, command)));
+  }
+
+  private Answer answerOf(RunResult result) {
+    return answer == null ? Answer.of(result) : answer;
+  }
+
+  /** The content of run.json, including values that differ between repetitions of a run. */
+  private ObjectNode about(RunResult result, String command) {
+    ObjectNode json = RunJson.MAPPER.createObjectNode();
+    json.put("cascade", Version.of());
+    json.put("java", Runtime.version().toString());
+    json.put("scenario", scenario.metadata().name());
+    json.put("scenarioHash", scenario.hash());
+    json.put("seed", scenario.timing().seed());
+    scenario.active().forEach(json.putArray("mitigations")::add);
+    Schedule schedule = scenario.timing().schedule();
+    json.put("schedule", schedule == null ? null : schedule.toString());
+    json.put("shards", result.options().shards());
+    json.put("checked", result.options().checked());
+    json.put("timeMode", RunJson.timeMode(result));
+    json.put("speed", result.options().isRealTime() ? "1x" : result.options().pace().toString());
+    json.put("warmupNanos", scenario.timing().warmup().toNanos());
+    json.put("start", start.toString());
+    json.put("ending", result.end().ending().word());
+    json.put("verdict", result.verdict().word());
+    json.put("traceHash", RunJson.repeatableHash(result));
+    json.put("virtualSeconds", JsonNumbers.seconds(result.end().virtualTime()));
+    json.put("wallSeconds", RunJson.wallSeconds(result));
+    RunJson.lag(json, result);
+    RunJson.teamwork(json, result);
+    json.put("events", result.recording().events());
+    json.put("command", command);
+    return json;
+  }
+
+  private void text(String name, String text) throws IOException {
+    Files.writeString(partial.resolve(name), text);
+  }
+
+  private BufferedWriter writer(String name) throws IOException {
+    return Files.newBufferedWriter(partial.resolve(name), StandardCharsets.UTF_8);
+  }
+
+  private OutputStream stream(String name) throws IOException {
+    return new BufferedOutputStream(Files.newOutputStream(partial.resolve(name)));
+  }
+
+  private static Path unused(Path parent, String name) throws IOException {
+    for (int number = 1; ; number++) {
+      String numbered = number == 1 ? name : name + "." + number;
+      try {
+        Path partial = Files.createDirectory(parent.resolve(numbered + RunFolder.PARTIAL));
+        // Check only after reserving the name: until then another run could have taken it.
+        if (!Files.exists(parent.resolve(numbered))) {
+          return partial;
+        }
+        Files.delete(partial);
+      } catch (FileAlreadyExistsException taken) {
+        // name taken within the same second: try the next number
+      }
+    }
+  }
+
+  /** Points a sibling symlink at the folder; does nothing if symlinks are unsupported. */
+  private static void link(Path folder, String name) throws IOException {
+    Path link = folder.resolveSibling(name);
+    Path fresh = folder.resolveSibling("." + name + "-" + folder.getFileName());
+    try {
+      Files.deleteIfExists(fresh);
+      Files.createSymbolicLink(fresh, folder.getFileName());
+      Files.move(fresh, link, StandardCopyOption.ATOMIC_MOVE);
+    } catch (UnsupportedOperationException noLinks) {
+      // the timestamp in the folder's name still identifies the latest run
+    }
+  }
+}
