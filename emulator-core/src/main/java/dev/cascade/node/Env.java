@@ -32,9 +32,12 @@ public interface Env<C> {
 
   /**
    * This host's monotonic clock, for intervals: nanoseconds since the start of the run, whatever
-   * its wall clock is set to.
+   * its wall clock is set to. The default, for implementations without a second clock, is {@link
+   * #nowNanos()}.
    */
-  long monotonicNanos();
+  default long monotonicNanos() {
+    return nowNanos();
+  }
 
   /** The process's random stream for a purpose; adding a purpose does not affect other streams. */
   RandomStream random(String purpose);

@@ -22,15 +22,28 @@ public interface HostControl {
    * that restarts itself does so last, as nothing that it does afterwards has an effect.
    *
    * @throws IllegalArgumentException if the boot starts none of that name
+   * @throws UnsupportedOperationException by default; Cascade's own hosts implement it
    */
-  void restart(String process);
+  default void restart(String process) {
+    throw notImplemented("restart");
+  }
 
   /**
    * CPU time that a process of this host and its children have used since it was started, in
    * nanoseconds, as its cgroup would report it. 0 if none of that name runs.
+   *
+   * @throws UnsupportedOperationException by default; Cascade's own hosts implement it
    */
-  long cpuNanos(String process);
+  default long cpuNanos(String process) {
+    throw notImplemented("cpuNanos");
+  }
 
   /** Whether a process of that name runs on this host. */
   boolean isRunning(String process);
+
+  private UnsupportedOperationException notImplemented(String method) {
+    return new UnsupportedOperationException(
+        "%s does not implement HostControl.%s. Maybe override it?"
+            .formatted(getClass().getName(), method));
+  }
 }

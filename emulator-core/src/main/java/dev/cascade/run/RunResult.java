@@ -118,6 +118,33 @@ public record RunResult(
       metrics = List.copyOf(metrics);
       journal = List.copyOf(journal);
     }
+
+    /** Creates the recording of a run in virtual time and in one JVM. */
+    public Recording(
+        String traceHash,
+        long events,
+        MessageCounts messages,
+        WorkCounts work,
+        SeriesStore series,
+        List<MetricInfo> metrics,
+        List<JournalEntry> journal,
+        Requests requests,
+        Checkpoints checkpoints,
+        @Nullable ScheduleCounts schedule) {
+      this(
+          traceHash,
+          events,
+          messages,
+          work,
+          series,
+          metrics,
+          journal,
+          requests,
+          checkpoints,
+          schedule,
+          null,
+          null);
+    }
   }
 
   /**
