@@ -3,6 +3,7 @@ package dev.cascade.cli;
 import dev.cascade.engine.RunFailure;
 import dev.cascade.run.UnsupportedScenarioException;
 import dev.cascade.run.Version;
+import dev.cascade.run.folder.OtherHistoryException;
 import dev.cascade.run.folder.RunFolderException;
 import dev.cascade.scenario.ScenarioException;
 import java.io.PrintWriter;
@@ -218,6 +219,9 @@ public final class CascadeMain implements Callable<Integer> {
     if (thrown instanceof ScenarioException invalid) {
       invalid.problems().forEach(err::println);
       code = ExitCode.USAGE;
+    } else if (thrown instanceof OtherHistoryException) {
+      err.println("cascade: " + thrown.getMessage());
+      code = ExitCode.DEVIATED;
     } else if (isUsersOwn(thrown)) {
       err.println("cascade: " + thrown.getMessage());
       code = ExitCode.USAGE;

@@ -2,7 +2,6 @@ package dev.cascade.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.cascade.cli.report.RealTimeWords;
 import dev.cascade.engine.HandledMessage;
 import dev.cascade.random.DurationText;
 import dev.cascade.run.Replay;
@@ -44,35 +43,14 @@ final class ReplayCommand implements Callable<Integer> {
   /**
    * Returns a saved run's scenario with its seed.
    *
-   * @throws UsageException if the run followed the wall clock and so cannot be repeated
+   * @throws dev.cascade.run.folder.RunFolderException if the run followed the wall clock
    */
   static Scenario scenario(RunFolder folder) {
-    requireRepeatable(folder);
-    JsonNode about = folder.about();
-    Scenario scenario =
-        new ScenarioReader(Models.catalog())
-            .read(ScenarioSource.file(folder.scenarioFile()), Overrides.NONE)
-            .scenario()
-            .seed(about.path("seed").asLong());
-    return scenario;
-  }
-
-  /** Rejects real-time runs, which their seed does not reproduce. */
-  static void requireRepeatable(RunFolder folder) {
-    JsonNode about = folder.about();
-    if (RealTimeWords.isRealTime(about)) {
-      throw new UsageException(
-          """
-          The run (%s) followed the wall clock (--time real).
-            The machine decided the order of its concurrent events, so it cannot be repeated exactly.
-            Maybe run it in virtual time first: %s"""
-              .formatted(
-                  folder.argument(),
-                  about
-                      .path("command")
-                      .asText()
-                      .replaceFirst(" --time real( --shards \\d+)?", "")));
-    }
+    folder.requireRepeatable();
+    return new ScenarioReader(Models.catalog())
+        .read(ScenarioSource.file(folder.scenarioFile()), Overrides.NONE)
+        .scenario()
+        .seed(folder.about().path("seed").asLong());
   }
 
   @Override
@@ -81,7 +59,6 @@ final class ReplayCommand implements Callable<Integer> {
     JsonNode about = folder.about();
     scenario(folder); // reports errors before any JVM is started
     folder.checkpoints();
-    warnOfOtherVersions(about);
     JsonNode found =
         RunJson.MAPPER.readTree(
             ChildJvm.run(ChildJvm.OTHER_IDENTITY_HASHES, worker(folder, about)));
@@ -109,16 +86,18 @@ final class ReplayCommand implements Callable<Integer> {
     return arguments;
   }
 
-  private void warnOfOtherVersions(JsonNode about) {
-    String then = about.path("cascade").asText();
-    if (!then.equals(Version.of()) && !output.quiet) {
-      output
-          .screen()
-          .err()
-          .println(
-              "cascade: the run was made by version %s, this is %s: a difference would be no surprise."
-                  .formatted(then, Version.of()));
+  /** Names the build that made the run and this one, if they differ. */
+  private static void printBuilds(RunFolder folder, PrintWriter console) {
+    if (!folder.build().equals(Version.of())) {
+      console.println("  builds   made by %s, this is %s".formatted(folder.build(), Version.of()));
     }
+  }
+
+  private static ObjectNode withBuilds(RunFolder folder, ObjectNode json) {
+    return json.put("madeBy", folder.build())
+        .put("replayedBy", Version.of())
+        .put("scenarioEdited", folder.isEdited())
+        .put("runFolder", folder.path().toString());
   }
 
   /** Two JVMs log the tick: one as the run had it, one with other identity hashes. */
@@ -149,18 +128,20 @@ final class ReplayCommand implements Callable<Integer> {
   private void tellSame(RunFolder folder, JsonNode about, JsonNode found) {
     if (!output.isText()) {
       output.print(
-          RunJson.MAPPER
-              .createObjectNode()
-              .put("same", true)
-              .put("checkpoints", found.path("checkpoints").asInt())
-              .put("traceHash", about.path("traceHash").asText())
-              .put("runFolder", folder.path().toString()));
+          withBuilds(
+              folder,
+              RunJson.MAPPER
+                  .createObjectNode()
+                  .put("same", true)
+                  .put("checkpoints", found.path("checkpoints").asInt())
+                  .put("traceHash", about.path("traceHash").asText())));
       return;
     }
     PrintWriter console = output.screen().out();
     console.println(
         "  same     %d checkpoints agree, trace %s"
             .formatted(found.path("checkpoints").asInt(), about.path("traceHash").asText()));
+    printBuilds(folder, console);
     console.println("  results  " + folder.path());
     console.flush();
   }
@@ -174,17 +155,19 @@ final class ReplayCommand implements Callable<Integer> {
     int checkpoints = found.path("checkpoints").asInt();
     if (!output.isText()) {
       output.print(
-          RunJson.MAPPER
-              .createObjectNode()
-              .put("same", false)
-              .put("checkpoints", checkpoints)
-              .put("failure", failure)
-              .put("runFolder", folder.path().toString()));
+          withBuilds(
+              folder,
+              RunJson.MAPPER
+                  .createObjectNode()
+                  .put("same", false)
+                  .put("checkpoints", checkpoints)
+                  .put("failure", failure)));
       return;
     }
     PrintWriter console = output.screen().out();
     console.println(
         "  fails    after %d checkpoints that agree: %s".formatted(checkpoints, failure));
+    printBuilds(folder, console);
     console.println("  results  " + folder.path());
     console.flush();
   }
@@ -213,19 +196,18 @@ final class ReplayCommand implements Callable<Integer> {
           "  Maybe %s depends on an order that differs between JVMs: a hash table with identity"
                   .formatted(culprit(found.first()))
               + " hashes, Set.of, Map.of?");
-    } else if (!scenario(folder).hash().equals(about.path("scenarioHash").asText())) {
-      console.println(
-          ("  event    none: the file (%s) differs from the one that the run used. Maybe it was"
-                  + " changed since?")
-              .formatted(folder.scenarioFile()));
+    } else if (folder.isEdited()) {
+      console.println("  cause    scenario.yaml was changed after the run");
+    } else if (!folder.build().equals(Version.of())) {
+      console.println("  cause    another build made the run; this one gives another history");
     } else {
-      console.println(
-          "  event    two more JVMs agreed with each other, so the event is unknown. Maybe the"
-              + " run was made by another build, or depends on a clock?");
+      console.println("  event    unknown: two more JVMs agreed with each other. Maybe a model of");
+      console.println("           --models has changed since, or depends on a clock?");
     }
     console.println(
         "  scenario %s, seed %s"
             .formatted(about.path("scenario").asText(), about.path("seed").asText()));
+    printBuilds(folder, console);
     console.println("  results  " + folder.path());
     console.flush();
   }
@@ -270,7 +252,6 @@ final class ReplayCommand implements Callable<Integer> {
               .put("type", first.type())
               .put("sender", first.sender());
         });
-    json.put("runFolder", folder.path().toString());
-    return json;
+    return withBuilds(folder, json);
   }
 }

@@ -8,9 +8,12 @@ import dev.cascade.cli.report.RunPage;
 import dev.cascade.metrics.SeriesFile;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.run.RunJson;
+import dev.cascade.run.folder.HistoryCheck;
+import dev.cascade.run.folder.OtherHistoryException;
 import dev.cascade.run.folder.RunFolder;
 import dev.cascade.run.folder.RunFolders;
 import dev.cascade.run.why.SpaceTime;
+import dev.cascade.scenario.Scenario;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -123,17 +126,33 @@ final class ReportCommand implements Callable<Integer> {
     SavedRun.Page page =
         why ? SavedRun.Page.EXPLAINED : noWhy ? SavedRun.Page.PLAIN : SavedRun.Page.FITTING;
     Violations violations = Violations.of(folder);
-    return !violations.first().isEmpty() && page.explains(violations)
-        ? WhyCommand.lines(violations.explain(ReplayCommand.scenario(folder)))
-        : Map.of();
+    if (violations.first().isEmpty() || !page.explains(violations)) {
+      return Map.of();
+    }
+    try {
+      return WhyCommand.lines(WhyCommand.explain(folder, violations.first()));
+    } catch (OtherHistoryException other) {
+      if (why) {
+        throw other;
+      }
+      // Nobody asked for explanations, and the rest of the page comes from the folder alone.
+      output.screen().err().println("cascade: " + other.getMessage());
+      output.screen().err().println("  The page explains no violation.");
+      output.screen().err().flush();
+      return Map.of();
+    }
   }
 
   /** The messages around the first violation of a property of a run. */
   private static SpaceTime around(RunFolder folder, @Nullable String property) {
     JsonNode violated = ShrinkCommand.violated(folder, property);
     long nanos = violated.path("firstViolation").decimalValue().movePointRight(9).longValue();
+    Scenario scenario = ReplayCommand.scenario(folder);
     return SpaceTime.of(
-        ReplayCommand.scenario(folder), violated.path("name").asText(), Duration.ofNanos(nanos));
+        scenario,
+        violated.path("name").asText(),
+        Duration.ofNanos(nanos),
+        HistoryCheck.of(folder, scenario));
   }
 
   /**

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.cascade.random.DurationText;
 import dev.cascade.run.RunJson;
 import dev.cascade.run.Shell;
+import dev.cascade.run.folder.HistoryCheck;
 import dev.cascade.run.folder.RunFolder;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -66,7 +67,7 @@ final class ShrinkCommand implements Callable<Integer> {
       Path file,
       Shrinking.Budget budget,
       OutputOptions output) {
-    ReplayCommand.requireRepeatable(folder);
+    HistoryCheck.require(folder, ReplayCommand.scenario(folder));
     JsonNode violated = violated(folder, property);
     long nanos = violated.path("firstViolation").decimalValue().movePointRight(9).longValue();
     String name = violated.path("name").asText();

@@ -46,20 +46,12 @@ record Violations(Map<String, Duration> first, boolean isRepeatable, double even
   /** Returns the violations of a saved run. */
   static Violations of(RunFolder folder) {
     JsonNode about = folder.about();
-    Map<String, Duration> first = new TreeMap<>();
-    for (JsonNode property : folder.results().path("properties")) {
-      JsonNode at = property.path("firstViolation");
-      if (at.isNumber()) {
-        long nanos = at.decimalValue().movePointRight(9).longValue();
-        first.put(property.path("name").asText(), Duration.ofNanos(nanos));
-      }
-    }
     boolean isRepeatable =
         Ending.isWhole(about.path("ending").asText())
             && !about.hasNonNull("schedule")
             && !RealTimeWords.isRealTime(about);
     return new Violations(
-        first,
+        folder.firstViolations(),
         isRepeatable,
         perSecond(about.path("events").asDouble(), about.path("virtualSeconds").asDouble()));
   }

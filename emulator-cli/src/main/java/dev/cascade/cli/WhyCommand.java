@@ -3,16 +3,19 @@ package dev.cascade.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.cascade.engine.MessageCounts;
 import dev.cascade.random.DurationText;
+import dev.cascade.run.folder.HistoryCheck;
 import dev.cascade.run.folder.RunFolder;
 import dev.cascade.run.why.Why;
 import dev.cascade.run.why.WhyChain.Step;
 import dev.cascade.run.why.WhyJson;
+import dev.cascade.scenario.Scenario;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
@@ -57,21 +60,26 @@ final class WhyCommand implements Callable<Integer> {
 
   /** Why a property of a run was violated. */
   static Why of(RunFolder folder, String property) {
+    Duration first = folder.firstViolations().get(property);
+    if (first != null) {
+      return Objects.requireNonNull(explain(folder, Map.of(property, first)).get(property));
+    }
     for (JsonNode one : folder.results().path("properties")) {
       if (one.path("name").asText().equals(property)) {
-        JsonNode first = one.path("firstViolation");
-        if (!first.isNumber()) {
-          throw new UsageException(
-              "The property (%s) %s; there is no violation to explain."
-                  .formatted(property, one.path("result").asText()));
-        }
-        long nanos = first.decimalValue().movePointRight(9).longValue();
-        return Why.of(ReplayCommand.scenario(folder), property, Duration.ofNanos(nanos));
+        throw new UsageException(
+            "The property (%s) %s; there is no violation to explain."
+                .formatted(property, one.path("result").asText()));
       }
     }
     throw new UsageException(
         "The run has no property (%s). It has: %s."
             .formatted(property, String.join(", ", names(folder))));
+  }
+
+  /** Explains violations of a saved run, unless its repeat has another history. */
+  static Map<String, Why> explain(RunFolder folder, Map<String, Duration> firstViolations) {
+    Scenario scenario = ReplayCommand.scenario(folder);
+    return Why.ofAll(scenario, firstViolations, HistoryCheck.of(folder, scenario));
   }
 
   /** The explanations of several properties in lines of a page, by property. */

@@ -86,8 +86,7 @@ class LauncherIT {
     Ended replay = run("replay", "queue", "-q");
 
     assertThat(replay.code()).isEqualTo(1);
-    assertThat(replay.out())
-        .contains("scenario.yaml) differs from the one that the run used. Maybe it was chang");
+    assertThat(replay.out()).contains("scenario.yaml was changed after the run");
   }
 
   @Test

@@ -114,7 +114,7 @@ public final class Replay {
   }
 
   /** Compares at each tick that has a checkpoint, and ends the run with the first difference. */
-  private static final class Comparer implements Run.Witness {
+  public static final class Comparer implements Run.Witness {
     private final Iterator<Checkpoints.Checkpoint> recorded;
     private final Checkpoints.Recorder recorder = new Checkpoints.Recorder();
     private Checkpoints.@Nullable Checkpoint next;
@@ -122,9 +122,20 @@ public final class Replay {
     private int compared;
     private @Nullable Parting parting;
 
-    Comparer(Checkpoints recorded) {
+    /** Creates a comparer for one repeat. */
+    public Comparer(Checkpoints recorded) {
       this.recorded = recorded.all().iterator();
       advance();
+    }
+
+    /** The tick in which the repeat diverged; null if it has not. */
+    public @Nullable Parting parting() {
+      return parting;
+    }
+
+    /** Whether all checkpoints were compared, and agreed. */
+    public boolean isThrough() {
+      return next == null;
     }
 
     private void advance() {

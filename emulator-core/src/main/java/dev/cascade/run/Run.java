@@ -68,6 +68,7 @@ public final class Run implements AutoCloseable {
   private final Set<String> stepsDone = new LinkedHashSet<>();
   private final Checkpoints.Recorder recorder = new Checkpoints.Recorder();
 
+  private Check check = Check.NONE;
   private long lastTickNanos;
   private long snapshotNanos;
   private boolean begun;
@@ -90,6 +91,18 @@ public final class Run implements AutoCloseable {
 
     /** Called at each tick while all shards are paused; returns whether to continue. */
     boolean onTick(Engine engine, long timeNanos);
+  }
+
+  /** Checks that a run repeats an earlier one, and throws if it does not. */
+  public interface Check {
+    /** Checks nothing: for a repeat in the JVM that made the run. */
+    Check NONE = new Check() {};
+
+    /** Called at each tick while all shards are paused. */
+    default void onTick(Engine engine, long timeNanos) {}
+
+    /** Called with the result, also if the witness has stopped the run. */
+    default void onEnd(RunResult result) {}
   }
 
   public Run(
@@ -149,6 +162,14 @@ public final class Run implements AutoCloseable {
       advanceTo(endNanos);
     }
     return result();
+  }
+
+  /** Runs until the run ends, or the check throws. */
+  public RunResult execute(Check newCheck) {
+    check = newCheck;
+    RunResult result = execute();
+    check.onEnd(result);
+    return result;
   }
 
   /** Prepares the run; must be called first. */
@@ -301,6 +322,7 @@ public final class Run implements AutoCloseable {
         engine.balance();
       }
     }
+    check.onTick(engine, now);
     if (!witness.onTick(engine, now)) {
       ending = Ending.STOPPED;
     } else if (now >= endNanos) {

@@ -4,6 +4,7 @@ import static dev.cascade.run.folder.RunFolderException.reason;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.cascade.metrics.SeriesFile;
+import dev.cascade.random.Hash64;
 import dev.cascade.run.Checkpoints;
 import dev.cascade.run.RunJson;
 import java.io.FileNotFoundException;
@@ -12,9 +13,14 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Reads the folder of one run: {@code <scenario>/<time>-s<seed>[-<mitigation>]}. Its name ends in
@@ -63,6 +69,60 @@ public final class RunFolder {
               .formatted(path.resolve("run.json")));
     }
     return about;
+  }
+
+  /** The version of the build that made the run. */
+  public String build() {
+    return about().path("cascade").asText("unknown");
+  }
+
+  /**
+   * Whether {@code scenario.yaml} is known to have changed since the run. False for the folders of
+   * builds that kept no hash of the file: their {@code scenarioHash} also covers their defaults.
+   */
+  public boolean isEdited() {
+    JsonNode then = about().path("scenarioFileHash");
+    return then.isTextual()
+        && !then.asText().equals(read("scenario.yaml", file -> hash(Files.readAllBytes(file))));
+  }
+
+  static String hash(byte[] file) {
+    return HexFormat.of().toHexDigits(Hash64.of(file));
+  }
+
+  /**
+   * Rejects a real-time run, which its seed does not reproduce.
+   *
+   * @throws RunFolderException if the run followed the wall clock
+   */
+  public void requireRepeatable() {
+    JsonNode about = about();
+    if (about.path("timeMode").asText().equals("real")) {
+      throw new RunFolderException(
+          """
+          The run (%s) followed the wall clock (--time real).
+            The machine decided the order of its concurrent events, so it cannot be repeated exactly.
+            Maybe run it in virtual time first: %s"""
+              .formatted(
+                  argument(),
+                  about
+                      .path("command")
+                      .asText()
+                      .replaceFirst(" --time real( --shards \\d+)?", "")));
+    }
+  }
+
+  /** When each violated property was first violated, by name. */
+  public Map<String, Duration> firstViolations() {
+    Map<String, Duration> first = new TreeMap<>();
+    for (JsonNode property : results().path("properties")) {
+      JsonNode at = property.path("firstViolation");
+      if (at.isNumber()) {
+        long nanos = at.decimalValue().movePointRight(9).longValue();
+        first.put(property.path("name").asText(), Duration.ofNanos(nanos));
+      }
+    }
+    return first;
   }
 
   /** The content of {@code results.json}. */
@@ -118,6 +178,13 @@ public final class RunFolder {
    */
   public List<Path> export() {
     return export(MetricFile.START);
+  }
+
+  /** The size of metrics.csv and metrics.om together; 0 if they were not written. */
+  public long metricFilesBytes() {
+    return Stream.of(MetricFile.values())
+        .mapToLong(table -> path.resolve(table.fileName).toFile().length())
+        .sum();
   }
 
   /** When the run began, by the wall clock. */

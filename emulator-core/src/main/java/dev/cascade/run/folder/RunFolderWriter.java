@@ -296,6 +296,8 @@ public final class RunFolderWriter {
     json.put("java", Runtime.version().toString());
     json.put("scenario", scenario.metadata().name());
     json.put("scenarioHash", scenario.hash());
+    json.put(
+        "scenarioFileHash", RunFolder.hash(scenario.merged().getBytes(StandardCharsets.UTF_8)));
     json.put("seed", scenario.timing().seed());
     scenario.active().forEach(json.putArray("mitigations")::add);
     Schedule schedule = scenario.timing().schedule();

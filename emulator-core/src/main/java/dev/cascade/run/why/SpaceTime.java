@@ -101,9 +101,11 @@ public record SpaceTime(
   /**
    * Repeats a run up to the first violation of a property.
    *
+   * @param check tells whether the repeat is the run to be drawn
    * @throws UnsupportedScenarioException if there is no such property
    */
-  public static SpaceTime of(Scenario scenario, String property, Duration firstViolation) {
+  public static SpaceTime of(
+      Scenario scenario, String property, Duration firstViolation, Run.Check check) {
     PropertySpec spec =
         scenario.properties().stream()
             .filter(one -> one.name().equals(property))
@@ -120,7 +122,7 @@ public record SpaceTime(
     RunOptions options = RunOptions.DEFAULT.checked(true);
     Scenario looked = own == null ? scenario.schedule(Schedule.RANDOM) : scenario;
     try (Run run = new Run(looked, options, RunListener.NONE, () -> false, recorder, false)) {
-      run.execute();
+      run.execute(check);
     }
     return new Selection(
             property, recorder.tape(), firstViolation.toNanos(), compiled.events(), gauges)

@@ -3,6 +3,7 @@ package dev.cascade.run.why;
 import dev.cascade.engine.MessageCounts;
 import dev.cascade.engine.WorkCounts;
 import dev.cascade.property.PropertySpec;
+import dev.cascade.run.Run;
 import dev.cascade.run.UnsupportedScenarioException;
 import dev.cascade.scenario.Scenario;
 import java.time.Duration;
@@ -87,6 +88,12 @@ public record Why(
    * @throws UnsupportedScenarioException if there is no such property
    */
   public static Map<String, Why> ofAll(Scenario scenario, Map<String, Duration> firstViolations) {
-    return new WhyRun(scenario, firstViolations).explain();
+    return ofAll(scenario, firstViolations, Run.Check.NONE);
+  }
+
+  /** As {@link #ofAll(Scenario, Map)}, checking that the repeat is the run to be explained. */
+  public static Map<String, Why> ofAll(
+      Scenario scenario, Map<String, Duration> firstViolations, Run.Check check) {
+    return new WhyRun(scenario, firstViolations).explain(check);
   }
 }

@@ -77,9 +77,9 @@ final class WhyRun implements Run.Witness, RunListener {
   }
 
   /** Repeats the run; the reasons of each property by its name. */
-  Map<String, Why> explain() {
+  Map<String, Why> explain(Run.Check check) {
     try (Run run = new Run(scenario, RunOptions.DEFAULT, this, () -> false, this, false)) {
-      run.execute();
+      run.execute(check);
       if (engine != null) {
         explain(engine, Long.MAX_VALUE); // violations not reached because the run failed
       }
