@@ -2,7 +2,7 @@ package dev.cascade.cli;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.sun.management.OperatingSystemMXBean;
-import dev.cascade.run.RunJson;
+import dev.cascade.run.result.RunJson;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.lang.management.GarbageCollectorMXBean;

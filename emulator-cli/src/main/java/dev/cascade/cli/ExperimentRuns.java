@@ -2,15 +2,17 @@ package dev.cascade.cli;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.cascade.analysis.AnswerSearch;
+import dev.cascade.analysis.UserImpact;
 import dev.cascade.cli.report.ComparePage;
 import dev.cascade.engine.RunFailure;
 import dev.cascade.property.Conclusion;
 import dev.cascade.property.Conclusion.Match;
 import dev.cascade.property.Result;
-import dev.cascade.run.Answer;
+import dev.cascade.run.result.Answer;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.PropertyVerdict;
-import dev.cascade.run.RunJson;
+import dev.cascade.run.result.RunJson;
 import dev.cascade.run.RunOptions;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.Shell;
@@ -52,7 +54,7 @@ final class ExperimentRuns {
    * @param kept the run without its series
    * @param felt user-facing request statistics
    */
-  private record Done(String experiment, SavedRun kept, Felt felt) {
+  private record Done(String experiment, SavedRun kept, UserImpact felt) {
     RunResult result() {
       return kept.result();
     }
@@ -82,9 +84,9 @@ final class ExperimentRuns {
                   String command = Repeat.command(which.experiment(name), how, scenario);
                   RunFolderWriter begun = how.begin(scenario);
                   RunResult result = SavedRun.orDiscard(begun, () -> turn.run(emulation));
-                  Felt felt = Felt.of(result);
+                  UserImpact felt = UserImpact.of(result);
                   SavedRun kept =
-                      SavedRun.of(begun, result, Answer.of(result), command, page).brief();
+                      SavedRun.of(begun, result, AnswerSearch.of(result), command, page).brief();
                   telling.tell(name, result, command);
                   return new Done(name, kept, felt);
                 });
@@ -157,12 +159,12 @@ final class ExperimentRuns {
     table.row("", "", "failed", "95 % within", "properties");
     answers.forEach(
         (name, its) -> {
-          Felt felt = Felt.of(its.stream().map(Done::felt).toList());
+          UserImpact felt = UserImpact.sum(its.stream().map(Done::felt).toList());
           table.row(
               paint.mark(match(judge(results(its)))),
               name,
-              felt.failedText(),
-              felt.slowText(),
+              Figures.failed(felt),
+              Figures.p95(felt),
               found(results(its)));
         });
     int hang = 0;
@@ -253,7 +255,7 @@ final class ExperimentRuns {
               for (Done answer : its) {
                 ObjectNode run = RunJson.summary(answer.result(), answer.kept().folder());
                 run.put("experiment", answer.experiment());
-                run.set("users", answer.felt().json());
+                run.set("users", RunJson.MAPPER.valueToTree(answer.felt()));
                 json.add(run);
               }
             });

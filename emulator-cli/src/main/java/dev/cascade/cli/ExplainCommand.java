@@ -2,7 +2,7 @@ package dev.cascade.cli;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.cascade.run.RunJson;
+import dev.cascade.run.result.RunJson;
 import dev.cascade.scenario.guide.FieldGuide;
 import dev.cascade.scenario.guide.FieldGuide.Topic;
 import java.io.PrintWriter;

@@ -1,8 +1,9 @@
 package dev.cascade.cli;
 
+import dev.cascade.analysis.AnswerSearch;
 import dev.cascade.cli.explore.Look;
 import dev.cascade.cli.explore.Tally;
-import dev.cascade.run.Answer;
+import dev.cascade.run.result.Answer;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.Shell;
@@ -129,7 +130,7 @@ final class ExploreCommand implements Callable<Integer> {
       return SavedRun.of(
           begun[0],
           result,
-          Answer.of(result),
+          AnswerSearch.of(result),
           command(schedule, hit),
           noReport ? SavedRun.Page.NONE : SavedRun.Page.PLAIN);
     }

@@ -1,10 +1,12 @@
 package dev.cascade.cli;
 
+import dev.cascade.analysis.UserImpact;
 import dev.cascade.random.DurationText;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
 import java.time.Duration;
+import java.util.Locale;
 
 /** Formats numbers for display. */
 final class Figures {
@@ -44,6 +46,23 @@ final class Figures {
             ? thing.replaceFirst("y$", "ies")
             : thing + (thing.endsWith("s") ? "es" : "s");
     return count + " " + (count == 1 ? thing : several);
+  }
+
+  /** The share of users' requests that failed; empty without requests. */
+  static String failed(UserImpact impact) {
+    double percent = 100 * impact.failedRatio();
+    if (percent == 0) {
+      return impact.requests() == 0 ? "" : "0 %";
+    }
+    return percent < 0.1
+        ? "< 0.1 %"
+        : String.format(Locale.ROOT, percent < 10 ? "%.1f %%" : "%.0f %%", percent);
+  }
+
+  /** The 95th percentile of users' requests; empty without one. */
+  static String p95(UserImpact impact) {
+    Double seconds = impact.p95Seconds();
+    return seconds == null ? "" : seconds(seconds);
   }
 
   /** Seconds in the unit that reads best. */

@@ -1,7 +1,7 @@
 package dev.cascade.cli;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.cascade.run.RunJson;
+import dev.cascade.run.result.RunJson;
 import dev.cascade.run.Shell;
 import java.io.IOException;
 import java.io.InputStream;

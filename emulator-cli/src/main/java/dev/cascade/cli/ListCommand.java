@@ -9,7 +9,7 @@ import dev.cascade.fault.Fault;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Model;
 import dev.cascade.run.MetricVocabulary;
-import dev.cascade.run.RunJson;
+import dev.cascade.run.result.RunJson;
 import dev.cascade.run.folder.RunFolder;
 import dev.cascade.run.folder.RunFolderException;
 import dev.cascade.run.folder.RunFolders;

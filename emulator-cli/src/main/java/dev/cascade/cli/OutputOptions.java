@@ -3,7 +3,7 @@ package dev.cascade.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import dev.cascade.run.RunJson;
+import dev.cascade.run.result.RunJson;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import picocli.CommandLine.Model.CommandSpec;

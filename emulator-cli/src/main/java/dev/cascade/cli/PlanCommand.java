@@ -2,11 +2,13 @@ package dev.cascade.cli;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.cascade.analysis.LoadCheck;
 import dev.cascade.node.HostInfo;
+import dev.cascade.property.Conclusion.Match;
 import dev.cascade.random.DurationText;
 import dev.cascade.run.Blueprint;
 import dev.cascade.run.DryRun;
-import dev.cascade.run.RunJson;
+import dev.cascade.run.result.RunJson;
 import dev.cascade.scenario.MethodStep;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.TopologyEntry;
@@ -114,14 +116,43 @@ final class PlanCommand implements Callable<Integer> {
           "  "
               + paint.bold("LOAD CHECK")
               + "  (at worst: all attempts fail, caches are empty; longer waits not counted)");
-      load.checks().forEach(check -> out.println("    " + check.sentence(paint)));
+      load.checks().forEach(check -> out.println("    " + sentence(check, paint)));
       if (!load.unchecked().isEmpty()) {
         out.println("    not checked: " + String.join(", ", load.unchecked()));
       }
     }
   }
 
-  private static List<String> estimates(Scenario scenario) {
+  
+  private static String sentence(LoadCheck check, Paint paint) {
+    Match match =
+        check.utilization() > 1 ? Match.DEVIATED : check.shareAtWorst() > 1 ? Match.INCONCLUSIVE : Match.MET;
+    String rate =
+        check.demandPerSecond() == 0
+            ? "up to %s/s".formatted(Figures.of(check.demandPerSecondAtWorst()))
+            : "%s/s".formatted(Figures.of(check.demandPerSecond()));
+    String worse =
+        check.demandPerSecond() > 0 && !percent(check.shareAtWorst()).equals(percent(check.busiest().share()))
+            ? ", at worst %s".formatted(percent(check.shareAtWorst()))
+            : "";
+    return "%s %s is asked %s of the %s/s that it can serve: %s of its %s%s"
+        .formatted(
+            paint.mark(match),
+            check.entry(),
+            rate,
+            Figures.of(check.capacityPerSecond()),
+            percent(check.busiest().share()),
+            check.busiest().resource(),
+            worse);
+  }
+
+  private static String percent(double share) {
+    return share < 0.005
+        ? "under 1 %"
+        : share > 100 ? "over 10000 %" : Figures.of(Math.rint(100 * share)) + " %";
+  }
+
+private static List<String> estimates(Scenario scenario) {
     return scenario.topology().stream()
         .flatMap(entry -> estimates(entry).stream())
         .distinct()

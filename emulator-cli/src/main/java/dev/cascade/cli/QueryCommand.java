@@ -10,7 +10,7 @@ import dev.cascade.property.Expression;
 import dev.cascade.property.ExpressionException;
 import dev.cascade.property.Vocabulary;
 import dev.cascade.random.DurationText;
-import dev.cascade.run.RunJson;
+import dev.cascade.run.result.RunJson;
 import dev.cascade.run.folder.RunFolder;
 import java.time.Duration;
 import java.util.List;

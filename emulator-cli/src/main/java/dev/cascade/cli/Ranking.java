@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.cascade.cli.report.ComparePage;
 import dev.cascade.property.MeanInterval;
 import dev.cascade.random.DurationText;
-import dev.cascade.run.Answer;
+import dev.cascade.run.result.Answer;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,6 +1,7 @@
 package dev.cascade.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.cascade.analysis.UserImpact;
 import dev.cascade.metrics.Readings;
 import dev.cascade.metrics.SeriesStore;
 import dev.cascade.property.Expression;
@@ -70,7 +71,7 @@ final class RecoveryCheck {
     }
     long end = store.timeNanos(last);
     if (properties.isEmpty()) {
-      return failedRatio(store, end) < FAILED_MAX;
+      return failedRatio(result, end) < FAILED_MAX;
     }
     Vocabulary words = MetricVocabulary.vocabulary(result.scenario());
     Readings readings = new Readings(store, from.toNanos());
@@ -79,8 +80,8 @@ final class RecoveryCheck {
   }
 
   /** Returns the failure ratio of the last window; 1 if no request finished. */
-  private double failedRatio(SeriesStore store, long end) {
-    Felt felt = Felt.of(store, Duration.ofNanos(end).minus(calm));
+  private double failedRatio(RunResult result, long end) {
+    UserImpact felt = UserImpact.of(result, Duration.ofNanos(end).minus(calm));
     return felt.requests() == 0 ? 1 : felt.failedRatio();
   }
 

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.cascade.engine.HandledMessage;
 import dev.cascade.random.DurationText;
 import dev.cascade.run.Replay;
-import dev.cascade.run.RunJson;
+import dev.cascade.run.result.RunJson;
 import dev.cascade.run.Version;
 import dev.cascade.run.folder.RunFolder;
 import dev.cascade.scenario.Overrides;

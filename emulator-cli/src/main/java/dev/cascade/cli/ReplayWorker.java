@@ -3,7 +3,7 @@ package dev.cascade.cli;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.cascade.engine.HandledMessage;
 import dev.cascade.run.Replay;
-import dev.cascade.run.RunJson;
+import dev.cascade.run.result.RunJson;
 import dev.cascade.run.RunListener;
 import dev.cascade.run.RunOptions;
 import dev.cascade.run.folder.RunFolder;

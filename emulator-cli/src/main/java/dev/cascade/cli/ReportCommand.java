@@ -7,7 +7,7 @@ import dev.cascade.cli.report.MessagesSvg;
 import dev.cascade.cli.report.RunPage;
 import dev.cascade.metrics.SeriesFile;
 import dev.cascade.node.MetricInfo;
-import dev.cascade.run.RunJson;
+import dev.cascade.run.result.RunJson;
 import dev.cascade.run.folder.HistoryCheck;
 import dev.cascade.run.folder.OtherHistoryException;
 import dev.cascade.run.folder.RunFolder;

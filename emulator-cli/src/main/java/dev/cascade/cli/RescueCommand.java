@@ -3,11 +3,13 @@ package dev.cascade.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.cascade.analysis.UserImpact;
 import dev.cascade.cli.sweep.Moments;
 import dev.cascade.engine.RunFailure;
+import dev.cascade.metrics.SeriesFile;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.Pace;
-import dev.cascade.run.RunJson;
+import dev.cascade.run.result.RunJson;
 import dev.cascade.run.RunOptions;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.folder.RunFolder;
@@ -150,7 +152,8 @@ final class RescueCommand implements Callable<Integer> {
   }
 
   private static boolean isHurt(RunFolder run, Scenario scenario) {
-    return Felt.of(run.series().store(), scenario.timing().warmup()).failedRatio() > 0.01;
+    SeriesFile.Content saved = run.series();
+return UserImpact.of(saved.store(), saved.infos(), scenario.timing().warmup()).failedRatio() > 0.01;
   }
 
   private static Duration firstStep(RunFolder run, Scenario scenario) {

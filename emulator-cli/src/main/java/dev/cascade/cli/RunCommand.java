@@ -1,11 +1,12 @@
 package dev.cascade.cli;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import dev.cascade.analysis.AnswerSearch;
 import dev.cascade.engine.RunFailure;
-import dev.cascade.run.Answer;
+import dev.cascade.run.result.Answer;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.Jvms;
-import dev.cascade.run.RunJson;
+import dev.cascade.run.result.RunJson;
 import dev.cascade.run.RunListener;
 import dev.cascade.run.RunOptions;
 import dev.cascade.run.RunPool;
@@ -100,7 +101,7 @@ final class RunCommand implements Callable<Integer> {
   }
 
   private Answer answer(ScenarioFile file, RunResult result) {
-    Answer answer = Answer.of(result);
+    Answer answer = AnswerSearch.of(result);
     return whatHelps && result.end().ending().isWhole()
         ? new WhatHelps(file, how, output).addTo(answer, result.scenario(), result.end().wallTime())
         : answer;

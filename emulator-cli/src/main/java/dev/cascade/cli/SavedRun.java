@@ -3,7 +3,7 @@ package dev.cascade.cli;
 import dev.cascade.cli.report.RunPage;
 import dev.cascade.cli.report.TraceFile;
 import dev.cascade.metrics.SeriesFile;
-import dev.cascade.run.Answer;
+import dev.cascade.run.result.Answer;
 import dev.cascade.run.JournalEntry;
 import dev.cascade.run.Progress;
 import dev.cascade.run.RunListener;
@@ -78,7 +78,7 @@ record SavedRun(
             }
             beside.await();
           };
-      RunFolder folder = begun.answering(answer).finish(result, command, more);
+      RunFolder folder = begun.finish(result, answer, command, more);
       return new SavedRun(result, answer, folder.path().toString(), null);
     } catch (RunFolderException full) {
       return new SavedRun(result, answer, null, full);

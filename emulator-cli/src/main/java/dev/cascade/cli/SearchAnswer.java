@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.cascade.cli.explore.Look;
 import dev.cascade.cli.explore.Tally;
 import dev.cascade.property.ClopperPearson;
-import dev.cascade.run.RunJson;
+import dev.cascade.run.result.RunJson;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.schedule.Schedule;
 import java.io.PrintWriter;

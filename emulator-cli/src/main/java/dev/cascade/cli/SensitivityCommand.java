@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.cascade.cli.sweep.Effect;
 import dev.cascade.cli.sweep.Point;
 import dev.cascade.cli.sweep.RunOutcome;
-import dev.cascade.run.RunJson;
+import dev.cascade.run.result.RunJson;
 import dev.cascade.run.Shell;
 import dev.cascade.run.folder.RunFolderWriter;
 import dev.cascade.scenario.GuessedValue;

@@ -3,7 +3,7 @@ package dev.cascade.cli;
 import dev.cascade.cli.live.Drill;
 import dev.cascade.cli.live.LiveServer;
 import dev.cascade.cli.live.Session;
-import dev.cascade.run.Answer;
+import dev.cascade.run.result.Answer;
 import dev.cascade.scenario.ScenarioFile;
 import dev.cascade.scenario.ScenarioReader;
 import java.io.IOException;

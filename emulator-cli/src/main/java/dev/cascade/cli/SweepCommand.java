@@ -11,7 +11,7 @@ import dev.cascade.node.Suggestion;
 import dev.cascade.property.PropertySpec;
 import dev.cascade.property.Result;
 import dev.cascade.random.DurationText;
-import dev.cascade.run.RunJson;
+import dev.cascade.run.result.RunJson;
 import dev.cascade.run.Shell;
 import dev.cascade.run.folder.RunFolderWriter;
 import dev.cascade.scenario.Scenario;

@@ -11,7 +11,7 @@ import dev.cascade.cli.sweep.RunOutcome;
 import dev.cascade.cli.sweep.Sweep;
 import dev.cascade.cli.sweep.Votes;
 import dev.cascade.property.Result;
-import dev.cascade.run.RunJson;
+import dev.cascade.run.result.RunJson;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package dev.cascade.cli;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import dev.cascade.run.DryRun;
-import dev.cascade.run.RunJson;
+import dev.cascade.run.result.RunJson;
 import dev.cascade.run.UnsupportedScenarioException;
 import dev.cascade.scenario.Location;
 import dev.cascade.scenario.ModelCatalog;

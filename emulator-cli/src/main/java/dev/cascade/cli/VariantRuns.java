@@ -1,12 +1,13 @@
 package dev.cascade.cli;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import dev.cascade.analysis.AnswerSearch;
 import dev.cascade.cli.report.ComparePage;
 import dev.cascade.cli.report.RealTimeWords;
 import dev.cascade.engine.RunFailure;
 import dev.cascade.property.Conclusion;
 import dev.cascade.property.Conclusion.Match;
-import dev.cascade.run.Answer;
+import dev.cascade.run.result.Answer;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.RunOptions;
 import dev.cascade.run.RunResult;
@@ -72,7 +73,7 @@ final class VariantRuns {
                   String command = Repeat.command(which, how, emulation.scenario());
                   RunFolderWriter begun = how.begin(emulation.scenario());
                   RunResult result = SavedRun.orDiscard(begun, () -> turn.run(emulation));
-                  SavedRun kept = SavedRun.of(begun, result, Answer.of(result), command, kind);
+                  SavedRun kept = SavedRun.of(begun, result, AnswerSearch.of(result), command, kind);
                   tell(result, command, done.incrementAndGet(), emulations.size(), output, err);
                   return kept.brief(); // a hundred full results would not fit in memory
                 });

@@ -1,7 +1,7 @@
 package dev.cascade.cli;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.cascade.run.RunJson;
+import dev.cascade.run.result.RunJson;
 import dev.cascade.run.Version;
 import java.util.concurrent.Callable;
 import org.apache.pekko.Version$;

@@ -1,7 +1,8 @@
 package dev.cascade.cli;
 
+import dev.cascade.analysis.AnswerSearch;
 import dev.cascade.random.DurationText;
-import dev.cascade.run.Answer;
+import dev.cascade.run.result.Answer;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.RunPool;
 import dev.cascade.run.RunResult;
@@ -211,7 +212,7 @@ final class WhatHelps {
       return Optional.empty();
     }
     List<String> active = result.scenario().active();
-    Answer answer = Answer.of(result);
+    Answer answer = AnswerSearch.of(result);
     return Optional.of(
         new Answer.Remedy(active.get(active.size() - 1), answer.toll(), answer.lasted()));
   }

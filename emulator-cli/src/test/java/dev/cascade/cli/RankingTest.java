@@ -2,8 +2,8 @@ package dev.cascade.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.cascade.run.Answer.Remedy;
-import dev.cascade.run.Answer.Toll;
+import dev.cascade.run.result.Answer.Remedy;
+import dev.cascade.run.result.Answer.Toll;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;

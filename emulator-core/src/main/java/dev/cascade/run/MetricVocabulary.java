@@ -42,7 +42,7 @@ public final class MetricVocabulary {
   }
 
   /** The steps of the method, followed by the rollbacks. */
-  static List<MethodStep> steps(Scenario scenario) {
+  public static List<MethodStep> steps(Scenario scenario) {
     return Stream.concat(scenario.method().stream(), scenario.rollbacks().stream()).toList();
   }
 

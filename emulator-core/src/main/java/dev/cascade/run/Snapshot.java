@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.cascade.metrics.SeriesFile;
 import dev.cascade.metrics.SeriesStore;
 import dev.cascade.node.MetricInfo;
+import dev.cascade.run.result.JsonNumbers;
+import dev.cascade.run.result.RunJson;
 import dev.cascade.scenario.Scenario;
 import java.io.BufferedOutputStream;
 import java.io.IOException;

@@ -1,5 +1,6 @@
 package dev.cascade.testkit;
 
+import dev.cascade.analysis.AnswerSearch;
 import dev.cascade.property.TimelineFinding;
 import dev.cascade.random.DurationText;
 import dev.cascade.run.PropertyVerdict;
@@ -58,7 +59,7 @@ record FailedRun(RunResult result, @Nullable String test) {
     Path runs = Path.of(System.getProperty(FOLDER_PROPERTY, "target/cascade")).toAbsolutePath();
     RunFolderWriter begun = RunFolderWriter.begin(runs, scenario);
     String command = Repeating.command(result, begun.path().resolve("scenario.yaml"), test);
-    lines.add("  run: " + begun.finish(result, command).path());
+    lines.add("  run: " + begun.finish(result, AnswerSearch.of(result), command).path());
     lines.add("  repeat: " + command);
     return new Failure(lines.toString());
   }

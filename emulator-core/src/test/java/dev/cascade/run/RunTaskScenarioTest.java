@@ -3,6 +3,7 @@ package dev.cascade.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.cascade.analysis.AnswerSearch;
 import dev.cascade.node.HostSpec;
 import dev.cascade.node.Model;
 import dev.cascade.node.Placement;
@@ -126,7 +127,7 @@ class RunTaskScenarioTest {
                     result.options(),
                     timeless,
                     result.findings(),
-                    result.recording()),
+                    result.recording()), AnswerSearch.of(result),
                 "the command");
     Map<String, String> files = new TreeMap<>();
     try (Stream<Path> all = Files.list(folder.path())) {

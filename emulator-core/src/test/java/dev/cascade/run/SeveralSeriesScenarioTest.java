@@ -3,6 +3,7 @@ package dev.cascade.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.cascade.property.Result;
+import dev.cascade.run.result.RunJson;
 import dev.cascade.scenario.ScenarioFile;
 import org.junit.jupiter.api.Test;
 

@@ -2,9 +2,10 @@ package dev.cascade.models;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.cascade.analysis.AnswerSearch;
 import dev.cascade.metrics.Readings;
 import dev.cascade.property.Expression;
-import dev.cascade.run.Answer;
+import dev.cascade.run.result.Answer;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.MetricVocabulary;
 import dev.cascade.run.RunResult;
@@ -37,7 +38,7 @@ class AnswerScenarioTest {
               Overrides.set(settings));
       List<String> active = mitigation.isEmpty() ? List.of() : List.of(mitigation);
       RunResult result = Emulation.of(file, active, 1).run();
-      return new Told(result, Answer.of(result));
+      return new Told(result, AnswerSearch.of(result));
     }
 
     double at(Duration time, String expression) {

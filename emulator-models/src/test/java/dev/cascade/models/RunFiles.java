@@ -1,7 +1,8 @@
 package dev.cascade.models;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.cascade.run.RunJson;
+import dev.cascade.analysis.AnswerSearch;
+import dev.cascade.run.result.RunJson;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.folder.RunFolder;
 import dev.cascade.run.folder.RunFolderWriter;
@@ -40,7 +41,7 @@ final class RunFiles {
             result.recording());
     RunFolder folder =
         RunFolderWriter.begin(runs, result.scenario(), Instant.EPOCH)
-            .finish(timeless, "the command");
+            .finish(timeless, AnswerSearch.of(timeless), "the command");
     Map<String, String> files = new TreeMap<>();
     try (Stream<Path> all = Files.list(folder.path())) {
       for (Path file : all.toList()) {

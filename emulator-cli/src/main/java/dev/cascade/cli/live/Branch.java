@@ -1,7 +1,8 @@
 package dev.cascade.cli.live;
 
+import dev.cascade.analysis.AnswerSearch;
 import dev.cascade.property.MonitorState;
-import dev.cascade.run.Answer;
+import dev.cascade.run.result.Answer;
 import dev.cascade.run.JournalEntry;
 import dev.cascade.run.RunResult;
 import dev.cascade.scenario.Scenario;
@@ -132,7 +133,7 @@ final class Branch {
       }
     }
     RunResult end = isOver ? going.end() : null;
-    Answer told = end == null ? null : Answer.of(end);
+    Answer told = end == null ? null : AnswerSearch.of(end);
     synchronized (lock) {
       for (JournalEntry entry : going.takeJournal()) {
         recording.add(entry);

@@ -2,7 +2,7 @@ package dev.cascade.cli.live;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.cascade.run.RunJson;
+import dev.cascade.run.result.RunJson;
 import dev.cascade.scenario.ScenarioException;
 import java.time.Duration;
 import java.util.LinkedHashMap;

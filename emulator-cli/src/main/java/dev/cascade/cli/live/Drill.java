@@ -1,6 +1,7 @@
 package dev.cascade.cli.live;
 
-import dev.cascade.run.Answer;
+import dev.cascade.analysis.AnswerSearch;
+import dev.cascade.run.result.Answer;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.RunOptions;
 import dev.cascade.run.RunPool;
@@ -195,7 +196,7 @@ public final class Drill implements AutoCloseable {
       underWay.remove(emulation);
     }
     if (result.end().ending().isWhole()) {
-      Answer answer = Answer.of(result);
+      Answer answer = AnswerSearch.of(result);
       synchronized (this) {
         runs.put(name, List.of(new Answer.Remedy(name, answer.toll(), answer.lasted())));
       }

@@ -7,7 +7,7 @@ import dev.cascade.cli.report.Chart.Line;
 import dev.cascade.metrics.Series;
 import dev.cascade.metrics.SeriesFile;
 import dev.cascade.node.MetricInfo;
-import dev.cascade.run.RunJson;
+import dev.cascade.run.result.RunJson;
 import dev.cascade.run.Verdict;
 import dev.cascade.run.folder.RunFolder;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package dev.cascade.cli.report;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.cascade.node.MetricInfo;
-import dev.cascade.run.RunJson;
+import dev.cascade.run.result.RunJson;
 import java.util.List;
 
 /**

@@ -2,7 +2,7 @@ package dev.cascade.cli.report;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.cascade.metrics.SeriesFile;
-import dev.cascade.run.RunJson;
+import dev.cascade.run.result.RunJson;
 import dev.cascade.run.folder.RunFolder;
 import dev.cascade.run.why.SpaceTime;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package dev.cascade.cli.report;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.SerializationFeature;
-import dev.cascade.run.RunJson;
+import dev.cascade.run.result.RunJson;
 import java.io.UncheckedIOException;
 
 /**

@@ -12,7 +12,7 @@ import dev.cascade.cli.sweep.Sweep;
 import dev.cascade.cli.sweep.SweptValue;
 import dev.cascade.cli.sweep.TextMap;
 import dev.cascade.cli.sweep.Votes;
-import dev.cascade.run.RunJson;
+import dev.cascade.run.result.RunJson;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -7,7 +7,7 @@ import dev.cascade.cli.report.CallGraph.Box;
 import dev.cascade.cli.report.MapNumbers.Line;
 import dev.cascade.cli.report.MapNumbers.Traffic;
 import dev.cascade.metrics.SeriesStore;
-import dev.cascade.run.RunJson;
+import dev.cascade.run.result.RunJson;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;

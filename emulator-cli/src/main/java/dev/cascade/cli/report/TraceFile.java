@@ -3,7 +3,7 @@ package dev.cascade.cli.report;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.cascade.engine.RequestSpan;
-import dev.cascade.run.RunJson;
+import dev.cascade.run.result.RunJson;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.folder.RunFolder;
 import dev.cascade.run.folder.SideBySide;

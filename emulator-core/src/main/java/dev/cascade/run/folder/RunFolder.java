@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.cascade.metrics.SeriesFile;
 import dev.cascade.random.Hash64;
 import dev.cascade.run.Checkpoints;
-import dev.cascade.run.RunJson;
+import dev.cascade.run.result.RunJson;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;

@@ -5,10 +5,10 @@ import static dev.cascade.run.folder.RunFolderException.unwritable;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.cascade.metrics.LatencyLog;
 import dev.cascade.metrics.SeriesFile;
-import dev.cascade.run.Answer;
+import dev.cascade.run.result.Answer;
 import dev.cascade.run.JournalEntry;
-import dev.cascade.run.JsonNumbers;
-import dev.cascade.run.RunJson;
+import dev.cascade.run.result.JsonNumbers;
+import dev.cascade.run.result.RunJson;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.Snapshot;
 import dev.cascade.run.Version;
@@ -54,7 +54,7 @@ public final class RunFolderWriter {
   private final Path whole;
   private final SideBySide others = new SideBySide();
   private boolean withTables = true;
-  private @Nullable Answer answer;
+  
 
   private RunFolderWriter(Scenario scenario, Instant start, Path partial, Path whole) {
     this.scenario = scenario;
@@ -150,12 +150,6 @@ public final class RunFolderWriter {
     return this;
   }
 
-  /** Gives the answer that results.json begins with; without one it is made from the result. */
-  public RunFolderWriter answering(Answer given) {
-    answer = given;
-    return this;
-  }
-
   /** The folder's final path. */
   public Path path() {
     return whole;
@@ -181,18 +175,18 @@ public final class RunFolderWriter {
    * @param command the command that reproduces the run
    * @throws RunFolderException if it cannot be written; the partial folder is then deleted
    */
-  public RunFolder finish(RunResult result, String command) {
-    return finish(result, command, More.NONE);
+  public RunFolder finish(RunResult result, Answer answer, String command) {
+    return finish(result, answer, command, More.NONE);
   }
 
   /**
-   * As {@link #finish(RunResult, String)}, with files that are made from the others.
+   * As {@link #finish(RunResult, Answer, String)}, with files that are made from the others.
    *
    * @param more writes the derived files before the folder is renamed
    */
-  public RunFolder finish(RunResult result, String command, More more) {
+  public RunFolder finish(RunResult result, Answer answer, String command, More more) {
     try {
-      write(result, command);
+      write(result, answer, command);
       RuntimeException defect = defectOf(more);
       others.await();
       Files.move(partial, whole, StandardCopyOption.ATOMIC_MOVE);
@@ -247,7 +241,7 @@ public final class RunFolderWriter {
     }
   }
 
-  private void write(RunResult result, String command) throws IOException {
+  private void write(RunResult result, Answer answer, String command) throws IOException {
     RunResult.Recording recording = result.recording();
     if (withTables) {
       SeriesFile.Content series = new SeriesFile.Content(recording.series(), recording.metrics());
@@ -268,7 +262,7 @@ public final class RunFolderWriter {
             LatencyLog.write(recording.series(), latencies);
           }
         });
-    text("results.json", RunJson.text(RunJson.results(result, answerOf(result))));
+    text("results.json", RunJson.text(RunJson.results(result, answer)));
     try (BufferedWriter out = writer("journal.jsonl")) {
       for (JournalEntry entry : recording.journal()) {
         out.write(RunJson.line(RunJson.journal(entry)));
@@ -283,10 +277,6 @@ public final class RunFolderWriter {
     text("cascade.log", RunLog.of(result));
     text("junit.xml", JunitXml.of(result));
     text("run.json", RunJson.text(about(result, command)));
-  }
-
-  private Answer answerOf(RunResult result) {
-    return answer == null ? Answer.of(result) : answer;
   }
 
   /** The content of run.json, including values that differ between repetitions of a run. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.cascade.analysis.AnswerSearch;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.Stage;
@@ -42,7 +43,7 @@ class RunFolderTest {
   @TempDir private Path runs;
 
   private RunFolder keep(RunResult result) {
-    return RunFolderWriter.begin(runs, result.scenario(), START).finish(result, "the command");
+    return RunFolderWriter.begin(runs, result.scenario(), START).finish(result, AnswerSearch.of(result), "the command");
   }
 
   @Test
@@ -73,10 +74,10 @@ class RunFolderTest {
     RunResult result = Stage.run(FILE);
     RunFolderWriter one = RunFolderWriter.begin(runs, result.scenario(), START);
     RunFolderWriter two = RunFolderWriter.begin(runs, result.scenario(), START);
-    Path first = one.finish(result, "").path();
+    Path first = one.finish(result, AnswerSearch.of(result), "").path();
     RunFolderWriter three = RunFolderWriter.begin(runs, result.scenario(), START);
 
-    assertThat(List.of(first, two.finish(result, "").path(), three.finish(result, "").path()))
+    assertThat(List.of(first, two.finish(result, AnswerSearch.of(result), "").path(), three.finish(result, AnswerSearch.of(result), "").path()))
         .extracting(path -> path.getFileName().toString())
         .containsExactly("20250102T030405-s3", "20250102T030405-s3.2", "20250102T030405-s3.3");
     assertThat(RunFolders.list(runs)).hasSize(3);
@@ -91,7 +92,7 @@ class RunFolderTest {
     assertThat(current.toRealPath().getFileName().toString()).endsWith(RunFolder.PARTIAL);
     assertThat(RunFolders.list(runs)).isEmpty();
 
-    begun.finish(result, "");
+    begun.finish(result, AnswerSearch.of(result), "");
     assertThat(current.toRealPath()).isEqualTo(begun.path().toRealPath());
     assertThat(RunFolders.find(runs, "stage").path()).isEqualTo(begun.path().toRealPath());
   }
@@ -103,8 +104,7 @@ class RunFolderTest {
 
     assertThatThrownBy(
             () ->
-                begun.finish(
-                    result,
+                begun.finish(result, AnswerSearch.of(result),
                     "",
                     folder -> {
                       throw new IllegalStateException("the page");
@@ -174,8 +174,7 @@ class RunFolderTest {
 
     assertThatThrownBy(
             () ->
-                begun.finish(
-                    result,
+                begun.finish(result, AnswerSearch.of(result),
                     "",
                     folder -> {
                       try {

@@ -1,4 +1,4 @@
-package dev.cascade.run;
+package dev.cascade.run.result;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;

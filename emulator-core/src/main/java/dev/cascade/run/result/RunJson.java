@@ -1,4 +1,4 @@
-package dev.cascade.run;
+package dev.cascade.run.result;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamWriteFeature;
@@ -19,6 +19,11 @@ import dev.cascade.property.PropertySpec;
 import dev.cascade.property.Stretch;
 import dev.cascade.property.TimelineFinding;
 import dev.cascade.random.DurationText;
+import dev.cascade.run.JournalEntry;
+import dev.cascade.run.PropertyVerdict;
+import dev.cascade.run.RunResult;
+import dev.cascade.run.ThresholdVerdict;
+import dev.cascade.run.TimelineVerdict;
 import dev.cascade.scenario.GuessedValue;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;

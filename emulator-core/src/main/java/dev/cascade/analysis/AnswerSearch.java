@@ -1,4 +1,4 @@
-package dev.cascade.run;
+package dev.cascade.analysis;
 
 import dev.cascade.metrics.SeriesStore;
 import dev.cascade.property.CompiledProperty;
@@ -6,10 +6,15 @@ import dev.cascade.property.PropertyResult;
 import dev.cascade.property.Result;
 import dev.cascade.property.Stretch;
 import dev.cascade.property.analysis.Claim;
-import dev.cascade.run.Answer.Harm;
-import dev.cascade.run.Answer.Saturation;
-import dev.cascade.run.Answer.Trigger;
-import dev.cascade.run.Answer.Violated;
+import dev.cascade.run.JournalEntry;
+import dev.cascade.run.MetricVocabulary;
+import dev.cascade.run.PropertyVerdict;
+import dev.cascade.run.RunResult;
+import dev.cascade.run.result.Answer;
+import dev.cascade.run.result.Answer.Harm;
+import dev.cascade.run.result.Answer.Saturation;
+import dev.cascade.run.result.Answer.Trigger;
+import dev.cascade.run.result.Answer.Violated;
 import dev.cascade.scenario.MethodStep;
 import dev.cascade.scenario.Mitigation;
 import java.time.Duration;
@@ -23,20 +28,25 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Extracts the facts of an answer from a run's result. */
-final class AnswerSearch {
+public final class AnswerSearch {
   private final RunResult result;
   private final SeriesStore store;
   private final long warmupNanos;
   private final UserHarm users;
 
-  AnswerSearch(RunResult result) {
+  private AnswerSearch(RunResult result) {
     this.result = result;
     this.store = result.recording().series();
     this.warmupNanos = result.scenario().timing().warmup().toNanos();
-    this.users = new UserHarm(store, warmupNanos, firstStepNanos());
+    this.users = new UserHarm(store, result.recording().metrics(), warmupNanos, firstStepNanos());
   }
 
-  Answer answer() {
+  /** Summarizes a finished run. The result must still contain its series. */
+  public static Answer of(RunResult result) {
+    return new AnswerSearch(result).answer();
+  }
+
+  private Answer answer() {
     Harm harm = store.ticks() == 0 ? null : users.find();
     Violated violated = violated(harm != null);
     Duration from = harm != null ? harm.from() : violated == null ? null : violated.since();
@@ -193,9 +203,8 @@ final class AnswerSearch {
       violated += Math.max(0, to - from);
       counted = Math.max(counted, to);
     }
-    return new Answer.Toll(
-        store.ticks() == 0 ? 0 : users.requests(),
-        store.ticks() == 0 ? 0 : users.failed(),
+    UserImpact impact = UserImpact.of(result);
+ return new Answer.Toll(impact.requests(), impact.failed(),
         Duration.ofNanos(Math.max(0, end - warmupNanos)),
         Duration.ofNanos(violated));
   }

@@ -1,4 +1,6 @@
-package dev.cascade.cli;
+package dev.cascade.analysis;
+
+
 
 import dev.cascade.node.Demand;
 import dev.cascade.node.Surroundings;
@@ -22,7 +24,7 @@ import java.util.Optional;
  * @param busiest the resource that limits the entry at the peak, or else at worst
  * @param shareAtWorst worst-case utilization of the limiting resource
  */
-record LoadCheck(
+public record LoadCheck(
     String entry,
     double demandPerSecond,
     double demandPerSecondAtWorst,
@@ -34,10 +36,10 @@ record LoadCheck(
    *
    * @param unchecked entries whose rate or capacity is not known before a run
    */
-  record Result(List<LoadCheck> checks, List<String> unchecked) {}
+  public record Result(List<LoadCheck> checks, List<String> unchecked) {}
 
   /** One check for each entry or service whose demand and capacity are known. */
-  static Result of(Scenario scenario) {
+  public static Result of(Scenario scenario) {
     Map<String, List<Demand>> asked = Demands.of(scenario);
     Surroundings surroundings = scenario.surroundings();
     List<LoadCheck> checks = new ArrayList<>();
@@ -79,40 +81,12 @@ record LoadCheck(
   }
 
   /** Returns the capacity for this request mix. */
-  double capacityPerSecond() {
+  public double capacityPerSecond() {
     return (demandPerSecond == 0 ? demandPerSecondAtWorst : demandPerSecond) / busiest.share();
   }
 
   /** Returns the peak utilization of the busiest resource; 0 if caches serve all requests. */
-  double utilization() {
+  public double utilization() {
     return demandPerSecond == 0 ? 0 : busiest.share();
-  }
-
-  String sentence(Paint paint) {
-    Match match =
-        utilization() > 1 ? Match.DEVIATED : shareAtWorst > 1 ? Match.INCONCLUSIVE : Match.MET;
-    String rate =
-        demandPerSecond == 0
-            ? "up to %s/s".formatted(Figures.of(demandPerSecondAtWorst))
-            : "%s/s".formatted(Figures.of(demandPerSecond));
-    String worse =
-        demandPerSecond > 0 && !percent(shareAtWorst).equals(percent(busiest.share()))
-            ? ", at worst %s".formatted(percent(shareAtWorst))
-            : "";
-    return "%s %s is asked %s of the %s/s that it can serve: %s of its %s%s"
-        .formatted(
-            paint.mark(match),
-            entry,
-            rate,
-            Figures.of(capacityPerSecond()),
-            percent(busiest.share()),
-            busiest.resource(),
-            worse);
-  }
-
-  private static String percent(double share) {
-    return share < 0.005
-        ? "under 1 %"
-        : share > 100 ? "over 10000 %" : Figures.of(Math.rint(100 * share)) + " %";
   }
 }

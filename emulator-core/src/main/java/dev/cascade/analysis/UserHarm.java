@@ -1,11 +1,12 @@
-package dev.cascade.run;
+package dev.cascade.analysis;
 
 import dev.cascade.metrics.CounterSeries;
 import dev.cascade.metrics.Readings;
 import dev.cascade.metrics.Selector;
 import dev.cascade.metrics.Series;
 import dev.cascade.metrics.SeriesStore;
-import dev.cascade.run.Answer.Harm;
+import dev.cascade.node.MetricInfo;
+import dev.cascade.run.result.Answer.Harm;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -22,17 +23,6 @@ import org.jspecify.annotations.Nullable;
  * take several times as long.
  */
 final class UserHarm {
-  /** A counter of users' requests, and its labels for the user and the outcome. */
-  private record Counted(String metric, String user, String outcome, String success) {}
-
-  private static final List<Counted> ENDED =
-      List.of(
-          new Counted("http_client_requests_total", "load", "outcome", "success"),
-          new Counted("sender_points_total", "sender", "result", "ok"));
-
-  /** The outcome of a datagram, whose delivery is never confirmed. */
-  private static final String UNKNOWN = "sent";
-
   private static final String DURATION = "http_client_request_duration_seconds";
 
   private static final long WINDOW_NANOS = 10_000_000_000L;
@@ -56,6 +46,7 @@ final class UserHarm {
   private static final int WINDOWS_MIN = 3;
 
   private final SeriesStore store;
+private final List<MetricInfo> metrics;
   private final Readings readings;
   private final int first;
   private final int quietUntil;
@@ -65,35 +56,7 @@ final class UserHarm {
   static boolean isMeasuredBy(String expression) {
     return expression.contains("http_client_request")
         || expression.contains("success(")
-        || ENDED.stream().anyMatch(counted -> expression.contains(counted.metric()));
-  }
-
-  /**
-   * Counters of some loads.
-   *
-   * @param failures the counters of failed requests
-   * @param timeOuts the counters of timed-out requests
-   */
-  private record Counters(
-      List<String> loads,
-      List<CounterSeries> all,
-      List<CounterSeries> failures,
-      List<CounterSeries> timeOuts) {
-    long ended(int after, int tick) {
-      return sum(all, after, tick);
-    }
-
-    long failed(int after, int tick) {
-      return sum(failures, after, tick);
-    }
-
-    long unanswered(int after, int tick) {
-      return sum(timeOuts, after, tick);
-    }
-
-    private static long sum(List<CounterSeries> counters, int after, int tick) {
-      return counters.stream().mapToLong(one -> one.totalAt(tick) - one.totalAt(after)).sum();
-    }
+        || expression.contains("sender_points_total");
   }
 
   /**
@@ -102,8 +65,9 @@ final class UserHarm {
    * @param warmupNanos length of the warm-up, which is ignored
    * @param disturbedNanos time of the first fault; the period before it is the baseline
    */
-  UserHarm(SeriesStore store, long warmupNanos, long disturbedNanos) {
+  UserHarm(SeriesStore store, List<MetricInfo> metrics, long warmupNanos, long disturbedNanos) {
     this.store = store;
+this.metrics = metrics;
     this.readings = new Readings(store, warmupNanos);
     this.first = warmupNanos <= 0 ? -1 : store.tickAtOrBefore(warmupNanos - 1) + 1;
     this.quietUntil = Math.max(first, store.tickAtOrBefore(disturbedNanos));
@@ -112,62 +76,13 @@ final class UserHarm {
     this.width = (int) Math.max(most, Math.max(1, WINDOW_NANOS / Math.max(1, tickNanos)));
   }
 
-  /** All requests that ended in the measured part. */
-  long requests() {
-    return counters(callers()).ended(first, store.ticks() - 1);
-  }
-
-  /** Requests that failed in the measured part. */
-  long failed() {
-    return counters(callers()).failed(first, store.ticks() - 1);
-  }
-
-  /** The HTTP loads or, if there are none, the loads that send batches of data points. */
-  private Set<String> callers() {
-    Set<String> callers = loads(ENDED.subList(0, 1));
-    return callers.isEmpty() ? loads() : callers;
-  }
-
   /** The names of all loads that have request counters. */
   Set<String> loads() {
-    return loads(ENDED);
+    return new TreeSet<>(UserRequests.of(store, metrics).loads());
   }
 
-  private Set<String> loads(List<Counted> by) {
-    Set<String> loads = new TreeSet<>();
-    for (Counted counted : by) {
-      for (Series series : readings.matching(Selector.parse(counted.metric()))) {
-        String load = series.key().label(counted.user());
-        if (load != null) {
-          loads.add(load);
-        }
-      }
-    }
-    return loads;
-  }
-
-  private Counters counters(Set<String> loads) {
-    Counters chosen =
-        new Counters(List.copyOf(loads), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
-    for (Counted counted : ENDED) {
-      for (Series series : readings.matching(Selector.parse(counted.metric()))) {
-        if (series instanceof CounterSeries counter
-            && loads.contains(String.valueOf(series.key().label(counted.user())))) {
-          String outcome = String.valueOf(series.key().label(counted.outcome()));
-          if (outcome.equals(UNKNOWN)) {
-            continue;
-          }
-          chosen.all().add(counter);
-          if (!counted.success().equals(outcome)) {
-            chosen.failures().add(counter);
-          }
-          if (outcome.equals("timeout")) {
-            chosen.timeOuts().add(counter);
-          }
-        }
-      }
-    }
-    return chosen;
+  private UserRequests counters(Set<String> loads) {
+    return UserRequests.of(store, metrics, loads);
   }
 
   /** The impact on users; null if there was none. */
@@ -223,7 +138,7 @@ final class UserHarm {
   }
 
   private boolean[] badWindows(String load) {
-    Counters counters = counters(Set.of(load));
+    UserRequests counters = counters(Set.of(load));
     double usualShare = shareBefore(counters);
     boolean[] bad = slowWindows(load);
     for (int i = 0; i < bad.length; i++) {
@@ -271,7 +186,7 @@ final class UserHarm {
   }
 
   /** The median of the windows before the first fault. */
-  private double shareBefore(Counters counters) {
+  private double shareBefore(UserRequests counters) {
     double[] shares = new double[quietWindows()];
     for (int i = 0; i < shares.length; i++) {
       long ended = counters.ended(startOf(i), endOf(i));
@@ -314,7 +229,7 @@ final class UserHarm {
     return quiet.length == 0 ? null : (Double) quiet[quiet.length / 2];
   }
 
-  private Harm harm(Counters counters, int firstWindow, int lastWindow) {
+  private Harm harm(UserRequests counters, int firstWindow, int lastWindow) {
     // Refine the window boundaries to the ticks in which requests failed or were slow.
     List<TickCheck> checks = counters.loads().stream().map(TickCheck::new).toList();
     int after = startOf(firstWindow);
@@ -362,7 +277,7 @@ final class UserHarm {
 
   /** Checks whether requests of a load failed, or took too long, in a single tick. */
   private final class TickCheck {
-    private final Counters counters;
+    private final UserRequests counters;
     private final Selector durations;
     private final @Nullable Double usualSeconds;
     private final double usualShare;
@@ -391,7 +306,7 @@ final class UserHarm {
     int end = store.ticks() - 1;
     Set<String> hurt = loads();
     hurt.removeIf(load -> end < 0 || counters(Set.of(load)).failed(first, end) == 0);
-    Counters counters = counters(hurt);
+    UserRequests counters = counters(hurt);
     if (end < 0 || counters.failed(first, end) == 0) {
       return null;
     }

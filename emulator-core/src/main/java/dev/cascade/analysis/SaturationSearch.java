@@ -1,11 +1,12 @@
-package dev.cascade.run;
+package dev.cascade.analysis;
 
 import dev.cascade.metrics.CounterSeries;
 import dev.cascade.metrics.GaugeSeries;
 import dev.cascade.metrics.Series;
 import dev.cascade.metrics.SeriesStore;
 import dev.cascade.node.MetricInfo;
-import dev.cascade.run.Answer.Saturation;
+import dev.cascade.run.RunResult;
+import dev.cascade.run.result.Answer.Saturation;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package dev.cascade.run;
+package dev.cascade.run.result;
 
 import java.math.BigDecimal;
 import java.math.MathContext;

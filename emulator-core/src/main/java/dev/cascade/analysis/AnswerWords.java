@@ -1,14 +1,19 @@
-package dev.cascade.run;
+package dev.cascade.analysis;
 
 import dev.cascade.fault.FaultText;
 import dev.cascade.property.PropertySpec;
 import dev.cascade.property.Result;
 import dev.cascade.property.analysis.Claim;
 import dev.cascade.random.DurationText;
-import dev.cascade.run.Answer.Harm;
-import dev.cascade.run.Answer.Saturation;
-import dev.cascade.run.Answer.Trigger;
-import dev.cascade.run.Answer.Violated;
+import dev.cascade.run.JournalEntry;
+import dev.cascade.run.MetricVocabulary;
+import dev.cascade.run.PropertyVerdict;
+import dev.cascade.run.RunResult;
+import dev.cascade.run.result.Answer;
+import dev.cascade.run.result.Answer.Harm;
+import dev.cascade.run.result.Answer.Saturation;
+import dev.cascade.run.result.Answer.Trigger;
+import dev.cascade.run.result.Answer.Violated;
 import dev.cascade.scenario.MethodStep;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -54,9 +59,9 @@ final class AnswerWords {
           sentences.add(cause(violated.since()));
         }
       }
-      if (users.requests() > 0) {
+      if (facts.toll().requests() > 0) {
         sentences.add(
-            String.format(Locale.ROOT, "All %,d requests of users succeeded.", users.requests()));
+            String.format(Locale.ROOT, "All %,d requests of users succeeded.", facts.toll().requests()));
       }
       if (violated == null && !result.findings().properties().isEmpty()) {
         sentences.add(undisturbed());

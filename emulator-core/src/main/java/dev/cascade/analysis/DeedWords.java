@@ -1,4 +1,4 @@
-package dev.cascade.run;
+package dev.cascade.analysis;
 
 import dev.cascade.fault.FaultText;
 import dev.cascade.scenario.MethodStep;

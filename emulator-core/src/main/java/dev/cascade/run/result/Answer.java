@@ -1,6 +1,8 @@
-package dev.cascade.run;
+package dev.cascade.run.result;
 
 import dev.cascade.property.analysis.Claim;
+import dev.cascade.analysis.AnswerSearch;
+import dev.cascade.run.RunResult;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -146,6 +148,11 @@ public record Answer(
    */
   public record Remedy(String mitigation, Toll toll, @Nullable Duration lasted) {}
 
+  /** This run as the result of a variant, for ranking it among others. */
+  public Remedy asRemedy(String variant) {
+    return new Remedy(variant, toll, lasted());
+  }
+
   /** Returns a copy with the results of mitigated runs and a sentence about them. */
   public Answer and(String sentence, List<Remedy> tried) {
     List<String> more = new ArrayList<>(sentences);
@@ -160,10 +167,5 @@ public record Answer(
       return harm == null && violated == null ? Duration.ZERO : null;
     }
     return ended == null ? null : ended.minus(from);
-  }
-
-  /** Summarizes a finished run. The result must still contain its series. */
-  public static Answer of(RunResult result) {
-    return new AnswerSearch(result).answer();
   }
 }

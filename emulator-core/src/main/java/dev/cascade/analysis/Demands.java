@@ -1,4 +1,4 @@
-package dev.cascade.cli;
+package dev.cascade.analysis;
 
 import dev.cascade.node.Demand;
 import dev.cascade.node.Reference;
