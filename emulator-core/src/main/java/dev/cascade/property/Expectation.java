@@ -1,5 +1,6 @@
 package dev.cascade.property;
 
+import java.util.Arrays;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonValue;
@@ -25,20 +26,37 @@ public final class Expectation {
   /** The largest number of runs worth suggesting. */
   private static final int RUNS_MAX = 100_000;
 
-  /** A single verdict, or none in particular. */
+  /** The results that a run may have. */
   private enum Word {
-    HOLDS,
-    VIOLATED,
-    UNKNOWN,
-    ANY;
+    HOLDS(Result.HOLDS),
+    VIOLATED(Result.VIOLATED),
+    UNKNOWN(Result.UNKNOWN),
+    HOLDS_OR_UNKNOWN(Result.HOLDS),
+    VIOLATED_OR_UNKNOWN(Result.VIOLATED),
+    ANY(Result.UNKNOWN);
+
+    private final Result result;
+
+    Word(Result result) {
+      this.result = result;
+    }
+
+    boolean allows(Result found) {
+      boolean orUnknown = this == HOLDS_OR_UNKNOWN || this == VIOLATED_OR_UNKNOWN;
+      return this == ANY || found == result || (orUnknown && found == Result.UNKNOWN);
+    }
 
     String written() {
-      return name().toLowerCase(Locale.ROOT);
+      return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
   }
 
-  /** The expected range of the violation rate, and the required confidence. */
-  private record Rate(double least, double most, double confidence) {}
+  /**
+   * The expected range of the violation rate, and the required confidence.
+   *
+   * @param orUnknown whether runs with an unknown result are left out
+   */
+  private record Rate(double least, double most, double confidence, boolean orUnknown) {}
 
   private final @Nullable Word word;
   private final @Nullable Rate rate;
@@ -67,7 +85,25 @@ public final class Expectation {
     return isSkipped;
   }
 
-  /** Parses {@code holds}, {@code violated}, {@code unknown} or {@code any}. */
+  /** Whether it is a rate, which only many runs can judge. */
+  public boolean isRate() {
+    return rate != null;
+  }
+
+  /** Whether the property has to be violated, in all runs or in some. */
+  public boolean requiresViolations() {
+    return rate != null ? rate.least() > 0 : word == Word.VIOLATED;
+  }
+
+  /** Whether no run, and no number of runs, can deviate from it. */
+  public boolean isAlwaysMet() {
+    return rate != null ? rate.least() == 0 && rate.most() == 1 : word == Word.ANY;
+  }
+
+  /**
+   * Parses {@code holds}, {@code violated}, {@code unknown} or {@code any}; or, for a property
+   * whose trigger comes only in some runs, {@code holds-or-unknown} or {@code violated-or-unknown}.
+   */
   @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
   public static Expectation of(String written) {
     for (Word word : Word.values()) {
@@ -79,7 +115,7 @@ public final class Expectation {
         "An expectation is holds, violated, any, unknown or {violatedIn: [0.8, 1]}, not (%s).%s"
             .formatted(
                 written,
-                Suggestion.maybe(written, List.of("holds", "violated", "any", "unknown"))));
+                Suggestion.maybe(written, Arrays.stream(Word.values()).map(Word::written).toList())));
   }
 
   /**
@@ -88,10 +124,21 @@ public final class Expectation {
    * @param violatedIn the minimum and maximum fraction, each 0 to 1
    * @param confidence the required confidence; 0.95 if absent
    */
+  public static Expectation violatedIn(List<Double> violatedIn, @Nullable Double confidence) {
+    return violatedIn(violatedIn, confidence, false);
+  }
+
+  /**
+   * Expects a violation in a fraction of the runs.
+   *
+   * @param orUnknown whether to count only runs that have a result, for a property whose trigger
+   *     comes only in some runs
+   */
   @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
   public static Expectation violatedIn(
       @JsonProperty(value = "violatedIn", required = true) List<Double> violatedIn,
-      @JsonProperty("confidence") @Nullable Double confidence) {
+      @JsonProperty("confidence") @Nullable Double confidence,
+      @JsonProperty("orUnknown") @Nullable Boolean orUnknown) {
     double sure = confidence == null ? USUAL_CONFIDENCE : confidence;
     if (violatedIn == null
         || violatedIn.size() != 2
@@ -106,7 +153,7 @@ public final class Expectation {
       throw new IllegalArgumentException(
           "The confidence (%s) must be at least 0.5 and below 1. Maybe 0.95.".formatted(sure));
     }
-    return new Expectation(null, new Rate(violatedIn.get(0), violatedIn.get(1), sure));
+    return new Expectation(null, new Rate(violatedIn.get(0), violatedIn.get(1), sure, Boolean.TRUE.equals(orUnknown)));
   }
 
   /** The expectation as written in files. */
@@ -118,6 +165,9 @@ public final class Expectation {
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("violatedIn", List.of(rate.least(), rate.most()));
     fields.put("confidence", rate.confidence());
+    if (rate.orUnknown()) {
+      fields.put("orUnknown", true);
+    }
     return Collections.unmodifiableMap(fields);
   }
 
@@ -135,7 +185,7 @@ public final class Expectation {
     if (word == Word.ANY) {
       return new Conclusion(Match.MET, "It %s, and anything was expected.".formatted(said(result)));
     }
-    if (word != null && result.word().equals(word.written())) {
+    if (word != null && word.allows(result)) {
       return new Conclusion(Match.MET, "It %s, as expected.".formatted(said(result)));
     }
     Match match =
@@ -145,7 +195,9 @@ public final class Expectation {
 
   private static Conclusion judgeOne(Result result, Rate rate) {
     if (result == Result.UNKNOWN) {
-      return new Conclusion(Match.INCONCLUSIVE, "It is unknown, which says nothing of a rate.");
+      return new Conclusion(
+          rate.orUnknown() ? Match.MET : Match.INCONCLUSIVE,
+          "It is unknown, which says nothing of a rate.");
     }
     ClopperPearson interval = interval(result == Result.VIOLATED ? 1 : 0, 0, 1, rate);
     boolean consistent = interval.low() <= rate.most() && interval.high() >= rate.least();
@@ -171,7 +223,14 @@ public final class Expectation {
     if (results.isEmpty()) {
       return new Conclusion(Match.INCONCLUSIVE, "There was no run.");
     }
-    return rate == null ? judgeWord(results) : judgeRate(results, rate);
+    if (rate == null) {
+      return judgeWord(results);
+    }
+    List<Result> counted =
+        rate.orUnknown() ? results.stream().filter(one -> one != Result.UNKNOWN).toList() : results;
+    return counted.isEmpty()
+        ? new Conclusion(Match.INCONCLUSIVE, "It is unknown in every run. Maybe run more seeds.")
+        : judgeRate(counted, rate);
   }
 
   private Conclusion judgeWord(List<Result> results) {
@@ -192,11 +251,12 @@ public final class Expectation {
     ClopperPearson interval = interval(violated, unknown, results.size(), rate);
     Match match = match(interval, rate);
     String sentence =
-        "%s: at %s %% confidence it is violated in %s of all runs, and expected was %s to %s."
+        "%s: at %s %% confidence it is violated in %s of %s, and expected was %s to %s."
             .formatted(
                 counts(results),
                 decimals(100 * rate.confidence()),
                 bounds(interval, rate, match == Match.DEVIATED),
+                population(rate),
                 decimals(rate.least()),
                 decimals(rate.most()));
     return new Conclusion(
@@ -259,8 +319,12 @@ public final class Expectation {
   }
 
   private static String words(Rate rate) {
-    return "violated in %s to %s of all runs"
-        .formatted(decimals(rate.least()), decimals(rate.most()));
+    return "violated in %s to %s of %s"
+        .formatted(decimals(rate.least()), decimals(rate.most()), population(rate));
+  }
+
+  private static String population(Rate rate) {
+    return rate.orUnknown() ? "the runs with a result" : "all runs";
   }
 
   private static String decimals(double value) {

@@ -67,7 +67,7 @@ final class ScenarioCheck {
     checkTopology();
     checkLinks();
     checkMethod();
-    checkExpect();
+    new ExpectCheck(scenario, where, problems).check();
     timeline.check();
     checkUnique(
         Section.PROPERTIES, scenario.properties().stream().map(PropertySpec::name).toList());
@@ -406,36 +406,6 @@ final class ScenarioCheck {
                     where.ofWord(value, path),
                     "No entry has the label (%s: %s).%s"
                         .formatted(key, value, Suggestion.maybe(key + ": " + value, labels)));
-              }
-            });
-  }
-
-  private void checkExpect() {
-    TreeSet<String> variants = new TreeSet<>(List.of(Scenario.BASE));
-    scenario.mitigations().forEach(mitigation -> variants.add(mitigation.name()));
-    TreeSet<String> properties = new TreeSet<>(where.names(Section.PROPERTIES.key));
-    properties.addAll(where.keys(Section.THRESHOLDS.key));
-    scenario.properties().forEach(property -> properties.add(property.name()));
-    Set<String> entries = new TreeSet<>(where.names(Section.TIMELINE.key));
-    scenario.timeline().entries().forEach(entry -> entries.add(entry.name()));
-    scenario
-        .expect()
-        .forEach(
-            (variant, table) -> {
-              if (!variants.contains(variant)) {
-                problems.error(
-                    where.keyOf(variant, Section.EXPECT.key),
-                    "The mitigation (%s) does not exist.%s"
-                        .formatted(variant, Suggestion.maybe(variant, variants)));
-              }
-              for (String property : table.properties()) {
-                boolean isEntry = variant.equals(Scenario.BASE) && entries.contains(property);
-                if (!properties.contains(property) && !isEntry) {
-                  problems.error(
-                      where.keyOf(property, Section.EXPECT.key, variant),
-                      "The property (%s) does not exist.%s"
-                          .formatted(property, Suggestion.maybe(property, properties)));
-                }
               }
             });
   }

@@ -99,7 +99,34 @@ final class TimelineCheck {
                     entries.get(i).clock(),
                     DurationText.format(sinceFirst.get(i)),
                     DurationText.format(duration)));
+      } else {
+        checkTolerance(entries.get(i), sinceFirst.get(i), duration.minus(start()));
       }
     }
+  }
+
+  private void checkTolerance(TimelineEntry entry, Duration sinceFirst, Duration rest) {
+    Duration tolerance = entry.tolerance();
+    if (tolerance != null
+        && tolerance.compareTo(sinceFirst) >= 0
+        && tolerance.compareTo(rest.minus(sinceFirst)) >= 0) {
+      problems.warn(
+          where.of(SECTION, entry.name(), "tolerance"),
+          ("The entry (%s) is in time from the first entry to the end of the run (%s ± %s)."
+                  + " Maybe lower the tolerance, or use a property with sometimes?")
+              .formatted(
+                  entry.name(), DurationText.format(sinceFirst), DurationText.format(tolerance)));
+    }
+  }
+
+  /** When the first entry occurs, if it is a step with a fixed time; otherwise zero. */
+  private Duration start() {
+    for (MethodStep step : scenario.method()) {
+      if (step.trigger() instanceof MethodStep.At at
+          && entries.get(0).expression().equals("event('" + step.name() + "')")) {
+        return at.time();
+      }
+    }
+    return Duration.ZERO;
   }
 }

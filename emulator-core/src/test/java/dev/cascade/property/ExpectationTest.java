@@ -34,6 +34,12 @@ class ExpectationTest {
     "unknown,  HOLDS,    DEVIATED",
     "unknown,  VIOLATED, DEVIATED",
     "unknown,  UNKNOWN,  MET",
+    "holds-or-unknown,    HOLDS,    MET",
+    "holds-or-unknown,    VIOLATED, DEVIATED",
+    "holds-or-unknown,    UNKNOWN,  MET",
+    "violated-or-unknown, HOLDS,    DEVIATED",
+    "violated-or-unknown, VIOLATED, MET",
+    "violated-or-unknown, UNKNOWN,  MET",
     "any,      HOLDS,    MET",
     "any,      VIOLATED, MET",
     "any,      UNKNOWN,  MET",
@@ -156,5 +162,18 @@ class ExpectationTest {
       })
   void whatIsNoneIsRefused(String text, String reason) {
     assertThatThrownBy(() -> json.readValue(text, Expectation.class)).hasMessageContaining(reason);
+  }
+
+  @Test
+  void rateWithOrUnknownCountsOnlyRunsWithAResult() throws Exception {
+    String text = "{\"violatedIn\":[0.0,0.2],\"confidence\":0.95,\"orUnknown\":true}";
+    Expectation rate = json.readValue(text, Expectation.class);
+
+    assertThat(json.writeValueAsString(rate)).isEqualTo(text);
+    assertThat(rate.judge(Result.UNKNOWN).match()).isEqualTo(Match.MET);
+    assertThat(rate.judge(runs(0, 86, 100)).match()).isEqualTo(Match.MET);
+    assertThat(rate.judge(runs(0, 87, 100)).match()).isEqualTo(Match.INCONCLUSIVE);
+    assertThat(rate.judge(runs(0, 100, 100)).match()).isEqualTo(Match.INCONCLUSIVE);
+    assertThat(rate.judge(runs(5, 95, 100)).match()).isEqualTo(Match.DEVIATED);
   }
 }

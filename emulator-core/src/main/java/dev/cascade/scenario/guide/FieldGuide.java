@@ -181,7 +181,7 @@ public final class FieldGuide {
               topic(
                   section.key,
                   "a mapping by variant, each a mapping by property, each holds, violated,"
-                      + " unknown, any or a mapping",
+                      + " unknown, holds-or-unknown, violated-or-unknown, any or a mapping",
                   () -> keys(Expectation.class));
         };
     String more =
