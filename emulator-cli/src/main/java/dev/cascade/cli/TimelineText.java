@@ -52,7 +52,7 @@ final class TimelineText {
     for (List<TimelineVerdict> verdicts : entries) {
       TimelineFinding first = verdicts.get(0).finding();
       table.row(
-          verdicts.get(0).isScored() ? paint.mark(conclusion(verdicts).match()) : "·",
+          TimelineVerdict.conclusion(verdicts).map(all -> paint.mark(all.match())).orElse("·"),
           verdicts.get(0).name(),
           first.entry().clock().toString(),
           range(verdicts.stream().map(verdict -> verdict.finding().expected()).toList()),
@@ -66,18 +66,15 @@ final class TimelineText {
 
   /** Returns the conclusion over all runs for each scored entry. */
   List<Conclusion> conclusions() {
-    return entries.stream()
-        .filter(verdicts -> verdicts.get(0).isScored())
-        .map(TimelineText::conclusion)
-        .toList();
+    return entries.stream().flatMap(runs -> TimelineVerdict.conclusion(runs).stream()).toList();
   }
 
   /** A line for each entry that is not as expected. */
   List<String> reasons(Paint paint, String variant) {
     List<String> lines = new ArrayList<>();
     for (List<TimelineVerdict> verdicts : entries) {
-      Conclusion conclusion = conclusion(verdicts);
-      if (verdicts.get(0).isScored() && conclusion.match() != Match.MET) {
+      Conclusion conclusion = TimelineVerdict.conclusion(verdicts).orElse(null);
+      if (conclusion != null && conclusion.match() != Match.MET) {
         lines.add(
             "%s %s, %s: %s"
                 .formatted(
@@ -88,12 +85,6 @@ final class TimelineText {
       }
     }
     return lines;
-  }
-
-  private static Conclusion conclusion(List<TimelineVerdict> verdicts) {
-    return verdicts.size() == 1
-        ? verdicts.get(0).conclusion()
-        : verdicts.get(0).expected().judge(verdicts.stream().map(TimelineText::result).toList());
   }
 
   private static Result result(TimelineVerdict verdict) {
@@ -109,8 +100,12 @@ final class TimelineText {
       String reason = first.reason();
       return reason == null ? "in time" : reason;
     }
-    long inTime = verdicts.stream().filter(verdict -> result(verdict) == Result.HOLDS).count();
-    return "in time %d/%d".formatted(inTime, verdicts.size());
+    List<TimelineVerdict> scored = verdicts.stream().filter(TimelineVerdict::isScored).toList();
+    List<TimelineVerdict> shown = scored.isEmpty() ? verdicts : scored;
+    long inTime = shown.stream().filter(verdict -> result(verdict) == Result.HOLDS).count();
+    int spared = verdicts.size() - shown.size();
+    return "in time %d/%d".formatted(inTime, shown.size())
+        + (spared == 0 ? "" : ", %d not scored".formatted(spared));
   }
 
   private static String late(List<TimelineVerdict> verdicts) {

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param tolerance the maximum allowed difference
  * @param result whether the difference is within the tolerance; unknown if the run could not show
  *     it
- * @param reason why it is violated or unknown; null if it holds
+ * @param reason why it is violated or unknown, or that the run had no outage; null otherwise
  */
 public record TimelineFinding(
     TimelineEntry entry,
@@ -25,5 +25,11 @@ public record TimelineFinding(
   /** How much later than expected it came, negative if earlier; null if either is not known. */
   public @Nullable Duration late() {
     return expected == null || measured == null ? null : measured.minus(expected);
+  }
+
+  /** The same finding, in a run that by chance did not have the timeline's outage. */
+  public TimelineFinding withoutOutage() {
+    return new TimelineFinding(
+        entry, expected, measured, tolerance, result, "Not scored: no or partial outage.");
   }
 }

@@ -183,17 +183,33 @@ final class Judges {
             unmeasured.put(name, reason);
           }
         });
+    boolean isSpared = isSparedByChance(verdicts);
     List<TimelineVerdict> entries =
-        timeline.finish().stream().map(finding -> verdict(finding)).toList();
+        timeline.finish().stream().map(finding -> verdict(finding, isSpared)).toList();
     Verdict verdict = verdict(ending, matches(verdicts, entries));
     return new RunResult.Findings(verdict, verdicts, entries, before, after, numbers, unmeasured);
   }
 
-  private TimelineVerdict verdict(TimelineFinding finding) {
-    String name = finding.entry().name();
-    Expectation expected = expectations.of(name);
+  /** Whether the run lacks a violation that the scenario expects only in some runs. */
+  private static boolean isSparedByChance(List<PropertyVerdict> properties) {
+    return properties.stream()
+        .filter(one -> one.counts() && one.expected().isRate())
+        .anyMatch(
+            one ->
+                one.expected().requiresViolations() && one.result().result() != Result.VIOLATED);
+  }
+
+  /**
+   * A timeline describes the outage, so a run without one says nothing of it. An entry with a rate
+   * is the exception: its rate is that of all runs.
+   */
+  private TimelineVerdict verdict(TimelineFinding finding, boolean isSpared) {
+    Expectation expected = expectations.of(finding.entry().name());
+    Conclusion conclusion = expected.judge(finding.result());
     boolean isScored = finding.entry().isEmergent() && scenario.active().isEmpty();
-    return new TimelineVerdict(finding, expected, expected.judge(finding.result()), isScored);
+    return isScored && isSpared && !expected.isRate()
+        ? new TimelineVerdict(finding.withoutOutage(), expected, conclusion, false)
+        : new TimelineVerdict(finding, expected, conclusion, isScored);
   }
 
   /** The match with expectations of each property and timeline entry that affects the verdict. */

@@ -95,7 +95,7 @@ final class JunitXml {
     String name = "timeline: " + entry.name();
     if (!entry.isScored()) {
       return new TestCase(
-          name, How.SKIPPED, "Not scored: a mitigation is expected to change the timeline.");
+          name, How.SKIPPED, "Not scored: the run has a mitigation, or by chance lacks the outage.");
     }
     String reason = entry.finding().reason();
     String message = entry.conclusion().reasoning() + (reason == null ? "" : " " + reason);

@@ -1,5 +1,9 @@
 package dev.cascade.run.folder;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import dev.cascade.property.Conclusion;
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -102,5 +106,53 @@ class TimelineScenarioTest {
     RunResult without = Stage.run(Stage.file(CUT));
 
     assertThat(with.recording().traceHash()).isEqualTo(without.recording().traceHash());
+  }
+
+  /** The link is cut, so {@code uncut} is violated; {@code unharmed} holds. */
+  private static RunResult late(String expect) {
+    return run(
+        timeline("09:00:10", ""),
+        """
+        properties:
+          - {name: uncut, never: event('cut')}
+          - {name: unharmed, always: "orElse(sum(total('pings_total')), 0) < 1e9"}
+        """,
+        "expect: {base: {%s}}".formatted(expect.replace("RATE", "{violatedIn: [0.5, 1]}")));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "unharmed: RATE, uncut: any                     | false | PASS",
+        "unharmed: RATE, uncut: RATE                    | false | PASS",
+        "unharmed: RATE, uncut: violated                | false | PASS",
+        "unharmed: holds, uncut: RATE                   | true  | FAIL",
+        "unharmed: violated, uncut: any                 | true  | FAIL",
+        "unharmed: {violatedIn: [0, 0.5]}, uncut: any   | true  | FAIL",
+        "unharmed: RATE, uncut: any, silence: RATE      | true  | PASS",
+      })
+  void isNotScoredWhereAnOutageByChanceDidNotCome(
+      String expect, boolean isScored, Verdict verdict) {
+    RunResult result = late(expect);
+
+    assertThat(result.findings().timeline().get(1).isScored()).isEqualTo(isScored);
+    assertThat(result.verdict()).isEqualTo(verdict);
+  }
+
+  @Test
+  void overSeedsOnlyRunsWithTheOutageCount() {
+    TimelineVerdict spared = late("unharmed: RATE, uncut: any").findings().timeline().get(1);
+    TimelineVerdict late = late("uncut: RATE").findings().timeline().get(1);
+    TimelineVerdict inTime = run(timeline("09:00:03", "")).findings().timeline().get(1);
+
+    assertThat(spared.finding().reason()).isEqualTo("Not scored: no or partial outage.");
+    assertThat(TimelineVerdict.conclusion(List.of(spared, spared))).isEmpty();
+    assertThat(TimelineVerdict.conclusion(List.of(spared, inTime)))
+        .map(Conclusion::match)
+        .contains(Conclusion.Match.MET);
+    assertThat(TimelineVerdict.conclusion(List.of(spared, inTime, late)))
+        .map(Conclusion::match)
+        .contains(Conclusion.Match.DEVIATED);
   }
 }

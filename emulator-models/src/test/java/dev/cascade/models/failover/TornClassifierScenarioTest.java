@@ -1,5 +1,7 @@
 package dev.cascade.models.failover;
 
+import dev.cascade.run.Verdict;
+import dev.cascade.run.TimelineVerdict;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
@@ -29,7 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The incident of {@code config/scenarios/torn-classifier.yaml}, point by point, for two seeds
+ * The incident of {@code config/scenarios/torn-classifier.yaml}, point by point, for one seed
  * each, for five with {@code -Pfull}. Moves take 45 to 65 s, 5 s more where the provider's API
  * fails, as it does once in a hundred times.
  */
@@ -270,6 +272,17 @@ class TornClassifierScenarioTest {
           assertThat(events(run, "people-look").get(0).timeNanos())
               .isGreaterThan(bad.violations().get(0).to().toNanos());
         });
+  }
+
+  /** The check reads a whole copy (209, 217), or a torn one that still names the nodes. */
+  @ParameterizedTest
+  @ValueSource(longs = {209, 213, 214, 217})
+  void seedWithoutTheOutagePasses(long seed) {
+    RunResult run = run(seed);
+
+    assertThat(events(run, "vip-moved")).isEmpty();
+    assertThat(run.findings().timeline()).noneMatch(TimelineVerdict::isScored);
+    assertThat(run.verdict()).isEqualTo(Verdict.PASS);
   }
 
   // ---- controls
