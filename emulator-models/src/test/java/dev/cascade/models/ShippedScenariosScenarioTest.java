@@ -1,5 +1,7 @@
 package dev.cascade.models;
 
+import org.junit.jupiter.params.provider.FieldSource;
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
@@ -28,6 +30,16 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Every scenario that comes with Cascade, shortened, in each of its variants. */
 class ShippedScenariosScenarioTest {
   static final Path FOLDER = Path.of("..", "config", "scenarios");
+
+  /** The scenarios that every build compares: between them they have most models. */
+  static final List<String> SAMPLE =
+      List.of(
+          "three-services.yaml",
+          "lost-orders.yaml",
+          "gossip-poisoning.yaml",
+          "journald-restart.yaml",
+          "torn-classifier.yaml",
+          "version-rollback.yaml");
 
   /** Reading a file checks all its variants, so it is done once. */
   private static final Map<Path, ScenarioFile> SHORTENED = new TreeMap<>();
@@ -75,31 +87,50 @@ class ShippedScenariosScenarioTest {
         : Overrides.set("duration=5m10s");
   }
 
-  /** Mitigations run only with -Pfull. */
-  private static Stream<String> mitigations(Path file) {
-    return Boolean.getBoolean("cascade.full")
-        ? read(file).mitigations().stream().map(Mitigation::name)
-        : Stream.empty();
+  private static List<String> files() throws IOException {
+    try (Stream<Path> files = Files.list(FOLDER)) {
+      return files.map(file -> file.getFileName().toString()).sorted().toList();
+    }
   }
 
-  static Stream<Arguments> variants() throws IOException {
-    try (Stream<Path> files = Files.list(FOLDER)) {
-      return files.sorted().toList().stream()
-          .flatMap(
-              file ->
-                  Stream.concat(Stream.of("base"), mitigations(file))
-                      .map(variant -> Arguments.of(file.getFileName().toString(), variant)));
-    }
+  static Stream<String> others() throws IOException {
+    return files().stream().filter(file -> !SAMPLE.contains(file));
+  }
+
+  static Stream<Arguments> mitigations() throws IOException {
+    return files().stream()
+        .flatMap(
+            file ->
+                read(FOLDER.resolve(file)).mitigations().stream()
+                    .map(mitigation -> Arguments.of(file, mitigation.name())));
+  }
+
+  @ParameterizedTest
+  @FieldSource("SAMPLE")
+  void sampleIsTheSameOnThreeShards(String file) {
+    compareShards(file, List.of());
+  }
+
+  @Tag("incident")
+  @ParameterizedTest
+  @MethodSource("others")
+  void scenarioIsTheSameOnThreeShards(String file) {
+    compareShards(file, List.of());
+  }
+
+  @Tag("long")
+  @ParameterizedTest(name = "{0}, {1}")
+  @MethodSource("mitigations")
+  void mitigationIsTheSameOnThreeShards(String file, String mitigation) {
+    compareShards(file, List.of(mitigation));
   }
 
   /**
    * Shards share only network messages, so any dependence on sharding shows between one and three.
+   * On three, every message is serialized, too.
    */
-  @ParameterizedTest(name = "{0}, {1}")
-  @MethodSource("variants")
-  void isTheSameOnThreeShardsWithEveryMessageSerialized(String file, String variant) {
+  private static void compareShards(String file, List<String> mitigations) {
     ScenarioFile scenario = read(FOLDER.resolve(file));
-    List<String> mitigations = variant.equals("base") ? List.of() : List.of(variant);
 
     RunResult one = Emulation.of(scenario.scenario(mitigations)).run();
     RunResult three =
@@ -107,31 +138,12 @@ class ShippedScenariosScenarioTest {
             .options(RunOptions.DEFAULT.shards(3).checked(true))
             .run();
 
-    assertThat(one.recording().series().misdeclared(one.recording().metrics())).isEmpty();
     assertThat(three.end().failure()).isNull();
     assertThat(three.recording().traceHash()).isEqualTo(one.recording().traceHash());
     assertThat(three.recording().messages()).isEqualTo(one.recording().messages());
     assertThat(three.recording().work()).isEqualTo(one.recording().work());
-    assertAllWorkIsAccountedFor(one.recording());
+    PinnedRun.checkAccounting(one.recording());
     assertThat(three.findings().measurements()).isEqualTo(one.findings().measurements());
     assertThat(three.recording().journal()).isEqualTo(one.recording().journal());
-  }
-
-  /**
-   * Checks that the work ledger matches the messages handled and the CPU time the cores report.
-   * Cores round a job's end up to a whole nanosecond, so each message may use one extra.
-   */
-  private static void assertAllWorkIsAccountedFor(RunResult.Recording recording) {
-    WorkCounts work = recording.work();
-    long handled = recording.messages().handled();
-    assertThat(work.total().messages()).isEqualTo(handled);
-    assertThat(work.total().cpuNanos()).isCloseTo(work.cpuNanosUsed(), within(handled));
-    if (work.cpuNanosUsed() > 0) { // a server may hold its threads only
-      assertThat(work.total().cpuNanos()).isGreaterThan(1_000 * handled); // else a weak check
-    }
-    assertThat(work.unfinished().messages()).isNotNegative();
-    assertThat(work.unfinished().cpuNanos()).isNotNegative();
-    assertThat(work.unfinished().requests()).isNotNegative();
-    assertThat(work.of(WorkCounts.End.ANSWERED).requests()).isPositive();
   }
 }

@@ -1,5 +1,6 @@
 package dev.cascade.models.kubernetes;
 
+import dev.cascade.models.PinnedRun;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.cascade.models.world.Slow;
@@ -24,7 +25,8 @@ import org.junit.jupiter.api.Test;
 @Slow
 class GossipPoisoningScenarioTest {
   private static final Path CONFIG = Path.of("..", "config");
-  private static final String REPEAT = "./cascade run gossip-poisoning --seed 1";
+  private static final PinnedRun PINNED = PinnedRun.baseOf("gossip-poisoning");
+  private static final String REPEAT = PINNED.toString();
   private static final double NETWORK_RETURNS = 60 * 60;
   private static final double EVICTION_TIMEOUT = 5 * 60;
 
@@ -41,7 +43,7 @@ class GossipPoisoningScenarioTest {
 
   @BeforeAll
   static void runOnce() {
-    run = Emulation.of(read(Overrides.NONE), List.of(), 1).start();
+    run = Emulation.of(PINNED.scenario()).start();
     result = run.runToEnd();
   }
 
@@ -58,6 +60,11 @@ class GossipPoisoningScenarioTest {
   }
 
   @Test
+  void endsAsPinned() {
+    PINNED.check(result);
+  }
+
+  @Test
   void theFailureSpreadsFromShippersOverNodesAndTheMeshToVault() {
     assertThat(
             List.of("shippers-stay-calm", "nodes-stay-ready", "mesh-keeps-up", "vault-stays-open"))
@@ -65,8 +72,6 @@ class GossipPoisoningScenarioTest {
         .map(name -> result.property(name).result().firstViolation())
         .doesNotContainNull()
         .isSorted();
-    assertThat(result.property("dead-stay-dead").result().firstViolation()).as(REPEAT).isNotNull();
-    assertThat(result.verdict()).as(REPEAT).isEqualTo(Verdict.PASS);
   }
 
   @Test

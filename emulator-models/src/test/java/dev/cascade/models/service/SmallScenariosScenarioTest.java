@@ -38,7 +38,6 @@ class SmallScenariosScenarioTest {
 
   @ParameterizedTest
   @CsvSource({
-    "three-services,",
     "three-services, timeout",
     "three-services, short-timeout",
     "three-services, circuit-breaker",
@@ -46,31 +45,25 @@ class SmallScenariosScenarioTest {
     "three-services, bulkhead",
     "three-services, bulkhead-newest-first",
     "three-services, event-loops",
-    "gray-replica,",
     "gray-replica, outlier-detection",
     "gray-replica, least-request",
-    "autoscaler-too-late,",
     "autoscaler-too-late, more-headroom",
     "autoscaler-too-late, limit",
     "autoscaler-too-late, fast-start",
-    "stale-dns,",
     "stale-dns, respect-ttl",
     "stale-dns, own-cache-time",
     "stale-dns, health-checks",
-    "timers-in-step,",
     "timers-in-step, spread",
     "timers-in-step, patience",
     "timers-in-step, retries",
-    "hot-row,",
     "hot-row, more-connections",
     "hot-row, lock-timeout",
     "hot-row, short-transaction",
     "hot-row, short-transaction-and-fast-replica",
-    "visibility-timeout,",
     "visibility-timeout, heartbeat",
   })
-  void eachVariantEndsAsItsScenarioExpects(String scenario, String mitigation) {
-    RunResult result = run(scenario, mitigation == null ? List.of() : List.of(mitigation), SEED);
+  void eachMitigationEndsAsItsScenarioExpects(String scenario, String mitigation) {
+    RunResult result = run(scenario, List.of(mitigation), SEED);
 
     EmulationAssertions.assertThat(result).passes();
   }

@@ -1,0 +1,49 @@
+package dev.cascade.models;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.cascade.property.Result;
+import dev.cascade.run.RunResult;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The five incidents and the main remedy of each, run to their ends. */
+class IncidentsScenarioTest {
+  static List<PinnedRun> incidents() {
+    return PinnedRun.in("incident");
+  }
+
+  @Tag("incident")
+  @ParameterizedTest
+  @MethodSource("incidents")
+  void endsAsPinned(PinnedRun pinned) {
+    pinned.check(pinned.run());
+  }
+
+  /** Any change alters the hash, so this leaves it out: the outcome alone must tell. */
+  @Tag("long")
+  @ParameterizedTest(name = "{0} with {1}")
+  @CsvSource({
+    "healthcheck-storm, configuration.checks=false, small-service-is-not-slowed",
+    "torn-classifier, configuration.lockReads=true, ingestion-works",
+    "journald-restart, configuration.ignoresSigpipe=true, users-are-served",
+    "gossip-poisoning, configuration.readLine=0s, vault-stays-open",
+    "version-rollback, configuration.commit=compare-and-set, a-fifth-stays-in-the-ring",
+  })
+  void checkFailsWithoutTheMechanism(String name, String setting, String property) {
+    PinnedRun pinned = PinnedRun.baseOf(name);
+
+    RunResult result = pinned.run(setting);
+
+    assertThat(result.end().ending().isWhole()).isTrue();
+    assertThat(result.property(property).result().result()).isEqualTo(Result.HOLDS);
+    assertThatThrownBy(() -> pinned.checkOutcome(result))
+        .isInstanceOf(AssertionError.class)
+        .hasMessageContaining("could not find")
+        .hasMessageContaining(property);
+  }
+}
