@@ -1,5 +1,9 @@
 package dev.cascade.architecture;
 
+import dev.cascade.node.Ratio;
+import dev.cascade.models.kubernetes.RollingUpdate;
+import dev.cascade.models.systemd.StartLimit;
+import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -31,16 +35,11 @@ class DefaultsTest {
               .filter(JavaClass::isRecord)
               .toList();
 
-  static Stream<Class<?>> recordsWithAConstant() {
-    return RECORDS.stream()
-        .filter(type -> type.tryGetField("DEFAULT").isPresent())
-        .map(type -> type.reflect());
-  }
-
-  @ParameterizedTest
-  @MethodSource("recordsWithAConstant")
-  void aConstantAgreesWithTheAnnotations(Class<? extends Record> type) throws Exception {
-    assertThat(type.getField("DEFAULT").get(null)).isEqualTo(Settings.defaults(type));
+  /** The values are those of systemd's system.conf, and of a Kubernetes Deployment's strategy. */
+  @Test
+  void constantsHaveTheDefaultsOfTheirOriginals() {
+    assertThat(StartLimit.DEFAULT).isEqualTo(new StartLimit(5, Duration.ofSeconds(10)));
+    assertThat(RollingUpdate.DEFAULT).isEqualTo(new RollingUpdate(new Ratio(0.25), new Ratio(0.25)));
   }
 
   @Test

@@ -1,7 +1,11 @@
 package dev.cascade.models;
 
+import java.util.ArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
+import static org.assertj.core.api.Assertions.fail;
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toList;
 
 import dev.cascade.engine.Lag;
 import dev.cascade.engine.RequestSpan;
@@ -25,19 +29,20 @@ import org.apache.commons.statistics.distribution.TDistribution;
 import org.junit.jupiter.api.Test;
 
 /**
- * The same scenario has the same mean response time in virtual and in real time.
+ * The same scenario has the same requests, to the nanosecond, in virtual and in real time.
  *
- * <p>The world has 24 groups of one server and two users, 50 ms apart. The server needs 50 to 100
- * ms for a request and has one thread, so the users wait for each other. Groups share nothing and
- * are alike: their means are independent samples of one distribution, whatever the correlation
- * within a group.
+ * <p>The world has 24 groups of one server and two users. The server has one thread, so the users
+ * wait for each other. Groups share nothing, and both runs share a seed. An event keeps its time
+ * when a thread gets to it late, so a busy machine can change a group in one way only: by handing a
+ * message to a thread that has already passed its arrival. The run counts these messages.
  */
 class RealTimeAgreesIT {
   private static final int GROUPS = 24;
-  private static final int ROUNDS_MIN = 300;
-  private static final long WARMUP_NANOS = 1_000_000_000;
 
-  private static Scenario scenario() {
+  /** Latencies in milliseconds. All other times are multiples, so a longer one only slows it. */
+  private static final List<Integer> LATENCIES = List.of(50, 200, 800, 3200);
+
+  private static Scenario scenario(int latency) {
     StringBuilder text =
         new StringBuilder(
             """
@@ -46,10 +51,11 @@ class RealTimeAgreesIT {
             metadata: {name: groups}
             spec:
               seed: 1
-              duration: 7s
-              network: {default: {latency: 50ms}}
+              duration: %dms
+              network: {default: {latency: %dms}}
               topology:
-            """);
+            """
+                .formatted(40 * latency, latency));
     for (int i = 1; i <= GROUPS; i++) {
       text.append(
           """
@@ -58,9 +64,9 @@ class RealTimeAgreesIT {
                 config:
                   threads: 1
                   queue: {capacity: 100}
-                  endpoints: [{name: page, path: /, hold: {distribution: uniform, min: 50ms, max: 100ms}}]
+                  endpoints: [{name: page, path: /, hold: {distribution: uniform, min: %dms, max: %dms}}]
           """
-              .formatted(i));
+              .formatted(i, latency, 2 * latency));
     }
     text.append("  load:\n");
     for (int i = 1; i <= GROUPS; i++) {
@@ -75,76 +81,50 @@ class RealTimeAgreesIT {
         .scenario();
   }
 
-  /**
-   * Mean response time of each group, in seconds.
-   *
-   * @param rounds requests that were answered, in all groups
-   */
-  private record Means(double[] seconds, int rounds) {
-    static Means of(RunResult result) {
-      assertThat(result.end().ending()).isEqualTo(Ending.COMPLETED);
-      assertThat(result.recording().requests().leftOut()).isZero();
-      Map<String, List<RequestSpan>> groups =
-          result.recording().requests().kept().stream()
-              .filter(request -> request.fromNanos() >= WARMUP_NANOS)
-              .filter(request -> request.outcome().equals("reply"))
-              .collect(
-                  Collectors.groupingBy(RequestSpan::callee, TreeMap::new, Collectors.toList()));
-      assertThat(groups).hasSize(GROUPS);
-      return new Means(
-          groups.values().stream()
-              .mapToDouble(
-                  group ->
-                      group.stream()
-                          .mapToDouble(one -> (one.toNanos() - one.fromNanos()) / 1e9)
-                          .average()
-                          .orElseThrow())
-              .toArray(),
-          groups.values().stream().mapToInt(List::size).sum());
-    }
+  /** Start, end and outcome of each request, by server. */
+  private static Map<String, List<String>> requests(RunResult result) {
+    assertThat(result.end().ending()).isEqualTo(Ending.COMPLETED);
+    assertThat(result.recording().requests().leftOut()).isZero();
+    return result.recording().requests().kept().stream()
+        .collect(
+            groupingBy(
+                RequestSpan::callee,
+                TreeMap::new,
+                mapping(one -> one.fromNanos() + " " + one.toNanos() + " " + one.outcome(), toList())));
+  }
 
-    double mean() {
-      return Arrays.stream(seconds).average().orElseThrow();
-    }
+  /** Checks that each group that differs has a late message to account for it; returns the lag. */
+  private static Lag compare(int latency) {
+    Map<String, List<String>> virtual = requests(Emulation.of(scenario(latency)).run());
+    RunResult inRealTime =
+        Emulation.of(scenario(latency)).options(RunOptions.DEFAULT.realTime().shards(4)).run();
+    Map<String, List<String>> real = requests(inRealTime);
+    Lag lag = Objects.requireNonNull(inRealTime.recording().lag());
 
-    /** The squared standard error of the mean. */
-    double error() {
-      double mean = mean();
-      double squares = Arrays.stream(seconds).map(x -> (x - mean) * (x - mean)).sum();
-      return squares / (GROUPS - 1) / GROUPS;
-    }
+    // A request takes 2 latencies on the way, and at most 2 in the queue and 2 in the server.
+    assertThat(virtual.values())
+        .hasSize(GROUPS)
+        .allSatisfy(group -> assertThat(group).hasSizeGreaterThanOrEqualTo(2 * (40 / 6)));
+    assertThat(inRealTime.end().wallTime()).isGreaterThanOrEqualTo(inRealTime.end().virtualTime());
+    assertThat(virtual.keySet().stream().filter(key -> !virtual.get(key).equals(real.get(key))).count())
+        .as("groups that differ, with a latency of %d ms and %s", latency, lag)
+        .isLessThanOrEqualTo(lag.lateMessages());
+    return lag;
   }
 
   /**
-   * The difference of the means lies within its 99 % confidence interval, by Student's t for two
-   * independent samples.
-   *
-   * <p>Independent runs would miss it once in 100 times. These two share a seed, so every host
-   * draws the same service times in the same order. They differ only where a busy machine delivered
-   * a message between threads late; with none, the response times are equal. So chance alone raises
-   * no alarm.
-   *
-   * <p>The run counts late messages. They cannot have added more to the mean than their number
-   * times the longest delay, shared among all rounds, so the interval is wider by that much. If
-   * that could hide a real difference, the test is skipped.
+   * With fewer late messages than half the groups, more than half are equal. A machine that is too
+   * busy for that gets a slower world; an engine that is late by itself is late there, too.
    */
   @Test
-  void meanResponseTimesAgree() {
-    RunResult inVirtualTime = Emulation.of(scenario()).run();
-    RunResult inRealTime =
-        Emulation.of(scenario()).options(RunOptions.DEFAULT.realTime().shards(4)).run();
-    Means virtual = Means.of(inVirtualTime);
-    Means real = Means.of(inRealTime);
-    Lag lag = Objects.requireNonNull(inRealTime.recording().lag());
-
-    double quantile = TDistribution.of(2.0 * (GROUPS - 1)).inverseSurvivalProbability(0.01 / 2);
-    double halfWidth = quantile * Math.sqrt(virtual.error() + real.error());
-    double delayed = lag.lateMessages() * (lag.longestDelay().toNanos() / 1e9) / real.rounds();
-    assumeThat(delayed).as("what a busy machine may have added").isLessThan(virtual.mean() / 10);
-
-    assertThat(virtual.rounds()).isGreaterThanOrEqualTo(ROUNDS_MIN);
-    assertThat(real.rounds()).isGreaterThanOrEqualTo(ROUNDS_MIN);
-    assertThat(inRealTime.end().wallTime()).isGreaterThanOrEqualTo(inRealTime.end().virtualTime());
-    assertThat(Math.abs(real.mean() - virtual.mean())).isLessThan(halfWidth + delayed);
+  void requestsAgreeUnlessAMessageWasLate() {
+    List<Lag> lags = new ArrayList<>();
+    for (int latency : LATENCIES) {
+      lags.add(compare(latency));
+      if (lags.get(lags.size() - 1).lateMessages() < GROUPS / 2) {
+        return;
+      }
+    }
+    fail("Messages were late with each of the latencies %s ms: %s", LATENCIES, lags);
   }
 }
