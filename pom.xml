@@ -512,7 +512,7 @@
       </properties>
     </profile>
 
-    <!-- The tier of .ci/run: adds whole scenarios and incidents, and the tests that wait for a lost JVM. -->
+    <!-- The tier of .ci/run: adds whole scenarios and incidents, large samples, and clusters of JVMs. -->
     <profile>
       <id>incidents</id>
       <properties>

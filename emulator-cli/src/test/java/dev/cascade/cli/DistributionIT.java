@@ -1,5 +1,6 @@
 package dev.cascade.cli;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The zip that mvn package makes works wherever it is unpacked. */
+@Tag("incident")
 class DistributionIT {
   private static final Path TARGET = Path.of("target").toAbsolutePath();
 

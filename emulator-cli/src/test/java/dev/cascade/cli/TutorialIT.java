@@ -1,5 +1,6 @@
 package dev.cascade.cli;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The tutorial's JUnit test is a Maven project, which continuous integration builds from the same
  * page.
  */
+@Tag("incident")
 class TutorialIT {
   private static final Path DOCS = Path.of("").toAbsolutePath().getParent().resolve("docs");
   private static final Pattern BLOCK =

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Real JVMs on one machine that join, work together and get lost. */
+@Tag("incident")
 class ClusterIT {
   private static final Duration JOIN = Duration.ofSeconds(60);
 
@@ -117,7 +118,6 @@ class ClusterIT {
   }
 
   @Test
-  @Tag("incident") // waits for a lost JVM
   void aStoppedWorkerIsNoticedAndMayComeBack() {
     TestJvm victim;
     String name;
@@ -194,7 +194,6 @@ class ClusterIT {
   }
 
   @Test
-  @Tag("incident") // waits for a lost JVM
   void workersOfALostCoordinatorAreFreeAgain() {
     try (TestJvm coordinator = TestJvm.start(Coordinator.class, cluster.address())) {
       await().atMost(JOIN).until(() -> coordinator.text().contains("has 3"));

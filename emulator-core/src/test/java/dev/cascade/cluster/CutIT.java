@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Machines that a cable connects, as network namespaces of this test. Needs root and {@code ip}; it
  * is skipped elsewhere.
  */
+@Tag("incident")
 class CutIT {
   private static final Duration START = Duration.ofSeconds(60);
 
@@ -119,7 +120,6 @@ class CutIT {
   }
 
   @Test
-  @Tag("incident") // waits for a lost JVM
   void aCoordinatorThatIsCutOffGoesOnAloneAndFindsTheOthersAgain() {
     Path keys = scratch.resolve("keys");
     ClusterKey.make(keys);

@@ -1,5 +1,6 @@
 package dev.cascade.cluster;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Only a JVM with the right key can join the cluster. */
+@Tag("incident")
 class KeysIT {
   @TempDir Path scratch;
 

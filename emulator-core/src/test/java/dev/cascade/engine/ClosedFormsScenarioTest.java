@@ -1,5 +1,6 @@
 package dev.cascade.engine;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.cascade.node.Cost;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Queues whose answers are known, at loads from light to heavy. The time unit is the mean service
  * time (a millisecond). Tolerances come from the sample: see {@link Replications}.
  */
+@Tag("incident")
 class ClosedFormsScenarioTest {
   private static final double MEAN_NANOS = 1e6;
 

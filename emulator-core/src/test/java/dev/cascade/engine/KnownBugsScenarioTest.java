@@ -1,5 +1,6 @@
 package dev.cascade.engine;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.cascade.property.ClopperPearson;
@@ -44,6 +45,7 @@ class KnownBugsScenarioTest {
   }
 
   /** Runs of a program under PCT of its depth: each is an engine of its own. */
+  @Tag("incident")
   @ParameterizedTest
   @MethodSource("programs")
   void prioritiesOnTheEngineAreThoseEnumerated(Program program) {

@@ -1,5 +1,6 @@
 package dev.cascade.engine;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
@@ -63,6 +64,7 @@ class TurmoilScenarioTest {
   }
 
   /** Threads stand in for the other JVMs, but all traffic between them is serialized. */
+  @Tag("incident")
   @ParameterizedTest
   @MethodSource("seeds")
   void membersDoNotMatter(long seed) {
@@ -72,6 +74,7 @@ class TurmoilScenarioTest {
   }
 
   /** One of three JVMs is lost at the start, or during a window or an action; then a second one. */
+  @Tag("incident")
   @ParameterizedTest
   @MethodSource("seeds")
   void lossesDoNotMatter(long seed) {

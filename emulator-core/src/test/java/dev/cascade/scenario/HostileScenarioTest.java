@@ -1,5 +1,6 @@
 package dev.cascade.scenario;
 
+import java.util.stream.Collectors;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -82,7 +83,7 @@ class HostileScenarioTest {
                 + "  configuration:\n    a0: x\n"
                 + IntStream.rangeClosed(1, 20_000)
                     .mapToObj(i -> "    a" + i + ": $(a" + (i - 1) + ")\n")
-                    .reduce("", String::concat)
+                    .collect(Collectors.joining())
                 + "  network: $(a20000)\n",
             "nested too deeply"),
         Arguments.of(

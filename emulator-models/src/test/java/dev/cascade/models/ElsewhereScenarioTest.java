@@ -1,5 +1,6 @@
 package dev.cascade.models;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.cascade.run.Emulation;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * bytes, or with two thirds of its hosts in other JVMs. Those are threads here, but everything that
  * crosses is written and read as between JVMs.
  */
+@Tag("incident")
 class ElsewhereScenarioTest {
   private static final EmulationFactory OTHER_JVM = EmulationFactory.load();
 

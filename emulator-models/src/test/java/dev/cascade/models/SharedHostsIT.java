@@ -35,6 +35,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs whose hosts are shared with other JVMs, some of which are lost on the way. */
+@Tag("incident")
 class SharedHostsIT {
   private static final Duration START = Duration.ofSeconds(60);
 
@@ -149,7 +150,6 @@ class SharedHostsIT {
   }
 
   @Test
-  @Tag("incident") // waits for a lost JVM
   void aStoppedJvmIsLostAndDoesNoHarmWhenItReturns() {
     try (Jvms jvms = Jvms.start(3)) {
       ProcessHandle child = children().get(0);
@@ -254,7 +254,6 @@ class SharedHostsIT {
   }
 
   @Test
-  @Tag("incident") // waits for a lost JVM
   void childrenOfALostCoordinatorEndAndSayWhy() throws IOException {
     Process coordinator = start(System.getProperty("java.class.path"), Coordinator.class, scratch);
     awaitLine(coordinator, "at PT1M");
