@@ -2,8 +2,8 @@ package dev.cascade.cli;
 
 import dev.cascade.run.Emulation;
 import dev.cascade.run.RunOptions;
-import dev.cascade.run.RunPool;
 import dev.cascade.run.RunResult;
+import dev.cascade.run.remote.RunPool;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Iterator;

@@ -4,7 +4,7 @@ import dev.cascade.cluster.ClusterException;
 import dev.cascade.cluster.ClusterSettings;
 import dev.cascade.run.Jvms;
 import dev.cascade.run.RunOptions;
-import dev.cascade.run.RunPool;
+import dev.cascade.run.remote.RunPool;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

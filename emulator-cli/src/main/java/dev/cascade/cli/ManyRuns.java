@@ -2,7 +2,7 @@ package dev.cascade.cli;
 
 import dev.cascade.run.Pace;
 import dev.cascade.run.RunOptions;
-import dev.cascade.run.RunPool;
+import dev.cascade.run.remote.RunPool;
 import java.util.List;
 import java.util.stream.LongStream;
 import picocli.CommandLine.ITypeConverter;

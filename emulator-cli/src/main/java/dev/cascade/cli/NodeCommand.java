@@ -4,7 +4,7 @@ import dev.cascade.cluster.Cluster;
 import dev.cascade.cluster.ClusterException;
 import dev.cascade.cluster.ClusterKey;
 import dev.cascade.cluster.ClusterSettings;
-import dev.cascade.run.EmulationWorker;
+import dev.cascade.run.remote.EmulationWorker;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;

@@ -1,7 +1,7 @@
 package dev.cascade.cli;
 
 import dev.cascade.run.Emulation;
-import dev.cascade.run.RunPool;
+import dev.cascade.run.remote.RunPool;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;

@@ -1,6 +1,6 @@
 package dev.cascade.cli;
 
-import dev.cascade.run.EmulationWorker;
+import dev.cascade.run.remote.EmulationWorker;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 

@@ -61,7 +61,7 @@ final class Orders {
   static final Map<String, String> EXCEPTIONS = new TreeMap<>();
 
   static {
-    EXCEPTIONS.put("dev.cascade.engine.Directory", "answers for hosts by name");
+    EXCEPTIONS.put("dev.cascade.engine.host.Directory", "answers for hosts by name");
     EXCEPTIONS.put("dev.cascade.engine.Ledger", "drops are sorted when they are read");
     EXCEPTIONS.put(
         "dev.cascade.engine.Machines", "hosts are sorted when they are walked, or summed");

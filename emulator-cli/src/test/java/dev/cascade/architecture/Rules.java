@@ -78,20 +78,25 @@ final class Rules {
   /** Classes that may use clocks, entropy or threads, each with its reason. */
   static final Map<String, String> EXCEPTIONS =
       Map.ofEntries(
-          Map.entry("dev.cascade.engine.Windows", "one thread a shard"),
-          Map.entry("dev.cascade.engine.RealTime", "the driver that follows the wall clock"),
-          Map.entry("dev.cascade.engine.Barrier", "where these threads wait for each other"),
-          Map.entry("dev.cascade.engine.Exchange", "tells for how long one JVM waited for others"),
-          Map.entry("dev.cascade.engine.Team", "tells what the loss of a JVM cost"),
+          Map.entry("dev.cascade.engine.parallel.Windows", "one thread a shard"),
+          Map.entry(
+              "dev.cascade.engine.parallel.RealTime", "the driver that follows the wall clock"),
+          Map.entry(
+              "dev.cascade.engine.parallel.Barrier", "where these threads wait for each other"),
+          Map.entry(
+              "dev.cascade.engine.parallel.Exchange",
+              "tells for how long one JVM waited for others"),
+          Map.entry("dev.cascade.engine.remote.Team", "tells what the loss of a JVM cost"),
           Map.entry("dev.cascade.engine.Watchdog", "sees that a turn does not end, in real time"),
           Map.entry(
               "dev.cascade.run.WallClock",
               "slows a run to the wall clock and stops one after a limit"),
           Map.entry(
-              "dev.cascade.run.Jvms", "threads that stand for other JVMs; waits for idle ones"),
-          Map.entry("dev.cascade.run.RunPool", "one thread for each of many runs"),
+              "dev.cascade.run.remote.Workers",
+              "threads that stand for other JVMs; waits for idle ones"),
+          Map.entry("dev.cascade.run.remote.RunPool", "one thread for each of many runs"),
           Map.entry("dev.cascade.run.ControlRuns", "one thread for runs that others are told less"),
-          Map.entry("dev.cascade.run.RunServer", "the same for runs of another JVM"),
+          Map.entry("dev.cascade.run.remote.RunServer", "the same for runs of another JVM"),
           Map.entry("dev.cascade.cluster.Loan", "one thread for the work of a coordinator"),
           Map.entry(
               "dev.cascade.cluster.Membership",

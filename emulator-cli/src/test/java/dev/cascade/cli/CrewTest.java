@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.Jvms;
 import dev.cascade.run.RunOptions;
-import dev.cascade.run.RunPool;
+import dev.cascade.run.remote.RunPool;
 import dev.cascade.scenario.Scenario;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package dev.cascade.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.cascade.run.Emulation;
-import dev.cascade.run.RunPool;
+import dev.cascade.run.remote.RunPool;
 import dev.cascade.scenario.Scenario;
 import java.time.Duration;
 import java.util.List;

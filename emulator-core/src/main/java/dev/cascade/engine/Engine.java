@@ -1,5 +1,8 @@
 package dev.cascade.engine;
 
+import dev.cascade.engine.remote.Team;
+import dev.cascade.engine.remote.TeamMembers;
+import dev.cascade.engine.remote.Workforce;
 import dev.cascade.mesh.Mesh;
 import dev.cascade.network.LinkFault;
 import dev.cascade.node.Address;

@@ -1,5 +1,6 @@
 package dev.cascade.engine;
 
+import dev.cascade.engine.host.Template;
 import dev.cascade.node.Address;
 import dev.cascade.node.Boot;
 import dev.cascade.node.HostInfo;
@@ -22,7 +23,7 @@ public final class EntryPlacement {
    * @param shard null to collect only the hosts
    * @param hosts receives the initial hosts
    */
-  EntryPlacement(@Nullable Shard shard, Entry entry, List<HostInfo> hosts) {
+  public EntryPlacement(@Nullable Shard shard, Entry entry, List<HostInfo> hosts) {
     this.shard = shard;
     this.entry = entry;
     this.hosts = hosts;

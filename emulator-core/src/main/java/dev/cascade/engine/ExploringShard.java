@@ -1,5 +1,6 @@
 package dev.cascade.engine;
 
+import dev.cascade.engine.parallel.ShardLayout;
 import dev.cascade.network.LinkEnd;
 import dev.cascade.network.Network;
 import dev.cascade.network.Window;

@@ -13,7 +13,8 @@ import java.util.Map;
  * @param histories history hash of each host whose history changed
  * @param wireHistories wire-byte hash of each host where it changed
  */
-@SuppressWarnings("ArrayRecordComponent") // read once, never compared
+@SuppressWarnings("ArrayRecordComponent")
+public // read once, never compared
 record Gathered(
     byte[] measured,
     List<RecordedEvent> events,

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * Detects rule violations in a shard and keeps the first: contact that bypasses the network,
  * foreign threads, unexpected exceptions and endless turns.
  */
-final class Guard {
+public final class Guard {
   private final Shard shard;
   private final Recent recent = new Recent();
   private List<Shard> all = List.of();
@@ -49,12 +49,12 @@ final class Guard {
     return failure != null;
   }
 
-  @Nullable RunFailure failure() {
+  public @Nullable RunFailure failure() {
     return failure;
   }
 
   /** Where in the order of events the failure came up, or null if there is none. */
-  @Nullable Moment failedAt() {
+  public @Nullable Moment failedAt() {
     return failure == null ? null : failedAt;
   }
 
@@ -198,7 +198,7 @@ final class Guard {
   }
 
   /** Fails the run with an internal engine error. */
-  void internal(Throwable cause) {
+  public void internal(Throwable cause) {
     failedWith(cause, RunFailure.Kind.INTERNAL, shard.currentName());
   }
 

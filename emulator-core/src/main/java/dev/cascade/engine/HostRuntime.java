@@ -1,5 +1,7 @@
 package dev.cascade.engine;
 
+import dev.cascade.engine.host.Cpu;
+import dev.cascade.engine.host.Disks;
 import dev.cascade.network.LinkEnd;
 import dev.cascade.node.Address;
 import dev.cascade.node.Disk;

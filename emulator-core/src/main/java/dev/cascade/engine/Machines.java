@@ -1,5 +1,8 @@
 package dev.cascade.engine;
 
+import dev.cascade.engine.host.Disks;
+import dev.cascade.engine.host.Template;
+import dev.cascade.engine.host.Templates;
 import dev.cascade.network.LinkEnd;
 import dev.cascade.node.Address;
 import dev.cascade.node.HostInfo;

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <A> the answer type
  */
-sealed interface Order<A extends Record> {
+public sealed interface Order<A extends Record> {
   /** Executes the order on a JVM's shards. */
   A perform(ShardGroup group);
 

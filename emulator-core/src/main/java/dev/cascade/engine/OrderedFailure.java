@@ -11,10 +11,10 @@ import org.jspecify.annotations.Nullable;
  * @param misplaced whether only the layout is at fault: the latency between two hosts is below that
  *     between their shards, because one host was added later or does not exist
  */
-record OrderedFailure(RunFailure failure, Moment at, boolean misplaced) {
+public record OrderedFailure(RunFailure failure, Moment at, boolean misplaced) {
 
   /** Returns the earlier of two failures in event order; host names break ties, as at boot. */
-  static @Nullable OrderedFailure first(
+  public static @Nullable OrderedFailure first(
       @Nullable OrderedFailure one, @Nullable OrderedFailure other) {
     if (one == null || other == null) {
       return one == null ? other : one;

@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /** Buffers a shard's parcels for other shards until the end of a window. */
-final class Outbox {
+public final class Outbox {
   private final List<List<Parcel>> parcels = new ArrayList<>();
   private final long[] earliest;
   private boolean empty = true;
@@ -25,17 +25,17 @@ final class Outbox {
   }
 
   /** Whether nothing was added since the last parcels were taken. */
-  boolean isEmpty() {
+  public boolean isEmpty() {
     return empty;
   }
 
   /** When the first parcel for a shard arrives. */
-  long earliest(int target) {
+  public long earliest(int target) {
     return earliest[target];
   }
 
   /** Takes the parcels for one shard; the caller must do so for every shard. */
-  List<Parcel> take(int target) {
+  public List<Parcel> take(int target) {
     empty = true;
     if (earliest[target] == Long.MAX_VALUE) {
       return List.of();

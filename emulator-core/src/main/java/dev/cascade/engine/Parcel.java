@@ -5,7 +5,7 @@ import dev.cascade.time.Event;
 import org.jspecify.annotations.Nullable;
 
 /** An event that may happen in another shard than the one that made it. */
-abstract class Parcel extends Event {
+public abstract class Parcel extends Event {
   private @Nullable Shard shard;
 
   /** Returns the destination, whose host determines the shard. */

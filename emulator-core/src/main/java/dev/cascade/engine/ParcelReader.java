@@ -1,5 +1,7 @@
 package dev.cascade.engine;
 
+import dev.cascade.engine.wire.Values;
+import dev.cascade.engine.wire.WireFormat;
 import dev.cascade.mesh.InBytes;
 import dev.cascade.node.Address;
 import dev.cascade.node.Purpose;
@@ -9,7 +11,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Reads what a {@link ParcelWriter} of another JVM wrote. */
-final class ParcelReader {
+public final class ParcelReader {
   private static final Message.Kind[] KINDS = Message.Kind.values();
   private static final Notice.Kind[] NOTICES = Notice.Kind.values();
   private static final Purpose[] PURPOSES = Purpose.values();
@@ -40,7 +42,7 @@ final class ParcelReader {
     }
   }
 
-  List<Parcel> read(byte[] bytes) {
+  public List<Parcel> read(byte[] bytes) {
     if (bytes.length == 0) {
       return List.of();
     }

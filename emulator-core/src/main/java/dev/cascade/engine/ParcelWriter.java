@@ -1,5 +1,7 @@
 package dev.cascade.engine;
 
+import dev.cascade.engine.wire.Values;
+import dev.cascade.engine.wire.WireFormat;
 import dev.cascade.mesh.OutBytes;
 import dev.cascade.node.Address;
 import dev.cascade.node.ReplyTo;
@@ -13,10 +15,11 @@ import org.jspecify.annotations.Nullable;
  * Serializes one shard's parcels for a shard of another JVM, where a {@link ParcelReader} reads
  * them. Repeated strings, mainly addresses, are sent once and then referenced by number.
  */
-@SuppressWarnings("EnumOrdinal") // read by the same version of this code
+@SuppressWarnings("EnumOrdinal")
+public // read by the same version of this code
 final class ParcelWriter {
   /** Nothing was sent. */
-  static final byte[] NOTHING = new byte[0];
+  public static final byte[] NOTHING = new byte[0];
 
   /** Type tags for parcels that are not messages. */
   static final int NOTICE = 100;
@@ -29,7 +32,7 @@ final class ParcelWriter {
   private final Map<String, Integer> texts = new HashMap<>(); // lookups only
   private final OutBytes out = new OutBytes();
 
-  byte[] write(List<Parcel> parcels) {
+  public byte[] write(List<Parcel> parcels) {
     for (Parcel parcel : parcels) {
       if (parcel instanceof Message message) {
         out.number(message.kind.ordinal());

@@ -1,5 +1,6 @@
 package dev.cascade.engine;
 
+import dev.cascade.engine.parallel.ShardLayout;
 import dev.cascade.network.Network;
 import dev.cascade.node.Metrics;
 import dev.cascade.schedule.Priorities;
@@ -71,7 +72,7 @@ final class PriorityShard extends ExploringShard {
   }
 
   @Override
-  void absorbLate(Parcel parcel) {
+  public void absorbLate(Parcel parcel) {
     super.absorbLate(parcel);
     known = false;
   }
@@ -79,7 +80,7 @@ final class PriorityShard extends ExploringShard {
   // ---- choosing
 
   @Override
-  long nextTimeNanos() {
+  public long nextTimeNanos() {
     choose();
     return nextNanos;
   }

@@ -1,5 +1,6 @@
 package dev.cascade.engine;
 
+import dev.cascade.engine.host.OwnDisk;
 import dev.cascade.node.Address;
 import dev.cascade.node.CostFunction;
 import dev.cascade.node.Disk;

@@ -1,5 +1,6 @@
 package dev.cascade.engine;
 
+import dev.cascade.engine.host.Cpu;
 import dev.cascade.node.Cost;
 import dev.cascade.time.Event;
 import org.jspecify.annotations.Nullable;
@@ -56,7 +57,7 @@ final class Service extends Cpu.Job {
   }
 
   @Override
-  void done() {
+  protected void done() {
     charge(workNanos);
     if (holdNanos > 0) {
       host.shard().schedule(host, holdOver, host.nowNanos() + holdNanos);

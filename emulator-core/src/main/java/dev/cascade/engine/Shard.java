@@ -1,5 +1,7 @@
 package dev.cascade.engine;
 
+import dev.cascade.engine.host.Directory;
+import dev.cascade.engine.parallel.ShardLayout;
 import dev.cascade.network.Network;
 import dev.cascade.node.Address;
 import dev.cascade.node.Metrics;
@@ -21,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * resulting turns on that host to completion, first in first out. Nothing here is visible to a
  * model. Schedule exploration uses an {@link ExploringShard} instead.
  */
-class Shard {
+public class Shard {
   private final int index;
   private final long seed;
   private final ShardLayout layout;
@@ -77,7 +79,7 @@ class Shard {
   // ---- running
 
   /** Runs all events before a time, stopping early where another shard's reply could arrive. */
-  void run(long untilNanos) {
+  public void run(long untilNanos) {
     guard.own();
     boundNanos = untilNanos;
     try {
@@ -93,7 +95,7 @@ class Shard {
   }
 
   /** Runs the events before another shard's failure, since this shard may fail even earlier. */
-  void runBefore(Moment failure) {
+  public void runBefore(Moment failure) {
     guard.own();
     try {
       while (queue.hasBefore(failure) && !guard.hasFailed()) {
@@ -430,7 +432,7 @@ class Shard {
   }
 
   /** Enqueues parcels from other shards, checking that none belongs to a finished window. */
-  void absorb(List<Parcel> parcels) {
+  public void absorb(List<Parcel> parcels) {
     for (Parcel parcel : parcels) {
       if (parcel.timeNanos() < doneNanos && layout.isChosen()) {
         guard.misplaced(parcel); // the sender saw it, too, but maybe later than this
@@ -448,7 +450,7 @@ class Shard {
   }
 
   /** Enqueues a parcel from another shard; if its time has passed, it is delivered now. */
-  void absorbLate(Parcel parcel) {
+  public void absorbLate(Parcel parcel) {
     if (parcel.timeNanos() < nowNanos && parcel instanceof Message) {
       lateMessages++;
       longestDelayNanos = Math.max(longestDelayNanos, nowNanos - parcel.timeNanos());
@@ -458,12 +460,12 @@ class Shard {
   }
 
   /** Messages of other shards that came after their time; there are none in virtual time. */
-  long lateMessages() {
+  public long lateMessages() {
     return lateMessages;
   }
 
   /** Returns the largest delay of any late message. */
-  long longestDelayNanos() {
+  public long longestDelayNanos() {
     return longestDelayNanos;
   }
 
@@ -471,11 +473,11 @@ class Shard {
     return queue;
   }
 
-  Outbox outbox() {
+  public Outbox outbox() {
     return outbox;
   }
 
-  long nextTimeNanos() {
+  public long nextTimeNanos() {
     return queue.nextTimeNanos();
   }
 
@@ -504,13 +506,13 @@ class Shard {
   }
 
   /** Its number among the shards of the run. */
-  int index() {
+  public int index() {
     return index;
   }
 
   // ---- accessors
 
-  Guard guard() {
+  public Guard guard() {
     return guard;
   }
 

@@ -1,5 +1,10 @@
 package dev.cascade.engine;
 
+import dev.cascade.engine.parallel.Driver;
+import dev.cascade.engine.parallel.Exchange;
+import dev.cascade.engine.parallel.RealTime;
+import dev.cascade.engine.parallel.ShardLayout;
+import dev.cascade.engine.parallel.Windows;
 import dev.cascade.mesh.Mesh;
 import dev.cascade.network.Network;
 import dev.cascade.node.HostInfo;
@@ -20,7 +25,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** One JVM's shards of a run, paused between {@link Order orders}. */
-final class ShardGroup implements AutoCloseable {
+public final class ShardGroup implements AutoCloseable {
   private final List<Shard> shards = new ArrayList<>();
   private final Instruments instruments;
   private final @Nullable Exchange exchange;
@@ -34,7 +39,7 @@ final class ShardGroup implements AutoCloseable {
    *
    * @param mesh the JVMs that have the other shards; null if there are none
    */
-  ShardGroup(
+  public ShardGroup(
       EngineSettings settings,
       ShardLayout layout,
       List<Entry> entries,
@@ -211,7 +216,7 @@ final class ShardGroup implements AutoCloseable {
     return turns;
   }
 
-  List<RecordedEvent> takeEvents() {
+  public List<RecordedEvent> takeEvents() {
     List<RecordedEvent> all = new ArrayList<>();
     for (Shard shard : shards) {
       all.addAll(shard.events());
@@ -221,7 +226,7 @@ final class ShardGroup implements AutoCloseable {
   }
 
   /** Moves the recorded spans into a list; returns how many requests ended, recorded or not. */
-  long takeSpans(List<RequestSpan> into) {
+  public long takeSpans(List<RequestSpan> into) {
     long ended = 0;
     for (Shard shard : shards) {
       ended += shard.spans().takeInto(into);

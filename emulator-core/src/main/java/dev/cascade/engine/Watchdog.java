@@ -8,9 +8,9 @@ import java.util.List;
  * after a timeout it is reported and interrupted. The timeout uses real time, which no result
  * depends on.
  */
-final class Watchdog implements AutoCloseable {
+public final class Watchdog implements AutoCloseable {
   /** Time limit for one turn; no model computes for half a minute. */
-  static final Duration PATIENCE = Duration.ofSeconds(30);
+  public static final Duration PATIENCE = Duration.ofSeconds(30);
 
   private static final int LOOKS = 30;
 

@@ -1,5 +1,6 @@
 package dev.cascade.engine;
 
+import dev.cascade.engine.wire.WireFormat;
 import dev.cascade.node.WireMessage;
 import dev.cascade.random.Hash64;
 

@@ -4,6 +4,7 @@ import dev.cascade.engine.WorkCounts.Account;
 import dev.cascade.engine.WorkCounts.Amount;
 import dev.cascade.engine.WorkCounts.Cause;
 import dev.cascade.engine.WorkCounts.End;
+import dev.cascade.engine.host.Cpu;
 import dev.cascade.node.Purpose;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;

@@ -1,5 +1,5 @@
 /**
- * The runtime beneath the actors: dispatcher, scheduler, mailboxes, CPU, hosts and shards. The only
+ * The runtime beneath the actors: dispatcher, scheduler, mailboxes, hosts and transport. The only
  * package that knows Pekko's internals.
  */
 @NullMarked

@@ -14,9 +14,9 @@ import java.util.List;
  * @param settings the engine's settings
  * @param entries the entries to place on hosts
  */
-record Design(EngineSettings settings, List<Entry> entries) {
+public record Design(EngineSettings settings, List<Entry> entries) {
   /** The design of a scenario. */
-  static Design of(Scenario scenario, Blueprint blueprint, RunOptions options) {
+  public static Design of(Scenario scenario, Blueprint blueprint, RunOptions options) {
     if (scenario.timing().schedule() != null && options.isRealTime()) {
       throw new UnsupportedScenarioException(
           "The schedule (%s) chooses the order of messages, which in real time the machine decides. Maybe --time virtual?"

@@ -2,6 +2,7 @@ package dev.cascade.run;
 
 import dev.cascade.metrics.Readings;
 import dev.cascade.metrics.SeriesStore;
+import dev.cascade.run.method.Method;
 import dev.cascade.scenario.MethodStep;
 import dev.cascade.scenario.Scenario;
 

@@ -176,16 +176,11 @@ public final class Emulation implements AutoCloseable {
   }
 
   /** Sets the stop callback. It runs at once if a stop was already requested, and may run twice. */
-  void onStop(Runnable action) {
+  public void onStop(Runnable action) {
     onStop = action;
     if (stopped) {
       action.run();
     }
-  }
-
-  /** Reads the result of a run that another JVM has done for this emulation. */
-  RunResult result(byte[] bytes) {
-    return ResultFormat.read(bytes, scenario, options);
   }
 
   /**
@@ -233,7 +228,7 @@ public final class Emulation implements AutoCloseable {
         Run.Witness.NONE,
         control,
         new WallClock(),
-        jvms == null ? null : jvms.share(what, how));
+        jvms == null ? null : jvms.workers().share(what, how));
   }
 
   /** Whether it was started. */

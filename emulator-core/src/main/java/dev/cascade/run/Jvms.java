@@ -1,39 +1,22 @@
 package dev.cascade.run;
 
-import dev.cascade.cluster.Children;
-import dev.cascade.cluster.Cluster;
 import dev.cascade.cluster.ClusterException;
 import dev.cascade.cluster.ClusterSettings;
-import dev.cascade.engine.Workforce;
-import dev.cascade.mesh.LocalMesh;
-import dev.cascade.mesh.Mesh;
-import dev.cascade.scenario.Scenario;
+import dev.cascade.run.remote.EmulationWorker;
+import dev.cascade.run.remote.Workers;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.function.IntSupplier;
 
 /** Other JVMs that share the work of emulations with this one. */
 public final class Jvms implements AutoCloseable {
-  /** A worker whose run was broken off needs a moment until it is free again. */
-  private static final int ATTEMPTS = 50;
+  private final Workers workers;
 
-  private static final long PAUSE_MILLIS = 100;
-
-  private final IntSupplier workers;
-  private final BiFunction<Integer, byte[], Mesh> assemble;
-  private final int others;
-  private final List<AutoCloseable> owned = new ArrayList<>();
-
-  /** Uses the given functions to count workers and to assemble them into a mesh. */
-  Jvms(IntSupplier workers, BiFunction<Integer, byte[], Mesh> assemble, int others) {
+  private Jvms(Workers workers) {
     this.workers = workers;
-    this.assemble = assemble;
-    this.others = others;
   }
 
   /**
@@ -52,24 +35,7 @@ public final class Jvms implements AutoCloseable {
    * @param errors receives the lines that they write to stderr
    */
   public static Jvms start(int count, List<String> command, Consumer<String> errors) {
-    if (count < 1) {
-      throw new IllegalArgumentException("There must be at least one JVM, not " + count + ".");
-    }
-    if (count == 1) {
-      return threads(0);
-    }
-    Cluster cluster =
-        Cluster.join(ClusterSettings.local().withRandomSecret(), JvmIdentity.here(), null);
-    try {
-      Children children = Children.start(cluster, count - 1, command, errors);
-      Jvms jvms = new Jvms(cluster::workers, cluster::assemble, count - 1);
-      jvms.owned.add(cluster);
-      jvms.owned.add(children);
-      return jvms;
-    } catch (RuntimeException failed) {
-      cluster.close();
-      throw failed;
-    }
+    return new Jvms(Workers.start(count, command, errors));
   }
 
   /** This JVM's command, with another main class and no arguments. */
@@ -92,99 +58,22 @@ public final class Jvms implements AutoCloseable {
    * @throws ClusterException if too few join in time, or they differ from this JVM
    */
   public static Jvms join(ClusterSettings settings, int atLeast, Duration atMost) {
-    Cluster cluster = Cluster.join(settings, JvmIdentity.here(), null);
-    if (!cluster.awaitWorkers(atLeast, atMost)) {
-      int found = cluster.workers();
-      cluster.close();
-      throw new ClusterException(
-          "%d of %d nodes were there after %d s. Maybe start more with: ./cascade node --join %s"
-              .formatted(found, atLeast, atMost.toSeconds(), settings.seed()));
-    }
-    Jvms jvms = new Jvms(cluster::workers, cluster::assemble, Integer.MAX_VALUE);
-    jvms.owned.add(cluster);
-    return jvms;
+    return new Jvms(Workers.join(settings, atLeast, atMost));
   }
 
   /** Uses threads of this JVM in place of other JVMs; only the transport differs. */
   public static Jvms threads(int others) {
-    return new Jvms(() -> others, Jvms::standIns, others);
+    return new Jvms(Workers.threads(others));
   }
 
-  private static Mesh standIns(int others, byte[] task) {
-    List<Mesh> mesh = LocalMesh.of(1 + others);
-    for (Mesh member : mesh.subList(1, mesh.size())) {
-      Thread thread = new Thread(() -> work(task, member), member.name(member.self()));
-      thread.setDaemon(true);
-      thread.start();
-    }
-    return mesh.get(0);
-  }
-
-  private static void work(byte[] task, Mesh member) {
-    try {
-      new EmulationWorker().work(task, member);
-    } catch (RuntimeException | Error failed) {
-      member.close(); // as a cluster does, so that its peers stop waiting
-      throw failed;
-    }
-  }
-
-  /** Number of JVMs that share the cores of this machine, this one included, as far as known. */
-  int onThisMachine() {
-    return others == Integer.MAX_VALUE ? 1 : 1 + others;
-  }
-
-  /** Number of other JVMs that may be asked to work, idle or busy. */
-  int reachable() {
-    return Math.min(others, workers.getAsInt());
-  }
-
-  /**
-   * Gives a task to one idle JVM, member 1 of the mesh; if there is none, it has no other member.
-   */
-  Mesh one(byte[] task) {
-    return assemble.apply(1, task);
-  }
-
-  /** A workforce in which these JVMs each run a share of a scenario's hosts. */
-  Workforce share(Scenario scenario, RunOptions options) {
-    byte[] task =
-        EmulationWorker.task(new HostShare(scenario, options.shards(), options.checked()));
-    boolean[] isRepeated = {false};
-    return () -> {
-      Mesh mesh = assemble.apply(others, task);
-      for (int i = 0; i < ATTEMPTS && isRepeated[0] && isIncomplete(mesh); i++) {
-        mesh.close();
-        pause();
-        mesh = assemble.apply(others, task);
-      }
-      isRepeated[0] = true;
-      return mesh;
-    };
-  }
-
-  private boolean isIncomplete(Mesh mesh) {
-    return mesh.size() - 1 < reachable();
-  }
-
-  private static void pause() {
-    try {
-      Thread.sleep(PAUSE_MILLIS);
-    } catch (InterruptedException interrupted) {
-      Thread.currentThread().interrupt();
-    }
+  /** Returns the workers, for Cascade's own use; not part of the API. */
+  public Workers workers() {
+    return workers;
   }
 
   /** Ends the JVMs that were started for this one, and leaves their cluster. */
   @Override
   public void close() {
-    for (int i = owned.size() - 1; i >= 0; i--) {
-      try {
-        owned.get(i).close();
-      } catch (Exception failed) { // AutoCloseable's signature; ours throw no checked ones
-        throw new IllegalStateException(failed);
-      }
-    }
-    owned.clear();
+    workers.close();
   }
 }

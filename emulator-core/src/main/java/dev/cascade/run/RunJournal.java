@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Collects a run's journal entries in the order in which they are reported. */
-final class RunJournal {
+public final class RunJournal {
   /** Events that are kept whatever their names; after them, only rare ones are. */
   static final int EVENTS_MAX = 50_000;
 
@@ -28,7 +28,7 @@ final class RunJournal {
   }
 
   /** Adds an entry; the fields are alternating keys and values. */
-  void note(long timeNanos, JournalEntry.Kind kind, String name, String... fields) {
+  public void note(long timeNanos, JournalEntry.Kind kind, String name, String... fields) {
     Map<String, String> map = new LinkedHashMap<>();
     for (int i = 0; i < fields.length; i += 2) {
       map.put(fields[i], fields[i + 1]);

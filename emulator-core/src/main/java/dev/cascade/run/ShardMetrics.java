@@ -17,12 +17,12 @@ import java.util.function.UnaryOperator;
  * A metric registry for each shard of a run. Shards in other JVMs have a local mirror, which
  * receives their measurements at each tick.
  */
-final class ShardMetrics implements Instruments {
+public final class ShardMetrics implements Instruments {
   private final UnaryOperator<Function<String, Metrics>> watching;
   private final Map<Integer, RegistryWire> shards = new TreeMap<>();
 
   /** Creates the registries with a wrapper that can observe all metric updates. */
-  ShardMetrics(UnaryOperator<Function<String, Metrics>> watching) {
+  public ShardMetrics(UnaryOperator<Function<String, Metrics>> watching) {
     this.watching = watching;
   }
 

@@ -16,11 +16,11 @@ import java.util.Map;
  * Properties that a run skips: they wait for steps that are switched off ({@code enabled: false}),
  * so that there is nothing to judge.
  */
-final class SkippedProperties {
+public final class SkippedProperties {
   private SkippedProperties() {}
 
   /** The expected results of a scenario's properties, with skipped ones marked. */
-  static Expectations expectations(Scenario scenario) {
+  public static Expectations expectations(Scenario scenario) {
     Expectations written = scenario.expected();
     if (scenario.stepsSwitchedOff().isEmpty()) {
       return written;

@@ -21,7 +21,7 @@ public final class WallClock {
   }
 
   /** Uses the system clock. */
-  WallClock() {
+  public WallClock() {
     this(
         System::nanoTime,
         nanos -> Thread.sleep(nanos / NANOS_PER_MILLI, (int) (nanos % NANOS_PER_MILLI)));
@@ -45,7 +45,7 @@ public final class WallClock {
   }
 
   /** Time since the start. */
-  Duration elapsed() {
+  public Duration elapsed() {
     return Duration.ofNanos(elapsedNanos());
   }
 

@@ -3,6 +3,7 @@ package dev.cascade.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.cascade.engine.parallel.ShardLayout;
 import dev.cascade.network.Network;
 import dev.cascade.network.NetworkPlan;
 import dev.cascade.random.RandomStream;

@@ -2,6 +2,8 @@ package dev.cascade.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.cascade.engine.parallel.Regions;
+import dev.cascade.engine.parallel.ShardLayout;
 import dev.cascade.network.HostSet;
 import dev.cascade.network.Latencies;
 import dev.cascade.network.LinkProfile;

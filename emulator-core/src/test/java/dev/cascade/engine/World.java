@@ -1,5 +1,6 @@
 package dev.cascade.engine;
 
+import dev.cascade.engine.remote.Workforce;
 import dev.cascade.mesh.LocalMesh;
 import dev.cascade.mesh.Mesh;
 import dev.cascade.mesh.MeshBrokenException;

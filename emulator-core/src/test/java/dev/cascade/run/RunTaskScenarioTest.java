@@ -10,6 +10,7 @@ import dev.cascade.node.Placement;
 import dev.cascade.node.ProcessSpec;
 import dev.cascade.run.folder.RunFolder;
 import dev.cascade.run.folder.RunFolderWriter;
+import dev.cascade.run.remote.ResultFormat;
 import dev.cascade.scenario.ModelCatalog;
 import dev.cascade.scenario.Overrides;
 import dev.cascade.scenario.Scenario;

@@ -2,6 +2,7 @@ package dev.cascade.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.cascade.engine.wire.WireFormat;
 import dev.cascade.models.http.HttpRequest;
 import dev.cascade.models.http.KeptConnections;
 import dev.cascade.node.Outcome;

@@ -9,11 +9,11 @@ import dev.cascade.cluster.Parent;
 import dev.cascade.engine.Loss;
 import dev.cascade.engine.Teamwork;
 import dev.cascade.run.Emulation;
-import dev.cascade.run.EmulationWorker;
 import dev.cascade.run.Jvms;
 import dev.cascade.run.Progress;
 import dev.cascade.run.RunListener;
 import dev.cascade.run.RunResult;
+import dev.cascade.run.remote.EmulationWorker;
 import dev.cascade.scenario.Overrides;
 import java.io.File;
 import java.io.IOException;
@@ -308,9 +308,9 @@ class SharedHostsIT {
 
   /** A class path on which one class of Cascade comes from another build. */
   private String otherBuild() throws IOException {
-    Path patch = scratch.resolve("dev/cascade/run/JvmIdentity.class");
+    Path patch = scratch.resolve("dev/cascade/run/remote/JvmIdentity.class");
     Files.createDirectories(patch.getParent());
-    try (InputStream original = Emulation.class.getResourceAsStream("JvmIdentity.class")) {
+    try (InputStream original = Emulation.class.getResourceAsStream("remote/JvmIdentity.class")) {
       Files.copy(original, patch);
     }
     return scratch + File.pathSeparator + System.getProperty("java.class.path");

@@ -1,0 +1,114 @@
+package dev.cascade.engine.host;
+
+import dev.cascade.network.LinkEnd;
+import dev.cascade.network.Network;
+import dev.cascade.node.Address;
+import dev.cascade.node.HostInfo;
+import dev.cascade.node.Reference;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** The registry of existing hosts, identical in every shard at the same virtual time. */
+public final class Directory {
+  private final Network network;
+  private final Map<String, LinkEnd> ends = new HashMap<>(); // lookups only
+  private final Map<String, Map<String, HostInfo>> byEntry = new TreeMap<>();
+  private final Map<String, String> serving = new TreeMap<>();
+  private final Map<String, Address> registries = new TreeMap<>(); // by the entry they list
+  private final Map<String, Map<String, List<Address>>> addresses =
+      new HashMap<>(); // by entry, until its hosts change, and by the name that was asked for
+
+  public Directory(Network network) {
+    this.network = network;
+  }
+
+  /**
+   * Registers the process that serves requests on a template's hosts.
+   *
+   * @param name name of the entry, or of one of its services
+   */
+  public void serves(String name, String template, String process) {
+    serving.put(name + " " + template, process);
+  }
+
+  /** Registers another entry's process as the service registry of this entry. */
+  public void registry(String entry, Address registry) {
+    if (registries.putIfAbsent(entry, registry) != null) {
+      throw new IllegalArgumentException(
+          "The entry (" + entry + ") has two registries. Maybe one autoscaler is enough?");
+    }
+  }
+
+  public @Nullable Address registry(String entry) {
+    return registries.get(entry);
+  }
+
+  public LinkEnd add(HostInfo host) {
+    LinkEnd end = network.end(host);
+    if (ends.putIfAbsent(host.name(), end) != null) {
+      throw new IllegalArgumentException(
+          "There is a host named (" + host.name() + ") already. Maybe use a unique name?");
+    }
+    byEntry.computeIfAbsent(host.entry(), name -> new TreeMap<>()).put(host.name(), host);
+    addresses.remove(host.entry());
+    return end;
+  }
+
+  public void remove(String name) {
+    LinkEnd end = ends.remove(name);
+    if (end != null) {
+      hostsOf(end.host().entry()).remove(name);
+      addresses.remove(end.host().entry());
+    }
+  }
+
+  public @Nullable LinkEnd end(String host) {
+    return ends.get(host);
+  }
+
+  public int size() {
+    return ends.size();
+  }
+
+  /** All hosts in the order of their names, entry by entry. */
+  public List<HostInfo> hosts() {
+    List<HostInfo> all = new ArrayList<>();
+    for (Map<String, HostInfo> hosts : byEntry.values()) {
+      all.addAll(hosts.values());
+    }
+    return all;
+  }
+
+  public List<HostInfo> hosts(String entry) {
+    return new ArrayList<>(hostsOf(entry).values());
+  }
+
+  /**
+   * Returns a service's addresses, cached until its hosts change so that booting hosts share one
+   * list.
+   */
+  public List<Address> addresses(String name) {
+    return addresses
+        .computeIfAbsent(Reference.owner(name), entry -> new HashMap<>())
+        .computeIfAbsent(name, this::addressesNow);
+  }
+
+  private List<Address> addressesNow(String name) {
+    List<Address> now = new ArrayList<>();
+    for (HostInfo host : hostsOf(Reference.owner(name)).values()) {
+      String process = serving.get(name + " " + host.template());
+      if (process != null) {
+        now.add(Address.of(host.name(), process));
+      }
+    }
+    return List.copyOf(now);
+  }
+
+  private Map<String, HostInfo> hostsOf(String entry) {
+    return byEntry.computeIfAbsent(entry, name -> new TreeMap<>());
+  }
+}

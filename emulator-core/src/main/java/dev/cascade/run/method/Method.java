@@ -1,0 +1,267 @@
+package dev.cascade.run.method;
+
+import dev.cascade.engine.Engine;
+import dev.cascade.fault.Fault;
+import dev.cascade.metrics.Readings;
+import dev.cascade.node.HostInfo;
+import dev.cascade.property.CompiledProperty;
+import dev.cascade.property.MonitorState;
+import dev.cascade.property.Occurrence;
+import dev.cascade.property.PropertySpec;
+import dev.cascade.property.PropertyWatch;
+import dev.cascade.property.Vocabulary;
+import dev.cascade.random.DurationText;
+import dev.cascade.run.Blueprint;
+import dev.cascade.run.JournalEntry;
+import dev.cascade.run.MetricVocabulary;
+import dev.cascade.run.RunJournal;
+import dev.cascade.run.UnsupportedScenarioException;
+import dev.cascade.scenario.MethodStep;
+import dev.cascade.scenario.Scenario;
+import dev.cascade.scenario.TopologyEntry;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The timeline of a run: faults and operators act while the engine is stopped, each exactly at its
+ * virtual time. An operator looks at every tick, like somebody in front of a dashboard, and acts
+ * once.
+ */
+public final class Method {
+  /** The journal lists this many affected names, then only their count. */
+  private static final int AFFECTED_SHOWN = 12;
+
+  private static final int ROLLBACKS = 1 << 30;
+
+  private Scenario scenario;
+  private final Engine engine;
+  private final Targets targets;
+  private final Blueprint blueprint;
+  private final HostFaults hostFaults;
+  private final RunJournal journal;
+  private final Consumer<Occurrence> events;
+  private final Agenda agenda = new Agenda();
+  private final List<MethodStep> waiting = new ArrayList<>();
+  private final PropertyWatch visible;
+  private final Set<String> seen = new TreeSet<>();
+
+  public Method(
+      Scenario scenario,
+      Engine engine,
+      Blueprint blueprint,
+      RunJournal journal,
+      Consumer<Occurrence> events,
+      Readings readings) {
+    this.scenario = scenario;
+    this.engine = engine;
+    this.targets = new Targets(engine, scenario);
+    this.blueprint = blueprint;
+    this.hostFaults = new HostFaults(engine, blueprint);
+    this.journal = journal;
+    this.events = events;
+    Vocabulary vocabulary = MetricVocabulary.vocabulary(scenario);
+    List<CompiledProperty> conditions = new ArrayList<>();
+    for (MethodStep step : MetricVocabulary.steps(scenario)) {
+      if (step.trigger() instanceof MethodStep.At) {
+        schedule(step, placeOf(step, scenario));
+      } else if (step.trigger() instanceof MethodStep.When when) {
+        waiting.add(step);
+        conditions.add(condition(step, when, vocabulary));
+      }
+    }
+    this.visible = new PropertyWatch(conditions, readings);
+  }
+
+  /** Steps that put things right again come after all others, however many those are. */
+  private static int placeOf(MethodStep step, Scenario scenario) {
+    int place = scenario.method().indexOf(step);
+    return place >= 0 ? place : ROLLBACKS + scenario.rollbacks().indexOf(step);
+  }
+
+  private void schedule(MethodStep step, int place) {
+    if (step.trigger() instanceof MethodStep.At at) {
+      agenda.addStep(at.time().toNanos(), place, () -> perform(step));
+    }
+  }
+
+  /**
+   * Takes the steps that another scenario has more, if it would do the same until now.
+   *
+   * @return false if it would not, as far as one can tell; nothing has changed then
+   */
+  public boolean takeStepsOf(Scenario next, long nowNanos) {
+    List<MethodStep> more = new ArrayList<>();
+    int known = 0;
+    for (MethodStep step : MetricVocabulary.steps(next)) {
+      MethodStep same = stepLike(step);
+      if (same == null) {
+        more.add(step);
+      } else if (placeOf(same, scenario) != placeOf(step, next)) {
+        return false; // at one instant they would be done in another order
+      } else {
+        known++;
+      }
+    }
+    if (known < MetricVocabulary.steps(scenario).size()
+        || !more.stream().allMatch(step -> canStillBeDone(step, nowNanos))) {
+      return false;
+    }
+    more.forEach(step -> schedule(step, placeOf(step, next)));
+    scenario = next;
+    return true;
+  }
+
+  private @Nullable MethodStep stepLike(MethodStep other) {
+    return MetricVocabulary.steps(scenario).stream()
+        .filter(step -> step.isSameAs(other))
+        .findFirst()
+        .orElse(null);
+  }
+
+  /** The engine has the configurations of {@code configure} steps from its start on only. */
+  private boolean canStillBeDone(MethodStep step, long nowNanos) {
+    return step.trigger() instanceof MethodStep.At at
+        && at.time().toNanos() >= nowNanos
+        && !agenda.hasTakenFrom(at.time().toNanos())
+        && !(step.deed() instanceof MethodStep.Configure);
+  }
+
+  /** Compiles the condition that an operator waits for; it need be true only once. */
+  public static CompiledProperty condition(
+      MethodStep step, MethodStep.When when, Vocabulary vocabulary) {
+    return CompiledProperty.of(PropertySpec.sometimes(step.name(), when.condition()), vocabulary);
+  }
+
+  /** Time of the next step or undo, in nanoseconds since the start. */
+  public long nextTimeNanos() {
+    return agenda.nextTimeNanos();
+  }
+
+  /** Performs the next step or undo; the engine has stopped at its time. */
+  public void doNext() {
+    agenda.take().run();
+  }
+
+  /** An event of the run, which operators may wait for. */
+  public void onEvent(Occurrence occurrence) {
+    visible.onEvent(occurrence);
+  }
+
+  /** There is a new tick: operators look. */
+  public void onTick(long timeNanos) {
+    visible.onTick();
+    List<MonitorState> states = visible.states();
+    for (int i = 0; i < states.size(); i++) {
+      MethodStep step = waiting.get(i);
+      if (states.get(i) == MonitorState.REACHED
+          && seen.add(step.name())
+          && step.trigger() instanceof MethodStep.When when) {
+        journal.note(
+            timeNanos,
+            JournalEntry.Kind.VISIBLE,
+            step.name(),
+            "condition",
+            when.condition(),
+            "after",
+            DurationText.format(when.after()));
+        agenda.add(timeNanos + when.after().toNanos(), () -> perform(step));
+      }
+    }
+  }
+
+  private void perform(MethodStep step) {
+    long now = engine.nowNanos();
+    engine.beginStep(step.name());
+    if (step.deed() instanceof MethodStep.Inject inject) {
+      inject(now, step, inject.fault());
+    } else if (step.deed() instanceof MethodStep.Operate<?, ?> operate) {
+      operate(now, step, operate);
+    } else if (step.deed() instanceof MethodStep.Configure configure) {
+      noteStep(now, step, MethodStep.Configure.ACTION, configure(step.name(), configure));
+    }
+    events.accept(new Occurrence(now, step.name(), new TreeMap<>(), ""));
+  }
+
+  /** All hosts at once, so that the moment of the change is one. */
+  private List<String> configure(String step, MethodStep.Configure configure) {
+    String entry = configure.entry().name();
+    List<String> chosen =
+        targets.all(configure.target(), step).stream().map(HostInfo::name).toList();
+    boolean all =
+        entry.equals(configure.target().name())
+            && configure.target().meansAll()
+            && configure.target().zones().isEmpty();
+    if (all || !chosen.isEmpty()) { // to none would mean to all
+      engine.release(entry, all ? List.of() : chosen, step);
+    }
+    List<String> running = chosen.stream().filter(engine::isUp).toList();
+    running.forEach(engine::shutDownHost);
+    running.forEach(engine::bootHost);
+    return running;
+  }
+
+  private void inject(long now, MethodStep step, Fault fault) {
+    Injection injection = new Injection(engine, blueprint, targets, hostFaults, step.name());
+    fault.inject(injection);
+    noteStep(now, step, fault.action(), injection.affected());
+    Duration duration = fault.duration();
+    if (duration != null) {
+      long over = now + duration.toNanos();
+      agenda.add(
+          over,
+          () -> {
+            injection.undo();
+            journal.note(over, JournalEntry.Kind.UNDO, step.name(), "action", fault.action());
+          });
+    }
+  }
+
+  private <C, P> void operate(long now, MethodStep step, MethodStep.Operate<C, P> operate) {
+    String name = operate.target().name();
+    TopologyEntry<?> entry =
+        scenario.topology().stream()
+            .filter(candidate -> candidate.name().equals(name))
+            .findFirst()
+            .orElseThrow(
+                () ->
+                    new UnsupportedScenarioException(
+                        "The step (%s) needs an entry of the topology as target, not (%s)."
+                            .formatted(step.name(), name)));
+    @SuppressWarnings("unchecked") // the reader takes actions from the model of the target's entry
+    C config = (C) entry.config();
+    EngineOperation<C> console =
+        new EngineOperation<>(engine, targets, step.name(), entry.name(), operate.target(), config);
+    operate.action().perform(console, operate.parameters());
+    noteStep(now, step, operate.action().name(), List.of(entry.name()));
+  }
+
+  private void noteStep(long now, MethodStep step, String action, List<String> affected) {
+    if (affected.isEmpty()) {
+      journal.note(
+          now,
+          JournalEntry.Kind.STEP,
+          step.name(),
+          "action",
+          action,
+          "note",
+          "no effect: no running process matched the target");
+      return;
+    }
+    List<String> shown = affected.subList(0, Math.min(AFFECTED_SHOWN, affected.size()));
+    String more = shown.size() < affected.size() ? ", … (" + affected.size() + ")" : "";
+    journal.note(
+        now,
+        JournalEntry.Kind.STEP,
+        step.name(),
+        "action",
+        action,
+        "target",
+        String.join(", ", shown) + more);
+  }
+}

@@ -1,0 +1,5 @@
+/** Executes the steps of a scenario's method: selects targets, injects and undoes faults. */
+@NullMarked
+package dev.cascade.run.method;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,163 @@
+package dev.cascade.run.remote;
+
+import dev.cascade.mesh.InBytes;
+import dev.cascade.mesh.Mesh;
+import dev.cascade.mesh.MeshBrokenException;
+import dev.cascade.run.Emulation;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CancellationException;
+import org.jspecify.annotations.Nullable;
+
+/** Delegates runs to the {@link RunServer} of one other JVM. */
+final class RunClient implements AutoCloseable {
+  private final Mesh mesh;
+  private final int threads;
+  private final Map<Long, Pending> pending = new TreeMap<>();
+  private long sent;
+  private @Nullable RuntimeException ended;
+
+  /** A run that the other JVM has not answered yet. */
+  private static final class Pending {
+    private byte @Nullable [] result;
+    private @Nullable RuntimeException failure;
+
+    synchronized void answer(byte @Nullable [] newResult, @Nullable RuntimeException newFailure) {
+      result = newResult;
+      failure = newFailure;
+      notifyAll();
+    }
+
+    synchronized byte[] await() {
+      while (result == null) {
+        if (failure != null) {
+          throw failure;
+        }
+        try {
+          wait();
+        } catch (InterruptedException interrupted) {
+          Thread.currentThread().interrupt();
+          throw new CancellationException("The thread was interrupted while it waited for a run.");
+        }
+      }
+      return result;
+    }
+  }
+
+  /** The other JVM could not do a run. */
+  static final class ReturnedException extends RuntimeException {
+    ReturnedException(String reason) {
+      super(reason);
+    }
+  }
+
+  /**
+   * Waits until the other JVM is ready.
+   *
+   * @throws MeshBrokenException if it is lost before
+   */
+  RunClient(Mesh mesh) {
+    this.mesh = mesh;
+    this.threads = (int) new InBytes(mesh.receive(1)).number();
+  }
+
+  /** Name of the other JVM. */
+  String name() {
+    return mesh.name(1);
+  }
+
+  /** Number of runs that it does at once. */
+  int threads() {
+    return threads;
+  }
+
+  /** Number of runs whose results have not come yet. */
+  synchronized int pending() {
+    return pending.size();
+  }
+
+  /**
+   * Lets it run an emulation and waits for the result, as {@link ResultFormat} writes it.
+   *
+   * @throws MeshBrokenException if the JVM was lost
+   * @throws ReturnedException if it cannot do this run
+   */
+  byte[] run(Emulation emulation) {
+    byte[] task = emulation.task().write();
+    Pending run = new Pending();
+    long number;
+    synchronized (this) {
+      if (ended != null) {
+        throw ended;
+      }
+      number = ++sent;
+      pending.put(number, run);
+    }
+    mesh.send(1, RunServer.request(RunServer.RUN, number, task));
+    emulation.onStop(() -> stop(number));
+    try {
+      return run.await();
+    } finally {
+      emulation.onStop(() -> {});
+    }
+  }
+
+  private void stop(long number) {
+    try {
+      mesh.send(1, RunServer.request(RunServer.STOP, number, new byte[0]));
+    } catch (MeshBrokenException lost) {
+      // the run has ended with its JVM
+    }
+  }
+
+  /** Delivers results to waiting callers until the mesh closes; returns the reason it closed. */
+  String listen() {
+    try {
+      while (true) {
+        InBytes in = new InBytes(mesh.receive(1));
+        long number = in.number();
+        boolean isDone = in.number() == RunServer.DONE;
+        byte[] content = in.bytes();
+        Pending run;
+        synchronized (this) {
+          run = pending.remove(number);
+        }
+        if (run != null && isDone) {
+          run.answer(content, null);
+        } else if (run != null) {
+          run.answer(null, new ReturnedException(new String(content, StandardCharsets.UTF_8)));
+        }
+      }
+    } catch (MeshBrokenException broken) {
+      return String.valueOf(broken.getMessage());
+    }
+  }
+
+  /**
+   * Fails all pending runs.
+   *
+   * @param isLost whether the JVM was lost, in which case callers may retry elsewhere
+   */
+  void end(boolean isLost) {
+    RuntimeException why =
+        isLost
+            ? new MeshBrokenException(name() + " was lost.")
+            : new CancellationException("The work in other JVMs was ended.");
+    List<Pending> left;
+    synchronized (this) {
+      ended = why;
+      left = new ArrayList<>(pending.values());
+      pending.clear();
+    }
+    left.forEach(run -> run.answer(null, why));
+  }
+
+  /** Makes the other JVM give up its runs. */
+  @Override
+  public void close() {
+    mesh.close();
+  }
+}

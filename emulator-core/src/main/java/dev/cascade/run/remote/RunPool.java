@@ -1,0 +1,321 @@
+package dev.cascade.run.remote;
+
+import dev.cascade.mesh.Mesh;
+import dev.cascade.mesh.MeshBrokenException;
+import dev.cascade.run.Emulation;
+import dev.cascade.run.Jvms;
+import dev.cascade.run.RunOptions;
+import dev.cascade.run.RunResult;
+import dev.cascade.run.WallClock;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs many emulations at once in this JVM and, if there are any, in others. Each run is done by
+ * one JVM as a whole, and where it is done does not change its result.
+ *
+ * <p>Each JVM does as many runs at once as it has cores for. A run whose JVM is lost is retried in
+ * another, and as a last resort in this one.
+ */
+public final class RunPool implements AutoCloseable {
+  /**
+   * JVMs that a run may lose before it is executed locally: the run itself may be crashing them.
+   */
+  private static final int LOSSES_MAX = 2;
+
+  /** Pauses between two searches for idle JVMs, which double until one is found. */
+  private static final long PAUSE_MILLIS_MIN = 500;
+
+  private static final long PAUSE_MILLIS_MAX = 30_000;
+
+  private final int here;
+  private final @Nullable Workers jvms;
+  private final Listener listener;
+  private final ThreadPoolExecutor threads;
+
+  private int freeHere;
+  private final ArrayDeque<RunClient> free = new ArrayDeque<>();
+  private final List<RunClient> clients = new ArrayList<>();
+  private boolean isClosed;
+
+  /** Receives notice of problems that delay runs but do not change their results. */
+  public interface Listener {
+    /** Ignores everything. */
+    Listener NONE = new Listener() {};
+
+    /**
+     * Another JVM was lost.
+     *
+     * @param runs number of its runs, which are repeated
+     * @param reason a sentence that names the JVM
+     */
+    default void onLost(int runs, String reason) {}
+
+    /** Another JVM could not do a run, so this one does it. */
+    default void onReturned(String scenario, String reason) {}
+  }
+
+  /** Lets a job run one emulation. */
+  @FunctionalInterface
+  public interface Turn {
+    /** Runs the emulation in one of the JVMs, and waits for its result. */
+    RunResult run(Emulation emulation);
+  }
+
+  private RunPool(int here, @Nullable Workers jvms, Listener listener) {
+    this.here = here;
+    this.jvms = jvms;
+    this.listener = listener;
+    this.freeHere = here;
+    this.threads =
+        new ThreadPoolExecutor(here, here, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>());
+  }
+
+  /** A pool of this JVM's threads only. */
+  public static RunPool here(int threads) {
+    return new RunPool(threads, null, Listener.NONE);
+  }
+
+  /**
+   * A pool for runs with these options.
+   *
+   * @param jvms other JVMs, used as soon as they are idle and closed with the pool; null for this
+   *     JVM only
+   */
+  public static RunPool of(RunOptions options, @Nullable Jvms jvms, Listener listener) {
+    return over(options, jvms == null ? null : jvms.workers(), listener);
+  }
+
+  static RunPool over(RunOptions options, @Nullable Workers jvms, Listener listener) {
+    int sharing = jvms == null ? 1 : jvms.onThisMachine();
+    RunPool pool = new RunPool(threads(options.shards(), sharing), jvms, listener);
+    if (jvms != null) {
+      byte[] task = EmulationWorker.task(new RunServer.Terms(options.shards(), sharing));
+      pool.startThread(() -> pool.hire(jvms, task), "cascade-hiring");
+    }
+    return pool;
+  }
+
+  /**
+   * Number of runs at once that this JVM has cores for.
+   *
+   * @param shards threads of each run
+   * @param sharing number of JVMs that share this machine's cores
+   */
+  static int threads(int shards, int sharing) {
+    int cores = Runtime.getRuntime().availableProcessors();
+    return Math.max(1, (cores + sharing - 1) / sharing / shards);
+  }
+
+  /** Number of runs that are done at once. It changes as other JVMs come and go. */
+  public synchronized int size() {
+    return here + clients.stream().mapToInt(RunClient::threads).sum();
+  }
+
+  /** Does a job as soon as a JVM is free for its run. */
+  public <T> Future<T> submit(Function<Turn, T> job) {
+    Callable<T> task =
+        () -> {
+          Place place = new Place(take(false));
+          try {
+            return job.apply(place);
+          } finally {
+            place.leave();
+          }
+        };
+    return threads.submit(task);
+  }
+
+  /** Ends the work of the other JVMs. Jobs under way go on here; stop their emulations before. */
+  @Override
+  public void close() {
+    List<RunClient> left;
+    synchronized (this) {
+      isClosed = true;
+      left = List.copyOf(clients);
+      notifyAll();
+    }
+    left.forEach(RunClient::close);
+    threads.shutdown();
+    if (jvms != null) {
+      jvms.close();
+    }
+  }
+
+  // ---- one run
+
+  /** Where a job's run is done. */
+  private final class Place implements Turn {
+    private @Nullable RunClient client;
+    private boolean isTaken = true;
+
+    Place(@Nullable RunClient client) {
+      this.client = client;
+    }
+
+    @Override
+    public RunResult run(Emulation emulation) {
+      int losses = 0;
+      RunClient other = client;
+      while (other != null) {
+        try {
+          byte[] result = other.run(emulation);
+          // The other JVM goes on with another run while this thread reads the result.
+          leave();
+          return ResultFormat.read(result, emulation.scenario(), emulation.task().options());
+        } catch (MeshBrokenException lost) {
+          losses++;
+          move(losses >= LOSSES_MAX);
+        } catch (RunClient.ReturnedException returned) {
+          listener.onReturned(
+              emulation.scenario().metadata().name(), String.valueOf(returned.getMessage()));
+          move(true);
+        }
+        other = client;
+      }
+      return emulation.run();
+    }
+
+    private void move(boolean toHere) {
+      leave();
+      requireOpen();
+      client = take(toHere);
+      isTaken = true;
+    }
+
+    void leave() {
+      if (isTaken) {
+        isTaken = false;
+        giveBack(client);
+      }
+    }
+  }
+
+  private synchronized void requireOpen() {
+    if (isClosed) {
+      throw new CancellationException("The runs were ended.");
+    }
+  }
+
+  /** Waits for a free thread and returns its JVM's client; null for a local thread. */
+  private synchronized @Nullable RunClient take(boolean mustBeHere) {
+    while (true) {
+      if (freeHere > 0) {
+        freeHere--;
+        return null;
+      }
+      if (!mustBeHere && !free.isEmpty()) {
+        return free.remove();
+      }
+      try {
+        wait();
+      } catch (InterruptedException interrupted) {
+        Thread.currentThread().interrupt();
+        throw new CancellationException("The thread was interrupted while it waited for its turn.");
+      }
+    }
+  }
+
+  private synchronized void giveBack(@Nullable RunClient client) {
+    if (client == null) {
+      freeHere++;
+    } else if (clients.contains(client)) {
+      free.add(client);
+    }
+    notifyAll();
+  }
+
+  // ---- other JVMs
+
+  private void startThread(Runnable work, String name) {
+    Thread thread = new Thread(work, name);
+    thread.setDaemon(true);
+    thread.start();
+  }
+
+  /** Polls for idle JVMs until closed: more may join, and busy ones may become free. */
+  private void hire(Workers from, byte[] task) {
+    long pauseMillis = PAUSE_MILLIS_MIN;
+    while (true) {
+      int known;
+      synchronized (this) {
+        known = clients.size();
+      }
+      if (known < from.reachable() && begin(from.one(task))) {
+        pauseMillis = PAUSE_MILLIS_MIN;
+      } else if (pause(pauseMillis)) {
+        pauseMillis = Math.min(2 * pauseMillis, PAUSE_MILLIS_MAX);
+      } else {
+        return;
+      }
+    }
+  }
+
+  /** Adds the mesh's worker JVM to the pool; returns whether one was added. */
+  private boolean begin(Mesh mesh) {
+    if (mesh.size() == 1) {
+      mesh.close();
+      return false;
+    }
+    RunClient client;
+    try {
+      client = new RunClient(mesh);
+    } catch (MeshBrokenException lost) {
+      return false;
+    }
+    synchronized (this) {
+      if (isClosed) {
+        client.close();
+        return false;
+      }
+      clients.add(client);
+      for (int i = 0; i < client.threads(); i++) {
+        free.add(client);
+      }
+      // Two threads for each run elsewhere: while one reads a result, the other waits for the next.
+      int size = Math.max(threads.getCorePoolSize(), 2 * size() - here);
+      threads.setMaximumPoolSize(size);
+      threads.setCorePoolSize(size);
+      notifyAll();
+    }
+    startThread(() -> listen(client), "cascade-runs-of-" + mesh.name(1));
+    return true;
+  }
+
+  private void listen(RunClient client) {
+    String reason = client.listen();
+    boolean isLost;
+    synchronized (this) {
+      isLost = !isClosed;
+      clients.remove(client);
+      free.removeIf(other -> other == client);
+    }
+    if (isLost) {
+      listener.onLost(client.pending(), reason);
+    }
+    client.end(isLost);
+  }
+
+  /** Waits; returns whether to go on afterwards. */
+  private synchronized boolean pause(long millis) {
+    WallClock clock = new WallClock();
+    for (long left = millis; left > 0 && !isClosed; left = millis - clock.elapsed().toMillis()) {
+      try {
+        wait(left);
+      } catch (InterruptedException interrupted) {
+        Thread.currentThread().interrupt();
+        return false;
+      }
+    }
+    return !isClosed;
+  }
+}

@@ -1,0 +1,193 @@
+package dev.cascade.run.remote;
+
+import dev.cascade.mesh.InBytes;
+import dev.cascade.mesh.Mesh;
+import dev.cascade.mesh.MeshBrokenException;
+import dev.cascade.mesh.OutBytes;
+import dev.cascade.run.Emulation;
+import dev.cascade.run.EmulationFactory;
+import dev.cascade.run.RunResult;
+import dev.cascade.run.RunTask;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Does runs for the {@link RunClient} of another JVM, several at once, until their mesh ends. Then
+ * it gives up those under way.
+ */
+final class RunServer {
+  /** Begins a request: a run, by its number and {@link RunTask}. */
+  static final int RUN = 1;
+
+  /** Begins a request: ends the run of this number early; its result is sent all the same. */
+  static final int STOP = 2;
+
+  /** Follows the number in an answer: the result as {@link ResultFormat} writes it. */
+  static final int DONE = 1;
+
+  /** Follows the number in an answer: why this JVM cannot do the run. */
+  private static final int RETURNED = 2;
+
+  private static final Logger LOG = LoggerFactory.getLogger(RunServer.class);
+
+  private final EmulationFactory emulations;
+  private final Mesh mesh;
+  private final ExecutorService threads;
+  private final int size;
+  private final Map<Long, Order> orders = new TreeMap<>();
+
+  /**
+   * Settings that a worker needs before its first run.
+   *
+   * @param shards threads of each run
+   * @param sharing number of JVMs that share the cores of its machine
+   */
+  record Terms(int shards, int sharing) {
+    void write(OutBytes out) {
+      out.number(shards);
+      out.number(sharing);
+    }
+
+    static Terms read(InBytes in) {
+      return new Terms((int) in.number(), (int) in.number());
+    }
+  }
+
+  /** A run that was asked for and has not ended. */
+  private static final class Order {
+    private @Nullable Emulation emulation;
+    private boolean isStopped;
+
+    synchronized void begin(Emulation newEmulation) {
+      emulation = newEmulation;
+      if (isStopped) {
+        newEmulation.stop();
+      }
+    }
+
+    synchronized void stop() {
+      isStopped = true;
+      if (emulation != null) {
+        emulation.stop();
+      }
+    }
+  }
+
+  RunServer(EmulationFactory emulations, Mesh mesh, Terms terms) {
+    this.emulations = emulations;
+    this.mesh = mesh;
+    this.size = RunPool.threads(terms.shards(), terms.sharing());
+    this.threads =
+        Executors.newFixedThreadPool(
+            size,
+            work -> {
+              Thread thread = new Thread(work, "cascade-run");
+              thread.setDaemon(true);
+              return thread;
+            });
+  }
+
+  static byte[] request(int kind, long number, byte[] content) {
+    OutBytes out = new OutBytes();
+    out.number(kind);
+    out.number(number);
+    out.bytes(content);
+    return out.take();
+  }
+
+  /**
+   * Does what the coordinator asks for.
+   *
+   * @throws MeshBrokenException at the end, when no run is under way any more
+   */
+  void serve() {
+    try {
+      OutBytes ready = new OutBytes();
+      ready.number(size);
+      mesh.send(0, ready.take());
+      while (true) {
+        InBytes in = new InBytes(mesh.receive(0));
+        long kind = in.number();
+        long number = in.number();
+        if (kind == RUN) {
+          accept(number, in.bytes());
+        } else {
+          stop(number);
+        }
+      }
+    } finally {
+      end();
+    }
+  }
+
+  private void accept(long number, byte[] task) {
+    Order order = new Order();
+    synchronized (orders) {
+      orders.put(number, order);
+    }
+    threads.execute(() -> answer(number, order, task));
+  }
+
+  private void stop(long number) {
+    synchronized (orders) {
+      Order order = orders.get(number);
+      if (order != null) {
+        order.stop();
+      }
+    }
+  }
+
+  private void answer(long number, Order order, byte[] task) {
+    byte[] answer;
+    try {
+      answer = answer(number, DONE, run(order, task));
+    } catch (RuntimeException | Error failed) { // the coordinator repeats it, and tells the user
+      LOG.debug("A run failed.", failed);
+      answer = answer(number, RETURNED, failed.toString().getBytes(StandardCharsets.UTF_8));
+    }
+    synchronized (orders) {
+      orders.remove(number);
+    }
+    try {
+      mesh.send(0, answer);
+    } catch (MeshBrokenException over) {
+      // the coordinator no longer waits for the result
+    }
+  }
+
+  private static byte[] answer(long number, int kind, byte[] content) {
+    OutBytes out = new OutBytes();
+    out.number(number);
+    out.number(kind);
+    out.bytes(content);
+    return out.take();
+  }
+
+  private byte[] run(Order order, byte[] task) {
+    RunTask read = RunTask.read(task);
+    try (Emulation emulation = emulations.emulation(read)) {
+      order.begin(emulation);
+      RunResult result = emulation.run();
+      return ResultFormat.write(read.isBrief() ? result.brief() : result);
+    }
+  }
+
+  private void end() {
+    synchronized (orders) {
+      orders.values().forEach(Order::stop);
+    }
+    threads.shutdownNow(); // wakes a run that waits for its pace, and begins no other
+    try {
+      threads.awaitTermination(Long.MAX_VALUE, TimeUnit.NANOSECONDS);
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}
