@@ -67,6 +67,10 @@ final class ScenarioOptions {
       for (ScenarioProblem warning : file.warnings()) {
         output.screen().err().println(warning);
       }
+    } else {
+      for (ScenarioProblem notice : file.notices()) {
+        Wrapping.of(notice.toString(), 2, 80).forEach(output.screen().err()::println);
+      }
     }
     return file;
   }

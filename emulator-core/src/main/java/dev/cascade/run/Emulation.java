@@ -1,5 +1,9 @@
 package dev.cascade.run;
 
+import dev.cascade.scenario.Timing;
+import dev.cascade.scenario.Latest;
+import java.util.function.Supplier;
+import dev.cascade.scenario.patch.ScenarioPatch;
 import dev.cascade.engine.WorkCounts;
 import dev.cascade.metrics.Readings;
 import dev.cascade.metrics.SeriesStore;
@@ -29,30 +33,47 @@ import org.jspecify.annotations.Nullable;
  * stages; the result does not depend on where they pause.
  */
 public final class Emulation implements AutoCloseable {
+  private static final ModelCatalog BUILT_INS =
+      ModelCatalog.of(List.of()).withBuiltIns(MetricVocabulary.ENGINE_METRICS, List.of());
+
   private Scenario scenario;
-  private final @Nullable ScenarioFile file;
+  private Supplier<ScenarioFile> file;
+  private boolean isAlone; // made of a scenario, not of a file: it has no control runs
   private final Map<String, Scenario> controls;
-  private final List<Emulation> variants = new ArrayList<>();
+  private RunningVariants variants = new RunningVariants(null);
   private RunOptions options = RunOptions.DEFAULT;
   private RunListener listener = RunListener.NONE;
   private @Nullable Jvms jvms;
   private int ownJvms = 1;
   private boolean isBrief;
   private @Nullable Run run;
-  private @Nullable RunResult result;
+  private @Nullable Finished finished;
   private volatile boolean stopped;
   private volatile Runnable onStop = () -> {};
 
+  /** What remains of a run that has ended and released its engine. */
+  private record Finished(RunResult result, Readings readings, List<String> stepsDone) {}
+
   private Emulation(
-      Scenario scenario, @Nullable ScenarioFile file, Map<String, Scenario> controls) {
+      Scenario scenario,
+      Supplier<ScenarioFile> file,
+      boolean isAlone,
+      Map<String, Scenario> controls) {
     this.scenario = scenario;
     this.file = file;
+    this.isAlone = isAlone;
     this.controls = new LinkedHashMap<>(controls);
   }
 
-  /** An emulation of a scenario with the seed that it has. */
+  /** An emulation of a scenario with the seed that it has, without control runs. */
   public static Emulation of(Scenario scenario) {
-    return new Emulation(scenario, null, new LinkedHashMap<>());
+    return new Emulation(scenario, fileOf(scenario), true, new LinkedHashMap<>());
+  }
+
+  /** Makes the file when it is first needed: to read one takes longer than some runs. */
+  private static Supplier<ScenarioFile> fileOf(Scenario scenario) {
+    Latest<Boolean, ScenarioFile> made = new Latest<>(1);
+    return () -> made.get(true, any -> ScenarioFile.of(scenario, BUILT_INS));
   }
 
   /**
@@ -61,9 +82,7 @@ public final class Emulation implements AutoCloseable {
    * @throws dev.cascade.scenario.ScenarioException if it has an unresolved reference
    */
   public static Emulation of(ScenarioBuilder scenario) {
-    return of(
-        scenario.build(
-            ModelCatalog.of(List.of()).withBuiltIns(MetricVocabulary.ENGINE_METRICS, List.of())));
+    return of(scenario.build(BUILT_INS));
   }
 
   /**
@@ -73,7 +92,7 @@ public final class Emulation implements AutoCloseable {
   public static Emulation of(ScenarioFile file, List<String> mitigations, long seed) {
     Map<String, Scenario> controls = new LinkedHashMap<>();
     file.controls(mitigations).forEach((name, control) -> controls.put(name, control.seed(seed)));
-    return new Emulation(file.scenario(mitigations).seed(seed), file, controls);
+    return new Emulation(file.scenario(mitigations).seed(seed), () -> file, false, controls);
   }
 
   /** An emulation of a file with the given message schedule; null keeps the file's schedule. */
@@ -85,7 +104,7 @@ public final class Emulation implements AutoCloseable {
     }
     Map<String, Scenario> controls = new LinkedHashMap<>();
     plain.controls.forEach((name, control) -> controls.put(name, control.schedule(schedule)));
-    return new Emulation(plain.scenario.schedule(schedule), file, controls);
+    return new Emulation(plain.scenario.schedule(schedule), () -> file, false, controls);
   }
 
   /**
@@ -94,28 +113,57 @@ public final class Emulation implements AutoCloseable {
    * @throws dev.cascade.scenario.ScenarioException if there is no such mitigation
    */
   public Emulation withMitigation(String... names) {
-    if (file == null) {
-      throw new IllegalStateException(
-          "The scenario (%s) was built in Java and has no mitigations. Maybe build it twice?"
-              .formatted(scenario.metadata().name()));
-    }
     List<String> all = new ArrayList<>(scenario.active());
     all.addAll(List.of(names));
-    return variant(of(file, all, scenario.timing().seed(), scenario.timing().schedule()));
+    return variant(file(), all, scenario.timing().seed(), scenario.timing().schedule());
   }
 
   /** The same emulation with another seed, not started. */
   public Emulation withSeed(long seed) {
-    return variant(
-        file == null
-            ? of(scenario.seed(seed))
-            : of(file, scenario.active(), seed, scenario.timing().schedule()));
+    return isAlone
+        ? variant(new Emulation(scenario.seed(seed), file, true, controls))
+        : variant(file(), scenario.active(), seed, scenario.timing().schedule());
   }
 
-  /** Gives a variant this emulation's options and JVMs, and registers it to be closed with it. */
+  /**
+   * The emulation of the patched scenario, not started, with the same seed, mitigations and
+   * options. As with {@code --set}, the mitigations are applied after the patch.
+   *
+   * @throws dev.cascade.scenario.ScenarioException if a path cannot be resolved, or the result
+   *     cannot be run
+   */
+  public Emulation with(ScenarioPatch patch) {
+    ScenarioFile patched = file().patched(patch);
+    Timing written = patched.scenario(scenario.active()).timing();
+    return variant(
+        patched,
+        scenario.active(),
+        (changes(patch, "seed") ? written : scenario.timing()).seed(),
+        (changes(patch, "schedule") ? written : scenario.timing()).schedule());
+  }
+
+  private static boolean changes(ScenarioPatch patch, String key) {
+    return patch.paths().contains(key) || patch.paths().contains("spec." + key);
+  }
+
+  private Emulation variant(
+      ScenarioFile source, List<String> mitigations, long seed, @Nullable Schedule schedule) {
+    if (!isAlone) {
+      return variant(of(source, mitigations, seed, schedule));
+    }
+    Scenario other = source.scenario(mitigations).seed(seed).schedule(schedule);
+    return variant(new Emulation(other, () -> source, true, controls));
+  }
+
+  /** Gives a variant this emulation's options and JVMs, and has it closed with it while it runs. */
   private Emulation variant(Emulation other) {
-    variants.add(other);
+    other.variants = new RunningVariants(variants);
     return ownJvms > 1 ? other.options(options).jvms(ownJvms) : other.options(options).jvms(jvms);
+  }
+
+  /** The file that the scenario and its variants are made of, also if it was built in Java. */
+  public ScenarioFile file() {
+    return file.get();
   }
 
   /** The scenario to run. */
@@ -128,7 +176,15 @@ public final class Emulation implements AutoCloseable {
    * here.
    */
   public RunTask task() {
-    return RunTask.of(scenario, file, options, isBrief);
+    return RunTask.of(sendable(), isAlone ? null : file(), options, isBrief);
+  }
+
+  /** The scenario with a text that other JVMs read back to it, even if Java changed its records. */
+  private Scenario sendable() {
+    Timing timing = scenario.timing();
+    return isAlone
+        ? file().scenario(scenario.active()).seed(timing.seed()).schedule(timing.schedule())
+        : scenario;
   }
 
   /**
@@ -200,7 +256,7 @@ public final class Emulation implements AutoCloseable {
    * @throws UnsupportedScenarioException if the scenario needs a feature that cannot be emulated
    */
   public Emulation start() {
-    if (run != null) {
+    if (isStarted()) {
       throw new IllegalStateException(
           "The emulation is started already. Maybe withSeed() or withMitigation() for a new"
               + " emulation?");
@@ -208,7 +264,8 @@ public final class Emulation implements AutoCloseable {
     if (ownJvms > 1 && jvms == null) {
       jvms = Jvms.start(ownJvms);
     }
-    run = run(scenario, listener, () -> stopped, false);
+    variants.started(this); // first, so that its JVMs are ended even if it fails to start
+    run = run(jvms == null ? scenario : sendable(), listener, () -> stopped, false);
     run.start();
     return this;
   }
@@ -233,24 +290,23 @@ public final class Emulation implements AutoCloseable {
 
   /** Whether it was started. */
   public boolean isStarted() {
-    return run != null;
+    return run != null || finished != null;
   }
 
   /** Virtual time since the start. */
   public Duration now() {
-    return Duration.ofNanos(started().nowNanos());
+    return finished != null ? finished.result().end().virtualTime() : Duration.ofNanos(running().nowNanos());
   }
 
   /** Whether the run has ended, for any reason. */
   public boolean isOver() {
-    return started().isOver();
+    return finished != null || running().isOver();
   }
 
   /** Advances to this virtual time since the start, or until the run ends. */
   public Emulation advanceTo(Duration time) {
-    Run going = started();
-    while (!going.isOver() && going.nowNanos() < time.toNanos()) {
-      going.advanceTo(time.toNanos());
+    while (!isOver() && running().nowNanos() < time.toNanos()) {
+      running().advanceTo(time.toNanos());
     }
     return this;
   }
@@ -267,16 +323,18 @@ public final class Emulation implements AutoCloseable {
    * @return false, with nothing changed, if such a run would not have reached the current state
    */
   public boolean goOnAs(Scenario next) {
-    if (!controls.isEmpty() || !started().goOnAs(next)) {
+    if (!controls.isEmpty() || isOver() || !running().goOnAs(next)) {
       return false;
     }
     scenario = next;
+    file = fileOf(next);
+    isAlone = true;
     return true;
   }
 
   /** Advances to the next tick, where metrics are sampled and properties evaluated. */
   public Emulation advanceToTick() {
-    return advanceTo(Duration.ofNanos(started().nextTickNanos()));
+    return isOver() ? this : advanceTo(Duration.ofNanos(running().nextTickNanos()));
   }
 
   /**
@@ -286,21 +344,32 @@ public final class Emulation implements AutoCloseable {
    * @throws IllegalStateException if the run is over before
    */
   public Emulation advanceTo(String step) {
-    List<String> steps = MetricVocabulary.steps(scenario).stream().map(MethodStep::name).toList();
+    List<String> steps = steps();
     if (!steps.contains(step)) {
       throw new IllegalArgumentException(
           "The method has no step (%s).%s".formatted(step, Suggestion.maybe(step, steps)));
     }
-    Run going = started();
-    while (!going.isOver() && !going.hasDone(step)) {
-      going.advanceTo(Long.MAX_VALUE);
+    while (!isOver() && !hasDone(step)) {
+      running().advanceTo(Long.MAX_VALUE);
     }
-    if (!going.hasDone(step)) {
+    if (!hasDone(step)) {
       throw new IllegalStateException(
           "The run was over at %s, and the step (%s) was not done."
               .formatted(DurationText.format(now()), step));
     }
     return this;
+  }
+
+  private List<String> steps() {
+    return MetricVocabulary.steps(scenario).stream().map(MethodStep::name).toList();
+  }
+
+  private boolean hasDone(String step) {
+    return finished != null ? finished.stepsDone().contains(step) : running().hasDone(step);
+  }
+
+  private Readings readings() {
+    return finished != null ? finished.readings() : running().readings();
   }
 
   /**
@@ -310,20 +379,19 @@ public final class Emulation implements AutoCloseable {
    * @throws dev.cascade.property.ExpressionException if the expression is invalid
    */
   public @Nullable Double value(String expression) {
-    Readings readings = started().readings();
+    Readings readings = readings();
     return Expression.number(expression, MetricVocabulary.vocabulary(scenario))
         .measure(readings, readings.store().ticks() - 1);
   }
 
   /** Work done so far, by the outcome for its caller. */
   public WorkCounts work() {
-    // A finished run has closed its engine; counting again would require a rerun.
-    return result == null ? started().work() : result.recording().work();
+    return finished != null ? finished.result().recording().work() : running().work();
   }
 
   /** All series up to the last tick; they grow while the emulation goes on. */
   public SeriesStore series() {
-    return started().readings().store();
+    return readings().store();
   }
 
   /**
@@ -354,8 +422,9 @@ public final class Emulation implements AutoCloseable {
 
   /** Runs until the run ends, for any reason. Later calls return the same result. */
   public RunResult runToEnd() {
-    if (result == null) {
-      Run going = started();
+    if (finished == null) {
+      Run going = running();
+      RunResult result;
       try (ControlRuns others = new ControlRuns(controls, this::control)) {
         if (isBesideControls() && !going.isOver()) {
           others.startBeside();
@@ -367,35 +436,41 @@ public final class Emulation implements AutoCloseable {
         going.close(); // other JVMs are free for the control runs
         result = controls.isEmpty() ? own : own.measured(others.less(own));
       }
-      endOwnJvms();
+      finished =
+          new Finished(result, going.readings(), steps().stream().filter(going::hasDone).toList());
+      run = null;
+      release();
     }
-    return result;
+    return finished.result();
   }
 
   /** Aborts the run and returns the result so far. */
   public RunResult giveUp() {
-    started().giveUp();
+    if (finished == null) {
+      running().giveUp();
+    }
     return runToEnd();
   }
 
-  private Run started() {
+  private Run running() {
     if (run == null) {
       throw new IllegalStateException("The emulation is not started. Maybe start()?");
     }
     return run;
   }
 
-  /** Releases the resources of this emulation and its variants. */
+  /** Releases the resources of this emulation and of its variants that are still running. */
   @Override
   public void close() {
-    variants.forEach(Emulation::close);
-    if (run != null && result == null) {
+    variants.closeAll();
+    if (run != null) {
       run.close();
     }
-    endOwnJvms();
+    release();
   }
 
-  private void endOwnJvms() {
+  private void release() {
+    variants.ended(this);
     if (ownJvms > 1 && jvms != null) {
       jvms.close();
       jvms = null;

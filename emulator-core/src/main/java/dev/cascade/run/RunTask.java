@@ -82,7 +82,7 @@ public record RunTask(
     String found = emulation.scenario().hash();
     if (!found.equals(hash)) {
       throw new IllegalStateException(
-          "The scenario (%s) differs in this JVM: its hash is %s, not %s. Maybe a model differs, or the scenario was changed in Java after it was built?"
+          "The scenario (%s) differs in this JVM: its hash is %s, not %s. Maybe a model differs?"
               .formatted(name, found, hash));
     }
     return emulation.options(options);

@@ -1,5 +1,10 @@
 package dev.cascade.scenario;
 
+import dev.cascade.scenario.config.RecordWriter;
+import java.util.Objects;
+import dev.cascade.scenario.patch.ScenarioPatch;
+import dev.cascade.scenario.patch.PatchFormat;
+import dev.cascade.scenario.patch.ScenarioDocument;
 import dev.cascade.node.Suggestion;
 import dev.cascade.scenario.config.Problems;
 import dev.cascade.scenario.config.Tree;
@@ -19,35 +24,26 @@ import org.jspecify.annotations.Nullable;
  * a scenario can be done to an experiment.
  */
 final class Experiments {
-  private final Mapping document;
-  private final Mapping spec;
+  private final ScenarioDocument document;
+  private final Problems notices = new Problems();
   private final Map<String, Mapping> items = new LinkedHashMap<>();
   private final Map<String, Forms.Experiment> forms = new LinkedHashMap<>();
 
-  private Experiments(Mapping document) {
-    this.document = document;
-    this.spec =
-        document.get("spec") instanceof Mapping mapping
-            ? mapping
-            : Tree.emptyMapping(document.location());
-  }
-
   /** Reads the section of a file. */
-  static Experiments of(Mapping document, ModelCatalog catalog, Problems problems) {
-    Experiments experiments = new Experiments(document);
-    experiments.read(new SpecReader(experiments.spec, catalog, problems), problems);
-    return experiments;
+  Experiments(ScenarioDocument document, ModelCatalog catalog, Problems problems) {
+    this.document = document;
+    read(new SpecReader(document.spec(), catalog, problems), problems);
   }
 
   private void read(SpecReader reader, Problems problems) {
-    Tree section = spec.get(Section.EXPERIMENTS.key);
+    Tree section = document.get(Section.EXPERIMENTS);
     boolean isEmpty =
         section instanceof Sequence sequence
             ? sequence.items().isEmpty()
             : section != null && isNull(section);
     if (isEmpty) {
       problems.error(
-          spec.keyLocation(Section.EXPERIMENTS.key),
+          document.spec().keyLocation(Section.EXPERIMENTS.key),
           "The section (experiments) is empty. Maybe add - name: slow-database, or remove it?");
     }
     for (Mapping item : reader.items(Section.EXPERIMENTS)) {
@@ -55,6 +51,12 @@ final class Experiments {
           .binder()
           .bind(item, Forms.Experiment.class)
           .ifPresent(experiment -> add(experiment, item, problems));
+    }
+    if (!items.isEmpty() && !document.items(Section.TIMELINE).isEmpty()) {
+      notices.warn(
+          document.spec().keyLocation(Section.TIMELINE.key),
+          "The timeline is not checked in experiments. Maybe state it as properties, or move it to a file without experiments?");
+      problems.addAll(notices);
     }
   }
 
@@ -72,6 +74,11 @@ final class Experiments {
     }
   }
 
+  /** Warnings about the parts of the file that experiments leave out. */
+  List<ScenarioProblem> notices() {
+    return notices.warnings();
+  }
+
   /** The experiments, in the order of the file. */
   List<Experiment> all() {
     return forms.values().stream()
@@ -83,7 +90,7 @@ final class Experiments {
   void check(String name, Problems problems) {
     if (!forms.containsKey(name)) {
       problems.error(
-          document.location(),
+          document.root().location(),
           forms.isEmpty()
               ? "The experiment (%s) does not exist: the scenario has none.".formatted(name)
               : "The experiment (%s) does not exist.%s"
@@ -92,71 +99,48 @@ final class Experiments {
   }
 
   /** The file without experiments: an ordinary run of the system. */
-  Mapping without() {
-    return spec.get(Section.EXPERIMENTS.key) == null
+  ScenarioDocument without() {
+    return document.get(Section.EXPERIMENTS) == null
         ? document
-        : document.with(
-            "spec",
-            document.keyLocation("spec"),
-            withSteps(null).without(List.of(Section.EXPERIMENTS.key)));
+        : withSteps(null).without(Section.EXPERIMENTS);
   }
 
   /**
    * An experiment as a scenario file, with its changes applied and its expectations as the base's.
    */
-  Mapping file(String name, Problems problems) {
-    Mapping item = items.getOrDefault(name, Tree.emptyMapping(document.location()));
-    Mapping own =
-        withSteps(name)
-            .without(List.of(Section.EXPERIMENTS.key, Section.EXPECT.key, Section.TIMELINE.key));
-    if (item.get("expect") instanceof Mapping expected) {
-      Location at = item.keyLocation("expect");
-      own =
-          own.with(Section.EXPECT.key, at, Tree.emptyMapping(at).with(Scenario.BASE, at, expected));
-    }
-    Mapping file = titled(item, name).with("spec", document.keyLocation("spec"), own);
-    if (item.get("set") instanceof Mapping settings) {
-      for (Map.Entry<String, Mapping.Entry> setting : settings.entries().entrySet()) {
-        Mapping.Entry value = setting.getValue();
-        file = new Overlay(problems).set(file, setting.getKey(), value.value(), value.key());
-      }
-    }
-    return file;
+  ScenarioDocument file(String name, Problems problems) {
+    Mapping item = Objects.requireNonNull(items.get(name));
+    return withSteps(name)
+        .without(Section.EXPERIMENTS, Section.TIMELINE)
+        .expecting(item.get("expect") instanceof Mapping expected ? expected : null)
+        .patched(titled(item, name), new Problems()) // the reader reports invalid metadata
+        .patched(PatchFormat.settings(item.get("set")), problems);
   }
 
-  private Mapping titled(Mapping item, String name) {
-    if (!(document.get("metadata") instanceof Mapping metadata)) {
-      return document;
-    }
+  private ScenarioPatch titled(Mapping item, String name) {
     Location at = item.keyLocation("name");
-    Mapping labels =
-        metadata.get("labels") instanceof Mapping given ? given : Tree.emptyMapping(at);
     Scalar label = Scalar.of(at, name, Kind.TEXT);
-    Mapping titled = metadata.with("labels", at, labels.with(Experiment.LABEL, at, label));
-    titled = titled.with("title", at, item.get("title") instanceof Scalar title ? title : label);
+    Mapping labels =
+        document.root().get("metadata") instanceof Mapping metadata
+                && metadata.get("labels") instanceof Mapping given
+            ? given
+            : Tree.emptyMapping(at);
+    ScenarioPatch titled =
+        ScenarioPatch.EMPTY
+            .set("metadata.labels", labels.with(Experiment.LABEL, at, label))
+            .set("metadata.title", item.get("title") instanceof Scalar title ? title : label);
     Tree description = item.get("description");
-    return document.with(
-        "metadata",
-        document.keyLocation("metadata"),
-        description == null ? titled : titled.with("description", at, description));
+    return description == null ? titled : titled.set("metadata.description", description);
   }
 
   /**
-   * The spec with one experiment's steps in its method. The other experiments' steps are included
+   * The file with one experiment's steps in its method. The other experiments' steps are included
    * but disabled, so that properties can still refer to them.
    */
-  private Mapping withSteps(@Nullable String active) {
-    Tree method = spec.get(Section.METHOD.key);
-    if (method != null && !(method instanceof Sequence) && !isNull(method)) {
-      return spec; // reported by the reader
-    }
-    List<Tree> steps = new ArrayList<>();
-    if (method instanceof Sequence given) {
-      steps.addAll(given.items());
-    }
-    steps.addAll(steps(active));
-    TreeSet<String> names =
-        new TreeSet<>(new Sequence(document.location(), List.copyOf(steps)).names());
+  private ScenarioDocument withSteps(@Nullable String active) {
+    List<Tree> steps = new ArrayList<>(steps(active));
+    TreeSet<String> names = new TreeSet<>(document.names(Section.METHOD));
+    names.addAll(RecordWriter.list(steps).names());
     for (String other : items.keySet()) {
       for (Tree step : other.equals(active) ? List.<Tree>of() : steps(other)) {
         if (step instanceof Mapping mapping && names.add(String.valueOf(mapping.text("name")))) {
@@ -165,12 +149,11 @@ final class Experiments {
         }
       }
     }
-    return steps.isEmpty()
-        ? spec
-        : spec.with(
-            Section.METHOD.key,
-            spec.keyLocation(Section.METHOD.key),
-            new Sequence(spec.valueLocation(Section.METHOD.key), steps));
+    ScenarioPatch patch = ScenarioPatch.EMPTY;
+    for (Tree step : steps) {
+      patch = patch.add(Section.METHOD.key, step);
+    }
+    return document.patched(patch, new Problems()); // the reader reports a method that is no list
   }
 
   private List<Tree> steps(@Nullable String name) {

@@ -130,7 +130,31 @@ public final class Forms {
               "New values by path, as in --set. List items are addressed by their name.")
           Map<String, Tree> set,
       @JsonPropertyDescription("Other mitigations that are switched on before this one.")
-          List<String> combine) {}
+          List<String> combine,
+      @JsonPropertyDescription(
+              "Changes that are made in order, after those of set. They can add and remove items.")
+          List<Change> patch) {}
+
+  /** One change in the patch of a mitigation. */
+  public record Change(
+      @JsonPropertyDescription("Whether to set a value, add an item to a list, or remove either.")
+          Op op,
+      @JsonPropertyDescription("Path of the value, list or item, as in --set.") String path,
+      @JsonPropertyDescription("New value or item. A removal has none.") @Nullable Tree value) {
+    /** What a change does. */
+    public enum Op {
+      SET,
+      ADD,
+      REMOVE
+    }
+
+    public Change {
+      if (op == Op.REMOVE && value != null) {
+        throw new IllegalArgumentException(
+            "The op (remove) takes no value. Maybe end the path with the item's name?");
+      }
+    }
+  }
 
   /** An experiment. */
   public record Experiment(

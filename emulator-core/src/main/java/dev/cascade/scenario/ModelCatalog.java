@@ -1,5 +1,7 @@
 package dev.cascade.scenario;
 
+import java.util.stream.Stream;
+import java.lang.reflect.Modifier;
 import dev.cascade.node.EventInfo;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Model;
@@ -60,6 +62,25 @@ public final class ModelCatalog {
       }
     }
     return new ModelCatalog(byName, List.of(), List.of());
+  }
+
+  /** The models of a scenario, and under other names those of this catalog and the class path. */
+  ModelCatalog including(Scenario scenario) {
+    SortedMap<String, Model<?>> all = new TreeMap<>(load().models);
+    all.putAll(models);
+    scenario.switchedOff().models().forEach(model -> all.put(model.name(), model));
+    scenario.topology().forEach(entry -> all.put(entry.model().name(), entry.model()));
+    return new ModelCatalog(all, metrics, events);
+  }
+
+  /** Whether the model that this catalog has under a model's name behaves as that one does. */
+  boolean standsFor(Model<?> model) {
+    Model<?> known = models.get(model.name());
+    return model.equals(known)
+        || (known != null
+            && known.getClass() == model.getClass()
+            && Stream.of(model.getClass().getDeclaredFields())
+                .allMatch(field -> Modifier.isStatic(field.getModifiers())));
   }
 
   /** Finds a model by name. */

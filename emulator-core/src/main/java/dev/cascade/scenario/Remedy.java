@@ -1,5 +1,7 @@
 package dev.cascade.scenario;
 
+import dev.cascade.scenario.config.Substitution;
+import dev.cascade.scenario.patch.ScenarioPatch;
 import dev.cascade.random.DurationText;
 import dev.cascade.scenario.MethodStep.At;
 import dev.cascade.scenario.config.RecordWriter;
@@ -106,14 +108,23 @@ public final class Remedy {
     return List.copyOf(configured);
   }
 
-  /** The remedy as method steps that start at the given time. */
-  List<Mapping> at(Duration time) {
-    List<Mapping> timed = new ArrayList<>();
+  /**
+   * The remedy as a patch that adds its steps to the method.
+   *
+   * @param time when the first step is done
+   * @param present the names of the method's steps, disabled ones included
+   */
+  ScenarioPatch at(Duration time, List<String> present) {
+    ScenarioPatch patch = ScenarioPatch.EMPTY;
     for (int i = 0; i < steps.size(); i++) {
-      String at = DurationText.format(time.plus(delays.get(i)));
-      timed.add(steps.get(i).with("at", HERE, Scalar.of(HERE, at, Kind.TEXT)));
+      Mapping step = steps.get(i);
+      if (present.contains(step.text("name"))) { // the mitigation switches it on
+        patch = patch.remove(Section.METHOD.key + "." + step.text("name"));
+      }
+      Tree at = Rendering.value(time.plus(delays.get(i)));
+      patch = patch.add(Section.METHOD.key, Substitution.escaped(step.with("at", HERE, at)));
     }
-    return timed;
+    return patch;
   }
 
   private static Mapping configure(String remedy, String entry, Tree settings) {
@@ -161,7 +172,7 @@ public final class Remedy {
 
     private void entry(TopologyEntry<?> before, TopologyEntry<?> after) {
       boolean isSameFleet =
-          before.model() == after.model()
+          before.model().name().equals(after.model().name())
               && before.replicas() == after.replicas()
               && before.zones().equals(after.zones())
               && before.labels().equals(after.labels())
@@ -250,16 +261,19 @@ public final class Remedy {
       List<MethodStep> added =
           after.values().stream().filter(step -> !before.containsKey(step.name())).toList();
       Duration first =
-          added.stream().map(Differences::time).min(Duration::compareTo).orElse(Duration.ZERO);
+          added.stream()
+              .flatMap(step -> time(step).stream())
+              .min(Duration::compareTo)
+              .orElse(Duration.ZERO);
       for (MethodStep step : added) {
         steps.add(Rendering.step(step).without(List.of("when", "after")));
-        delays.add(time(step).minus(first));
+        delays.add(time(step).orElse(first).minus(first));
       }
     }
 
-    /** A step's time; conditional steps run as soon as the remedy is applied. */
-    private static Duration time(MethodStep step) {
-      return step.trigger() instanceof At at ? at.time() : Duration.ZERO;
+    /** A step's time. A conditional step has none, and is done as soon as the remedy is applied. */
+    private static Optional<Duration> time(MethodStep step) {
+      return step.trigger() instanceof At at ? Optional.of(at.time()) : Optional.empty();
     }
 
     private static Map<String, MethodStep> byName(Scenario scenario) {

@@ -1,5 +1,14 @@
 package dev.cascade.scenario;
 
+import dev.cascade.scenario.config.TreeHash;
+import dev.cascade.scenario.config.Substitution;
+import dev.cascade.scenario.config.Problems;
+import dev.cascade.scenario.config.Tree;
+import java.util.stream.Stream;
+import java.util.EnumMap;
+import java.util.Collection;
+import java.util.ArrayList;
+import dev.cascade.scenario.patch.ScenarioDocument;
 import dev.cascade.property.SteadyState;
 import dev.cascade.scenario.MethodStep.At;
 import dev.cascade.scenario.MethodStep.Inject;
@@ -14,7 +23,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Writes a scenario's values as a document with every default spelt out. */
-final class Rendering {
+public final class Rendering {
   private Rendering() {}
 
   /** The document that reads back to this scenario, without its mitigations. */
@@ -23,8 +32,22 @@ final class Rendering {
     document.put("apiVersion", ScenarioReader.API_VERSION);
     document.put("kind", ScenarioReader.KIND);
     document.put("metadata", RecordWriter.record(scenario.metadata()));
-    document.put("spec", spec(scenario));
+    document.put("spec", Substitution.escaped(spec(scenario)));
     return RecordWriter.mapping(document);
+  }
+
+  /** A value as files write it: also a step, an entry, a link rule, or a list of these. */
+  public static Tree value(Object value) {
+    if (value instanceof Collection<?> items) {
+      return RecordWriter.list(items.stream().map(Rendering::value).toList());
+    } else if (value instanceof MethodStep step) {
+      return Substitution.escaped(step(step));
+    } else if (value instanceof TopologyEntry<?> entry) {
+      return Substitution.escaped(entry(entry));
+    } else if (value instanceof LinkRule rule) {
+      return link(rule);
+    }
+    return RecordWriter.write(value);
   }
 
   /** The parts that determine a run and its verdicts, without freely chosen names. */
@@ -58,7 +81,7 @@ final class Rendering {
                 Section.EXPECT.key));
   }
 
-  private static Mapping spec(Scenario scenario) {
+  static Mapping spec(Scenario scenario) {
     Map<String, @Nullable Object> spec = new LinkedHashMap<>();
     RecordWriter.record(scenario.timing())
         .entries()
@@ -80,7 +103,7 @@ final class Rendering {
     return RecordWriter.mapping(spec);
   }
 
-  private static Mapping entry(TopologyEntry<?> entry) {
+  static Mapping entry(TopologyEntry<?> entry) {
     Map<String, @Nullable Object> values = new LinkedHashMap<>();
     values.put("name", entry.name());
     values.put("model", entry.model().name());

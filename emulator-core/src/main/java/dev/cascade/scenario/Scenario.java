@@ -1,5 +1,7 @@
 package dev.cascade.scenario;
 
+import java.util.ArrayList;
+import dev.cascade.scenario.patch.ScenarioDocument;
 import dev.cascade.node.Surroundings;
 import dev.cascade.property.Expectations;
 import dev.cascade.property.PropertySpec;
@@ -81,7 +83,7 @@ public record Scenario(
 
   /** The same with another seed. */
   public Scenario seed(long seed) {
-    return seed == timing.seed() ? this : with(timing.seed(seed), StandAlone.seeded(merged, seed));
+    return seed == timing.seed() ? this : with(timing.seed(seed), document().with("seed", seed));
   }
 
   /** Whether another scenario has the same system and properties, whatever its steps are. */
@@ -91,7 +93,7 @@ public record Scenario(
 
   /** Returns a copy with another message schedule; null removes it. */
   public Scenario schedule(@Nullable Schedule schedule) {
-    return with(timing.schedule(schedule), StandAlone.scheduled(merged, schedule));
+    return with(timing.schedule(schedule), document().scheduled(schedule));
   }
 
   /** Finds an entry or load by name. */
@@ -149,7 +151,7 @@ public record Scenario(
    * The merged file without its seed and schedule: the same for all runs that differ only in these.
    */
   public String template() {
-    return StandAlone.template(merged);
+    return document().with("seed", null).scheduled(null).text();
   }
 
   /**
@@ -171,28 +173,36 @@ public record Scenario(
         .build();
   }
 
-  Scenario merged(String newMerged) {
-    return with(timing, newMerged);
-  }
-
-  /** Returns a copy with other entries, duration and steps; the merged file text is unchanged. */
+  /** Returns a copy with other entries, duration and steps, also in its merged file, which loses its mitigations. */
   public Scenario staged(
       List<TopologyEntry<?>> newTopology,
       Duration newDuration,
       List<MethodStep> newMethod,
       List<MethodStep> newRollbacks) {
-    Timing longer =
-        new Timing(
-            timing.seed(), newDuration, timing.warmup(), timing.sampling(), timing.schedule());
-    return ScenarioCopy.of(this)
-        .timing(longer)
-        .topology(newTopology)
-        .method(newMethod)
-        .rollbacks(newRollbacks)
-        .build();
+    Timing newTiming = TimingCopy.of(timing).duration(newDuration).build();
+    List<PropertySpec> newProperties = new ArrayList<>();
+    for (PropertySpec property : properties) { // thresholds are checked at the end of the run
+      List<Limit> limits = thresholds.get(property.name());
+      newProperties.add(
+          limits == null ? property : Threshold.property(property.name(), limits, newTiming));
+    }
+    Scenario staged =
+        ScenarioCopy.of(this)
+            .timing(newTiming)
+            .topology(newTopology)
+            .method(newMethod)
+            .rollbacks(newRollbacks)
+            .properties(newProperties)
+            .build();
+    return staged.with(newTiming, Rewriting.staged(this, staged));
   }
 
-  private Scenario with(Timing newTiming, String newMerged) {
-    return ScenarioCopy.of(this).timing(newTiming).merged(newMerged).build();
+  /** The tree of the merged file. */
+  ScenarioDocument document() {
+    return ScenarioDocument.parse("scenario " + metadata.name(), merged);
+  }
+
+  Scenario with(Timing newTiming, ScenarioDocument document) {
+    return ScenarioCopy.of(this).timing(newTiming).merged(document.text()).build();
   }
 }

@@ -1,5 +1,9 @@
 package dev.cascade.scenario;
 
+import dev.cascade.scenario.config.Tree;
+import dev.cascade.scenario.patch.ScenarioPatch;
+import dev.cascade.scenario.patch.PatchFormat;
+import dev.cascade.scenario.patch.ScenarioDocument;
 import dev.cascade.fault.Fault;
 import dev.cascade.fault.Target;
 import dev.cascade.node.Action;
@@ -39,6 +43,8 @@ public final class ScenarioBuilder {
   private final List<TimelineEntry> timeline = new ArrayList<>();
   private final Map<String, String> measurements = new LinkedHashMap<>();
   private final Map<String, Expectations> expect = new LinkedHashMap<>();
+  private final List<Mitigation> mitigations = new ArrayList<>();
+  private final List<Tree> mitigationsAsWritten = new ArrayList<>();
 
   ScenarioBuilder(String name) {
     metadata = Metadata.of(name);
@@ -137,6 +143,19 @@ public final class ScenarioBuilder {
     return this;
   }
 
+  /** Sets the expected property results with a mitigation; by default, all are expected to hold. */
+  public ScenarioBuilder expect(String mitigation, Expectations expectations) {
+    expect.put(mitigation, expectations);
+    return this;
+  }
+
+  /** Adds a mitigation: a patch that {@code Emulation.withMitigation} applies by this name. */
+  public ScenarioBuilder mitigation(String name, ScenarioPatch patch) {
+    mitigations.add(new Mitigation(name, null, patch.paths(), List.of()));
+    mitigationsAsWritten.add(PatchFormat.mitigation(name, patch));
+    return this;
+  }
+
   /** Adds a property to check. */
   public ScenarioBuilder property(PropertySpec property) {
     properties.add(property);
@@ -159,7 +178,7 @@ public final class ScenarioBuilder {
    * Builds and validates the scenario.
    *
    * @param catalog provides the engine's metrics; models are taken from the entries
-   * @throws ScenarioException if it has unresolved references or duplicates
+   * @throws ScenarioException if it has unresolved references or duplicates, also with one of its mitigations
    */
   public Scenario build(ModelCatalog catalog) {
     Scenario scenario =
@@ -177,7 +196,7 @@ public final class ScenarioBuilder {
             new TimelineSpec(timeline),
             measurements,
             expect,
-            List.of(),
+            mitigations,
             SwitchedOff.NOTHING,
             List.of(),
             "");
@@ -188,6 +207,12 @@ public final class ScenarioBuilder {
     check.names();
     check.expressions(catalog.vocabulary(scenario));
     problems.throwIfAny();
-    return scenario.merged(YamlWriter.write(Rendering.document(scenario)));
+    ScenarioDocument document = new ScenarioDocument(Rendering.document(scenario));
+    if (!mitigations.isEmpty()) {
+      document = document.withItems(Section.MITIGATIONS, mitigationsAsWritten);
+      new ScenarioFile(document, catalog.including(scenario), problems, true);
+      problems.throwIfAny();
+    }
+    return scenario.with(timing, document);
   }
 }

@@ -277,7 +277,7 @@ final class ScenarioCheck {
     scenario
         .topology()
         .forEach(entry -> entries.add(entry.name().equals(later.name()) ? later : entry));
-    Scenario changed = scenario.staged(entries, scenario.timing().duration(), List.of(), List.of());
+    Scenario changed = ScenarioCopy.of(scenario).topology(entries).method(List.of()).rollbacks(List.of()).build();
     Problems own = new Problems();
     TopologyCheck check = new TopologyCheck(changed, unread, where, own);
     try {

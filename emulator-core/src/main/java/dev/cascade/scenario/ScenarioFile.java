@@ -1,5 +1,8 @@
 package dev.cascade.scenario;
 
+import dev.cascade.scenario.patch.ScenarioPatch;
+import dev.cascade.scenario.patch.PatchFormat;
+import dev.cascade.scenario.patch.ScenarioDocument;
 import dev.cascade.node.Suggestion;
 import dev.cascade.random.DurationText;
 import dev.cascade.scenario.config.Problems;
@@ -26,18 +29,29 @@ import org.jspecify.annotations.Nullable;
 public final class ScenarioFile {
   private static final int VARIANTS_KEPT = 32;
 
-  private final Mapping document;
+  private final ScenarioDocument given;
+  private final ScenarioDocument document; // without experiments
   private final Experiments experiments;
   private final @Nullable Tree also;
   private final ModelCatalog catalog;
   private final Map<String, Forms.Overlay> overlays = new LinkedHashMap<>();
+  private final Map<String, ScenarioPatch> patches = new LinkedHashMap<>();
   private final List<Mitigation> mitigations = new ArrayList<>();
   private final List<ScenarioProblem> warnings;
+  private final List<String> contained;
+  private @Nullable Origin origin; // set once, before the file is handed out
 
   // Many runs differ in nothing but their seed, and to read a variant takes longer than some runs.
   private final Latest<List<String>, Scenario> scenarios = new Latest<>(VARIANTS_KEPT);
   private final Latest<List<String>, Map<String, Scenario>> controls = new Latest<>(VARIANTS_KEPT);
-  private final Latest<Mapping, String> texts = new Latest<>(1);
+  private final Latest<Boolean, String> texts = new Latest<>(1);
+
+  /**
+   * The scenario of which a file was made.
+   *
+   * @param obstacles why the file does not read back to it; empty if it does
+   */
+  private record Origin(Scenario scenario, List<ScenarioProblem> obstacles) {}
 
   /**
    * Reads the scenario without mitigations.
@@ -45,24 +59,28 @@ public final class ScenarioFile {
    * @param checksAll whether to check each mitigation and the control runs now, not when they are
    *     asked for
    */
-  ScenarioFile(Mapping document, ModelCatalog catalog, Problems problems, boolean checksAll) {
-    this(document, null, catalog, problems, checksAll);
+  ScenarioFile(ScenarioDocument document, ModelCatalog catalog, Problems problems, boolean checksAll) {
+    this(document, null, List.of(), catalog, problems, checksAll);
   }
 
   /**
    * Reads a scenario that was made of another file.
    *
    * @param also part of that file, whose references to the configuration count as uses
+   * @param contained mitigations that are merged into the document already
    */
   private ScenarioFile(
-      Mapping given,
+      ScenarioDocument given,
       @Nullable Tree also,
+      List<String> contained,
       ModelCatalog catalog,
       Problems problems,
       boolean checksAll) {
-    this.experiments = Experiments.of(given, catalog, problems);
+    this.given = given;
+    this.contained = contained;
+    this.experiments = new Experiments(given, catalog, problems);
     this.document = experiments.without();
-    this.also = also == null ? section(given, Section.EXPERIMENTS) : also;
+    this.also = also == null ? given.get(Section.EXPERIMENTS) : also;
     this.catalog = catalog;
     readMitigations(problems);
     Problems base = new Problems();
@@ -74,8 +92,76 @@ public final class ScenarioFile {
     this.warnings = problems.warnings();
   }
 
-  private static @Nullable Tree section(Mapping document, Section section) {
-    return document.get("spec") instanceof Mapping spec ? spec.get(section.key) : null;
+  /**
+   * The file of a scenario that was built or changed in Java, or taken from another file.
+   * Mitigations that are active in the scenario are part of the file's base, as in a run folder.
+   *
+   * <p>A scenario whose settings YAML cannot express has a file too, but no variants.
+   *
+   * @param catalog provides the engine's metrics; models are taken from the scenario, then from the
+   *     catalog, then from the class path
+   */
+  public static ScenarioFile of(Scenario scenario, ModelCatalog catalog) {
+    ModelCatalog models = catalog.including(scenario);
+    ScenarioDocument old;
+    try {
+      old = scenario.document();
+      ScenarioFile file = of(scenario, old, models);
+      if (Objects.requireNonNull(file.origin).obstacles().isEmpty()) {
+        return file;
+      }
+    } catch (ScenarioException unreadable) { // the scenario's constructor accepts any text
+      old = new ScenarioDocument(Rendering.document(scenario));
+    }
+    ScenarioDocument written = Rewriting.whole(old, scenario);
+    return of(scenario.with(scenario.timing(), written), written, models);
+  }
+
+  private static ScenarioFile of(Scenario scenario, ScenarioDocument written, ModelCatalog models) {
+    Problems problems = new Problems();
+    ScenarioFile file = new ScenarioFile(written, null, scenario.active(), models, problems, false);
+    Location at = Location.of("scenario " + scenario.metadata().name());
+    if (problems.errors().isEmpty() && !Rewriting.isSame(file.scenario(scenario.active()), scenario)) {
+      problems.error(at, "Its settings do not read back from YAML.");
+    }
+    for (TopologyEntry<?> entry : scenario.topology()) {
+      if (!models.standsFor(entry.model())) {
+        problems.error(
+            at,
+            "Its entries use different models of one name (%s). Maybe name them apart?"
+                .formatted(entry.model().name()));
+      }
+    }
+    if (!problems.errors().isEmpty()) {
+      problems.error(at, "The scenario cannot be patched, as it cannot be written as a file.");
+    }
+    file.origin = new Origin(scenario, problems.errors());
+    return file;
+  }
+
+  /**
+   * The file with a patch applied. As with {@code --set}, mitigations are applied afterwards and so
+   * override it; each is checked when it is switched on.
+   *
+   * @throws ScenarioException if a path cannot be resolved, or the result cannot be run
+   */
+  public ScenarioFile patched(ScenarioPatch patch) {
+    checkWritten();
+    return derived(given.patched(patch));
+  }
+
+  private ScenarioFile derived(ScenarioDocument changed) {
+    Problems problems = new Problems();
+    Tree uses = given.get(Section.EXPERIMENTS) == null ? also : null;
+    ScenarioFile file = new ScenarioFile(changed, uses, contained, catalog, problems, false);
+    problems.throwIfAny();
+    return file;
+  }
+
+  private void checkWritten() {
+    if (origin != null && !origin.obstacles().isEmpty()) {
+      throw new ScenarioException(origin.obstacles());
+    }
   }
 
   private void checkVariants(Problems problems) {
@@ -96,7 +182,7 @@ public final class ScenarioFile {
   }
 
   private ScenarioFile experiment(String name, Problems problems) {
-    return new ScenarioFile(experiments.file(name, problems), also, catalog, problems, false);
+    return new ScenarioFile(experiments.file(name, problems), also, contained, catalog, problems, false);
   }
 
   /** Caches a variant. Invalid ones are never served, because reading a file with errors fails. */
@@ -109,7 +195,7 @@ public final class ScenarioFile {
    * scenarios.
    */
   public String text() {
-    return texts.get(document, YamlWriter::write);
+    return texts.get(true, any -> document.text());
   }
 
   /** The mitigations that can be switched on. */
@@ -164,30 +250,17 @@ public final class ScenarioFile {
    * @param duration length of the whole run
    */
   public Scenario applied(Remedy remedy, Duration at, Duration duration) {
-    List<Tree> steps = new ArrayList<>();
-    if (spec().get(Section.METHOD.key) instanceof Tree.Sequence method) {
-      steps.addAll(method.items());
-    }
-    List<Mapping> done = remedy.at(at);
-    TreeSet<String> names = new TreeSet<>();
-    done.forEach(step -> names.add(String.valueOf(step.text("name"))));
-    // A step that the mitigation switches on is there already, switched off.
-    steps.removeIf(step -> step instanceof Mapping m && names.contains(m.text("name")));
-    steps.addAll(done);
-    Location here = document.location();
-    Mapping changed =
-        spec()
-            .without(List.of(Section.MITIGATIONS.key, Section.EXPECT.key, Section.TIMELINE.key))
-            .with(Section.METHOD.key, here, new Tree.Sequence(here, steps))
-            .with(
-                "duration",
-                here,
-                Tree.Scalar.of(here, DurationText.format(duration), Tree.Kind.TEXT));
-    Problems problems = new Problems();
-    ScenarioFile file =
-        new ScenarioFile(document.with("spec", here, changed), also, catalog, problems, false);
-    problems.throwIfAny();
-    return file.scenario();
+    ScenarioDocument changed =
+        document
+            .without(Section.MITIGATIONS, Section.EXPECT, Section.TIMELINE)
+            .with("duration", duration)
+            .patched(remedy.at(at, document.names(Section.METHOD)));
+    return derived(changed).scenario();
+  }
+
+  /** The warnings that every run shows, because it checks less than the file states. */
+  public List<ScenarioProblem> notices() {
+    return experiments.notices();
   }
 
   /** Problems that do not prevent a run. */
@@ -210,15 +283,26 @@ public final class ScenarioFile {
    * @throws ScenarioException if one does not exist, or they do not go together
    */
   public Scenario scenario(List<String> active) {
-    return scenarios.get(List.copyOf(active), this::read);
+    if (origin != null && active.equals(contained)) {
+      return origin.scenario();
+    }
+    checkWritten();
+    return !contained.isEmpty() && active.equals(contained)
+        ? scenario().merged(contained)
+        : scenarios.get(List.copyOf(active), this::read);
   }
 
   private Scenario read(List<String> active) {
     Problems problems = new Problems();
     for (String name : active) {
-      if (!overlays.containsKey(name)) {
+      if (!contained.isEmpty()) {
         problems.error(
-            document.location(),
+            document.root().location(),
+            "The scenario was taken from its file with the mitigations (%s), and has no others. Maybe emulate the file?"
+                .formatted(String.join(", ", contained)));
+      } else if (!overlays.containsKey(name)) {
+        problems.error(
+            document.root().location(),
             "The mitigation (%s) does not exist.%s"
                 .formatted(name, Suggestion.maybe(name, overlays.keySet())));
       }
@@ -230,9 +314,7 @@ public final class ScenarioFile {
   }
 
   private void readMitigations(Problems problems) {
-    if (!(document.get("spec") instanceof Mapping spec)) {
-      return;
-    }
+    Mapping spec = document.spec();
     SpecReader reader = new SpecReader(spec, catalog, problems);
     for (Mapping item : reader.items(Section.MITIGATIONS)) {
       reader
@@ -260,44 +342,32 @@ public final class ScenarioFile {
           "The name (%s) is taken by another mitigation.".formatted(overlay.name()));
       return;
     }
+    ScenarioPatch patch = PatchFormat.mitigation(item, problems);
+    patches.put(overlay.name(), patch);
     mitigations.add(
-        new Mitigation(
-            overlay.name(),
-            overlay.description(),
-            List.copyOf(overlay.set().keySet()),
-            overlay.combine()));
+        new Mitigation(overlay.name(), overlay.description(), patch.paths(), overlay.combine()));
   }
 
-  /** The document with a mitigation, and those it combines, laid over it. */
-  private Mapping laidOver(Mapping under, String name, List<String> open, Problems problems) {
+  /** The document with a mitigation, and those it combines, applied. */
+  private ScenarioDocument mitigated(
+      ScenarioDocument under, String name, List<String> open, Problems problems) {
     Forms.Overlay overlay = overlays.get(name);
     if (overlay == null) {
       return under; // reported when the file was read
     }
     List<String> opened = new ArrayList<>(open);
     opened.add(name);
-    Mapping changed = under;
+    ScenarioDocument changed = under;
     for (String part : overlay.combine()) {
       if (opened.contains(part)) {
         problems.error(
-            SourceLocations.in(spec()).ofWord(part, Section.MITIGATIONS.key, name, "combine"),
+            SourceLocations.in(document.spec()).ofWord(part, Section.MITIGATIONS.key, name, "combine"),
             "The mitigation (%s) includes itself through (%s).".formatted(part, name));
       } else {
-        changed = laidOver(changed, part, opened, problems);
+        changed = mitigated(changed, part, opened, problems);
       }
     }
-    for (Map.Entry<String, Tree> setting : overlay.set().entrySet()) {
-      Location at =
-          SourceLocations.in(spec()).keyOf(setting.getKey(), Section.MITIGATIONS.key, name, "set");
-      changed = new Overlay(problems).set(changed, setting.getKey(), setting.getValue(), at);
-    }
-    return changed;
-  }
-
-  private Mapping spec() {
-    return document.get("spec") instanceof Mapping spec
-        ? spec
-        : Tree.emptyMapping(document.location());
+    return changed.patched(Objects.requireNonNull(patches.get(name)), problems);
   }
 
   /**
@@ -319,7 +389,7 @@ public final class ScenarioFile {
 
   private Map<String, Scenario> controls(List<String> active, Problems problems) {
     Map<String, Scenario> controls = new LinkedHashMap<>();
-    if (!(spec().get(Section.MEASUREMENTS.key) instanceof Mapping measurements)) {
+    if (!(document.get(Section.MEASUREMENTS) instanceof Mapping measurements)) {
       return controls;
     }
     measurements
@@ -335,39 +405,36 @@ public final class ScenarioFile {
   }
 
   private Optional<Scenario> control(List<String> active, Mapping minus, Problems problems) {
-    Mapping changed = laidOver(active, problems);
-    for (Map.Entry<String, Mapping.Entry> change : minus.entries().entrySet()) {
-      Mapping.Entry value = change.getValue();
-      changed = new Overlay(problems).set(changed, change.getKey(), value.value(), value.key());
-    }
+    ScenarioDocument changed =
+        mitigated(active, problems).patched(PatchFormat.settings(minus), problems);
     return interpret(changed, active, problems, false);
   }
 
-  private Mapping laidOver(List<String> active, Problems problems) {
-    Mapping changed = document;
+  private ScenarioDocument mitigated(List<String> active, Problems problems) {
+    ScenarioDocument changed = document;
     for (String name : active) {
-      changed = laidOver(changed, name, List.of(), problems);
+      changed = mitigated(changed, name, List.of(), problems);
     }
     return changed;
   }
 
   private Optional<Scenario> interpret(List<String> active, Problems problems, boolean warnings) {
-    return interpret(laidOver(active, problems), active, problems, warnings);
+    return interpret(mitigated(active, problems), active, problems, warnings);
   }
 
   private Optional<Scenario> interpret(
-      Mapping changed, List<String> active, Problems problems, boolean warnings) {
-    if (!(changed.get("spec") instanceof Mapping given)) {
+      ScenarioDocument changed, List<String> active, Problems problems, boolean warnings) {
+    if (!(changed.root().get("spec") instanceof Mapping written)) {
       return Optional.empty();
     }
-    SpecReader raw = new SpecReader(given, catalog, problems);
+    SpecReader raw = new SpecReader(written, catalog, problems);
     Substitution substitution = new Substitution(raw.mapping(Section.CONFIGURATION), problems);
     Mapping spec =
         (Mapping)
             substitution.in(
-                given.without(List.of(Section.CONFIGURATION.key, Section.MITIGATIONS.key)));
+                written.without(List.of(Section.CONFIGURATION.key, Section.MITIGATIONS.key)));
     if (warnings) {
-      overlays.values().forEach(overlay -> overlay.set().values().forEach(substitution::in));
+      patches.values().forEach(patch -> PatchFormat.valuesOf(patch).forEach(substitution::in));
       if (also != null) {
         substitution.in(also);
       }

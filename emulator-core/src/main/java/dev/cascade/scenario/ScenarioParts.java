@@ -1,5 +1,6 @@
 package dev.cascade.scenario;
 
+import dev.cascade.scenario.patch.ScenarioDocument;
 import dev.cascade.property.PropertySpec;
 import dev.cascade.property.Vocabulary;
 import dev.cascade.scenario.config.Problems;
@@ -15,12 +16,12 @@ import java.util.Optional;
 
 /** Puts the parts of one variant of a file together, and has the whole checked. */
 final class ScenarioParts {
-  private final Mapping document;
+  private final ScenarioDocument document;
   private final Mapping spec;
   private final ModelCatalog catalog;
   private final Problems problems;
 
-  ScenarioParts(Mapping document, Mapping spec, ModelCatalog catalog, Problems problems) {
+  ScenarioParts(ScenarioDocument document, Mapping spec, ModelCatalog catalog, Problems problems) {
     this.document = document;
     this.spec = spec;
     this.catalog = catalog;
@@ -33,7 +34,7 @@ final class ScenarioParts {
   Optional<Scenario> scenario(List<Mitigation> mitigations, List<String> active) {
     SpecReader reader = new SpecReader(spec, catalog, problems);
     Optional<Metadata> metadata =
-        document.get("metadata") instanceof Mapping mapping
+        document.root().get("metadata") instanceof Mapping mapping
             ? reader.binder().bind(mapping, Metadata.class)
             : Optional.empty();
     Optional<Timing> timing = reader.timing();
@@ -63,7 +64,7 @@ final class ScenarioParts {
             mitigations,
             new SwitchedOff(topology.switchedOff(), steps.switchedOff()),
             active,
-            StandAlone.of(document, active));
+            standAlone(active).text());
     SourceLocations where = SourceLocations.in(spec);
     ScenarioCheck check = new ScenarioCheck(scenario, topology.unread(), where, problems);
     check.names();
@@ -73,6 +74,18 @@ final class ScenarioParts {
           new UnreadExpressions(scenario, where, words, problems).check();
         });
     return metadata.isPresent() && timing.isPresent() ? Optional.of(scenario) : Optional.empty();
+  }
+
+  /**
+   * The variant as a file of its own. Active mitigations are merged in already, so their section is
+   * dropped and their expectations become those of the base.
+   */
+  private ScenarioDocument standAlone(List<String> active) {
+    return active.isEmpty()
+        ? document
+        : document
+            .without(Section.MITIGATIONS)
+            .expecting(active.size() == 1 ? document.expected(active.get(0)) : null);
   }
 
   /** Builds the vocabulary; if a model is unknown, accepts the metrics and events of all models. */

@@ -1,5 +1,8 @@
 package dev.cascade.scenario;
 
+import dev.cascade.scenario.patch.ScenarioPatch;
+import dev.cascade.scenario.patch.PatchFormat;
+import dev.cascade.scenario.patch.ScenarioDocument;
 import dev.cascade.scenario.config.HdrLogs;
 import dev.cascade.scenario.config.Problems;
 import dev.cascade.scenario.config.RecordBinder;
@@ -113,7 +116,8 @@ public final class ScenarioReader {
     if (tree instanceof Mapping document) {
       Mapping respelt = respelt(document, problems);
       checkEnvelope(respelt, problems);
-      Mapping changed = change(respelt, overrides, problems);
+      ScenarioDocument changed =
+          new ScenarioDocument(respelt).patched(patch(overrides, problems), problems);
       ScenarioFile file = new ScenarioFile(changed, catalog, problems, checksAll);
       problems.throwIfAny();
       return file;
@@ -163,13 +167,12 @@ public final class ScenarioReader {
     }
   }
 
-  private static Mapping change(Mapping document, Overrides overrides, Problems problems) {
-    Overlay overlay = new Overlay(problems);
-    Mapping changed = document;
+  private static ScenarioPatch patch(Overrides overrides, Problems problems) {
+    ScenarioPatch patch = ScenarioPatch.EMPTY;
     for (ScenarioSource source : overrides.values()) {
       Tree values = parse(source, problems);
       if (values instanceof Mapping mapping) {
-        changed = overlay.merge(changed, mapping);
+        patch = patch.then(PatchFormat.values(mapping));
       } else if (values != null) {
         problems.error(
             values.location(),
@@ -177,25 +180,8 @@ public final class ScenarioReader {
       }
     }
     for (String setting : overrides.settings()) {
-      changed = set(changed, setting, overlay, problems);
+      patch = patch.then(PatchFormat.option(setting, problems));
     }
-    return changed;
-  }
-
-  private static Mapping set(Mapping document, String setting, Overlay overlay, Problems problems) {
-    Location at = Location.of("--set " + setting);
-    int equals = setting.indexOf('=');
-    if (equals < 1) {
-      problems.error(at, "A setting is path=value. Maybe configuration.rate=200/s?");
-      return document;
-    }
-    String text = setting.substring(equals + 1);
-    Tree value =
-        text.isBlank()
-            ? Scalar.of(at, "", Kind.TEXT)
-            : YamlParser.parse(new ScenarioSource("--set " + setting, text), problems);
-    return value == null
-        ? document
-        : overlay.set(document, setting.substring(0, equals), Relocation.of(value, any -> at), at);
+    return patch;
   }
 }

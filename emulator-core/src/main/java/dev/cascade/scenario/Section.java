@@ -39,7 +39,7 @@ public enum Section {
   }
 
   /** Whether this is the key of a section that is a list. */
-  static boolean isList(String key) {
+  public static boolean isList(String key) {
     return Stream.of(
             TOPOLOGY,
             LINKS,
@@ -53,7 +53,8 @@ public enum Section {
         .anyMatch(section -> section.key.equals(key));
   }
 
-  static List<String> keys() {
+  /** The keys of all sections. */
+  public static List<String> keys() {
     List<String> keys = new ArrayList<>();
     for (Section section : values()) {
       keys.add(section.key);

@@ -1,5 +1,7 @@
 package dev.cascade.scenario;
 
+import dev.cascade.scenario.patch.PatchFormat;
+import dev.cascade.scenario.patch.ScenarioDocument;
 import dev.cascade.node.Model;
 import dev.cascade.scenario.config.RecordShape;
 import dev.cascade.scenario.config.Tree;
@@ -84,20 +86,20 @@ public final class TopologyReader {
    * @return empty if the entry is not there, or there were problems
    */
   Optional<TopologyEntry<?>> configured(String name, Map<String, Tree> settings, Location at) {
-    Mapping changed = spec.only(name);
-
+    Mapping alone = spec.only(name);
+    String place =
+        alone.get(Section.LOAD.key) == null
+            ? Section.TOPOLOGY.key + "." + name + ".config."
+            : Section.LOAD.key + "." + name + ".";
+    Mapping paths = Tree.emptyMapping(at);
     for (Map.Entry<String, Tree> setting : settings.entrySet()) {
-      String place =
-          changed.get(Section.LOAD.key) == null
-              ? Section.TOPOLOGY.key + "." + name + ".config."
-              : Section.LOAD.key + "." + name + ".";
-      String path = place + setting.getKey();
       Tree value = setting.getValue();
-      Mapping document = Tree.emptyMapping(at).with("spec", at, changed);
-      Tree result =
-          new Overlay(spec.problems()).set(document, path, value, value.location()).get("spec");
-      changed = result instanceof Mapping mapping ? mapping : changed;
+      paths = paths.with(place + setting.getKey(), value.location(), value);
     }
+    Mapping changed =
+        new ScenarioDocument(Tree.emptyMapping(at).with("spec", at, alone))
+            .patched(PatchFormat.settings(paths), spec.problems())
+            .spec();
     TopologyReader reader =
         new TopologyReader(new SpecReader(changed, catalog, spec.problems()), catalog);
     TopologyEntry<?> before =

@@ -94,6 +94,19 @@ class ExperimentsTest {
   }
 
   @Test
+  void warnsThatTheTimelineIsNotChecked() {
+    String timeline = "  timeline: [{name: begin, clock: +0s, given: event('always-there')}]\n";
+
+    assertThat(read(PLAIN + timeline).notices()).isEmpty();
+    assertThat(read(PLAIN + timeline + EXPERIMENTS).notices())
+        .singleElement()
+        .asString()
+        .startsWith("shop.yaml:16:3: warning: The timeline is not checked in experiments.");
+    ScenarioFile both = read(PLAIN + timeline + EXPERIMENTS);
+    assertThat(both.warnings()).containsAll(both.notices());
+  }
+
+  @Test
   void itsMitigationsAreThoseOfTheFile() {
     Scenario scenario = file().experiment("few-threads").scenario("larger");
 

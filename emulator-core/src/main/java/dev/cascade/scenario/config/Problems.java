@@ -81,10 +81,13 @@ public final class Problems {
     return found.stream().filter(problem -> problem.severity() == Severity.WARNING).toList();
   }
 
+  public List<ScenarioProblem> errors() {
+    return found.stream().filter(problem -> problem.severity() == Severity.ERROR).toList();
+  }
+
   public void throwIfAny() {
     if (errors > 0) {
-      throw new ScenarioException(
-          found.stream().filter(problem -> problem.severity() == Severity.ERROR).toList());
+      throw new ScenarioException(errors());
     }
   }
 }

@@ -1,5 +1,6 @@
 package dev.cascade.scenario.config;
 
+import java.util.function.Function;
 import dev.cascade.node.Suggestion;
 import dev.cascade.scenario.Location;
 import dev.cascade.scenario.config.Tree.Kind;
@@ -45,18 +46,42 @@ public final class Substitution {
 
   /** The tree with all references resolved. */
   public Tree in(Tree tree) {
+    return replaced(tree, this::scalar);
+  }
+
+  private static Tree replaced(Tree tree, Function<Scalar, Tree> replacement) {
     if (tree instanceof Mapping mapping) {
       Map<String, Mapping.Entry> entries = new LinkedHashMap<>();
       mapping
           .entries()
           .forEach(
-              (key, entry) -> entries.put(key, new Mapping.Entry(entry.key(), in(entry.value()))));
+              (key, entry) ->
+                  entries.put(
+                      key, new Mapping.Entry(entry.key(), replaced(entry.value(), replacement))));
       return new Mapping(mapping.location(), entries);
     }
     if (tree instanceof Sequence sequence) {
-      return new Sequence(sequence.location(), sequence.items().stream().map(this::in).toList());
+      return new Sequence(
+          sequence.location(),
+          sequence.items().stream().map(item -> replaced(item, replacement)).toList());
     }
-    return scalar((Scalar) tree);
+    return replacement.apply((Scalar) tree);
+  }
+
+  /** The tree in which what looks like a reference is escaped, so that it reads back as it is. */
+  public static Tree escaped(Tree tree) {
+    return replaced(
+        tree,
+        scalar -> {
+          String text =
+              REFERENCE
+                  .matcher(scalar.text())
+                  .replaceAll(
+                      found ->
+                          Matcher.quoteReplacement(
+                              found.group(2) == null ? found.group() : "$" + found.group()));
+          return Scalar.of(scalar.location(), text, scalar.scalarKind());
+        });
   }
 
   /** Warns of entries that nothing has referred to. */

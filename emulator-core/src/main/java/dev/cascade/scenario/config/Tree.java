@@ -196,6 +196,12 @@ public sealed interface Tree {
       return new Sequence(location, changed);
     }
 
+    public Sequence without(int index) {
+      List<Tree> changed = new ArrayList<>(items);
+      changed.remove(index);
+      return new Sequence(location, changed);
+    }
+
     /** The index of the item with this {@code name}, or -1. */
     public int indexOf(String name) {
       for (int i = 0; i < items.size(); i++) {

@@ -1,5 +1,9 @@
 package dev.cascade.scenario.edit;
 
+import dev.cascade.scenario.config.RecordWriter;
+import java.util.function.Predicate;
+import dev.cascade.scenario.patch.ScenarioPatch;
+import dev.cascade.scenario.patch.ScenarioDocument;
 import dev.cascade.scenario.Location;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.ScenarioSource;
@@ -21,10 +25,11 @@ import java.util.Map;
  */
 public final class PlayedScenario {
   private static final Location HERE = Location.of("the live scenario");
+  private static final List<Section> STEPS = List.of(Section.METHOD, Section.ROLLBACKS);
 
-  private final Mapping document;
+  private final ScenarioDocument document;
 
-  private PlayedScenario(Mapping document) {
+  private PlayedScenario(ScenarioDocument document) {
     this.document = document;
   }
 
@@ -34,29 +39,17 @@ public final class PlayedScenario {
    * @throws ScenarioException if it is not valid YAML
    */
   public static PlayedScenario of(String text) {
-    Problems problems = new Problems();
-    Tree tree = YamlParser.parse(new ScenarioSource(HERE.source(), text), problems);
-    problems.throwIfAny();
-    if (tree instanceof Mapping document) {
-      return new PlayedScenario(document);
-    }
-    throw new IllegalArgumentException("A scenario is a mapping.");
+    return new PlayedScenario(ScenarioDocument.parse(HERE.source(), text));
   }
 
   /** The file as YAML. */
   public String text() {
-    return YamlWriter.write(document);
+    return document.text();
   }
 
   /** The names of all steps, including rollbacks. */
   public List<String> steps() {
-    List<String> names = new ArrayList<>();
-    for (Section section : List.of(Section.METHOD, Section.ROLLBACKS)) {
-      if (spec().get(section.key) instanceof Sequence steps) {
-        names.addAll(steps.names());
-      }
-    }
-    return names;
+    return STEPS.stream().flatMap(section -> document.names(section).stream()).toList();
   }
 
   /**
@@ -70,15 +63,8 @@ public final class PlayedScenario {
     for (Map.Entry<String, String> entry : step.entrySet()) {
       added = added.with(entry.getKey(), HERE, typed(entry.getValue()));
     }
-    List<Tree> steps = new ArrayList<>();
-    if (spec().get(Section.METHOD.key) instanceof Sequence present) {
-      steps.addAll(present.items());
-    }
-    steps.add(added);
-    return with(
-        spec()
-            .without(List.of(Section.STEADY_STATE.key))
-            .with(Section.METHOD.key, HERE, new Sequence(HERE, steps)));
+    ScenarioPatch patch = ScenarioPatch.EMPTY.add(Section.METHOD.key, added);
+    return new PlayedScenario(document.without(Section.STEADY_STATE).patched(patch));
   }
 
   /** Parses a string, a number, or a flow-style list or mapping. */
@@ -94,32 +80,24 @@ public final class PlayedScenario {
 
   /** Returns a copy with all conditional ({@code when}) steps disabled. */
   public PlayedScenario withoutReactions() {
-    PlayedScenario changed = this;
-    for (Section section : List.of(Section.METHOD, Section.ROLLBACKS)) {
-      if (spec().get(section.key) instanceof Sequence steps) {
-        for (Tree step : steps.items()) {
-          if (step instanceof Mapping mapping && mapping.get("when") != null) {
-            changed = changed.withoutStep(String.valueOf(mapping.text("name")));
-          }
-        }
-      }
-    }
-    return changed;
+    return switchedOff(step -> step.get("when") != null);
   }
 
   /** The same with a step switched off. */
   public PlayedScenario withoutStep(String name) {
-    Mapping changed = spec();
-    for (Section section : List.of(Section.METHOD, Section.ROLLBACKS)) {
-      if (changed.get(section.key) instanceof Sequence steps && steps.indexOf(name) >= 0) {
-        int place = steps.indexOf(name);
-        Mapping step = (Mapping) steps.items().get(place);
-        Scalar off = Scalar.of(HERE, "false", Tree.Kind.BOOLEAN);
-        changed =
-            changed.with(section.key, HERE, steps.with(place, step.with("enabled", HERE, off)));
+    return switchedOff(step -> name.equals(step.text("name")));
+  }
+
+  private PlayedScenario switchedOff(Predicate<Mapping> which) {
+    ScenarioPatch patch = ScenarioPatch.EMPTY;
+    for (Section section : STEPS) {
+      for (Tree item : document.items(section)) {
+        if (item instanceof Mapping step && which.test(step)) {
+          patch = patch.set("%s.%s.enabled".formatted(section.key, step.text("name")), false);
+        }
       }
     }
-    return with(changed);
+    return new PlayedScenario(document.patched(patch));
   }
 
   /**
@@ -129,23 +107,7 @@ public final class PlayedScenario {
    * @param results the result of each property
    */
   public PlayedScenario expecting(Map<String, String> results) {
-    Mapping base = Tree.emptyMapping(HERE);
-    for (Map.Entry<String, String> result : results.entrySet()) {
-      base = base.with(result.getKey(), HERE, Scalar.of(HERE, result.getValue(), Tree.Kind.TEXT));
-    }
-    Mapping left = spec().without(List.of(Section.EXPECT.key, Section.TIMELINE.key));
-    return with(
-        results.isEmpty()
-            ? left
-            : left.with(
-                Section.EXPECT.key, HERE, Tree.emptyMapping(HERE).with(Scenario.BASE, HERE, base)));
-  }
-
-  private Mapping spec() {
-    return document.get("spec") instanceof Mapping spec ? spec : Tree.emptyMapping(HERE);
-  }
-
-  private PlayedScenario with(Mapping spec) {
-    return new PlayedScenario(document.with("spec", HERE, spec));
+    Tree base = results.isEmpty() ? null : RecordWriter.mapping(results);
+    return new PlayedScenario(document.without(Section.TIMELINE).expecting(base));
   }
 }

@@ -1,13 +1,15 @@
 package dev.cascade.scenario.edit;
 
+import java.util.stream.IntStream;
+import java.util.function.Predicate;
+import dev.cascade.scenario.patch.ScenarioPatch;
+import dev.cascade.scenario.patch.ScenarioDocument;
 import dev.cascade.random.DurationText;
 import dev.cascade.scenario.GuessedValue;
 import dev.cascade.scenario.Location;
-import dev.cascade.scenario.Overlay;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.ScenarioSource;
 import dev.cascade.scenario.Section;
-import dev.cascade.scenario.StandAlone;
 import dev.cascade.scenario.TopologyEntry;
 import dev.cascade.scenario.config.Problems;
 import dev.cascade.scenario.config.Tree;
@@ -38,12 +40,10 @@ public final class ReducibleScenario {
   private static final List<Section> ABOUT_ENTRIES =
       List.of(Section.LOAD, Section.LINKS, Section.METHOD, Section.ROLLBACKS);
 
-  private final Mapping document;
-  private final Mapping spec;
+  private final ScenarioDocument document;
 
-  private ReducibleScenario(Mapping document) {
+  private ReducibleScenario(ScenarioDocument document) {
     this.document = document;
-    this.spec = document.get("spec") instanceof Mapping mapping ? mapping : Tree.emptyMapping(HERE);
   }
 
   /**
@@ -52,22 +52,12 @@ public final class ReducibleScenario {
    * @throws ScenarioException if it is not valid YAML
    */
   public static ReducibleScenario of(String text) {
-    Problems problems = new Problems();
-    Tree tree = YamlParser.parse(new ScenarioSource(HERE.source(), text), problems);
-    problems.throwIfAny();
-    if (tree instanceof Mapping document) {
-      return new ReducibleScenario(document);
-    }
-    throw new IllegalArgumentException("A scenario is a mapping.");
-  }
-
-  private ReducibleScenario with(Mapping newSpec) {
-    return new ReducibleScenario(document.with("spec", HERE, newSpec));
+    return new ReducibleScenario(ScenarioDocument.parse(HERE.source(), text));
   }
 
   /** The file as YAML. */
   public String text() {
-    return YamlWriter.write(document);
+    return document.text();
   }
 
   // ---- contents
@@ -86,19 +76,13 @@ public final class ReducibleScenario {
 
   /** The indexes of the link rules. */
   public List<String> links() {
-    List<String> places = new ArrayList<>();
-    for (int i = 0; i < items(Section.LINKS).size(); i++) {
-      places.add(Integer.toString(i));
-    }
-    return places;
+    return IntStream.range(0, document.items(Section.LINKS).size())
+        .mapToObj(Integer::toString)
+        .toList();
   }
 
   private List<String> names(Section section) {
-    return spec.get(section.key) instanceof Sequence sequence ? sequence.names() : List.of();
-  }
-
-  private List<Tree> items(Section section) {
-    return spec.get(section.key) instanceof Sequence sequence ? sequence.items() : List.of();
+    return document.names(section);
   }
 
   // ---- removing parts
@@ -108,88 +92,61 @@ public final class ReducibleScenario {
    * mitigations, measurements, timeline, steady-state check or rollbacks.
    */
   public ReducibleScenario judgedBy(String property) {
-    Mapping left =
-        spec.without(
-            List.of(
-                Section.MITIGATIONS.key,
-                Section.MEASUREMENTS.key,
-                Section.TIMELINE.key,
-                Section.STEADY_STATE.key,
-                Section.ROLLBACKS.key));
-    boolean isThreshold = !names(Section.PROPERTIES).contains(property);
-    left =
-        isThreshold
-            ? left.without(List.of(Section.PROPERTIES.key))
-            : keep(left, Section.PROPERTIES, List.of(property))
-                .without(List.of(Section.THRESHOLDS.key));
+    ScenarioDocument left =
+        document.without(
+            Section.MITIGATIONS,
+            Section.MEASUREMENTS,
+            Section.TIMELINE,
+            Section.STEADY_STATE,
+            Section.ROLLBACKS,
+            names(Section.PROPERTIES).contains(property) ? Section.THRESHOLDS : Section.PROPERTIES);
+    left = without(left, Section.PROPERTIES, item -> !isCalled(item, List.of(property)));
     Tree expected =
-        spec.get(Section.EXPECT.key) instanceof Mapping table
-                && table.get(Scenario.BASE) instanceof Mapping base
+        document.expected(Scenario.BASE) instanceof Mapping base
             ? base.get(property) == null ? base.get("*") : base.get(property)
             : null;
-    left = left.without(List.of(Section.EXPECT.key));
-    if (expected != null) {
-      Mapping base = Tree.emptyMapping(HERE).with(property, HERE, expected);
-      left =
-          left.with(
-              Section.EXPECT.key, HERE, Tree.emptyMapping(HERE).with(Scenario.BASE, HERE, base));
-    }
-    return with(left);
+    return new ReducibleScenario(
+        left.expecting(
+            expected == null ? null : Tree.emptyMapping(HERE).with(property, HERE, expected)));
   }
 
-  private static Mapping keep(Mapping spec, Section section, Collection<String> names) {
-    if (!(spec.get(section.key) instanceof Sequence sequence)) {
-      return spec;
-    }
-    List<Tree> kept =
-        sequence.items().stream()
-            .filter(item -> item instanceof Mapping m && names.contains(m.text("name")))
-            .toList();
-    return put(spec, section, kept);
+  private static ScenarioDocument without(
+      ScenarioDocument from, Section section, Predicate<Tree> unwanted) {
+    return from.withItems(section, from.items(section).stream().filter(unwanted.negate()).toList());
   }
 
-  private static Mapping put(Mapping spec, Section section, List<Tree> items) {
-    return items.isEmpty()
-        ? spec.without(List.of(section.key))
-        : spec.with(section.key, HERE, new Sequence(HERE, items));
+  private static boolean isCalled(Tree item, Collection<String> names) {
+    return item instanceof Mapping mapping && names.contains(String.valueOf(mapping.text("name")));
   }
 
   /** Without some steps of the method. */
   public ReducibleScenario withoutSteps(Collection<String> names) {
-    List<String> kept = new ArrayList<>(steps());
-    kept.removeAll(names);
-    return with(keep(spec, Section.METHOD, kept));
+    return new ReducibleScenario(without(document, Section.METHOD, step -> isCalled(step, names)));
   }
 
   /** The names of the configuration. */
   public List<String> configuration() {
-    return spec.get(Section.CONFIGURATION.key) instanceof Mapping mapping
+    return document.get(Section.CONFIGURATION) instanceof Mapping mapping
         ? List.copyOf(mapping.entries().keySet())
         : List.of();
   }
 
   /** Without some of the configuration. */
   public ReducibleScenario withoutConfiguration(Collection<String> names) {
-    if (!(spec.get(Section.CONFIGURATION.key) instanceof Mapping mapping)) {
-      return this;
-    }
-    Mapping left = mapping.without(names);
-    return with(
-        left.entries().isEmpty()
-            ? spec.without(List.of(Section.CONFIGURATION.key))
-            : spec.with(Section.CONFIGURATION.key, HERE, left));
+    return removed(Section.CONFIGURATION, configuration(), names);
   }
 
   /** Without some rules for links. */
   public ReducibleScenario withoutLinks(Collection<String> places) {
-    List<Tree> kept = new ArrayList<>();
-    List<Tree> all = items(Section.LINKS);
-    for (int i = 0; i < all.size(); i++) {
-      if (!places.contains(Integer.toString(i))) {
-        kept.add(all.get(i));
-      }
+    return removed(Section.LINKS, links(), places);
+  }
+
+  private ReducibleScenario removed(Section section, List<String> all, Collection<String> some) {
+    ScenarioPatch patch = ScenarioPatch.EMPTY;
+    for (int i = all.size() - 1; i >= 0; i--) { // from the end, so that indexes stay valid
+      patch = some.contains(all.get(i)) ? patch.remove(section.key + "." + all.get(i)) : patch;
     }
-    return with(put(spec, Section.LINKS, kept));
+    return new ReducibleScenario(document.patched(patch));
   }
 
   /**
@@ -197,29 +154,21 @@ public final class ReducibleScenario {
    * items that refer to them.
    */
   public ReducibleScenario withoutEntries(Collection<String> names) {
-    Mapping left = spec;
+    ScenarioDocument left = document;
     for (Section section : List.of(Section.TOPOLOGY, Section.LOAD)) {
-      List<String> kept = new ArrayList<>(names(section));
-      kept.removeAll(names);
-      left = keep(left, section, kept);
+      left = without(left, section, item -> isCalled(item, names));
     }
     for (Section section : ABOUT_ENTRIES) {
-      if (left.get(section.key) instanceof Sequence sequence) {
-        left =
-            put(
-                left,
-                section,
-                sequence.items().stream().filter(item -> !speaksOf(item, names)).toList());
-      }
+      left = without(left, section, item -> speaksOf(item, names));
     }
-    if (left.get(Section.TOPOLOGY.key) instanceof Sequence topology) {
-      left = put(left, Section.TOPOLOGY, pruned(topology, names).items());
+    if (left.get(Section.TOPOLOGY) instanceof Sequence topology) {
+      left = left.withItems(Section.TOPOLOGY, pruned(topology, names).items());
     }
-    Tree configuration = left.get(Section.CONFIGURATION.key);
+    Tree configuration = left.get(Section.CONFIGURATION);
     if (configuration != null) { // entries may take their lists from the configuration
-      left = left.with(Section.CONFIGURATION.key, HERE, pruned(configuration, names));
+      left = left.with(Section.CONFIGURATION.key, pruned(configuration, names));
     }
-    return with(left);
+    return new ReducibleScenario(left);
   }
 
   private static boolean speaksOf(Tree tree, Collection<String> names) {
@@ -327,10 +276,10 @@ public final class ReducibleScenario {
   public List<Knob> knobs() {
     List<Knob> knobs = new ArrayList<>();
     for (Section section : List.of(Section.TOPOLOGY, Section.LOAD, Section.CONFIGURATION)) {
-      collect(section.key, spec.get(section.key), false, knobs);
+      collect(section.key, document.get(section), false, knobs);
     }
     for (Section section : List.of(Section.LOAD, Section.METHOD)) {
-      collect(section.key, spec.get(section.key), true, knobs);
+      collect(section.key, document.get(section), true, knobs);
     }
     return knobs;
   }
@@ -369,7 +318,8 @@ public final class ReducibleScenario {
     Tree tree = YamlParser.parse(new ScenarioSource(HERE.source(), value), new Problems());
     return tree == null
         ? this
-        : new ReducibleScenario(new Overlay(new Problems()).set(document, path, tree, HERE));
+        : new ReducibleScenario(
+            document.patched(ScenarioPatch.EMPTY.set(path, tree), new Problems()));
   }
 
   /** The emulated duration; null if it is missing or unreadable. */
@@ -378,7 +328,7 @@ public final class ReducibleScenario {
   }
 
   private @Nullable Duration time(String key) {
-    String text = spec.text(key);
+    String text = document.spec().text(key);
     try {
       return text == null ? null : DurationText.parse(text);
     } catch (IllegalArgumentException unreadable) {
@@ -397,7 +347,7 @@ public final class ReducibleScenario {
 
   /** Returns a copy with this seed and message schedule. */
   public ReducibleScenario chosen(long seed, @Nullable Schedule schedule) {
-    return of(StandAlone.scheduled(StandAlone.seeded(text(), seed), schedule));
+    return new ReducibleScenario(document.with("seed", seed).scheduled(schedule));
   }
 
   // ---- describing the reduction
@@ -417,15 +367,15 @@ public final class ReducibleScenario {
     for (Section section :
         List.of(
             Section.STEADY_STATE, Section.MEASUREMENTS, Section.THRESHOLDS, Section.ROLLBACKS)) {
-      if (before.spec.get(section.key) != null && spec.get(section.key) == null) {
+      if (before.document.get(section) != null && document.get(section) == null) {
         words.add(section.key);
       }
     }
     Map<String, String> values = new LinkedHashMap<>();
     before.knobs().forEach(knob -> values.put(knob.path(), knob.value()));
     for (String key : List.of("duration", "warmup")) {
-      String value = before.spec.text(key);
-      String now = spec.text(key);
+      String value = before.document.spec().text(key);
+      String now = document.spec().text(key);
       if (value != null && now != null && !value.equals(now)) {
         words.add("%s: %s → %s".formatted(key, value, now));
       }
