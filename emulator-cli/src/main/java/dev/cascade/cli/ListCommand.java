@@ -2,13 +2,13 @@ package dev.cascade.cli;
 
 import com.fasterxml.jackson.annotation.JsonClassDescription;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.cascade.fault.Fault;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Model;
 import dev.cascade.run.MetricVocabulary;
+import dev.cascade.run.result.RunInfo;
 import dev.cascade.run.result.RunJson;
 import dev.cascade.run.folder.RunFolder;
 import dev.cascade.run.folder.RunFolderException;
@@ -21,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -187,12 +188,12 @@ final class ListCommand implements Callable<Integer> {
 
   private static Map<String, String> row(RunFolder run) {
     try {
-      JsonNode about = run.about();
+      RunInfo about = run.about();
       return row(
           "run", run.path().toString(),
-          "verdict", about.path("verdict").asText(),
-          "ending", about.path("ending").asText(),
-          "traceHash", about.path("traceHash").asText(""), // none in real time
+          "verdict", about.verdict() == null ? "" : about.verdict().word(),
+          "ending", about.ending(),
+          "traceHash", Objects.requireNonNullElse(about.traceHash(), ""), // none in real time
           "options", options(about));
     } catch (RunFolderException broken) {
       return row(
@@ -205,11 +206,9 @@ final class ListCommand implements Callable<Integer> {
   }
 
   /** How a run was asked for beside its scenario and seed, which its folder is named after. */
-  private static String options(JsonNode about) {
+  private static String options(RunInfo about) {
     return plain(
-        about
-            .path("command")
-            .asText("")
+        about.command()
             .replaceFirst("^\\./cascade run ('[^']*'|\\S+) ?", "")
             .replaceFirst("--seed \\S+ ?", ""));
   }

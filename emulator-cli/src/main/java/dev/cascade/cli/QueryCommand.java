@@ -86,7 +86,7 @@ final class QueryCommand implements Callable<Integer> {
   }
 
   private static long warmup(RunFolder folder) {
-    return folder.about().path("warmupNanos").asLong(0);
+    return folder.about().warmupNanos();
   }
 
   private static long nanos(@Nullable String text, long otherwise) {

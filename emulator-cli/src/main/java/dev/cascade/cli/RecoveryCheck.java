@@ -1,15 +1,16 @@
 package dev.cascade.cli;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.cascade.analysis.UserImpact;
 import dev.cascade.metrics.Readings;
 import dev.cascade.metrics.SeriesStore;
 import dev.cascade.property.Expression;
 import dev.cascade.property.PropertySpec;
+import dev.cascade.property.Result;
 import dev.cascade.property.Truth;
 import dev.cascade.property.Vocabulary;
 import dev.cascade.run.MetricVocabulary;
 import dev.cascade.run.RunResult;
+import dev.cascade.run.result.Results;
 import dev.cascade.scenario.Scenario;
 import java.time.Duration;
 import java.util.List;
@@ -38,17 +39,9 @@ final class RecoveryCheck {
   }
 
   /** The properties of a scenario that a kept run violated, and that can be true again. */
-  static List<PropertySpec> violated(Scenario scenario, JsonNode results) {
+  static List<PropertySpec> violated(Scenario scenario, Results results) {
     return Staircase.judged(scenario).stream()
-        .filter(
-            property -> {
-              for (JsonNode found : results.path("properties")) {
-                if (found.path("name").asText().equals(property.name())) {
-                  return found.path("result").asText().equals("violated");
-                }
-              }
-              return false;
-            })
+        .filter(property -> results.property(property.name()).filter(found -> found.result() == Result.VIOLATED).isPresent())
         .toList();
   }
 

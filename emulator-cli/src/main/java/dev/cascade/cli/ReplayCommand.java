@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.cascade.engine.HandledMessage;
 import dev.cascade.random.DurationText;
 import dev.cascade.run.Replay;
+import dev.cascade.run.result.RunInfo;
 import dev.cascade.run.result.RunJson;
 import dev.cascade.run.Version;
 import dev.cascade.run.folder.RunFolder;
@@ -50,13 +51,13 @@ final class ReplayCommand implements Callable<Integer> {
     return new ScenarioReader(Models.catalog())
         .read(ScenarioSource.file(folder.scenarioFile()), Overrides.NONE)
         .scenario()
-        .seed(folder.about().path("seed").asLong());
+        .seed(folder.about().seed());
   }
 
   @Override
   public Integer call() throws IOException, InterruptedException {
     RunFolder folder = run.folder();
-    JsonNode about = folder.about();
+    RunInfo about = folder.about();
     scenario(folder); // reports errors before any JVM is started
     folder.checkpoints();
     JsonNode found =
@@ -75,11 +76,11 @@ final class ReplayCommand implements Callable<Integer> {
     return ExitCode.DEVIATED.code;
   }
 
-  private List<String> worker(RunFolder folder, JsonNode about) {
+  private List<String> worker(RunFolder folder, RunInfo about) {
     List<String> arguments = new ArrayList<>();
     arguments.add("replay-worker");
     arguments.add(folder.path().toAbsolutePath().toString());
-    arguments.add("--shards=" + about.path("shards").asInt(1));
+    arguments.add("--shards=" + Math.max(1, about.shards()));
     if (output.quiet) {
       arguments.add("-q");
     }
@@ -102,7 +103,7 @@ final class ReplayCommand implements Callable<Integer> {
 
   /** Two JVMs log the tick: one as the run had it, one with other identity hashes. */
   private Optional<Replay.Difference> firstDifference(
-      RunFolder folder, JsonNode about, JsonNode parting) throws IOException, InterruptedException {
+      RunFolder folder, RunInfo about, JsonNode parting) throws IOException, InterruptedException {
     Path scratch = Files.createTempDirectory("cascade-replay");
     Path here = scratch.resolve("here");
     Path there = scratch.resolve("there");
@@ -117,7 +118,7 @@ final class ReplayCommand implements Callable<Integer> {
     }
   }
 
-  private List<String> logger(RunFolder folder, JsonNode about, JsonNode parting, Path log) {
+  private List<String> logger(RunFolder folder, RunInfo about, JsonNode parting, Path log) {
     List<String> arguments = new ArrayList<>(worker(folder, about));
     arguments.add("--from=" + parting.path("from").asLong());
     arguments.add("--to=" + parting.path("to").asLong());
@@ -125,7 +126,7 @@ final class ReplayCommand implements Callable<Integer> {
     return arguments;
   }
 
-  private void tellSame(RunFolder folder, JsonNode about, JsonNode found) {
+  private void tellSame(RunFolder folder, RunInfo about, JsonNode found) {
     if (!output.isText()) {
       output.print(
           withBuilds(
@@ -134,13 +135,13 @@ final class ReplayCommand implements Callable<Integer> {
                   .createObjectNode()
                   .put("same", true)
                   .put("checkpoints", found.path("checkpoints").asInt())
-                  .put("traceHash", about.path("traceHash").asText())));
+                  .put("traceHash", about.traceHash())));
       return;
     }
     PrintWriter console = output.screen().out();
     console.println(
         "  same     %d checkpoints agree, trace %s"
-            .formatted(found.path("checkpoints").asInt(), about.path("traceHash").asText()));
+            .formatted(found.path("checkpoints").asInt(), about.traceHash()));
     printBuilds(folder, console);
     console.println("  results  " + folder.path());
     console.flush();
@@ -173,7 +174,7 @@ final class ReplayCommand implements Callable<Integer> {
   }
 
   private void tellDifferent(
-      RunFolder folder, JsonNode about, JsonNode parting, Optional<Replay.Difference> difference) {
+      RunFolder folder, RunInfo about, JsonNode parting, Optional<Replay.Difference> difference) {
     List<String> hosts = new ArrayList<>();
     parting.path("hosts").forEach(host -> hosts.add(host.asText()));
     if (!output.isText()) {
@@ -206,7 +207,7 @@ final class ReplayCommand implements Callable<Integer> {
     }
     console.println(
         "  scenario %s, seed %s"
-            .formatted(about.path("scenario").asText(), about.path("seed").asText()));
+            .formatted(about.scenario(), about.seed()));
     printBuilds(folder, console);
     console.println("  results  " + folder.path());
     console.flush();

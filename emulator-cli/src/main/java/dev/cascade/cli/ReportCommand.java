@@ -1,12 +1,13 @@
 package dev.cascade.cli;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.cascade.cli.report.GrafanaDashboard;
 import dev.cascade.cli.report.MessagesSvg;
 import dev.cascade.cli.report.RunPage;
 import dev.cascade.metrics.SeriesFile;
 import dev.cascade.node.MetricInfo;
+import dev.cascade.run.result.PropertyReport;
+import dev.cascade.run.result.Results;
 import dev.cascade.run.result.RunJson;
 import dev.cascade.run.folder.HistoryCheck;
 import dev.cascade.run.folder.OtherHistoryException;
@@ -17,9 +18,9 @@ import dev.cascade.scenario.Scenario;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -145,13 +146,13 @@ final class ReportCommand implements Callable<Integer> {
 
   /** The messages around the first violation of a property of a run. */
   private static SpaceTime around(RunFolder folder, @Nullable String property) {
-    JsonNode violated = ShrinkCommand.violated(folder, property);
-    long nanos = violated.path("firstViolation").decimalValue().movePointRight(9).longValue();
+    PropertyReport violated = ShrinkCommand.violated(folder, property);
+    
     Scenario scenario = ReplayCommand.scenario(folder);
     return SpaceTime.of(
         scenario,
-        violated.path("name").asText(),
-        Duration.ofNanos(nanos),
+        violated.name(),
+        Objects.requireNonNull(violated.firstViolation()),
         HistoryCheck.of(folder, scenario));
   }
 
@@ -173,7 +174,7 @@ final class ReportCommand implements Callable<Integer> {
         series.infos().stream()
             .filter(info -> series.store().names().contains(info.name()))
             .toList();
-    String title = folder.results().path("title").asText(folder.about().path("scenario").asText());
-    return GrafanaDashboard.of(title, kept, folder.results().path("virtualSeconds").asDouble());
+    Results results = folder.results();
+    return GrafanaDashboard.of(results.heading(), kept, results.virtualTime().toNanos() / 1e9);
   }
 }

@@ -1,6 +1,5 @@
 package dev.cascade.cli;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.cascade.analysis.UserImpact;
@@ -8,7 +7,9 @@ import dev.cascade.cli.sweep.Moments;
 import dev.cascade.engine.RunFailure;
 import dev.cascade.metrics.SeriesFile;
 import dev.cascade.run.Emulation;
+import dev.cascade.run.JournalEntry;
 import dev.cascade.run.Pace;
+import dev.cascade.run.result.Results;
 import dev.cascade.run.result.RunJson;
 import dev.cascade.run.RunOptions;
 import dev.cascade.run.RunResult;
@@ -129,7 +130,7 @@ final class RescueCommand implements Callable<Integer> {
   }
 
   private Question question(RunFolder run, ScenarioFile file) {
-    JsonNode results = run.results();
+    Results results = run.results();
     Scenario scenario = file.scenario();
     Duration end = scenario.timing().duration();
     Duration first = from == null ? firstStep(run, scenario) : TypedTime.of(from);
@@ -158,9 +159,9 @@ return UserImpact.of(saved.store(), saved.infos(), scenario.timing().warmup()).f
 
   private static Duration firstStep(RunFolder run, Scenario scenario) {
     return run.journal().stream()
-        .filter(entry -> entry.path("kind").asText().equals("step"))
+        .filter(entry -> entry.kind() == JournalEntry.Kind.STEP)
         .findFirst()
-        .map(entry -> Duration.ofMillis(Math.round(1000 * entry.path("time").asDouble())))
+        .map(entry -> Duration.ofMillis(Math.round(entry.timeNanos() / 1e6)))
         .orElse(scenario.timing().warmup());
   }
 

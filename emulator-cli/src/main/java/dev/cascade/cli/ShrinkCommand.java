@@ -1,8 +1,9 @@
 package dev.cascade.cli;
 
-import com.fasterxml.jackson.databind.JsonNode;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.cascade.random.DurationText;
+import dev.cascade.run.result.PropertyReport;
 import dev.cascade.run.result.RunJson;
 import dev.cascade.run.Shell;
 import dev.cascade.run.folder.HistoryCheck;
@@ -12,7 +13,7 @@ import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -68,21 +69,21 @@ final class ShrinkCommand implements Callable<Integer> {
       Shrinking.Budget budget,
       OutputOptions output) {
     HistoryCheck.require(folder, ReplayCommand.scenario(folder));
-    JsonNode violated = violated(folder, property);
-    long nanos = violated.path("firstViolation").decimalValue().movePointRight(9).longValue();
-    String name = violated.path("name").asText();
+    PropertyReport violated = violated(folder, property);
+    
+    String name = violated.name();
     return new Shrinking(file, name, budget, output)
-        .shrink(text(folder), folder.about().path("command").asText(), Duration.ofNanos(nanos));
+        .shrink(text(folder), folder.about().command(), Objects.requireNonNull(violated.firstViolation()));
   }
 
   /**
    * Returns the result of the named violated property, or of the first violated one if none is
    * named.
    */
-  static JsonNode violated(RunFolder folder, @Nullable String property) {
-    for (JsonNode one : folder.results().path("properties")) {
-      boolean isMeant = property == null || property.equals(one.path("name").asText());
-      if (isMeant && one.path("firstViolation").isNumber()) {
+  static PropertyReport violated(RunFolder folder, @Nullable String property) {
+    for (PropertyReport one : folder.results().properties()) {
+      boolean isMeant = property == null || property.equals(one.name());
+      if (isMeant && one.firstViolation() != null) {
         return one;
       }
     }

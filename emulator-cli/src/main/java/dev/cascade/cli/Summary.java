@@ -19,7 +19,6 @@ import dev.cascade.random.DurationText;
 import dev.cascade.run.result.Answer;
 import dev.cascade.run.MetricVocabulary;
 import dev.cascade.run.PropertyVerdict;
-import dev.cascade.run.result.RunJson;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.ThresholdVerdict;
 import dev.cascade.run.Verdict;
@@ -383,7 +382,7 @@ final class Summary {
                     result.scenario().active().isEmpty() ? "as expected" : why)
             : "  verdict  %s (%s)".formatted(verdict, why));
     long seed = result.scenario().timing().seed();
-    List<String> jvms = TeamworkWords.of(RunJson.summary(result, null));
+    List<String> jvms = TeamworkWords.of(result);
     for (int i = 0; i < jvms.size(); i++) {
       Wrapping.of((i == 0 ? "  jvms     " : "           ") + jvms.get(i), 13, TERMINAL_COLUMNS)
           .forEach(out::println);
@@ -398,7 +397,7 @@ final class Summary {
 
   /** Prints that a run followed the wall clock, and whether it kept up. */
   static void realTime(RunResult result, PrintWriter out) {
-    String lag = RealTimeWords.lag(RunJson.summary(result, null));
+    String lag = RealTimeWords.lag(result);
     Wrapping.of("  time     " + RealTimeWords.NOTE, 11, TERMINAL_COLUMNS).forEach(out::println);
     Wrapping.of("           " + lag, 11, TERMINAL_COLUMNS).forEach(out::println);
   }

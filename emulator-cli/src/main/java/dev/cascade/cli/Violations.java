@@ -1,11 +1,10 @@
 package dev.cascade.cli;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.cascade.cli.report.RealTimeWords;
 import dev.cascade.run.Ending;
 import dev.cascade.run.PropertyVerdict;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.folder.RunFolder;
+import dev.cascade.run.result.RunInfo;
 import dev.cascade.run.why.Why;
 import dev.cascade.scenario.Scenario;
 import java.time.Duration;
@@ -45,15 +44,15 @@ record Violations(Map<String, Duration> first, boolean isRepeatable, double even
 
   /** Returns the violations of a saved run. */
   static Violations of(RunFolder folder) {
-    JsonNode about = folder.about();
+    RunInfo about = folder.about();
     boolean isRepeatable =
-        Ending.isWhole(about.path("ending").asText())
-            && !about.hasNonNull("schedule")
-            && !RealTimeWords.isRealTime(about);
+        Ending.isWhole(about.ending())
+            && about.schedule() == null
+            && !about.isRealTime();
     return new Violations(
         folder.firstViolations(),
         isRepeatable,
-        perSecond(about.path("events").asDouble(), about.path("virtualSeconds").asDouble()));
+        perSecond((double) about.events(), about.virtualTime().toMillis() / 1e3));
   }
 
   private static double perSecond(double events, double seconds) {

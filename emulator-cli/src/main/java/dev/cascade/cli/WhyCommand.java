@@ -1,10 +1,10 @@
 package dev.cascade.cli;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.cascade.engine.MessageCounts;
 import dev.cascade.random.DurationText;
 import dev.cascade.run.folder.HistoryCheck;
 import dev.cascade.run.folder.RunFolder;
+import dev.cascade.run.result.PropertyReport;
 import dev.cascade.run.why.Why;
 import dev.cascade.run.why.WhyChain.Step;
 import dev.cascade.run.why.WhyJson;
@@ -64,11 +64,11 @@ final class WhyCommand implements Callable<Integer> {
     if (first != null) {
       return Objects.requireNonNull(explain(folder, Map.of(property, first)).get(property));
     }
-    for (JsonNode one : folder.results().path("properties")) {
-      if (one.path("name").asText().equals(property)) {
+    for (PropertyReport one : folder.results().properties()) {
+      if (one.name().equals(property)) {
         throw new UsageException(
             "The property (%s) %s; there is no violation to explain."
-                .formatted(property, one.path("result").asText()));
+                .formatted(property, one.result().word()));
       }
     }
     throw new UsageException(
@@ -90,7 +90,7 @@ final class WhyCommand implements Callable<Integer> {
   }
 
   private static List<String> names(RunFolder folder) {
-    return folder.results().path("properties").findValuesAsText("name");
+    return folder.results().properties().stream().map(PropertyReport::name).toList();
   }
 
   /** The whole explanation. */

@@ -70,7 +70,7 @@ class TestKitRepeatTest {
     String command = after("repeat", said);
 
     assertThat(command).startsWith("./cascade run '" + folder);
-    assertThat(RunFolder.at(Path.of(after("run", said))).about().path("command").asText())
+    assertThat(RunFolder.at(Path.of(after("run", said))).about().command())
         .isEqualTo(command);
     // Split as a shell would, honoring quotes and escaped apostrophes.
     String[] words = command.replace("'\\''", "’").split(" (?=(?:[^']*'[^']*')*[^']*$)");

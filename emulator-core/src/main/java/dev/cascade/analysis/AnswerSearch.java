@@ -1,5 +1,6 @@
 package dev.cascade.analysis;
 
+import dev.cascade.metrics.MetricIndex;
 import dev.cascade.metrics.SeriesStore;
 import dev.cascade.property.CompiledProperty;
 import dev.cascade.property.PropertyResult;
@@ -17,6 +18,7 @@ import dev.cascade.run.result.Answer.Trigger;
 import dev.cascade.run.result.Answer.Violated;
 import dev.cascade.scenario.MethodStep;
 import dev.cascade.scenario.Mitigation;
+import dev.cascade.scenario.graph.SystemGraph;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -31,14 +33,16 @@ import org.jspecify.annotations.Nullable;
 public final class AnswerSearch {
   private final RunResult result;
   private final SeriesStore store;
-  private final long warmupNanos;
+  private final MetricIndex metrics;
+private final long warmupNanos;
   private final UserHarm users;
 
   private AnswerSearch(RunResult result) {
     this.result = result;
     this.store = result.recording().series();
-    this.warmupNanos = result.scenario().timing().warmup().toNanos();
-    this.users = new UserHarm(store, result.recording().metrics(), warmupNanos, firstStepNanos());
+    this.metrics = new MetricIndex(result.recording().metrics());
+this.warmupNanos = result.scenario().timing().warmup().toNanos();
+    this.users = new UserHarm(store, metrics, warmupNanos, firstStepNanos());
   }
 
   /** Summarizes a finished run. The result must still contain its series. */
@@ -55,7 +59,7 @@ public final class AnswerSearch {
     List<Saturation> saturated = List.of();
     if (from != null && to != null) {
       Duration since = trigger == null ? from.minusMinutes(1) : trigger.at();
-      saturated = new SaturationSearch(result.recording(), warmupNanos).find(since, from);
+      saturated = new SaturationSearch(store, metrics, warmupNanos).find(since, from, SystemGraph.of(result.scenario()));
     }
     boolean lastsToEnd =
         harm != null ? harm.lastsToEnd() : violated != null && violated.lastsToEnd();
@@ -163,7 +167,7 @@ public final class AnswerSearch {
   }
 
   private boolean isOfUsers(PropertyVerdict verdict) {
-    return UserHarm.isMeasuredBy(verdict.spec().expression());
+    return users.isMeasuredBy(verdict.spec().expression());
   }
 
   private Violated violated(PropertyVerdict verdict) {
@@ -174,9 +178,8 @@ public final class AnswerSearch {
         to == null
             || verdict.spec().eventually() != null
             || to.toNanos() + 2 * tickNanos() >= endNanos();
-    return new Violated(
-        verdict.name(),
-        claim(verdict),
+    Claim claim = claim(verdict);
+return new Violated(verdict.name(), claim == null ? null : claim.quantity(), claim == null ? null : claim.demand(), claim == null ? null : (Double) claim.bound(), claim == null ? null : claim.unit(),
         found.measured(),
         since(verdict),
         found.firstViolation(),

@@ -1,6 +1,7 @@
 package dev.cascade.analysis;
 
 import dev.cascade.fault.FaultText;
+import dev.cascade.node.MetricInfo.Role;
 import dev.cascade.property.PropertySpec;
 import dev.cascade.property.Result;
 import dev.cascade.property.analysis.Claim;
@@ -143,6 +144,16 @@ final class AnswerWords {
         ? "It began when " + deed + rest
         : "The last step before it, at %s: %s%s"
             .formatted(DurationText.rounded(trigger.at()), deed, rest);
+  }
+
+  /** What a sign of saturation says about its entry. */
+  static String lack(Role sign) {
+    return switch (sign) {
+      case CONNECTION_QUEUE -> "ran out of connections";
+      case REJECTIONS -> "turned requests away";
+      case RESTARTS -> "restarted";
+      default -> "ran out of threads";
+    };
   }
 
   private String through() {

@@ -5,12 +5,11 @@ package dev.cascade.analysis;
 import dev.cascade.node.Demand;
 import dev.cascade.node.Surroundings;
 import dev.cascade.node.Utilization;
-import dev.cascade.property.Conclusion.Match;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.TopologyEntry;
+import dev.cascade.scenario.graph.SystemGraph;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -40,23 +39,27 @@ public record LoadCheck(
 
   /** One check for each entry or service whose demand and capacity are known. */
   public static Result of(Scenario scenario) {
-    Map<String, List<Demand>> asked = Demands.of(scenario);
+    SystemGraph graph = SystemGraph.of(scenario);
     Surroundings surroundings = scenario.surroundings();
     List<LoadCheck> checks = new ArrayList<>();
     List<String> unchecked = new ArrayList<>();
     for (TopologyEntry<?> entry : scenario.topology()) {
       int before = checks.size();
       for (String name : Scenario.askedAs(entry)) {
-        of(name, entry, asked.getOrDefault(name, List.of()), surroundings).ifPresent(checks::add);
+        of(name, entry, graph.demandsOn(name), surroundings).ifPresent(checks::add);
       }
-      if (checks.size() == before && Demands.begun(entry, surroundings).isEmpty()) {
+      if (checks.size() == before && !generatesLoad(entry, surroundings)) {
         unchecked.add(entry.name());
       }
     }
     return new Result(List.copyOf(checks), List.copyOf(unchecked));
   }
 
-  private static <C> Optional<LoadCheck> of(
+  private static <C> boolean generatesLoad(TopologyEntry<C> entry, Surroundings others) {
+return !entry.model().demands(entry.config(), entry.replicas(), others).isEmpty();
+}
+
+private static <C> Optional<LoadCheck> of(
       String name, TopologyEntry<C> entry, List<Demand> asked, Surroundings others) {
     if (asked.isEmpty()) {
       return Optional.empty();

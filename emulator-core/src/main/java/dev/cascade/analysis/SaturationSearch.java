@@ -2,28 +2,26 @@ package dev.cascade.analysis;
 
 import dev.cascade.metrics.CounterSeries;
 import dev.cascade.metrics.GaugeSeries;
+import dev.cascade.metrics.MetricIndex;
 import dev.cascade.metrics.Series;
 import dev.cascade.metrics.SeriesStore;
-import dev.cascade.node.MetricInfo;
-import dev.cascade.run.RunResult;
+import dev.cascade.node.MetricInfo.Role;
 import dev.cascade.run.result.Answer.Saturation;
+import dev.cascade.scenario.graph.SystemGraph;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Finds saturated entries from the metrics of worker pools and connection pools: a backlog that
- * exceeds its earlier maximum for three consecutive ticks.
+ * The one definition of saturation. For three ticks in a row, 90 % of a process's workers are busy,
+ * or more work waits than ever before; or requests are turned away, or a process restarts.
  */
-final class SaturationSearch {
+public final class SaturationSearch {
+
   /** Ticks for which work must wait: a burst is over sooner. */
   private static final int TICKS_MIN = 3;
 
@@ -36,34 +34,28 @@ final class SaturationSearch {
   /** Saturation later than this after the harm began is an effect, not a cause. */
   private static final Duration AFTER_MAX = Duration.ofSeconds(30);
 
-  /**
-   * Limit on counted dependencies; enough to distinguish the end of a call chain from its middle.
-   */
-  private static final int AWAITED_MAX = 1_000;
+  private static final List<Role> SIGNS = List.of(Role.WORKER_QUEUE, Role.CONNECTION_QUEUE, Role.REJECTIONS, Role.RESTARTS);
 
-  private static final String SIZE = "_threads";
-  private static final String BUSY = "_threads_busy";
-  private static final String NO_THREADS = "ran out of threads";
-
-  /** A metric name suffix and the symptom that a rise of the metric indicates. */
-  private record Sign(String nameEnd, String lack) {}
-
-  private static final List<Sign> SIGNS =
-      List.of(
-          new Sign("_queue_length", NO_THREADS),
-          new Sign("_connections_pending", "ran out of connections"),
-          new Sign("connection_pool_pending", "ran out of connections"),
-          new Sign("_rejected_total", "turned requests away"),
-          new Sign("_restarts_total", "restarted"));
-
-  private final SeriesStore store;
-  private final Map<String, MetricInfo> infos = new TreeMap<>();
+private final SeriesStore store;
+  private final MetricIndex metrics;
   private final int first;
 
-  SaturationSearch(RunResult.Recording recording, long warmupNanos) {
-    this.store = recording.series();
-    recording.metrics().forEach(info -> infos.put(info.name(), info));
+  /** Searches the series after the warm-up. */
+  public SaturationSearch(SeriesStore store, MetricIndex metrics, long warmupNanos) {
+    this.store = store;
+    this.metrics = metrics;
     this.first = warmupNanos <= 0 ? 0 : store.tickAtOrBefore(warmupNanos - 1) + 1;
+  }
+
+  /** When a process of each entry first ran out of workers, by the entry's name. */
+  public Map<String, Duration> fullSince() {
+    Map<String, Saturation> byEntry = new TreeMap<>();
+    for (Pool pool : pools()) {
+      add(byEntry, pool.entry(), pool.since(first, store.ticks()), Role.WORKERS_BUSY);
+    }
+    Map<String, Duration> since = new TreeMap<>();
+    byEntry.forEach((entry, found) -> since.put(entry, found.at()));
+    return since;
   }
 
   /**
@@ -71,65 +63,38 @@ final class SaturationSearch {
    *
    * @param since time of the trigger; earlier values are the baseline
    * @param harmed when the harm began
+   * @param graph orders entries that saturated in the same tick
    */
-  List<Saturation> find(Duration since, Duration harmed) {
+  public List<Saturation> find(Duration since, Duration harmed, SystemGraph graph) {
     int from = Math.max(first, store.tickAtOrBefore(since.toNanos()));
     int to = store.tickAtOrBefore(harmed.plus(AFTER_MAX).toNanos());
     Map<String, Saturation> byEntry = new TreeMap<>();
     for (Pool pool : pools()) {
-      int tick = pool.busySince(from, to);
-      if (tick >= 0) {
-        add(byEntry, pool.entry(), tick, NO_THREADS);
-      }
+      add(byEntry, pool.entry(), pool.busySince(from, to), Role.WORKERS_BUSY);
     }
     for (Series series : store.series()) {
-      String lack = series.changes() == 0 ? null : lack(series.key().name());
-      int tick = lack == null ? -1 : tick(series, from, to);
-      if (tick >= 0 && lack != null) {
-        add(byEntry, entry(series), tick, lack);
+      Role role = metrics.of(series).role();
+      if (SIGNS.contains(role) && series.changes() > 0) {
+        add(byEntry, metrics.owner(series), tick(series, from, to), role);
       }
     }
-    List<Saturation> found = new ArrayList<>(byEntry.values());
     // Within a tick, callees come before their callers.
-    Map<String, Set<String>> calls = calls();
     Map<String, Integer> awaited = new TreeMap<>();
-    byEntry.keySet().forEach(entry -> awaited.put(entry, awaited(entry, calls)));
-    found.sort(
-        Comparator.comparing(Saturation::at)
-            .thenComparing(one -> awaited.getOrDefault(one.entry(), 0)));
+    for (String entry : byEntry.keySet()) {
+      SystemGraph.Node node = graph.labelled(entry, null);
+      awaited.put(entry, node == null ? 0 : graph.calledBy(node.name()).size());
+    }
+    List<Saturation> found = new ArrayList<>(byEntry.values());
+    found.sort(Comparator.comparing(Saturation::at).thenComparing(one -> awaited.getOrDefault(one.entry(), 0)));
     return found;
   }
 
-  /** The call graph, derived from the labels of call metrics. */
-  private Map<String, Set<String>> calls() {
-    Map<String, Set<String>> calls = new TreeMap<>();
-    for (Series series : store.series()) {
-      String service = series.key().label("service");
-      String target = series.key().label("target");
-      if (service != null && target != null) {
-        calls.computeIfAbsent(service, name -> new TreeSet<>()).add(target);
-      }
+  /** Keeps an entry's earliest sign; a tick of -1 is none. */
+  private void add(Map<String, Saturation> byEntry, String entry, int tick, Role sign) {
+    if (tick >= 0) {
+      Duration at = Duration.ofNanos(store.timeNanos(tick));
+      byEntry.merge(entry, new Saturation(entry, at, AnswerWords.lack(sign)), (one, other) -> other.at().compareTo(one.at()) < 0 ? other : one);
     }
-    return calls;
-  }
-
-  /** Number of an entry's direct and transitive dependencies; the search is bounded. */
-  private static int awaited(String entry, Map<String, Set<String>> calls) {
-    Set<String> seen = new TreeSet<>();
-    ArrayDeque<String> next = new ArrayDeque<>(List.of(entry));
-    while (!next.isEmpty() && seen.size() < AWAITED_MAX) {
-      for (String target : calls.getOrDefault(next.remove(), Set.of())) {
-        if (seen.add(target)) {
-          next.add(target);
-        }
-      }
-    }
-    return seen.size();
-  }
-
-  private void add(Map<String, Saturation> byEntry, String entry, int tick, String lack) {
-    Saturation found = new Saturation(entry, Duration.ofNanos(store.timeNanos(tick)), lack);
-    byEntry.merge(entry, found, (one, other) -> other.at().compareTo(one.at()) < 0 ? other : one);
   }
 
   /** The worker pool of one process, with one busy gauge for each kind of work. */
@@ -176,37 +141,22 @@ final class SaturationSearch {
 
   private Collection<Pool> pools() {
     Map<String, Pool> pools = new TreeMap<>();
-    for (Series series : store.series()) {
-      if (series instanceof GaugeSeries gauge && series.key().name().endsWith(SIZE)) {
-        pools.put(poolOf(series, SIZE), new Pool(entry(series), gauge));
+    for (Series series : metrics.series(store, Role.WORKERS)) {
+      if (series instanceof GaugeSeries gauge) {
+        pools.put(processOf(series), new Pool(metrics.owner(series), gauge));
       }
     }
-    for (Series series : store.series()) {
-      if (series instanceof GaugeSeries gauge && series.key().name().endsWith(BUSY)) {
-        Pool pool = pools.get(poolOf(series, BUSY));
-        if (pool != null) {
-          pool.busy.add(gauge);
-        }
+    for (Series series : metrics.series(store, Role.WORKERS_BUSY)) {
+      Pool pool = pools.get(processOf(series));
+      if (pool != null && series instanceof GaugeSeries gauge) {
+        pool.busy.add(gauge);
       }
     }
     return pools.values();
   }
 
-  private static String poolOf(Series series, String suffix) {
-    String name = series.key().name();
-    return String.join(
-        "/",
-        name.substring(0, name.length() - suffix.length()),
-        series.key().label("host"),
-        series.key().label("process"));
-  }
-
-  private static @Nullable String lack(String name) {
-    return SIGNS.stream()
-        .filter(sign -> name.endsWith(sign.nameEnd()))
-        .map(Sign::lack)
-        .findFirst()
-        .orElse(null);
+  private String processOf(Series series) {
+    return String.join("/", metrics.owner(series), series.key().label("host"), series.key().label("process"));
   }
 
   /** First tick at which the series shows saturation; -1 if it never does. */
@@ -234,14 +184,5 @@ final class SaturationSearch {
       }
     }
     return -1;
-  }
-
-  /** The entry that owns a series, by convention the metric's first label. */
-  private String entry(Series series) {
-    MetricInfo info = infos.get(series.key().name());
-    String label =
-        info == null || info.labels().isEmpty() ? null : series.key().label(info.labels().get(0));
-    String host = series.key().label("host");
-    return label != null ? label : host != null ? host : series.key().name();
   }
 }

@@ -1,20 +1,19 @@
 package dev.cascade.analysis;
 
-import dev.cascade.metrics.CounterSeries;
+import dev.cascade.metrics.MetricIndex;
 import dev.cascade.metrics.Readings;
 import dev.cascade.metrics.Selector;
-import dev.cascade.metrics.Series;
 import dev.cascade.metrics.SeriesStore;
-import dev.cascade.node.MetricInfo;
+import dev.cascade.node.MetricInfo.Role;
 import dev.cascade.run.result.Answer.Harm;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,8 +22,6 @@ import org.jspecify.annotations.Nullable;
  * take several times as long.
  */
 final class UserHarm {
-  private static final String DURATION = "http_client_request_duration_seconds";
-
   private static final long WINDOW_NANOS = 10_000_000_000L;
 
   /** Maximum number of windows; a run of days uses longer windows. */
@@ -46,17 +43,18 @@ final class UserHarm {
   private static final int WINDOWS_MIN = 3;
 
   private final SeriesStore store;
-private final List<MetricInfo> metrics;
+private final MetricIndex metrics;
   private final Readings readings;
   private final int first;
   private final int quietUntil;
   private final int width;
 
   /** Whether a property measures user impact, which is already reported as harm. */
-  static boolean isMeasuredBy(String expression) {
+  boolean isMeasuredBy(String expression) {
     return expression.contains("http_client_request")
         || expression.contains("success(")
-        || expression.contains("sender_points_total");
+        || Stream.of(Role.USER_REQUESTS, Role.USER_DATA, Role.USER_LATENCY)
+ .flatMap(role -> metrics.metrics(role).stream()).anyMatch(info -> expression.contains(info.name()));
   }
 
   /**
@@ -65,7 +63,7 @@ private final List<MetricInfo> metrics;
    * @param warmupNanos length of the warm-up, which is ignored
    * @param disturbedNanos time of the first fault; the period before it is the baseline
    */
-  UserHarm(SeriesStore store, List<MetricInfo> metrics, long warmupNanos, long disturbedNanos) {
+  UserHarm(SeriesStore store, MetricIndex metrics, long warmupNanos, long disturbedNanos) {
     this.store = store;
 this.metrics = metrics;
     this.readings = new Readings(store, warmupNanos);
@@ -78,11 +76,11 @@ this.metrics = metrics;
 
   /** The names of all loads that have request counters. */
   Set<String> loads() {
-    return new TreeSet<>(UserRequests.of(store, metrics).loads());
+    return new TreeSet<>(UserRequests.of(store, metrics, load -> true).loads());
   }
 
   private UserRequests counters(Set<String> loads) {
-    return UserRequests.of(store, metrics, loads);
+    return UserRequests.of(store, metrics, loads::contains);
   }
 
   /** The impact on users; null if there was none. */
@@ -196,17 +194,12 @@ this.metrics = metrics;
     return shares.length == 0 ? 0 : shares[shares.length / 2];
   }
 
-  private static Selector durationsOf(String load) {
-    String value = load.replace("\\", "\\\\").replace("\"", "\\\"");
-    return Selector.parse(DURATION + "{load=\"" + value + "\"}");
-  }
-
   /** A quantile in each window; 0 where nothing ended. */
   private double[] durations(String load, double asked) {
-    Selector selector = durationsOf(load);
+    Selector selector = UserRequests.durations(store, metrics, load);
     double[] seconds = new double[windows()];
-    for (int i = 0; i < seconds.length; i++) {
-      long window = store.timeNanos(endOf(i)) - store.timeNanos(startOf(i));
+    for (int i = 0; selector != null && i < seconds.length; i++) {
+long window = store.timeNanos(endOf(i)) - store.timeNanos(startOf(i));
       Double quantile = readings.quantileSeconds(asked, selector, endOf(i), window);
       seconds[i] = quantile == null ? 0 : quantile;
     }
@@ -278,13 +271,13 @@ this.metrics = metrics;
   /** Checks whether requests of a load failed, or took too long, in a single tick. */
   private final class TickCheck {
     private final UserRequests counters;
-    private final Selector durations;
+    private final @Nullable Selector durations;
     private final @Nullable Double usualSeconds;
     private final double usualShare;
 
     TickCheck(String load) {
       this.counters = counters(Set.of(load));
-      this.durations = durationsOf(load);
+      this.durations = UserRequests.durations(store, metrics, load);
       this.usualSeconds = usualSeconds(durations(load, QUANTILE));
       this.usualShare = shareBefore(counters);
     }
@@ -296,7 +289,7 @@ this.metrics = metrics;
       }
       long length = store.timeNanos(tick) - store.timeNanos(tick - 1);
       Double seconds =
-          usualSeconds == null ? null : readings.quantileSeconds(QUANTILE, durations, tick, length);
+          usualSeconds == null || durations == null ? null : readings.quantileSeconds(QUANTILE, durations, tick, length);
       return seconds != null && usualSeconds != null && isSlower(seconds, usualSeconds);
     }
   }

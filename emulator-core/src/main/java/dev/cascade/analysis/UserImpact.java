@@ -3,10 +3,12 @@ package dev.cascade.analysis;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import dev.cascade.metrics.MetricIndex;
 import dev.cascade.metrics.Readings;
 import dev.cascade.metrics.Selector;
 import dev.cascade.metrics.SeriesStore;
 import dev.cascade.node.MetricInfo;
+import dev.cascade.node.MetricInfo.Role;
 import dev.cascade.run.RunResult;
 import java.time.Duration;
 import java.util.List;
@@ -23,8 +25,6 @@ import org.jspecify.annotations.Nullable;
 @JsonPropertyOrder({"requests", "failed", "failedRatio", "p95Seconds"})
 @JsonIgnoreProperties(value = "failedRatio", allowGetters = true)
 public record UserImpact(long requests, long failed, @Nullable Double p95Seconds) {
-
-  private static final Selector DURATION = Selector.parse("http_client_request_duration_seconds");
 
   /** The impact after the warm-up. The result must still contain its series. */
   public static UserImpact of(RunResult result) {
@@ -43,11 +43,16 @@ public record UserImpact(long requests, long failed, @Nullable Double p95Seconds
     if (end <= first) {
       return new UserImpact(0, 0, null);
     }
-    UserRequests requests = UserRequests.counted(store, metrics);
-    return new UserImpact(
-        requests.ended(first, end),
-        requests.failed(first, end),
-        new Readings(store, from.toNanos()).quantileSeconds(0.95, DURATION, end, Readings.WHOLE_RUN));
+    MetricIndex index = new MetricIndex(metrics);
+    UserRequests requests = UserRequests.counted(store, index);
+    Readings readings = new Readings(store, from.toNanos());
+    Double p95 =
+        index.metrics(Role.USER_LATENCY).stream()
+            .map(info -> readings.quantileSeconds(0.95, Selector.parse(info.name()), end, Readings.WHOLE_RUN))
+            .filter(Objects::nonNull)
+            .max(Double::compare)
+            .orElse(null);
+    return new UserImpact(requests.ended(first, end), requests.failed(first, end), p95);
   }
 
   /** Combines several runs: sums the counts and takes the highest latency. */

@@ -1,14 +1,17 @@
 package dev.cascade.analysis;
 
 import dev.cascade.metrics.CounterSeries;
+import dev.cascade.metrics.MetricIndex;
+import dev.cascade.metrics.Selector;
 import dev.cascade.metrics.Series;
 import dev.cascade.metrics.SeriesStore;
-import dev.cascade.node.MetricInfo;
+import dev.cascade.node.MetricInfo.Role;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The counters of users' requests: the one place that says who is a user and what is a failure.
@@ -24,58 +27,48 @@ public record UserRequests(
     List<CounterSeries> failures,
     List<CounterSeries> timeOuts) {
 
-  /** A counter of users' requests, and its labels for the user and the outcome. */
-  private record Counted(String metric, String user, String outcome, String success) {}
-
-  private static final List<Counted> ENDED =
-      List.of(
-          new Counted("http_client_requests_total", "load", "outcome", "success"),
-          new Counted("sender_points_total", "sender", "result", "ok"));
-
-  /** The outcome of a datagram, whose delivery is never confirmed. */
-  private static final String UNKNOWN = "sent";
-
-  /** The requests of all loads. */
-  public static UserRequests of(SeriesStore store, List<MetricInfo> metrics) {
-    return of(store, ENDED, load -> true);
+  /** The requests and data of the loads that have one of some names. */
+  public static UserRequests of(SeriesStore store, MetricIndex metrics, Predicate<String> isWanted) {
+    List<Series> series = new ArrayList<>(metrics.series(store, Role.USER_REQUESTS));
+    series.addAll(metrics.series(store, Role.USER_DATA));
+    series.removeIf(one -> !isWanted.test(metrics.owner(one)));
+    return of(series, metrics);
   }
 
-  /** The requests of some loads. */
-  public static UserRequests of(SeriesStore store, List<MetricInfo> metrics, Set<String> loads) {
-    return of(store, ENDED, loads::contains);
+  /** What totals count: users' requests or, if there are none, the data that they send. */
+  public static UserRequests counted(SeriesStore store, MetricIndex metrics) {
+    List<Series> requests = metrics.series(store, Role.USER_REQUESTS);
+    return of(requests.isEmpty() ? metrics.series(store, Role.USER_DATA) : requests, metrics);
   }
 
-  /** What totals count: the HTTP loads or, if there are none, those that send data points. */
-  public static UserRequests counted(SeriesStore store, List<MetricInfo> metrics) {
-    UserRequests requests = of(store, ENDED.subList(0, 1), load -> true);
-    return requests.loads.isEmpty() ? of(store, metrics) : requests;
-  }
-
-  private static UserRequests of(SeriesStore store, List<Counted> by, Predicate<String> wanted) {
+  private static UserRequests of(List<Series> series, MetricIndex metrics) {
     Set<String> loads = new TreeSet<>();
     List<CounterSeries> all = new ArrayList<>();
     List<CounterSeries> failures = new ArrayList<>();
     List<CounterSeries> timeOuts = new ArrayList<>();
-    for (Counted counted : by) {
-      for (Series series : store.family(counted.metric())) {
-        String load = series.key().label(counted.user());
-        String outcome = String.valueOf(series.key().label(counted.outcome()));
-        if (series instanceof CounterSeries counter && load != null && wanted.test(load)) {
-          loads.add(load);
-          if (outcome.equals(UNKNOWN)) {
-            continue;
-          }
-          all.add(counter);
-          if (!counted.success().equals(outcome)) {
-            failures.add(counter);
-          }
-          if (outcome.equals("timeout")) {
-            timeOuts.add(counter);
-          }
+    for (Series one : series) {
+      loads.add(metrics.owner(one));
+      RequestOutcome outcome = RequestOutcome.of(one.key());
+      if (one instanceof CounterSeries counter && outcome != RequestOutcome.UNKNOWN) {
+        all.add(counter);
+        if (outcome.isFailure()) {
+          failures.add(counter);
+        }
+        if (outcome == RequestOutcome.TIMED_OUT) {
+          timeOuts.add(counter);
         }
       }
     }
     return new UserRequests(List.copyOf(loads), all, failures, timeOuts);
+  }
+
+  /** Selects the durations of a load's requests; null if it has measured none. */
+  public static @Nullable Selector durations(SeriesStore store, MetricIndex metrics, String load) {
+    return metrics.series(store, Role.USER_LATENCY).stream()
+        .filter(series -> metrics.owner(series).equals(load))
+        .findFirst()
+        .map(metrics::ofSameOwner)
+        .orElse(null);
   }
 
   /** Requests that ended after one tick, up to and including another. */

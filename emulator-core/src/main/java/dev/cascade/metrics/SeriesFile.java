@@ -1,6 +1,7 @@
 package dev.cascade.metrics;
 
 import dev.cascade.node.MetricInfo;
+import dev.cascade.node.Vital;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
@@ -12,6 +13,8 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The file {@code series.bin}: a lossless copy of a store, so that a finished run can be queried.
@@ -20,7 +23,10 @@ import java.util.List;
  * each bucket that was hit.
  */
 public final class SeriesFile {
-  private static final String MAGIC = "cascade series 1";
+  private static final String MAGIC = "cascade series 2";
+
+  /** The format whose metrics have no unit, role and vital. */
+  private static final String MAGIC_1 = "cascade series 1";
 
   private SeriesFile() {}
 
@@ -45,8 +51,17 @@ public final class SeriesFile {
 
   /** Reads what {@link #write} wrote. */
   public static Content read(InputStream in) {
+    return read(in, List::of);
+  }
+
+  /**
+   * Reads a file of this or of the earlier format.
+   *
+   * @param today today's declarations, which give the metrics of the earlier format their meaning
+   */
+  public static Content read(InputStream in, Supplier<List<MetricInfo>> today) {
     try {
-      return new Reader(new DataInputStream(new BufferedInputStream(in))).read();
+      return new Reader(new DataInputStream(new BufferedInputStream(in))).read(today);
     } catch (EOFException cut) {
       throw new IllegalArgumentException("the file of series ends too early", cut);
     } catch (IOException failed) {
@@ -88,6 +103,17 @@ public final class SeriesFile {
         out.writeUTF(label);
       }
       out.writeUTF(info.help());
+      out.writeUTF(info.unit().name());
+      out.writeUTF(info.role().name());
+      Vital vital = info.vital();
+      out.writeBoolean(vital != null);
+      if (vital != null) {
+        out.writeUTF(vital.way().name());
+        out.writeUTF(vital.words());
+        out.writeUTF(vital.part());
+        out.writeInt(vital.rank());
+        out.writeBoolean(vital.harm());
+      }
     }
 
     private void put(Series series) throws IOException {
@@ -162,9 +188,9 @@ public final class SeriesFile {
       this.in = in;
     }
 
-    Content read() throws IOException {
+    Content read(Supplier<List<MetricInfo>> today) throws IOException {
       String magic = in.readUTF();
-      if (!magic.equals(MAGIC)) {
+      if (!magic.equals(MAGIC) && !magic.equals(MAGIC_1)) {
         throw new IllegalArgumentException(
             "This is not a file of series (%s), or not of this version. Maybe repeat the run."
                 .formatted(MAGIC));
@@ -176,9 +202,10 @@ public final class SeriesFile {
         store.startTick(time);
       }
       List<MetricInfo> infos = new ArrayList<>();
-      int infoCount = takeInt();
+      MetricIndex known = magic.equals(MAGIC) ? null : new MetricIndex(today.get());
+int infoCount = takeInt();
       for (int i = 0; i < infoCount; i++) {
-        infos.add(info());
+        infos.add(info(known));
       }
       int seriesCount = takeInt();
       for (int i = 0; i < seriesCount; i++) {
@@ -187,7 +214,7 @@ public final class SeriesFile {
       return new Content(store, List.copyOf(infos));
     }
 
-    private MetricInfo info() throws IOException {
+    private MetricInfo info(@Nullable MetricIndex known) throws IOException {
       String name = in.readUTF();
       MetricInfo.Kind kind = kind();
       List<String> labels = new ArrayList<>();
@@ -195,7 +222,16 @@ public final class SeriesFile {
       for (int i = 0; i < count; i++) {
         labels.add(in.readUTF());
       }
-      return new MetricInfo(name, kind, List.copyOf(labels), in.readUTF());
+      String help = in.readUTF();
+      if (known != null) {
+        MetricInfo today = known.of(name, kind);
+        return new MetricInfo(name, kind, List.copyOf(labels), help, today.unit(), today.role(), today.vital());
+      }
+      return new MetricInfo(name, kind, List.copyOf(labels), help, MetricInfo.Unit.valueOf(in.readUTF()), MetricInfo.Role.valueOf(in.readUTF()), in.readBoolean() ? vital() : null);
+    }
+
+    private Vital vital() throws IOException {
+      return new Vital(Vital.Way.valueOf(in.readUTF()), in.readUTF(), in.readUTF(), in.readInt(), in.readBoolean());
     }
 
     private void series() throws IOException {

@@ -106,7 +106,7 @@ public final class SeriesStore {
   }
 
   /** The series of one metric, by labels. */
-  public Collection<Series> family(String name) {
+  Collection<Series> family(String name) {
     Map<SeriesKey, Series> family = families.get(name);
     return family == null ? List.of() : family.values();
   }

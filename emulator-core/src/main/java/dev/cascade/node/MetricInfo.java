@@ -1,21 +1,107 @@
 package dev.cascade.node;
 
 import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Documentation of one metric, which properties may name.
  *
  * @param name the Prometheus-style name, with its unit: {@code http_request_duration_seconds}
  * @param kind counter, gauge or histogram
- * @param labels the keys of its labels
+ * @param labels the keys of its labels; the first names the entry that it is about
  * @param help one sentence
+ * @param unit what its values measure; for a counter, what it counts
+ * @param role what it means to analyses and pages
+ * @param vital how the system map shows it; null if it does not
  */
-public record MetricInfo(String name, Kind kind, List<String> labels, String help) {
+public record MetricInfo(String name, Kind kind, List<String> labels, String help, Unit unit, Role role, @Nullable Vital vital) {
   /** The metric type. */
   public enum Kind {
     COUNTER,
     GAUGE,
     HISTOGRAM
+  }
+
+  /** What a metric's values measure. */
+  public enum Unit {
+    /** Things that are counted, or anything else. */
+    NONE,
+    SECONDS,
+    BYTES,
+    /** 0 to 1. */
+    RATIO;
+
+    /** The unit that a name ends in, as Prometheus has it: {@code _seconds}, {@code _bytes}, {@code _ratio}. */
+    public static Unit ofName(String name) {
+      return name.endsWith("_seconds") ? SECONDS : name.endsWith("_bytes") ? BYTES : name.endsWith("_ratio") ? RATIO : NONE;
+    }
+  }
+
+  /**
+   * What a metric means. Counters of requests have a label {@code outcome}, {@code result} or
+   * {@code status}; docs/report.md lists the values that are no failure.
+   */
+  public enum Role {
+    /** Only charts show it. */
+    NONE(null),
+    /** Counts the requests of users that have ended, by outcome. */
+    USER_REQUESTS("http_client_requests_total"),
+    /** Counts the data that users have sent, by outcome. Totals use it if there are no requests. */
+    USER_DATA(null),
+    /** The durations of users' requests. */
+    USER_LATENCY("http_client_request_duration_seconds"),
+    /** Counts calls by outcome; a label {@code target} or {@code cache} names the callee. */
+    CALLS("http_client_calls_total"),
+    /** Counts the requests that a proxy has passed on, by outcome. */
+    FORWARDED(null),
+    /** The size of a process's pool of workers. */
+    WORKERS("_threads"),
+    /** The busy workers of a pool; several series of one process are added up. */
+    WORKERS_BUSY("_threads_busy"),
+    /** The requests that wait for a worker. */
+    WORKER_QUEUE("_queue_length"),
+    /** The calls that wait for a connection. */
+    CONNECTION_QUEUE("_connections_pending"),
+    /** Counts requests that were turned away. */
+    REJECTIONS("_rejected_total"),
+    /** Counts restarts. */
+    RESTARTS("_restarts_total");
+
+    private final @Nullable String usualEnding;
+
+    Role(@Nullable String usualEnding) {
+      this.usualEnding = usualEnding;
+    }
+
+    private static Role ofName(String name) {
+      return Stream.of(values())
+          .filter(role -> role.usualEnding != null && name.endsWith(role.usualEnding))
+          .findFirst()
+          .orElse(NONE);
+    }
+  }
+
+  /** A metric with the unit and the role that are usual for the ending of its name. */
+  public MetricInfo(String name, Kind kind, List<String> labels, String help) {
+    this(name, kind, labels, help,
+        kind == Kind.HISTOGRAM ? Unit.SECONDS : Unit.ofName(name.endsWith("_total") ? name.substring(0, name.lastIndexOf('_')) : name),
+        Role.ofName(name), null);
+  }
+
+  /** Returns a copy with another unit. */
+  public MetricInfo unit(Unit newUnit) {
+    return new MetricInfo(name, kind, labels, help, newUnit, role, vital);
+  }
+
+  /** Returns a copy with another role. */
+  public MetricInfo role(Role newRole) {
+    return new MetricInfo(name, kind, labels, help, unit, newRole, vital);
+  }
+
+  /** Returns a copy that the system map shows in its entry's box. */
+  public MetricInfo vital(Vital newVital) {
+    return new MetricInfo(name, kind, labels, help, unit, role, newVital);
   }
 
   /** A counter; its name ends in {@code _total}. */

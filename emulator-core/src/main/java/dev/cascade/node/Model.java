@@ -38,6 +38,22 @@ public interface Model<C> {
     return List.of();
   }
 
+  /**
+   * The entry's edges in the system's graph. Unless overridden, it calls all of its {@link
+   * #references}.
+   */
+  default List<Dependency> dependencies(String entry, C config, Surroundings others) {
+    return references(config).stream().map(to -> Dependency.calls(entry, to.entry())).toList();
+  }
+
+  /**
+   * Those of its services that are programs of their own, such as a cluster's deployments. Each is
+   * a node of the system's graph.
+   */
+  default List<String> workloads(C config) {
+    return List.of();
+  }
+
   /** Services that other entries can address individually, as {@code <entry>/<service>}. */
   default List<String> services(C config) {
     return List.of();

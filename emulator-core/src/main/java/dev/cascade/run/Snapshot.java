@@ -4,7 +4,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.cascade.metrics.SeriesFile;
 import dev.cascade.metrics.SeriesStore;
 import dev.cascade.node.MetricInfo;
-import dev.cascade.run.result.JsonNumbers;
+import dev.cascade.run.result.ResultMapper;
+import dev.cascade.run.result.RunInfo;
 import dev.cascade.run.result.RunJson;
 import dev.cascade.scenario.Scenario;
 import java.io.BufferedOutputStream;
@@ -39,14 +40,7 @@ public record Snapshot(
             out.write(RunJson.line(RunJson.journal(entry)).getBytes(StandardCharsets.UTF_8));
           }
         });
-    ObjectNode about = RunJson.MAPPER.createObjectNode();
-    about.put("cascade", Version.of());
-    about.put("scenario", scenario.metadata().name());
-    about.put("scenarioHash", scenario.hash());
-    about.put("seed", scenario.timing().seed());
-    about.put("ending", "unfinished");
-    about.put("virtualSeconds", JsonNumbers.seconds(Duration.ofNanos(timeNanos)));
-    about.put("command", command);
+    ObjectNode about = ResultMapper.tree(RunInfo.unfinished(scenario, Duration.ofNanos(timeNanos), command));
     replace(
         folder, "run.json", out -> out.write(RunJson.text(about).getBytes(StandardCharsets.UTF_8)));
   }

@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.cascade.node.MetricInfo;
+import dev.cascade.node.Vital;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -14,7 +17,7 @@ class SeriesFileTest {
   private final List<MetricInfo> infos =
       List.of(
           MetricInfo.counter("requests_total", "Requests.", "outcome"),
-          MetricInfo.gauge("queue_length", "How many wait."));
+          MetricInfo.gauge("queue_length", "How many wait.").unit(MetricInfo.Unit.BYTES).role(MetricInfo.Role.WORKER_QUEUE).vital(Vital.of(Vital.Way.SUM, "# wait").part("a=b").rank(-1).harmful()));
 
   private byte[] written(SeriesStore store) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
@@ -40,7 +43,22 @@ class SeriesFileTest {
   }
 
   @Test
-  void gaugesKeepEveryBit() {
+void metricsOfTheEarlierFormatGetTodaysMeaning() throws IOException {
+ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+DataOutputStream out = new DataOutputStream(bytes);
+out.writeUTF("cascade series 1");
+out.write(new byte[] {0, 1}); // no ticks, one metric
+out.writeUTF("queue_length");
+out.writeUTF("GAUGE");
+out.writeByte(0); // no labels
+out.writeUTF("How many wait.");
+out.writeByte(0); // no series
+
+assertThat(SeriesFile.read(new ByteArrayInputStream(bytes.toByteArray()), () -> infos).infos()).containsExactly(infos.get(1));
+}
+
+@Test
+void gaugesKeepEveryBit() {
     double[] values = {
       0,
       -0.0,

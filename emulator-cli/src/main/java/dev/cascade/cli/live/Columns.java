@@ -1,20 +1,28 @@
 package dev.cascade.cli.live;
 
+import dev.cascade.analysis.RequestOutcome;
+import dev.cascade.analysis.UserRequests;
 import dev.cascade.cli.live.Column.Group;
 import dev.cascade.cli.live.Column.Reading;
 import dev.cascade.engine.WorkCounts;
 import dev.cascade.engine.WorkCounts.Amount;
 import dev.cascade.engine.WorkCounts.End;
 import dev.cascade.metrics.Aggregation;
+import dev.cascade.metrics.CounterSeries;
+import dev.cascade.metrics.GaugeSeries;
+import dev.cascade.metrics.MetricIndex;
 import dev.cascade.metrics.Selector;
 import dev.cascade.metrics.Series;
 import dev.cascade.metrics.SeriesKey;
 import dev.cascade.metrics.SeriesStore;
+import dev.cascade.node.MetricInfo;
+import dev.cascade.node.MetricInfo.Role;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses the numbers that the page shows of a run. Series appear when they are first touched, so
@@ -25,7 +33,7 @@ final class Columns {
   static final int ROWS_MAX = 100;
 
   private static final double SLOW_SHARE = 0.95;
-  private static final String BUSY = "_threads_busy";
+  
 
   private final List<Column> all = new ArrayList<>();
   private final Set<String> rows = new LinkedHashSet<>();
@@ -65,7 +73,7 @@ final class Columns {
   }
 
   /** Adds columns for series that are new in the store, and for new kinds of work. */
-  void update(SeriesStore store, WorkCounts work) {
+  void update(SeriesStore store, MetricIndex metrics, WorkCounts work) {
     for (End end : End.values()) {
       work(end.word(), work, all -> all.of(end));
     }
@@ -76,7 +84,7 @@ final class Columns {
     }
     seriesKnown = series.size();
     for (Series each : series) {
-      add(each);
+      add(each, metrics);
     }
   }
 
@@ -96,31 +104,30 @@ final class Columns {
     }
   }
 
-  private void add(Series series) {
+  private void add(Series series, MetricIndex metrics) {
     SeriesKey key = series.key();
-    String name = key.name();
-    String load = key.label("load");
-    if (name.startsWith("http_client_") && load != null) {
+    MetricInfo info = metrics.of(series);
+    String owner = metrics.owner(series);
+    String target = key.label("target");
+    // A load has a row from its first gauge on, before any of its requests has ended.
+    boolean isLoad = info.name().startsWith("http_client_") && key.label("load") != null;
+    if (isLoad || info.role() == Role.USER_REQUESTS || info.role() == Role.USER_DATA) {
       if (isNew(Group.TOTAL, "")) {
-        add(Group.TOTAL, "all users", "success", "ratio", successes("http_client_requests_total"));
+        add(Group.TOTAL, "all users", "success", "ratio", success(store -> UserRequests.counted(store, metrics)));
       }
-      if (isNew(Group.USERS, load)) {
-        users(load);
+      if (isNew(Group.USERS, owner)) {
+        users(owner, metrics);
       }
-    } else if (name.endsWith(BUSY)) {
-      String kind = name.substring(0, name.length() - BUSY.length());
-      String server = key.label(kind);
-      if (server != null && isNew(Group.SERVICES, server)) {
-        server(kind, server);
+    } else if (info.role() == Role.WORKERS_BUSY) {
+      if (isNew(Group.SERVICES, owner)) {
+        server(owner, metrics);
       }
-    } else if (name.equals("http_client_calls_total")) {
-      String service = key.label("service");
-      String target = key.label("target");
-      if (service != null && target != null && isNew(Group.LINKS, service + " → " + target)) {
-        link(service, target);
+    } else if (info.role() == Role.CALLS && target != null) {
+      if (isNew(Group.LINKS, owner + " → " + target)) {
+        link(owner, target, metrics);
       }
-    } else if (!isCovered(name) && isNew(Group.OTHERS, name)) {
-      other(series);
+    } else if (!isCovered(info) && isNew(Group.OTHERS, info.name())) {
+      other(info);
     }
   }
 
@@ -138,54 +145,48 @@ final class Columns {
   }
 
   /** Whether another table already shows the metric. */
-  private static boolean isCovered(String name) {
-    return name.startsWith("http_client_")
-        || name.endsWith("_threads")
-        || name.endsWith("_queue_length");
+  private static boolean isCovered(MetricInfo info) {
+    return info.name().startsWith("http_client_") || info.role() == Role.WORKERS || info.role() == Role.WORKER_QUEUE;
   }
 
-  private void users(String load) {
-    String of = labels("load", load);
-    String ended = "http_client_requests_total" + of;
-    add(
-        Group.USERS,
-        load,
-        "success",
-        "ratio",
-        successes("http_client_requests_total", "load", load));
-    add(Group.USERS, load, "requests", "/s", rate(ended));
-    add(Group.USERS, load, "p95", "s", slowest("http_client_request_duration_seconds" + of));
-    add(Group.USERS, load, "attempts", "/s", rate("http_client_attempts_total" + of));
+  private void users(String load, MetricIndex metrics) {
+    Function<SeriesStore, UserRequests> requests = store -> UserRequests.of(store, metrics, load::equals);
+    add(Group.USERS, load, "success", "ratio", success(requests));
+    add(Group.USERS, load, "requests", "/s", at -> perSecond(at, requests.apply(at.readings().store()).all()));
+    add(Group.USERS, load, "p95", "s", at -> {
+      Selector durations = UserRequests.durations(at.readings().store(), metrics, load);
+      return durations == null ? null : slowest(durations).at(at);
+    });
+    add(Group.USERS, load, "attempts", "/s", rate("http_client_attempts_total" + labels("load", load)));
   }
 
-  private void server(String kind, String server) {
-    String of = labels(kind, server);
-    add(Group.SERVICES, server, "busy", "", sum(kind + BUSY + of));
-    add(Group.SERVICES, server, "threads", "", sum(kind + "_threads" + of));
-    add(Group.SERVICES, server, "queue", "", sum(kind + "_queue_length" + of));
-    add(Group.SERVICES, server, "rejected", "/s", rate(kind + "_rejected_total" + of));
+  private void server(String server, MetricIndex metrics) {
+    add(Group.SERVICES, server, "busy", "", sum(metrics, Role.WORKERS_BUSY, server));
+    add(Group.SERVICES, server, "threads", "", sum(metrics, Role.WORKERS, server));
+    add(Group.SERVICES, server, "queue", "", sum(metrics, Role.WORKER_QUEUE, server));
+    add(Group.SERVICES, server, "rejected", "/s", at -> perSecond(at, of(at, metrics, Role.REJECTIONS, server)));
   }
 
-  private void link(String service, String target) {
+  private void link(String service, String target, MetricIndex metrics) {
     String row = service + " → " + target;
-    String of = labels("service", service, "target", target);
-    add(Group.LINKS, row, "calls", "/s", rate("http_client_calls_total" + of));
-    add(
-        Group.LINKS,
-        row,
-        "success",
-        "ratio",
-        successes("http_client_calls_total", "service", service, "target", target));
-    add(Group.LINKS, row, "retries", "/s", rate("http_client_call_retries_total" + of));
+    Function<Column.Moment, List<Series>> calls = at -> of(at, metrics, Role.CALLS, service).stream().filter(series -> target.equals(series.key().label("target"))).toList();
+    add(Group.LINKS, row, "calls", "/s", at -> perSecond(at, calls.apply(at)));
+    add(Group.LINKS, row, "success", "ratio", at -> {
+      List<Series> all = calls.apply(at);
+      return success(at, all, all.stream().filter(series -> RequestOutcome.of(series.key()).isFailure()).toList());
+    });
+    add(Group.LINKS, row, "retries", "/s", rate("http_client_call_retries_total" + labels("service", service, "target", target)));
   }
 
   /** One number for all series of a metric: enough to see that something happens. */
-  private void other(Series series) {
-    String name = series.key().name();
-    switch (series.kind()) {
+  private void other(MetricInfo info) {
+    String name = info.name();
+    Selector all = Selector.parse(name);
+    String unit = info.unit() == MetricInfo.Unit.SECONDS ? "s" : "";
+    switch (info.kind()) {
       case COUNTER -> add(Group.OTHERS, name, "", "/s", rate(name));
-      case GAUGE -> add(Group.OTHERS, name, "", "", sum(name));
-      case HISTOGRAM -> add(Group.OTHERS, name, "p95", "s", slowest(name));
+      case GAUGE -> add(Group.OTHERS, name, "", unit, at -> at.readings().gaugeAtEnd(all, at.tick(), Aggregation.SUM));
+      case HISTOGRAM -> add(Group.OTHERS, name, "p95", unit, slowest(all));
     }
   }
 
@@ -198,22 +199,44 @@ final class Columns {
     return at -> at.readings().rate(parsed, at.tick(), at.windowNanos(), Aggregation.SUM);
   }
 
-  private static Reading sum(String selector) {
-    Selector parsed = Selector.parse(selector);
-    return at -> at.readings().gaugeAtEnd(parsed, at.tick(), Aggregation.SUM);
+  private static Reading slowest(Selector selector) {
+    return at -> at.readings().quantileSeconds(SLOW_SHARE, selector, at.tick(), at.windowNanos());
   }
 
-  private static Reading slowest(String selector) {
-    Selector parsed = Selector.parse(selector);
-    return at -> at.readings().quantileSeconds(SLOW_SHARE, parsed, at.tick(), at.windowNanos());
+  private static List<Series> of(Column.Moment at, MetricIndex metrics, Role role, String owner) {
+    return metrics.series(at.readings().store(), role).stream().filter(series -> metrics.owner(series).equals(owner)).toList();
   }
 
-  private static Reading successes(String metric, String... labels) {
-    List<String> more = new ArrayList<>(List.of(labels));
-    more.addAll(List.of("outcome", "success"));
-    Selector part = Selector.parse(metric + labels(more.toArray(String[]::new)));
-    Selector whole = Selector.parse(labels.length == 0 ? metric : metric + labels(labels));
-    return at -> at.readings().ratio(part, whole, at.tick(), at.windowNanos());
+  private static Reading sum(MetricIndex metrics, Role role, String owner) {
+    return at -> of(at, metrics, role, owner).stream()
+        .map(series -> series instanceof GaugeSeries gauge ? gauge.lastAt(at.tick()) : Double.NaN)
+        .filter(Double::isFinite)
+        .reduce(Double::sum)
+        .orElse(null);
+  }
+
+  private static Reading success(Function<SeriesStore, UserRequests> users) {
+    return at -> {
+      UserRequests requests = users.apply(at.readings().store());
+      return success(at, requests.all(), requests.failures());
+    };
+  }
+
+  private static @Nullable Double success(Column.Moment at, List<? extends Series> all, List<? extends Series> failures) {
+    double ended = perSecond(at, all);
+    return ended == 0 ? null : (Double) (1 - perSecond(at, failures) / ended);
+  }
+
+  /** The increase of some counters in the moment's window. */
+  private static double perSecond(Column.Moment at, List<? extends Series> counters) {
+    SeriesStore store = at.readings().store();
+    long end = store.timeNanos(at.tick());
+    int start = at.windowNanos() >= end ? -1 : store.tickAtOrBefore(end - at.windowNanos());
+    long count = 0;
+    for (Series series : counters) {
+      count += series instanceof CounterSeries counter ? counter.totalAt(at.tick()) - counter.totalAt(start) : 0;
+    }
+    return count * 1e9 / (end - store.timeNanos(start));
   }
 
   /** Labels in braces, as selectors have them. */

@@ -1,10 +1,12 @@
 package dev.cascade.cli.live;
 
 import dev.cascade.engine.WorkCounts;
+import dev.cascade.metrics.MetricIndex;
 import dev.cascade.metrics.Readings;
 import dev.cascade.property.MonitorState;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.JournalEntry;
+import dev.cascade.run.MetricVocabulary;
 import dev.cascade.run.Progress;
 import dev.cascade.run.RunListener;
 import dev.cascade.run.RunResult;
@@ -18,7 +20,8 @@ import java.util.Map;
 final class LiveRun implements AutoCloseable {
   private final Emulation emulation;
   private final Readings readings;
-  private final Ear ear;
+  private final MetricIndex metrics;
+private final Ear ear;
   private WorkCounts workBefore = WorkCounts.none();
 
   /** Collects the run's updates on the thread that advances it. */
@@ -37,7 +40,8 @@ final class LiveRun implements AutoCloseable {
     }
   }
 
-  private LiveRun(Emulation emulation, Ear ear) {
+  private LiveRun(Emulation emulation, MetricIndex metrics, Ear ear) {
+this.metrics = metrics;
     this.emulation = emulation;
     this.readings = new Readings(emulation.series(), 0);
     this.ear = ear;
@@ -46,7 +50,7 @@ final class LiveRun implements AutoCloseable {
   /** Creates the run, paused before its first event. */
   static LiveRun begin(Scenario scenario) {
     Ear ear = new Ear();
-    return new LiveRun(Emulation.of(scenario).listener(ear).start(), ear);
+    return new LiveRun(Emulation.of(scenario).listener(ear).start(), new MetricIndex(MetricVocabulary.metrics(scenario)), ear);
   }
 
   /**
@@ -76,7 +80,11 @@ final class LiveRun implements AutoCloseable {
     return emulation.runToEnd();
   }
 
-  Readings readings() {
+  MetricIndex metrics() {
+return metrics;
+}
+
+Readings readings() {
     return readings;
   }
 

@@ -103,7 +103,7 @@ final class Recording {
     if (!rows.isEmpty() && store.timeNanos(tick) <= nanosOf(rows.get(rows.size() - 1))) {
       return;
     }
-    columns.update(store, moment.work());
+    columns.update(store, run.metrics(), moment.work());
     double[] row = new double[columns.all().size() + 1];
     row[0] = store.timeNanos(tick) / NANOS_PER_SECOND;
     for (int i = 1; i < row.length; i++) {

@@ -2,7 +2,7 @@ package dev.cascade.cli.live;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.cascade.node.Demand;
+import dev.cascade.node.Dependency;
 import dev.cascade.node.Reference;
 import dev.cascade.property.PropertySpec;
 import dev.cascade.random.DurationText;
@@ -15,14 +15,16 @@ import dev.cascade.scenario.MethodStep;
 import dev.cascade.scenario.Mitigation;
 import dev.cascade.scenario.ModelCatalog;
 import dev.cascade.scenario.Scenario;
-import dev.cascade.scenario.TopologyEntry;
+import dev.cascade.scenario.graph.SystemGraph;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
@@ -162,9 +164,11 @@ final class StateJson {
           .put("description", mitigation.description());
     }
     ArrayNode asks = json.putArray("asks");
-    for (TopologyEntry<?> entry : scenario.topology()) {
-      for (String target : asked(entry, scenario)) {
-        asks.addObject().put("from", entry.name()).put("to", target);
+    List<SystemGraph.Edge> edges = SystemGraph.of(scenario).edges();
+    Set<String> called = new TreeSet<>(edges.stream().map(SystemGraph.Edge::to).toList());
+    for (SystemGraph.Edge edge : edges) {
+      if (edge.kind() == Dependency.Kind.CALLS && !called.contains(edge.from())) {
+        asks.addObject().put("from", edge.from()).put("to", Reference.owner(edge.to()));
       }
     }
     Actions.describe(scenario, catalog, json.putArray("actions"));
@@ -187,15 +191,6 @@ final class StateJson {
     if (property.within() != null) {
       json.put("within", DurationText.format(property.within()));
     }
-  }
-
-  /** Returns the entries that this entry calls on its own, such as a load's targets. */
-  private static <C> List<String> asked(TopologyEntry<C> entry, Scenario scenario) {
-    return entry.model().demands(entry.config(), entry.replicas(), scenario.surroundings()).stream()
-        .map(Demand::target)
-        .map(Reference::owner)
-        .distinct()
-        .toList();
   }
 
   private void branch(Branch branch, ObjectNode json) {

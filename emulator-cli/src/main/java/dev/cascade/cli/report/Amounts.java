@@ -1,5 +1,6 @@
 package dev.cascade.cli.report;
 
+import dev.cascade.metrics.MetricIndex;
 import dev.cascade.random.DurationText;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -27,17 +28,27 @@ public final class Amounts {
     return value.round(DIGITS).stripTrailingZeros().toPlainString();
   }
 
+  /** A count, with a thin space between thousands. */
+  static String number(long count) {
+    return number(BigDecimal.valueOf(count));
+  }
+
+  /** Formats a run time. */
+  static String time(Duration time) {
+    return time(BigDecimal.valueOf(time.toNanos(), 9));
+  }
+
+  /** A time as the number of seconds that charts use. */
+  static double seconds(Duration time) {
+    return time.toNanos() / 1e9;
+  }
+
   /** Formats a run time: whole seconds from one minute up, three digits below. */
   static String time(BigDecimal seconds) {
     long whole = Math.round(seconds.doubleValue());
     return Math.abs(whole) >= SECONDS_PER_MINUTE
         ? DurationText.format(Duration.ofSeconds(whole))
         : DurationText.brief(duration(seconds));
-  }
-
-  /** A time of the run, to the millisecond. */
-  static String exactTime(BigDecimal seconds) {
-    return DurationText.instant(duration(seconds));
   }
 
   /** Formats a number compactly: two significant digits, or all integer digits. */
@@ -74,7 +85,7 @@ public final class Amounts {
 
   /** A number that a property judges, in the unit that its expression has. */
   public static String ofExpression(String expression, double value) {
-    return of(value, MetricUnits.ofExpression(expression));
+    return of(value, MetricUnits.ofExpression(expression, MetricIndex.NONE));
   }
 
   /** A number in its unit. */
@@ -84,7 +95,7 @@ public final class Amounts {
     }
     BigDecimal exact = new BigDecimal(value);
     if (unit.equals(MetricUnits.SECONDS)) {
-      return seconds(exact);
+      return inSeconds(exact);
     } else if (unit.equals(MetricUnits.RATIO)) {
       return number(exact.movePointRight(2).round(DIGITS)) + " %";
     }
@@ -92,7 +103,7 @@ public final class Amounts {
     return unit.isEmpty() ? text : text + "\u202F" + unit;
   }
 
-  private static String seconds(BigDecimal value) {
+  private static String inSeconds(BigDecimal value) {
     BigDecimal size = value.abs();
     if (size.signum() == 0 || size.compareTo(BigDecimal.ONE) >= 0) {
       return number(value.round(TIME_DIGITS)) + "\u202Fs";

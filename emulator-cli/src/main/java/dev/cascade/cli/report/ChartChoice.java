@@ -4,6 +4,7 @@ import dev.cascade.cli.report.Chart.Group;
 import dev.cascade.cli.report.Chart.Line;
 import dev.cascade.cli.report.Chart.Section;
 import dev.cascade.metrics.GaugeSeries;
+import dev.cascade.metrics.MetricIndex;
 import dev.cascade.metrics.Series;
 import dev.cascade.metrics.SeriesKey;
 import dev.cascade.metrics.SeriesStore;
@@ -42,14 +43,14 @@ final class ChartChoice {
 
   private final Tracks tracks;
   private final Map<String, List<Series>> families = new TreeMap<>();
-  private final Map<String, String> help = new TreeMap<>();
+  private final MetricIndex metrics;
 
   ChartChoice(SeriesStore store, List<MetricInfo> infos, Tracks tracks) {
     this.tracks = tracks;
     for (Series series : store.series()) {
       families.computeIfAbsent(series.key().name(), name -> new ArrayList<>()).add(series);
     }
-    infos.forEach(info -> help.put(info.name(), info.help()));
+    this.metrics = new MetricIndex(infos);
   }
 
   private static Map<String, String> subjects() {
@@ -210,16 +211,9 @@ final class ChartChoice {
   }
 
   private Chart chart(Part part) {
-    return new Chart(
-        part.metric(),
-        help(part.metric()),
-        MetricUnits.of(part.series().get(0)),
+    MetricInfo info = metrics.of(part.series().get(0));
+return new Chart(part.metric(), info.help(), MetricUnits.of(info),
         lines(part.series(), part.subject()));
-  }
-
-  /** Returns a metric's help text; empty if it has none. */
-  String help(String metric) {
-    return help.getOrDefault(metric, "");
   }
 
   /** The lines of some series of one metric. */

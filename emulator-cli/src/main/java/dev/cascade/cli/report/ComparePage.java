@@ -1,12 +1,14 @@
 package dev.cascade.cli.report;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.cascade.cli.report.Chart.Line;
+import dev.cascade.metrics.MetricIndex;
 import dev.cascade.metrics.Series;
 import dev.cascade.metrics.SeriesFile;
 import dev.cascade.node.MetricInfo;
+import dev.cascade.run.result.PropertyReport;
+import dev.cascade.run.result.Results;
 import dev.cascade.run.result.RunJson;
 import dev.cascade.run.Verdict;
 import dev.cascade.run.folder.RunFolder;
@@ -103,7 +105,7 @@ public final class ComparePage {
   private final List<Shown> shown;
   private final Path file;
   private final Html html = new Html();
-  private final List<JsonNode> results = new ArrayList<>();
+  private final List<Results> results = new ArrayList<>();
   private final List<History> histories = new ArrayList<>();
   private final double end;
   private final int ticksEach;
@@ -115,11 +117,10 @@ public final class ComparePage {
     double latest = 0;
     int ticks = 0;
     for (Shown one : shown) {
-      JsonNode result = one.folder().results();
-      double its = result.path("virtualSeconds").asDouble();
+      Results result = one.folder().results();
       results.add(result);
-      histories.add(new History(one.folder().journal(), its));
-      latest = Math.max(latest, its);
+      histories.add(new History(one.folder().journal(), result.virtualTime()));
+      latest = Math.max(latest, Amounts.seconds(result.virtualTime()));
       ticks = Math.max(ticks, one.series().store().ticks());
     }
     this.end = latest;
@@ -152,8 +153,7 @@ public final class ComparePage {
     if (findings.title() != null) {
       return findings.title();
     }
-    JsonNode base = results.get(0);
-    return base.path("title").asText(shown.get(0).folder().about().path("scenario").asText());
+    return results.get(0).heading();
   }
 
   private void header() {
@@ -163,7 +163,7 @@ public final class ComparePage {
     html.element("span", variants + ", " + findings.seeds(), "class", "reason").close("p");
     html.element("h1", title()).element("p", findings.answer(), "class", "answer");
     html.open("dl", "class", "facts");
-    fact("scenario", shown.get(0).folder().about().path("scenario").asText());
+    fact("scenario", results.get(0).scenario());
     fact("variants", String.join(", ", shown.stream().map(Shown::variant).toList()));
     html.close("dl");
     html.open("p", "class", "repeat").element("span", "repeat with", "class", "quiet").text(" ");
@@ -214,11 +214,11 @@ public final class ComparePage {
     html.open("section", "id", "timeline").element("h2", "When they were violated");
     html.element("p", "Seed " + findings.shownSeed() + ".", "class", "quiet");
     Timeline timeline = new Timeline(html, end).open("When each variant violated each property");
-    for (JsonNode property : results.get(0).path("properties")) {
-      String name = property.path("name").asText();
+    for (PropertyReport property : results.get(0).properties()) {
+      String name = property.name();
       timeline.heading(name);
       for (int i = 0; i < shown.size(); i++) {
-        JsonNode its = propertyOf(results.get(i), name);
+        PropertyReport its = results.get(i).property(name).orElse(null);
         if (its != null) {
           String variant = shown.get(i).variant();
           timeline.row(
@@ -232,15 +232,6 @@ public final class ComparePage {
     html.close("section");
   }
 
-  private static @Nullable JsonNode propertyOf(JsonNode result, String name) {
-    for (JsonNode property : result.path("properties")) {
-      if (property.path("name").asText().equals(name)) {
-        return property;
-      }
-    }
-    return null;
-  }
-
   // ---- charts
 
   private void charts(ObjectNode numbers) {
@@ -251,9 +242,9 @@ public final class ComparePage {
       }
     }
     Grid grid = new Grid(longest.series().store(), ticksEach);
-    Tracks tracks = new Tracks(new Sampler(grid));
+    Tracks tracks = new Tracks(new Sampler(grid), new MetricIndex(longest.series().infos()));
     numbers.put("end", end);
-    numbers.put("warmup", longest.folder().about().path("warmupNanos").asLong() / 1e9);
+    numbers.put("warmup", longest.folder().about().warmupNanos() / 1e9);
     numbers.put("times", Packed.exact(grid.times()));
     numbers.putObject("violations");
     ArrayNode marks = numbers.putArray("marks");
@@ -284,21 +275,21 @@ public final class ComparePage {
 
   private String rules() {
     StringBuilder rules = new StringBuilder();
-    results.get(0).path("properties").forEach(p -> rules.append(JudgedCharts.rule(p)));
+    results.get(0).properties().forEach(p -> rules.append(JudgedCharts.rule(p)));
     return rules.toString();
   }
 
   /** One chart for each property that judges a number, with a line for each variant. */
   private List<Chart> judged(Tracks tracks) {
     List<Chart> charts = new ArrayList<>();
-    for (JsonNode property : results.get(0).path("properties")) {
+    for (PropertyReport property : results.get(0).properties()) {
       List<Line> lines = new ArrayList<>();
       Line bound = null;
       Chart last = null;
       for (Shown one : shown) {
         Grid grid = new Grid(one.series().store(), ticksEach);
         ChartChoice none = new ChartChoice(one.series().store(), List.of(), tracks);
-        double warmup = one.folder().about().path("warmupNanos").asLong() / 1e9;
+        double warmup = one.folder().about().warmupNanos() / 1e9;
         Chart chart =
             new JudgedCharts(one.series(), warmup, grid, tracks, none)
                 .measured(property, one.variant(), false);
@@ -350,11 +341,14 @@ public final class ComparePage {
   private Chart chart(Place place, Map<Shown, List<Series>> series, Tracks tracks) {
     List<Line> lines = new ArrayList<>();
     String unit = "";
-    boolean durations = false;
+String help = "";
+boolean durations = false;
     for (Map.Entry<Shown, List<Series>> one : series.entrySet()) {
       Sampler sampler = new Sampler(new Grid(one.getKey().series().store(), ticksEach));
       Map<String, double[]> columns = sampler.columns(one.getValue());
-      unit = MetricUnits.of(one.getValue().get(0));
+      MetricInfo info = new MetricIndex(one.getKey().series().infos()).of(one.getValue().get(0));
+unit = MetricUnits.of(info);
+help = info.help();
       durations = columns.containsKey("p95");
       Map<String, double[]> kept = new LinkedHashMap<>();
       kept.put(
@@ -363,15 +357,7 @@ public final class ComparePage {
       lines.add(line(one.getKey(), track));
     }
     String title = durations ? place.metric() + ", p95" : place.metric();
-    return new Chart(title, help(place.metric()), unit, lines);
-  }
-
-  private String help(String metric) {
-    return shown.get(0).series().infos().stream()
-        .filter(info -> info.name().equals(metric))
-        .map(MetricInfo::help)
-        .findFirst()
-        .orElse("");
+    return new Chart(title, help, unit, lines);
   }
 
   private void runs() {

@@ -1,14 +1,17 @@
 package dev.cascade.cli.report;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.cascade.metrics.MetricIndex;
 import dev.cascade.metrics.SeriesFile;
-import dev.cascade.run.Ending;
+import dev.cascade.property.Conclusion.Match;
+import dev.cascade.property.Result;
 import dev.cascade.run.Shell;
-import dev.cascade.run.Verdict;
 import dev.cascade.run.folder.RunFolder;
-import java.util.ArrayList;
+import dev.cascade.run.result.Answer;
+import dev.cascade.run.result.PropertyReport;
+import dev.cascade.run.result.Results;
+import dev.cascade.run.result.RunInfo;
 import java.util.List;
-import java.util.Locale;
+import java.util.Objects;
 
 /**
  * The data of a run folder that the report page needs.
@@ -16,86 +19,49 @@ import java.util.Locale;
  * @param about {@code run.json}
  * @param results {@code results.json}
  * @param series all numbers
+ * @param metrics the declarations of the series
  * @param history the journal
  * @param argument how commands name the run
  */
-record FinishedRun(
-    JsonNode about, JsonNode results, SeriesFile.Content series, History history, String argument) {
-  static FinishedRun of(RunFolder folder, SeriesFile.Content series) {
-    JsonNode results = folder.results();
-    return new FinishedRun(
-        folder.about(),
-        results,
-        series,
-        new History(folder.journal(), results.path("virtualSeconds").asDouble()),
-        Shell.quoted(folder.argument()));
-  }
+record FinishedRun(RunInfo about, Results results, SeriesFile.Content series, MetricIndex metrics, History history, String argument) {
 
-  String title() {
-    return results.path("title").asText(about.path("scenario").asText());
+  static FinishedRun of(RunFolder folder, SeriesFile.Content series) {
+    Results results = folder.results();
+    return new FinishedRun(folder.about(), results, series, new MetricIndex(series.infos()), new History(folder.journal(), results.virtualTime()), Shell.quoted(folder.argument()));
   }
 
   /** When it ended, in seconds. */
   double end() {
-    return results.path("virtualSeconds").asDouble();
+    return Amounts.seconds(results.virtualTime());
   }
 
   /** Returns the warm-up duration in seconds. */
   double warmup() {
-    return about.path("warmupNanos").asLong() / 1e9;
+    return about.warmupNanos() / 1e9;
   }
 
-  JsonNode properties() {
-    return results.path("properties");
-  }
-
-  Verdict verdict() {
-    return Verdict.valueOf(about.path("verdict").asText().toUpperCase(Locale.ROOT));
-  }
-
-  Ending ending() {
-    return Ending.valueOf(about.path("ending").asText().toUpperCase(Locale.ROOT).replace('-', '_'));
+  List<PropertyReport> properties() {
+    return results.properties();
   }
 
   /** Whether properties were violated, and were expected to be. */
   boolean isReproduced() {
-    for (JsonNode property : properties()) {
-      if (property.path("result").asText().equals("violated")
-          && property.path("conclusion").asText().equals("met")) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  boolean isRealTime() {
-    return RealTimeWords.isRealTime(about);
+    return properties().stream().anyMatch(one -> one.result() == Result.VIOLATED && one.conclusion() == Match.MET);
   }
 
   /** The names of the mitigations that it had. */
   String mitigations() {
-    List<String> names = new ArrayList<>();
-    about.path("mitigations").forEach(name -> names.add(name.asText()));
-    return names.isEmpty() ? "none" : String.join(", ", names);
+    return about.mitigations().isEmpty() ? "none" : String.join(", ", about.mitigations());
   }
 
   /** Whether a method step may have triggered the incident. */
   boolean isTrigger(History.Step step) {
-    JsonNode trigger = results.path("answer").path("trigger").path("step");
-    return trigger.isTextual()
-        ? trigger.asText().equals(step.name())
-        : step.from() <= firstViolation();
+    Answer.Trigger trigger = results.answer() == null ? null : results.answer().trigger();
+    return trigger != null ? trigger.step().equals(step.name()) : step.from() <= firstViolation();
   }
 
   /** The first violation of any property, in seconds; NaN if there was none. */
   double firstViolation() {
-    double first = Double.NaN;
-    for (JsonNode property : properties()) {
-      JsonNode at = property.path("firstViolation");
-      if (at.isNumber() && !(first <= at.asDouble())) {
-        first = at.asDouble();
-      }
-    }
-    return first;
+    return properties().stream().map(PropertyReport::firstViolation).filter(Objects::nonNull).mapToDouble(Amounts::seconds).min().orElse(Double.NaN);
   }
 }

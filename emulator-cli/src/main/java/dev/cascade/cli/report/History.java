@@ -1,10 +1,12 @@
 package dev.cascade.cli.report;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.cascade.fault.Fault;
+import dev.cascade.run.JournalEntry;
+import dev.cascade.run.JournalEntry.Kind;
 import dev.cascade.scenario.config.Variants;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class History {
   private static final Set<String> FAULTS = Variants.of(Fault.class).orElseThrow().types().keySet();
 
-  private final List<JsonNode> journal;
+  private final List<JournalEntry> journal;
   private final double end;
 
   /**
@@ -62,37 +64,37 @@ final class History {
    */
   record Stretch(double from, double to) {}
 
-  /** Reads the journal of a run that ended at the given time, in seconds. */
-  History(List<JsonNode> journal, double end) {
+  /** Reads the journal of a run that ended at the given time. */
+  History(List<JournalEntry> journal, Duration end) {
     this.journal = journal;
-    this.end = end;
+    this.end = Amounts.seconds(end);
   }
 
-  private static double time(JsonNode entry) {
-    return entry.path("time").asDouble();
+  private static double time(JournalEntry entry) {
+    return entry.timeNanos() / 1e9;
   }
 
-  private List<JsonNode> of(String kind) {
-    return journal.stream().filter(entry -> entry.path("kind").asText().equals(kind)).toList();
+  private List<JournalEntry> of(Kind kind) {
+    return journal.stream().filter(entry -> entry.kind() == kind).toList();
   }
 
   /** The steps that were done. */
   List<Step> steps() {
-    List<JsonNode> visible = of("visible");
-    List<JsonNode> undone = of("undo");
+    List<JournalEntry> visible = of(Kind.VISIBLE);
+    List<JournalEntry> undone = of(Kind.UNDO);
     List<Step> steps = new ArrayList<>();
-    for (JsonNode entry : of("step")) {
-      String name = entry.path("name").asText();
-      String action = entry.path("action").asText();
-      boolean operator = visible.stream().anyMatch(v -> v.path("name").asText().equals(name));
+    for (JournalEntry entry : of(Kind.STEP)) {
+      String name = entry.name();
+      String action = entry.fields().getOrDefault("action", "");
+      boolean operator = visible.stream().anyMatch(v -> v.name().equals(name));
       String kind = operator ? "operator" : FAULTS.contains(action) ? "fault" : "action";
       Double to =
           undone.stream()
-              .filter(u -> u.path("name").asText().equals(name) && time(u) >= time(entry))
+              .filter(u -> u.name().equals(name) && time(u) >= time(entry))
               .map(History::time)
               .findFirst()
               .orElse(null);
-      String target = entry.path("target").asText();
+      String target = entry.fields().getOrDefault("target", "");
       steps.add(new Step(steps.size() + 1, name, kind, time(entry), to, action, target));
     }
     return steps;
@@ -101,8 +103,8 @@ final class History {
   /** When each event happened, by its name. */
   Map<String, List<Double>> events() {
     Map<String, List<Double>> events = new TreeMap<>();
-    for (JsonNode entry : of("event")) {
-      events.computeIfAbsent(entry.path("name").asText(), n -> new ArrayList<>()).add(time(entry));
+    for (JournalEntry entry : of(Kind.EVENT)) {
+      events.computeIfAbsent(entry.name(), n -> new ArrayList<>()).add(time(entry));
     }
     return events;
   }
@@ -111,13 +113,13 @@ final class History {
   Map<String, List<Stretch>> pending() {
     Map<String, List<Stretch>> pending = new LinkedHashMap<>();
     Map<String, Double> since = new LinkedHashMap<>();
-    for (JsonNode entry : of("property")) {
-      String name = entry.path("name").asText();
+    for (JournalEntry entry : of(Kind.PROPERTY)) {
+      String name = entry.name();
       Double from = since.remove(name);
       if (from != null) {
         add(pending, name, from, time(entry));
       }
-      if (entry.path("to").asText().equals("pending")) {
+      if (entry.fields().getOrDefault("to", "").equals("pending")) {
         since.put(name, time(entry));
       }
     }
@@ -131,7 +133,7 @@ final class History {
   }
 
   /** All but events: what a reader looks through. */
-  List<JsonNode> milestones() {
-    return journal.stream().filter(e -> !e.path("kind").asText().equals("event")).toList();
+  List<JournalEntry> milestones() {
+    return journal.stream().filter(e -> e.kind() != Kind.EVENT).toList();
   }
 }

@@ -1,7 +1,7 @@
 package dev.cascade.cli.report;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.cascade.cli.report.Chart.Line;
+import dev.cascade.metrics.MetricIndex;
 import dev.cascade.metrics.Range;
 import dev.cascade.metrics.Readings;
 import dev.cascade.metrics.Selector;
@@ -13,11 +13,13 @@ import dev.cascade.metrics.SeveralSeriesException;
 import dev.cascade.property.ExpressionException;
 import dev.cascade.property.Vocabulary;
 import dev.cascade.property.analysis.Measured;
+import dev.cascade.run.result.PropertyReport;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,13 +28,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class JudgedCharts {
   private static final Pattern QUOTED = Pattern.compile("'([^']*)'|\"([^\"]*)\"");
-  private static final List<String> MODES = List.of("always", "never", "eventually", "sometimes");
 
   /** Evaluating costs some 10 µs: a second for all ticks of all properties at most. */
   private static final int EVALUATIONS_MAX = 100_000;
 
   private final SeriesStore store;
   private final Vocabulary vocabulary;
+private final MetricIndex metrics;
   private final Readings readings;
   private final Grid grid;
   private final Tracks tracks;
@@ -47,36 +49,18 @@ final class JudgedCharts {
     this.store = series.store();
     this.vocabulary = new Vocabulary(series.infos(), List.of());
     this.readings = new Readings(store, Math.round(warmupSeconds * 1e9));
-    this.grid = grid;
+    this.metrics = new MetricIndex(series.infos());
+this.grid = grid;
     this.tracks = tracks;
     this.choice = choice;
   }
 
-  /** The expression of a property, from its rule. */
-  static String expression(JsonNode property) {
-    for (String mode : MODES) {
-      String expression = property.path("rule").path(mode).asText("");
-      if (!expression.isEmpty()) {
-        return expression;
-      }
-    }
-    return "";
-  }
-
   /** A property's rule in the words of its file. */
-  static String rule(JsonNode property) {
-    StringBuilder words = new StringBuilder();
-    property
-        .path("rule")
-        .properties()
-        .forEach(
-            part -> {
-              if (!part.getKey().equals("description")) {
-                words.append(words.isEmpty() ? "" : ", ").append(part.getKey()).append(": ");
-                words.append(part.getValue().asText());
-              }
-            });
-    return words.toString();
+  static String rule(PropertyReport property) {
+    return property.rule().entrySet().stream()
+        .filter(part -> !part.getKey().equals("description"))
+        .map(part -> part.getKey() + ": " + part.getValue())
+        .collect(Collectors.joining(", "));
   }
 
   /** Returns the quoted strings of an expression. */
@@ -88,10 +72,10 @@ final class JudgedCharts {
         .toList();
   }
 
-  List<Chart> of(JsonNode properties) {
+  List<Chart> of(List<PropertyReport> properties) {
     List<Chart> charts = new ArrayList<>();
     int each = EVALUATIONS_MAX / Math.max(1, properties.size());
-    for (JsonNode property : properties) {
+    for (PropertyReport property : properties) {
       Chart chart = measured(property, "measured", each >= store.ticks());
       if (chart == null) {
         chart = named(property);
@@ -104,15 +88,15 @@ final class JudgedCharts {
   }
 
   /** The chart of the number that a property judges; null if it judges none. */
-  @Nullable Chart measured(JsonNode property, String label, boolean everyTick) {
-    String expression = expression(property);
+  @Nullable Chart measured(PropertyReport property, String label, boolean everyTick) {
+    String expression = property.expression();
     try {
       Measured measured = Measured.of(expression, vocabulary);
       if (measured == null || store.ticks() == 0) {
         return null;
       }
-      String unit = MetricUnits.ofExpression(expression);
-      String name = property.path("name").asText();
+      String unit = MetricUnits.ofExpression(expression, metrics);
+      String name = property.name();
       int track = tracks.add("", unit, columns(measured, everyTick));
       List<Line> lines = new ArrayList<>();
       lines.add(new Line(label, track, Sampler.VALUE, true));
@@ -152,15 +136,15 @@ final class JudgedCharts {
   }
 
   /** The series that the property names first. */
-  private @Nullable Chart named(JsonNode property) {
-    for (String text : quoted(expression(property))) {
+  private @Nullable Chart named(PropertyReport property) {
+    for (String text : quoted(property.expression())) {
       List<Series> chosen = chosen(text);
       if (!chosen.isEmpty()) {
-        String name = property.path("name").asText();
+        String name = property.name();
         return new Chart(
             name,
             rule(property),
-            MetricUnits.of(chosen.get(0)),
+            MetricUnits.of(metrics.of(chosen.get(0))),
             choice.lines(chosen, ChartChoice.subjectOf(chosen.get(0).key())),
             name);
       }

@@ -1,8 +1,9 @@
 package dev.cascade.cli.report;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.cascade.cli.report.MapNumbers.Line;
 import dev.cascade.cli.report.MapNumbers.Traffic;
+import dev.cascade.property.Stretch;
+import dev.cascade.run.result.PropertyReport;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -53,7 +54,7 @@ record MapDamage(Line line, int worst) {
   }
 
   private static MapDamage of(String words, double[] column, int worst) {
-    return new MapDamage(new Line(words, MetricUnits.RATIO, List.of(column)), worst);
+    return new MapDamage(new Line(words, MetricUnits.RATIO, List.of(column), false), worst);
   }
 
   private static double busy(List<double @Nullable []> full, int at) {
@@ -82,15 +83,15 @@ record MapDamage(Line line, int worst) {
    * Returns the share of violated properties at each moment; even the shortest violation covers one
    * moment.
    */
-  private static double[] violated(double[] times, JsonNode properties) {
+  private static double[] violated(double[] times, List<PropertyReport> properties) {
     double[] violated = new double[times.length];
-    for (JsonNode property : properties) {
+    for (PropertyReport property : properties) {
       boolean[] its = new boolean[times.length];
-      for (JsonNode stretch : property.path("violations")) {
+      for (Stretch stretch : property.violations()) {
         for (int at = 0; at < times.length; at++) {
           double before = at == 0 ? -1 : times[at - 1];
           boolean within =
-              times[at] >= stretch.path(0).asDouble() && before < stretch.path(1).asDouble();
+              times[at] >= Amounts.seconds(stretch.from()) && before < Amounts.seconds(stretch.to());
           its[at] |= within;
         }
       }

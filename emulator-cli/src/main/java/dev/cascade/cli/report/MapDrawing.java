@@ -34,21 +34,25 @@ final class MapDrawing {
       String name,
       String title,
       String style,
-      List<String> lines,
+      List<Text> lines,
       double full,
       String mark,
       String markStyle) {}
 
-  /**
+  /** A line in a box, and whether it reports harm. */
+record Text(String words, boolean isHurt) {}
+
+/**
    * An arrow as it is drawn.
    *
+   * @param title the tooltip
    * @param from index of the calling box
    * @param to index of the called box
    * @param rate request rate label; may be empty
    * @param failed failure label
-   * @param style {@code failing}, {@code idle} or empty
+   * @param style {@code failing}, {@code idle}, {@code control} or empty
    */
-  record Arrow(int from, int to, String rate, String failed, String style) {}
+  record Arrow(String title, int from, int to, String rate, String failed, String style) {}
 
   MapDrawing(Html html, Places places) {
     this.html = html;
@@ -98,16 +102,11 @@ final class MapDrawing {
     }
     text("name", x + INSET, y + NAME, shortened(box.name(), width - 2 * INSET));
     for (int i = 0; i < box.lines().size(); i++) {
-      String line = box.lines().get(i);
-      text(isHurt(line) ? "line hurt" : "line", x + INSET, y + NAME + (i + 1) * LINE, line);
+      Text line = box.lines().get(i);
+text(line.isHurt() ? "line hurt" : "line", x + INSET, y + NAME + (i + 1) * LINE, line.words());
     }
     text(("mark " + box.markStyle()).strip(), x + 2, y - 5, box.mark());
     html.close("g");
-  }
-
-  /** Whether a line reports failures. */
-  private static boolean isHurt(String line) {
-    return line.contains("fail") && !line.matches("(.* )?0( .*)?");
   }
 
   private static String shortened(String name, double width) {
@@ -137,8 +136,8 @@ final class MapDrawing {
     double bendY = sideways ? 0 : (end[1] - start[1]) / 2;
     html.open(
         "g", "class", ("arrow " + arrow.style()).strip(), "data-arrow", Integer.toString(place));
-    path(
-        "way",
+    html.element("title", arrow.title());
+path("way",
         "M%s %sC%s %s %s %s %s %s",
         start[0],
         start[1],

@@ -1,5 +1,7 @@
 package dev.cascade.cli.report;
 
+import dev.cascade.node.Reference;
+import dev.cascade.scenario.graph.SystemGraph;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,16 +23,18 @@ record MapMark(String words, String style, double from, double to, boolean isTri
   private static final int WORDS_MAX = 26;
 
   /** The steps after the warm-up, by the boxes that they were done to. */
-  static Map<String, List<MapMark>> byBox(CallGraph wiring, FinishedRun run) {
+  static Map<String, List<MapMark>> byBox(SystemGraph graph, StepLabels labels, FinishedRun run) {
     Map<String, List<MapMark>> marks = new LinkedHashMap<>();
     for (History.Step step : run.history().steps()) {
-      String target = wiring.targetOf(step);
+      SystemGraph.Node entry = graph.ownerOf(step.target().replaceFirst("[,/].*", ""));
+String workload = labels.workload(step.name());
+SystemGraph.Node target = entry == null || workload == null ? entry : graph.node(Reference.name(entry.name(), workload));
       if (target != null && step.from() >= run.warmup()) {
         marks
-            .computeIfAbsent(target, none -> new ArrayList<>())
+            .computeIfAbsent(target.name(), none -> new ArrayList<>())
             .add(
                 new MapMark(
-                    words(step, wiring.deed(step)),
+                    words(step, labels.deed(step.name())),
                     step.kind(),
                     step.from(),
                     Objects.requireNonNullElse(step.to(), step.from()),

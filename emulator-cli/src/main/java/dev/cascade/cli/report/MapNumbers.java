@@ -1,13 +1,19 @@
 package dev.cascade.cli.report;
 
-import dev.cascade.cli.report.CallGraph.Arrow;
-import dev.cascade.cli.report.Vitals.Vital;
-import dev.cascade.cli.report.Vitals.Way;
+import dev.cascade.analysis.RequestOutcome;
 import dev.cascade.metrics.CounterSeries;
 import dev.cascade.metrics.GaugeSeries;
+import dev.cascade.metrics.MetricIndex;
 import dev.cascade.metrics.Series;
 import dev.cascade.metrics.SeriesKey;
 import dev.cascade.metrics.SeriesStore;
+import dev.cascade.node.MetricInfo;
+import dev.cascade.node.MetricInfo.Role;
+import dev.cascade.node.Vital;
+import dev.cascade.node.Vital.Way;
+import dev.cascade.scenario.graph.SystemGraph;
+import dev.cascade.scenario.graph.SystemGraph.Edge;
+import dev.cascade.scenario.graph.SystemGraph.Node;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -16,13 +22,12 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The numbers that the boxes and arrows of the picture show, one for each of its moments. */
 final class MapNumbers {
-  private static final String BUSY = "_threads_busy";
+  
 
   private static final double MOST = 0.5;
 
@@ -31,7 +36,8 @@ final class MapNumbers {
       new TreeSet<>(
           List.of("target", "upstream", "of", "about", "client", "call", "path", "place", "host"));
 
-  private final CallGraph wiring;
+  private final SystemGraph graph;
+private final MetricIndex metrics;
   private final Grid grid;
   private final Map<String, Map<String, List<Series>>> byBox = new TreeMap<>();
 
@@ -41,8 +47,9 @@ final class MapNumbers {
    * @param words the template, with {@code #} for each number
    * @param unit unit of all numbers
    * @param columns one column per number
+   * @param harm whether a first number above 0 is harm
    */
-  record Line(String words, String unit, List<double[]> columns) {
+  record Line(String words, String unit, List<double[]> columns, boolean harm) {
     /** The words at a moment; empty while there are no numbers. */
     String at(int moment) {
       String text = words;
@@ -71,35 +78,50 @@ final class MapNumbers {
   record Traffic(Line rate, Line failed) {
     Traffic(double[] rate, double[] failed) {
       this(
-          new Line("#", MetricUnits.PER_SECOND, List.of(rate)),
-          new Line("# fail", MetricUnits.RATIO, List.of(failed)));
+          new Line("#", MetricUnits.PER_SECOND, List.of(rate), false),
+          new Line("# fail", MetricUnits.RATIO, List.of(failed), true));
     }
   }
 
-  MapNumbers(CallGraph wiring, SeriesStore store, Grid grid) {
-    this.wiring = wiring;
+  MapNumbers(SystemGraph graph, SeriesStore store, MetricIndex metrics, Grid grid) {
+    this.graph = graph;
+    this.metrics = metrics;
     this.grid = grid;
-    Set<String> names = new TreeSet<>();
-    wiring.boxes().forEach(box -> names.add(box.name()));
     for (Series series : store.series()) {
-      String owner = owner(series.key(), names);
+      Node owner = owner(series);
       if (owner != null) {
         byBox
-            .computeIfAbsent(owner, none -> new TreeMap<>())
+            .computeIfAbsent(owner.name(), none -> new TreeMap<>())
             .computeIfAbsent(series.key().name(), none -> new ArrayList<>())
             .add(series);
       }
     }
   }
 
-  private @Nullable String owner(SeriesKey key, Set<String> names) {
+  private @Nullable Node owner(Series series) {
+SeriesKey key = series.key();
+String host = key.label("host");
+// A call belongs to its caller, also where another label names the callee.
+Node caller = metrics.of(series).role() == Role.CALLS ? graph.labelled(metrics.owner(series), host) : null;
+if (caller != null) {
+return caller;
+}
     for (int place = 0; place < key.labelCount(); place++) {
-      if (names.contains(key.labelValue(place)) && !OTHERS.contains(key.labelKey(place))) {
-        return key.labelValue(place);
+      Node named = OTHERS.contains(key.labelKey(place)) ? null : graph.labelled(key.labelValue(place), host);
+      if (named != null) {
+        return named;
       }
     }
-    String host = key.label("host");
-    return host == null ? null : wiring.ownerOf(host);
+    return host == null ? null : graph.ownerOf(host);
+  }
+
+  private List<Series> of(String box, Role role) {
+    return of(box).values().stream().filter(family -> metrics.of(family.get(0)).role() == role).flatMap(List::stream).toList();
+  }
+
+  /** Whether a box stands for users. */
+  boolean isUser(String box) {
+    return !of(box, Role.USER_REQUESTS).isEmpty() || !of(box, Role.USER_DATA).isEmpty();
   }
 
   private Map<String, List<Series>> of(String box) {
@@ -118,23 +140,18 @@ final class MapNumbers {
 
   /** The share of a box's threads that are busy; null if it has none. */
   double @Nullable [] full(String box) {
-    String pool = pool(box);
-    if (pool == null) {
+    if (of(box, Role.WORKERS_BUSY).isEmpty()) {
       return null;
     }
-    double[] busy = gauges(box, pool + BUSY, Way.SUM, "");
-    double[] threads = gauges(box, pool + "_threads", Way.SUM, "");
+    double[] busy = sum(box, Role.WORKERS_BUSY);
+    double[] threads = sum(box, Role.WORKERS);
     double[] full = new double[busy.length];
     Arrays.setAll(full, i -> threads[i] > 0 ? Math.min(1, busy[i] / threads[i]) : Double.NaN);
     return full;
   }
 
-  private @Nullable String pool(String box) {
-    return of(box).keySet().stream()
-        .filter(metric -> metric.endsWith(BUSY))
-        .map(metric -> metric.substring(0, metric.length() - BUSY.length()))
-        .findFirst()
-        .orElse(null);
+  private double[] sum(String box, Role role) {
+    return gauges(of(box, role), Way.SUM);
   }
 
   /**
@@ -145,26 +162,29 @@ final class MapNumbers {
    */
   List<Line> lines(String box, int most, boolean isBrief) {
     List<Line> lines = new ArrayList<>();
-    String pool = pool(box);
-    if (pool != null) {
-      double[] busy = gauges(box, pool + BUSY, Way.SUM, "");
-      double[] threads = gauges(box, pool + "_threads", Way.SUM, "");
-      boolean hasQueue = of(box).containsKey(pool + "_queue_length");
-      double[] queue = gauges(box, pool + "_queue_length", Way.SUM, "");
+    if (!of(box, Role.WORKERS_BUSY).isEmpty()) {
+      double[] busy = sum(box, Role.WORKERS_BUSY);
+      double[] threads = sum(box, Role.WORKERS);
+      boolean hasQueue = !of(box, Role.WORKER_QUEUE).isEmpty();
+      double[] queue = sum(box, Role.WORKER_QUEUE);
       if (isBrief && hasQueue) {
-        lines.add(new Line("# of # busy, # wait", "", List.of(busy, threads, queue)));
+        lines.add(new Line("# of # busy, # wait", "", List.of(busy, threads, queue), false));
       } else {
-        lines.add(new Line("# of # busy", "", List.of(busy, threads)));
+        lines.add(new Line("# of # busy", "", List.of(busy, threads), false));
       }
       if (!isBrief && hasQueue) {
-        lines.add(new Line("# waiting", "", List.of(queue)));
+        lines.add(new Line("# waiting", "", List.of(queue), false));
       }
     }
-    for (Vital vital : Vitals.all()) {
-      if (lines.size() < most && of(box).containsKey(vital.metric())) {
-        lines.add(new Line(vital.words(), vital.unit(), List.of(column(box, vital))));
+    Map<Integer, List<Line>> byRank = new TreeMap<>();
+    for (List<Series> family : of(box).values()) {
+      MetricInfo info = metrics.of(family.get(0));
+      Vital vital = info.vital();
+      if (vital != null) {
+        byRank.computeIfAbsent(vital.rank(), none -> new ArrayList<>()).add(new Line(vital.words(), MetricUnits.of(info, vital), List.of(column(family, vital)), vital.harm()));
       }
     }
+    byRank.values().stream().flatMap(List::stream).limit(most - lines.size()).forEach(lines::add);
     return lines;
   }
 
@@ -175,35 +195,32 @@ final class MapNumbers {
   List<Line> ofUser(String box, Traffic own, double warmup) {
     double[] times = grid.times();
     List<Line> lines = new ArrayList<>();
-    lines.add(new Line("# requests", MetricUnits.PER_SECOND, own.rate().columns()));
+    lines.add(new Line("# requests", MetricUnits.PER_SECOND, own.rate().columns(), false));
     if (IntStream.range(0, times.length)
         .anyMatch(at -> times[at] >= warmup && own.failed().value(at) > 0)) {
       lines.add(own.failed());
     }
     List<Series> durations =
-        of(box).getOrDefault("http_client_request_duration_seconds", List.of());
+        of(box, Role.USER_LATENCY);
     if (!durations.isEmpty()) {
       double[] most = Objects.requireNonNull(new Sampler(grid).columns(durations).get("p95"));
       for (int at = 0; at < most.length; at++) {
         // Errors may return fast, so latency is misleading when most requests fail.
         most[at] = own.failed().value(at) > MOST ? Double.NaN : most[at];
       }
-      lines.add(new Line("95 % within #", MetricUnits.SECONDS, List.of(most)));
+      lines.add(new Line("95 % within #", MetricUnits.SECONDS, List.of(most), false));
     }
     return lines;
   }
 
-  private double[] column(String box, Vital vital) {
-    if (vital.way() == Way.RATE) {
-      return rate(box, vital.metric(), key -> true);
-    } else if (vital.way() == Way.TOTAL) {
-      return total(box, vital.metric());
-    } else if (vital.way() == Way.SHARE) {
-      return share(
-          rate(box, vital.metric(), key -> has(key, vital.part())),
-          rate(box, vital.metric(), key -> true));
-    }
-    return gauges(box, vital.metric(), vital.way(), vital.part());
+  private double[] column(List<Series> family, Vital vital) {
+    List<Series> part = family.stream().filter(one -> has(one.key(), vital.part())).toList();
+    return switch (vital.way()) {
+      case RATE -> rate(part);
+      case TOTAL -> total(part);
+      case SHARE -> share(rate(part), rate(family));
+      default -> gauges(part, vital.way());
+    };
   }
 
   private static boolean has(SeriesKey key, String part) {
@@ -218,52 +235,32 @@ final class MapNumbers {
   }
 
   /** Returns an arrow's traffic; null if no metric counts it. */
-  @Nullable Traffic traffic(Arrow arrow, boolean isOnly) {
-    String from = arrow.from();
-    Predicate<SeriesKey> there =
-        key -> {
-          String target = key.label("target");
-          return target != null && arrow.to().equals(wiring.called(from, target));
-        };
-    if (counts(from, "http_client_calls_total", there)) {
-      return traffic(from, "http_client_calls_total", "outcome", there);
-    }
-    Predicate<SeriesKey> cached = key -> arrow.to().equals(key.label("cache"));
-    if (counts(from, "cache_client_gets_total", cached)) {
-      return traffic(from, "cache_client_gets_total", "outcome", cached);
-    }
-    for (String[] counted :
-        new String[][] {
-          {"http_client_requests_total", "outcome"},
-          {"sender_points_total", "result"},
-          {"balancer_requests_total", "status"},
-          {"lb_requests_total", "status"}
-        }) {
-      if (isOnly && of(from).containsKey(counted[0])) {
-        return traffic(from, counted[0], counted[1], key -> true);
+  @Nullable Traffic traffic(Edge arrow, boolean isOnly) {
+    List<Series> counted = new ArrayList<>(of(arrow.from(), Role.CALLS));
+    counted.removeIf(series -> !leadsAlong(series.key(), arrow));
+    for (Role role : List.of(Role.USER_REQUESTS, Role.USER_DATA, Role.FORWARDED)) {
+      if (isOnly && counted.isEmpty()) {
+        counted.addAll(of(arrow.from(), role));
       }
     }
-    return null;
+    if (counted.isEmpty()) {
+      return null;
+    }
+    double[] all = rate(counted);
+    counted.removeIf(series -> !RequestOutcome.of(series.key()).isFailure());
+    return new Traffic(all, share(rate(counted), all));
   }
 
-  private boolean counts(String box, String metric, Predicate<SeriesKey> which) {
-    return of(box).getOrDefault(metric, List.of()).stream().map(Series::key).anyMatch(which);
+  private boolean leadsAlong(SeriesKey calls, Edge arrow) {
+    String target = calls.label("target") == null ? calls.label("cache") : calls.label("target");
+    Node callee = target == null ? null : graph.callee(arrow.from(), target);
+    return callee != null && callee.name().equals(arrow.to());
   }
 
-  private Traffic traffic(String box, String metric, String label, Predicate<SeriesKey> which) {
-    double[] all = rate(box, metric, which);
-    double[] failed = rate(box, metric, key -> which.test(key) && isFailure(key.label(label)));
-    return new Traffic(all, share(failed, all));
-  }
-
-  private static boolean isFailure(@Nullable String outcome) {
-    return outcome != null && !outcome.matches("success|hit|miss|wait|ok|sent|[1-4]\\d\\d");
-  }
-
-  private double[] rate(String box, String metric, Predicate<SeriesKey> which) {
+  private double[] rate(List<Series> counters) {
     double[] rate = new double[grid.points()];
-    for (Series series : of(box).getOrDefault(metric, List.of())) {
-      if (series instanceof CounterSeries counter && which.test(series.key())) {
+    for (Series series : counters) {
+if (series instanceof CounterSeries counter ) {
         for (int point = 0; point < rate.length; point++) {
           int after = grid.after(point);
           int until = grid.until(point);
@@ -275,10 +272,10 @@ final class MapNumbers {
     return rate;
   }
 
-  private double[] total(String box, String metric) {
+  private double[] total(List<Series> counters) {
     double[] total = new double[grid.points()];
-    for (Series series : of(box).getOrDefault(metric, List.of())) {
-      if (series instanceof CounterSeries counter) {
+    for (Series series : counters) {
+if (series instanceof CounterSeries counter) {
         for (int point = 0; point < total.length; point++) {
           total[point] += counter.totalAt(grid.until(point));
         }
@@ -287,11 +284,11 @@ final class MapNumbers {
     return total;
   }
 
-  private double[] gauges(String box, String metric, Way way, String part) {
+  private double[] gauges(List<Series> gauges, Way way) {
     double[] column = new double[grid.points()];
     int[] counts = new int[column.length];
-    for (Series series : of(box).getOrDefault(metric, List.of())) {
-      if (series instanceof GaugeSeries gauge && has(series.key(), part)) {
+    for (Series series : gauges) {
+      if (series instanceof GaugeSeries gauge ) {
         for (int point = 0; point < column.length; point++) {
           double value = gauge.lastAt(grid.until(point));
           if (!Double.isNaN(value)) {
@@ -304,7 +301,7 @@ final class MapNumbers {
       column[point] =
           counts[point] == 0
               ? Double.NaN
-              : way == Way.MEAN ? column[point] / counts[point] : column[point];
+              : way == Way.MEAN || way == Way.FRACTION ? column[point] / counts[point] : column[point];
     }
     return column;
   }

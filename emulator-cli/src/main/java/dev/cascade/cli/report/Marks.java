@@ -1,7 +1,9 @@
 package dev.cascade.cli.report;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.cascade.property.Conclusion.Match;
+import dev.cascade.property.Result;
 import dev.cascade.run.Verdict;
+import dev.cascade.run.result.PropertyReport;
 
 /** Verdict marks: a symbol, a colour, and text for screen readers. */
 final class Marks {
@@ -36,14 +38,14 @@ final class Marks {
   }
 
   /** Writes the mark that shows whether a property met its expectation. */
-  static void of(Html html, JsonNode property) {
-    mark(html, style(property), property.path("conclusion").asText());
+  static void of(Html html, Match match) {
+mark(html, ofMatch(match.word()), match.word());
   }
 
   /** Writes the mark for a result: holds, violated or unknown. */
-  static void ofResult(Html html, String result) {
-    String style = result.equals("holds") ? GOOD : result.equals("violated") ? BAD : OPEN;
-    mark(html, style, result);
+  static void ofResult(Html html, Result result) {
+String style = result == Result.HOLDS ? GOOD : result == Result.VIOLATED ? BAD : OPEN;
+mark(html, style, result.word());
   }
 
   /** Writes a mark of the given CSS class, with text for screen readers. */
@@ -53,13 +55,13 @@ final class Marks {
     html.element("span", words, "class", "unseen").close("span");
   }
 
-  static String sign(JsonNode property) {
+  static String sign(PropertyReport property) {
     return sign(style(property));
   }
 
   /** The class of a property's mark. */
-  static String style(JsonNode property) {
-    return ofMatch(property.path("conclusion").asText());
+  static String style(PropertyReport property) {
+    return ofMatch(property.conclusion().word());
   }
 
   /** The class of a mark for whether something was as expected. */

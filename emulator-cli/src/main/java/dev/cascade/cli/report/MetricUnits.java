@@ -1,11 +1,12 @@
 package dev.cascade.cli.report;
 
-import dev.cascade.metrics.Series;
+import dev.cascade.metrics.MetricIndex;
 import dev.cascade.node.MetricInfo;
+import dev.cascade.node.Vital;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Derives units from the suffixes of Prometheus-style metric names. */
+/** The units in which pages show metrics, expressions and measurements. */
 final class MetricUnits {
   private static final Pattern GAUGE = Pattern.compile("gauge\\(\\s*['\"](\\w+)");
 
@@ -18,27 +19,30 @@ final class MetricUnits {
 
   private MetricUnits() {}
 
-  /** Returns the unit in which a series is plotted. */
-  static String of(Series series) {
-    String name = series.key().name();
-    if (series.kind() == MetricInfo.Kind.HISTOGRAM) {
-      return SECONDS;
+  /** Returns the unit in which a metric is plotted. */
+  static String of(MetricInfo info) {
+    if (info.kind() != MetricInfo.Kind.COUNTER) {
+      return symbol(info.unit());
     }
-    if (series.kind() == MetricInfo.Kind.COUNTER) {
-      String counted = name.endsWith("_total") ? name.substring(0, name.length() - 6) : name;
-      String unit = ofName(counted);
-      return unit.equals(RATIO) ? PER_SECOND : unit + PER_SECOND;
-    }
-    return ofName(name);
+    return info.unit() == MetricInfo.Unit.RATIO ? PER_SECOND : symbol(info.unit()) + PER_SECOND;
   }
 
-  private static String ofName(String name) {
-    if (name.endsWith("_seconds")) {
-      return SECONDS;
-    } else if (name.endsWith("_bytes")) {
-      return BYTES;
-    }
-    return name.endsWith("_ratio") ? RATIO : "";
+  /** Returns the unit of a metric's line in the system map. */
+  static String of(MetricInfo info, Vital vital) {
+    return switch (vital.way()) {
+      case SHARE, FRACTION -> RATIO;
+      case RATE -> of(info);
+      default -> symbol(info.unit());
+    };
+  }
+
+  private static String symbol(MetricInfo.Unit unit) {
+    return switch (unit) {
+      case NONE -> "";
+      case SECONDS -> SECONDS;
+      case BYTES -> BYTES;
+      case RATIO -> RATIO;
+    };
   }
 
   /** The unit of a measurement, which its name ends in; empty if it says none. */
@@ -46,11 +50,11 @@ final class MetricUnits {
     if (DURATION.matcher(name).find()) {
       return SECONDS;
     }
-    return name.endsWith("_per_second") ? PER_SECOND : ofName(name);
+    return name.endsWith("_per_second") ? PER_SECOND : symbol(MetricInfo.Unit.ofName(name));
   }
 
   /** Infers an expression's unit from its functions. */
-  static String ofExpression(String expression) {
+  static String ofExpression(String expression, MetricIndex metrics) {
     if (expression.contains("quantile(") || expression.contains("mean(")) {
       return SECONDS;
     } else if (expression.contains("ratio(")) {
@@ -58,7 +62,7 @@ final class MetricUnits {
     }
     Matcher gauge = GAUGE.matcher(expression);
     if (gauge.find()) {
-      return ofName(gauge.group(1));
+      return of(metrics.of(gauge.group(1), MetricInfo.Kind.GAUGE));
     }
     return expression.contains("rate(") ? PER_SECOND : "";
   }

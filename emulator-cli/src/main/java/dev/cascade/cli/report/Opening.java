@@ -1,9 +1,10 @@
 package dev.cascade.cli.report;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.cascade.run.Verdict;
-import java.util.ArrayList;
+import dev.cascade.run.result.Answer;
+import dev.cascade.run.result.Results;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The report's first screen: a summary and the system map. */
 final class Opening {
@@ -19,7 +20,7 @@ final class Opening {
 
   /** The verdict in a few words that cannot be misread. */
   static String verdict(FinishedRun run) {
-    return switch (run.verdict()) {
+    return switch (run.results().verdict()) {
       case PASS -> (run.isReproduced() ? reproduced(run) : "no outage") + ", as expected";
       case FAIL -> "not as expected";
       case INCONCLUSIVE -> "inconclusive";
@@ -28,48 +29,46 @@ final class Opening {
 
   /** A violation counts as an outage only if users were affected. */
   private static String reproduced(FinishedRun run) {
-    JsonNode answer = run.results().path("answer");
-    boolean isHarmless = answer.has("harm") && answer.path("harm").isNull();
+    Answer answer = run.results().answer();
+boolean isHarmless = answer != null && answer.harm() == null;
     return isHarmless ? "violation reproduced" : "outage reproduced";
   }
 
-  void write(SystemMap map) {
+  void write(@Nullable SystemMap map) {
     html.open("header").open("p", "class", "verdict");
     Marks.badge(html, style(), verdict(run));
-    boolean isPlain = run.verdict() == Verdict.PASS;
-    String reason = Reasons.of(run.ending(), run.verdict(), variant());
+    boolean isPlain = run.results().verdict() == Verdict.PASS;
+    String reason = Reasons.of(run.results().ending(), run.results().verdict(), variant());
     html.element("span", isPlain ? mitigated() : reason, "class", "reason").close("p");
-    html.element("h1", run.title());
-    JsonNode sentences = run.results().path("answer").path("sentences");
-    if (!sentences.isEmpty()) {
+    html.element("h1", run.results().heading());
+    Answer answer = run.results().answer();
+if (answer != null && !answer.sentences().isEmpty()) {
       html.open("p", "class", "answer");
-      for (JsonNode sentence : sentences) {
-        sentence(sentence.asText());
-      }
-      remedies();
+      answer.sentences().forEach(this::sentence);
+remedies(answer);
       html.close("p");
     }
     failure();
     html.close("header").open("main");
-    if (!map.isEmpty()) {
-      map.write(html);
-    }
+    if (map == null) {
+html.element("p", "There is no map: the run saved none, and its scenario.yaml cannot be read. Maybe name its models with --models?", "class", "notice");
+} else if (!map.isEmpty()) {
+map.write(html);
+}
   }
 
   /** Suggests mitigations if something went wrong and none was tried yet. */
-  private void remedies() {
-    JsonNode answer = run.results().path("answer");
-    List<String> untried = new ArrayList<>();
-    answer.path("untried").forEach(name -> untried.add("`" + name.asText() + "`"));
-    boolean isHurt = answer.hasNonNull("harm") || answer.hasNonNull("violated");
-    if (!isHurt || untried.isEmpty() || !answer.path("remedies").isEmpty()) {
+  private void remedies(Answer answer) {
+List<String> untried = answer.untried().stream().map(name -> "`" + name + "`").toList();
+    boolean isHurt = answer.harm() != null || answer.violated() != null;
+    if (!isHurt || untried.isEmpty() || !answer.remedies().isEmpty()) {
       return;
     }
     int more = untried.size() - REMEDIES_MAX;
     sentence(
         "What would have helped? `%s --what-helps` tries %s%s."
             .formatted(
-                run.about().path("command").asText(),
+                run.about().command(),
                 String.join(", ", untried.subList(0, Math.min(REMEDIES_MAX, untried.size()))),
                 more > 0 ? " and %d more".formatted(more) : ""));
   }
@@ -89,39 +88,39 @@ final class Opening {
   }
 
   private String style() {
-    return run.verdict() == Verdict.PASS && run.isReproduced()
+    return run.results().verdict() == Verdict.PASS && run.isReproduced()
         ? Marks.OUTAGE
-        : Marks.style(run.verdict());
+        : Marks.style(run.results().verdict());
   }
 
   private String mitigated() {
-    return run.about().path("mitigations").isEmpty()
+    return run.about().mitigations().isEmpty()
         ? "without mitigations"
         : "with " + run.mitigations();
   }
 
   private String variant() {
-    return run.about().path("mitigations").isEmpty() ? "the base" : run.mitigations();
+    return run.about().mitigations().isEmpty() ? "the base" : run.mitigations();
   }
 
   private void failure() {
-    JsonNode failure = run.results().path("failure");
-    if (failure.isMissingNode()) {
+    Results.Failure failure = run.results().failure();
+if (failure == null) {
       return;
     }
     html.open("section", "class", "failure").element("h2", "What failed");
-    html.element("p", failure.path("message").asText());
+    html.element("p", failure.message());
     html.element(
         "p",
         "%s, at %s, %s"
             .formatted(
-                failure.path("kind").asText(),
-                Amounts.time(failure.path("time").decimalValue()),
-                failure.path("actor").asText()),
+                failure.kind(),
+                Amounts.time(failure.time()),
+                failure.actor()),
         "class",
         "quiet");
     html.open("pre");
-    failure.path("lastEvents").forEach(line -> html.text(line.asText() + "\n"));
+    failure.lastEvents().forEach(line -> html.text(line + "\n"));
     html.close("pre").close("section");
   }
 }

@@ -1,93 +1,72 @@
 package dev.cascade.cli.report;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.cascade.metrics.MetricIndex;
+import dev.cascade.property.Result;
+import dev.cascade.random.DurationText;
+import dev.cascade.run.result.PropertyReport;
+import dev.cascade.scenario.Limit;
 import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
-/** Formats property results from {@code results.json}. */
+/** Formats the results of properties. */
 final class Outcomes {
+
   private static final String NOTHING = "–";
 
   private Outcomes() {}
 
   /** Returns the result and the time of the first violation in one phrase. */
-  static String said(JsonNode property) {
-    String first = first(property);
-    return first.equals(NOTHING)
-        ? property.path("result").asText()
-        : "%s, first at %s".formatted(property.path("result").asText(), first);
+  static String said(PropertyReport property) {
+    return property.result().word() + (property.firstViolation() == null ? "" : ", first at " + time(property.firstViolation()));
   }
 
   /** Returns the result, with the slowest response time if the property holds and has one. */
-  static String result(JsonNode property) {
-    String result = property.path("result").asText();
-    JsonNode slowest = property.path("slowestResponse");
-    return result.equals("holds") && slowest.isNumber()
-        ? "holds, after " + Amounts.span(slowest.decimalValue())
-        : result;
+  static String result(PropertyReport property) {
+    Duration slowest = property.slowestResponse();
+    return property.result() == Result.HOLDS && slowest != null ? "holds, after " + DurationText.brief(slowest) : property.result().word();
   }
 
   /** Returns the expected result or range of violation rates. */
-  static String expected(JsonNode property) {
-    JsonNode expected = property.path("expected");
-    if (!expected.isObject()) {
-      return expected.asText();
-    }
-    JsonNode rate = expected.path("violatedIn");
-    return "violated in %s to %s of all runs".formatted(number(rate.path(0)), number(rate.path(1)));
+  static String expected(PropertyReport property) {
+    Object written = property.expected().written();
+    return written instanceof Map<?, ?> fields && fields.get("violatedIn") instanceof List<?> rate
+        ? "violated in %s to %s of all runs".formatted(number((Double) rate.get(0)), number((Double) rate.get(1)))
+        : written.toString();
   }
 
   /** The worst that was measured, in the unit that its expression has. */
-  static String measured(JsonNode property) {
-    JsonNode measured = property.path("measured");
-    String unit = MetricUnits.ofExpression(JudgedCharts.expression(property));
-    return measured.isNumber() ? Amounts.of(measured.asDouble(), unit) : NOTHING;
+  static String measured(PropertyReport property, MetricIndex metrics) {
+    Double measured = property.measured();
+    return measured == null ? NOTHING : Amounts.of(measured, MetricUnits.ofExpression(property.expression(), metrics));
   }
 
   /** Formats a threshold with its result and measured value. */
-  static String threshold(JsonNode threshold) {
-    JsonNode measured = threshold.path("measured");
-    String unit =
-        switch (threshold.path("measure").asText()) {
-          case "seconds" -> MetricUnits.SECONDS;
-          case "share" -> MetricUnits.RATIO;
-          default -> "";
-        };
-    return "%s: %s, %s"
-        .formatted(
-            threshold.path("threshold").asText(),
-            threshold.path("result").asText(),
-            measured.isNumber() ? "measured " + Amounts.of(measured.asDouble(), unit) : "no data");
-  }
-
-  /** When the first violation began. */
-  static String first(JsonNode property) {
-    return time(property.path("firstViolation"));
+  static String threshold(PropertyReport.Threshold threshold) {
+    Double measured = threshold.measured();
+    String unit = threshold.measure() == Limit.Measure.SECONDS ? MetricUnits.SECONDS : threshold.measure() == Limit.Measure.SHARE ? MetricUnits.RATIO : "";
+    return "%s: %s, %s".formatted(threshold.threshold(), threshold.result().word(), measured == null ? "no data" : "measured " + Amounts.of(measured, unit));
   }
 
   /** How long the longest violation lasted. */
-  static String longest(JsonNode property) {
-    JsonNode longest = property.path("longestViolation");
-    boolean none = !longest.isNumber() || longest.decimalValue().signum() == 0;
-    return none ? NOTHING : Amounts.span(longest.decimalValue());
+  static String longest(PropertyReport property) {
+    return property.longestViolation().isZero() ? NOTHING : DurationText.brief(property.longestViolation());
   }
 
-  private static String time(JsonNode seconds) {
-    return seconds.isNumber() ? Amounts.time(seconds.decimalValue()) : NOTHING;
+  /** A time of the run, if there is one. */
+  static String time(@Nullable Duration time) {
+    return time == null ? NOTHING : Amounts.time(time);
   }
 
   /** A measurement, whose unit is in its name if it has one. */
-  static String measurement(String name, JsonNode number) {
-    return number.isNumber()
-        ? Amounts.of(number.asDouble(), MetricUnits.ofMeasurement(name))
-        : number(number);
+  static String measurement(String name, @Nullable Double number) {
+    return number == null ? "no data" : Amounts.ofMeasurement(name, number);
   }
 
   /** A number in base units. */
-  static String number(JsonNode number) {
-    if (!number.isNumber()) {
-      return "no data";
-    }
-    BigDecimal value = number.decimalValue();
-    return Amounts.number(value);
+  static String number(@Nullable Double number) {
+    return number == null ? "no data" : Amounts.number(BigDecimal.valueOf(number));
   }
 }

@@ -1,13 +1,16 @@
 package dev.cascade.cli.report;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.cascade.run.result.TimelineReport;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
 
 /** The timeline of a post-mortem beside the run's: expected, measured, in time or not. */
 final class PostMortemTable {
   private PostMortemTable() {}
 
   /** Writes it. */
-  static void write(Html html, JsonNode timeline) {
+  static void write(Html html, List<TimelineReport> timeline) {
     html.open("div", "class", "wide").open("table", "class", "properties");
     html.open("thead").open("tr");
     for (String heading : new String[] {"", "entry", "clock"}) {
@@ -21,37 +24,31 @@ final class PostMortemTable {
     html.close("tbody").close("table").close("div");
   }
 
-  private static void row(Html html, JsonNode entry) {
-    boolean given = entry.path("kind").asText().equals("given");
+  private static void row(Html html, TimelineReport entry) {
+    boolean given = entry.kind().equals("given");
     html.open("tr").open("td");
-    if (entry.path("scored").asBoolean()) {
-      Marks.of(html, entry);
+    if (entry.conclusion() != null) {
+      Marks.of(html, entry.conclusion());
     }
-    html.close("td").open("th", "scope", "row").text(entry.path("name").asText());
-    String reason = entry.path("reason").asText("");
-    for (String note : new String[] {entry.path("description").asText(""), given ? "" : reason}) {
-      if (!note.isBlank() && !note.equals("null")) {
+    html.close("td").open("th", "scope", "row").text(entry.name());
+    for (String note : Arrays.asList(entry.description(), given ? "" : entry.reason())) {
+if (note != null && !note.isBlank()) {
         html.element("span", note, "class", "note");
       }
     }
-    html.close("th").element("td", entry.path("clock").asText());
-    html.element("td", time(entry.path("expected")), "class", "number");
-    html.element("td", time(entry.path("measured")), "class", "number");
+    html.close("th").element("td", entry.clock());
+    html.element("td", Outcomes.time(entry.expected()), "class", "number");
+    html.element("td", Outcomes.time(entry.measured()), "class", "number");
     html.element("td", given ? "given" : late(entry), "class", "number");
-    html.element("td", given ? "" : "±" + time(entry.path("tolerance")), "class", "number");
+    html.element("td", given ? "" : "±" + Outcomes.time(entry.tolerance()), "class", "number");
     html.close("tr");
   }
 
-  private static String late(JsonNode entry) {
-    if (!entry.path("expected").isNumber() || !entry.path("measured").isNumber()) {
+  private static String late(TimelineReport entry) {
+    if (entry.expected() == null || entry.measured() == null) {
       return "–";
     }
-    var late =
-        entry.path("measured").decimalValue().subtract(entry.path("expected").decimalValue());
-    return (late.signum() < 0 ? "−" : "+") + Amounts.time(late.abs());
-  }
-
-  private static String time(JsonNode seconds) {
-    return seconds.isNumber() ? Amounts.time(seconds.decimalValue()) : "–";
+    Duration late = entry.measured().minus(entry.expected());
+    return (late.isNegative() ? "−" : "+") + Amounts.time(late.abs());
   }
 }

@@ -1,10 +1,12 @@
 package dev.cascade.cli.report;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.cascade.property.Conclusion.Match;
 import dev.cascade.run.Shell;
+import dev.cascade.run.result.PropertyReport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * The property table: each property's rule, result and worst value, and the causes of violations.
@@ -36,21 +38,21 @@ final class PropertyTable {
     }
     html.open("div", "class", "wide").open("table", "class", "properties");
     html.head(HEADINGS.toArray(String[]::new));
-    for (JsonNode property : run.properties()) {
+    for (PropertyReport property : run.properties()) {
       html.open("tr").open("td");
-      Marks.of(html, property);
-      html.close("td").open("th", "scope", "row").text(property.path("name").asText());
+      Marks.of(html, property.conclusion());
+      html.close("td").open("th", "scope", "row").text(property.name());
       html.element("code", JudgedCharts.rule(property), "class", "rule");
       notes(property);
       askWhy(property);
       html.close("th");
       cell("result", Outcomes.result(property), "");
       cell("expected", Outcomes.expected(property), "");
-      cell("measured", Outcomes.measured(property), "number");
-      cell("first violation", Outcomes.first(property), "number");
+      cell("measured", Outcomes.measured(property, run.metrics()), "number");
+      cell("first violation", Outcomes.time(property.firstViolation()), "number");
       cell("longest", Outcomes.longest(property), "number");
       html.close("tr");
-      why(property.path("name").asText());
+      why(property.name());
     }
     html.close("tbody").close("table").close("div").close("section");
   }
@@ -61,10 +63,10 @@ final class PropertyTable {
   }
 
   /** Writes the command that explains the first violation, if the run can be repeated. */
-  private void askWhy(JsonNode property) {
-    String name = property.path("name").asText();
-    if (!run.isRealTime()
-        && property.path("firstViolation").isNumber()
+  private void askWhy(PropertyReport property) {
+    String name = property.name();
+    if (!run.about().isRealTime()
+        && property.firstViolation() != null
         && !whys.containsKey(name)) {
       String command = "./cascade why %s %s".formatted(run.argument(), Shell.quoted(name));
       html.open("span", "class", "note").text("why: ").element("code", command).close("span");
@@ -84,20 +86,19 @@ final class PropertyTable {
     }
   }
 
-  private void notes(JsonNode property) {
+  private void notes(PropertyReport property) {
     List<String> notes = new ArrayList<>();
-    String description = property.path("rule").path("description").asText("");
-    notes.add(description);
-    if (!property.path("conclusion").asText().equals("met")) {
-      notes.add(property.path("reasoning").asText(""));
+    notes.add(property.rule().getOrDefault("description", ""));
+    if (property.conclusion() != Match.MET) {
+      notes.add(property.reasoning());
     }
-    notes.add(property.path("reason").asText(""));
-    for (JsonNode threshold : property.path("thresholds")) {
+    notes.add(Objects.requireNonNullElse(property.reason(), ""));
+    for (PropertyReport.Threshold threshold : property.thresholds()) {
       notes.add(Outcomes.threshold(threshold));
     }
-    property.path("notes").forEach(note -> notes.add(note.asText()));
+    notes.addAll(property.notes());
     for (String note : notes) {
-      if (!note.isBlank() && !note.equals("null")) {
+      if (!note.isBlank() ) {
         html.element("span", note, "class", "note");
       }
     }

@@ -1,6 +1,10 @@
 package dev.cascade.cli.report;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.cascade.random.DurationText;
+import dev.cascade.run.RunResult;
+import dev.cascade.run.result.RunInfo.WallClockLag;
+import java.time.Duration;
+import java.util.Objects;
 
 /** Messages about real-time runs, for the terminal and the report. */
 public final class RealTimeWords {
@@ -22,40 +26,25 @@ public final class RealTimeWords {
 
   private RealTimeWords() {}
 
-  /** Whether a run followed the wall clock, by its {@code run.json}. */
-  public static boolean isRealTime(JsonNode about) {
-    return about.path("timeMode").asText().equals("real");
+  /** How far a run in real time fell behind the wall clock. */
+  public static String lag(RunResult result) {
+    return lag(Objects.requireNonNull(WallClockLag.of(result)), result.end().virtualTime());
   }
 
-  /**
-   * How far the run fell behind the wall clock.
-   *
-   * @param about its {@code run.json}, or the output of {@code run -o json}
-   */
-  public static String lag(JsonNode about) {
-    JsonNode lag = about.path("wallClockLag");
-    double emulated = about.path("virtualSeconds").asDouble();
-    String messages = messages(lag);
-    double tolerated = Math.max(START_UP_SECONDS, PAUSED_RATIO_MAX * emulated);
-    if (lag.path("pausedSeconds").asDouble() <= tolerated) {
+  static String lag(WallClockLag lag, Duration emulated) {
+    double tolerated = Math.max(START_UP_SECONDS, PAUSED_RATIO_MAX * Amounts.seconds(emulated));
+    if (Amounts.seconds(lag.paused()) <= tolerated) {
       return "It kept up with the wall clock and was never more than %s behind. %s"
-          .formatted(span(lag, "longestSeconds"), messages);
+          .formatted(DurationText.brief(lag.longest()), messages(lag));
     }
     return "It could not keep up with the wall clock: %s of emulated time took %s more. %s Times between hosts may be wrong. Maybe run it in virtual time, or with fewer hosts?"
-        .formatted(span(about, "virtualSeconds"), span(lag, "pausedSeconds"), messages);
+        .formatted(DurationText.brief(emulated), DurationText.brief(lag.paused()), messages(lag));
   }
 
-  private static String messages(JsonNode lag) {
-    long late = lag.path("lateMessages").asLong();
+  private static String messages(WallClockLag lag) {
+    long late = lag.lateMessages();
     return late == 0
         ? "No message arrived late."
-        : "%s arrived up to %s late."
-            .formatted(
-                late == 1 ? "1 message" : late + " messages",
-                span(lag, "longestMessageDelaySeconds"));
-  }
-
-  private static String span(JsonNode json, String field) {
-    return Amounts.span(json.path(field).decimalValue());
+        : "%s arrived up to %s late.".formatted(late == 1 ? "1 message" : late + " messages", DurationText.brief(lag.longestDelay()));
   }
 }

@@ -1,12 +1,20 @@
 package dev.cascade.cli.report;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.cascade.analysis.SaturationSearch;
+import dev.cascade.cli.report.Chart.Group;
 import dev.cascade.cli.report.ChartChoice.Placed;
 import dev.cascade.metrics.Series;
+import dev.cascade.run.result.JsonNumbers;
+import dev.cascade.run.result.PropertyReport;
 import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The charts of a run: values that properties check, then the largest changes around the first
@@ -24,7 +32,7 @@ final class RunCharts {
 
   private final Html html;
   private final FinishedRun run;
-  private final CallGraph wiring;
+  
   private final boolean hasTables;
   private final Grid grid;
   private final Tracks tracks;
@@ -35,13 +43,13 @@ final class RunCharts {
    *
    * @param hasTables whether all series are in the run's folder as text
    */
-  RunCharts(Html html, FinishedRun run, CallGraph wiring, boolean hasTables) {
+  RunCharts(Html html, FinishedRun run,  boolean hasTables) {
     this.html = html;
     this.run = run;
-    this.wiring = wiring;
+    
     this.hasTables = hasTables;
     this.grid = Grid.of(run.series().store(), POINTS_MAX);
-    this.tracks = new Tracks(new Sampler(grid));
+    this.tracks = new Tracks(new Sampler(grid), run.metrics());
     this.choice = new ChartChoice(run.series().store(), run.series().infos(), tracks);
   }
 
@@ -67,15 +75,29 @@ final class RunCharts {
       charts.grid(changed.stream().map(RunCharts::named).toList());
     }
     List<Placed> others = all.stream().filter(one -> !changed.contains(one)).toList();
-    Saturation saturation = Saturation.of(wiring, run.series().store(), grid, run.warmup());
+    
     if (!others.isEmpty()) {
       html.element("h3", "All others, by entry");
-      saturation.groups(others).forEach(charts::group);
+      groups(others).forEach(charts::group);
     }
     constant();
     picker();
     html.close("section");
     numbers.set("tracks", tracks.json());
+  }
+
+  /** Groups charts by subject; first those that ran out of threads, in the order of that. */
+  private List<Group> groups(List<Placed> charts) {
+    Map<String, Duration> full = new SaturationSearch(run.series().store(), run.metrics(), run.about().warmupNanos()).fullSince();
+    Map<String, List<Chart>> byName = new LinkedHashMap<>();
+    charts.forEach(one -> byName.computeIfAbsent(one.name(), none -> new ArrayList<>()).add(one.chart()));
+    List<Group> groups = new ArrayList<>();
+    byName.forEach((name, its) -> {
+      Duration since = full.get(name);
+      groups.add(new Group(name, false, its, since == null ? "" : "ran out of threads at " + Amounts.time(since)));
+    });
+    groups.sort(Comparator.comparing(group -> full.get(group.name()), Comparator.nullsLast(Comparator.naturalOrder())));
+    return groups;
   }
 
   /** Prefixes a chart's title with its subject, for use outside its group. */
@@ -118,8 +140,9 @@ final class RunCharts {
         .sorted()
         .forEach(at -> events.add(at * run.end() / 1000));
     ObjectNode violations = numbers.putObject("violations");
-    for (JsonNode property : run.properties()) {
-      violations.set(property.path("name").asText(), property.path("violations"));
+    for (PropertyReport property : run.properties()) {
+      ArrayNode stretches = violations.putArray(property.name());
+property.violations().forEach(one -> stretches.addArray().add(JsonNumbers.seconds(one.from())).add(JsonNumbers.seconds(one.to())));
     }
   }
 

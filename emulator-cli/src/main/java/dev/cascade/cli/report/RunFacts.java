@@ -1,6 +1,7 @@
 package dev.cascade.cli.report;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.cascade.run.result.Results;
+import dev.cascade.run.result.RunInfo;
 
 /** Report section with the scenario's description, the run's parameters and the repeat command. */
 final class RunFacts {
@@ -13,37 +14,37 @@ final class RunFacts {
   }
 
   void write() {
-    JsonNode about = run.about();
-    JsonNode results = run.results();
+    RunInfo about = run.about();
+    Results results = run.results();
     html.section("run", "What was run");
-    String description = results.path("description").asText("");
-    if (!description.isBlank() && !description.equals("null")) {
+    String description = results.description();
+    if (description != null && !description.isBlank()) {
       // Single line breaks are only wrapping; blank lines separate paragraphs.
       for (String paragraph : description.strip().split("\\R\\s*\\R", -1)) {
         html.element("p", paragraph.replaceAll("\\s+", " "), "class", "description");
       }
     }
     html.open("dl", "class", "facts");
-    fact("scenario", about.path("scenario").asText());
-    fact("seed", about.path("seed").asText());
+    fact("scenario", about.scenario());
+    fact("seed", Long.toString(about.seed()));
     fact("mitigations", run.mitigations());
-    fact("emulated", Amounts.time(results.path("virtualSeconds").decimalValue()));
-    fact("messages", Amounts.number(results.path("messages").path("sent").decimalValue()));
-    if (run.isRealTime()) {
-      fact("time", "real, %d threads".formatted(about.path("shards").asInt()));
+    fact("emulated", Amounts.time(results.virtualTime()));
+    fact("messages", Amounts.number(results.messages().sent()));
+    if (about.isRealTime()) {
+      fact("time", "real, %d threads".formatted(about.shards()));
     } else {
-      fact("trace", about.path("traceHash").asText());
+      fact("trace", String.valueOf(about.traceHash()));
     }
     html.close("dl");
-    if (run.isRealTime()) {
-      html.element("p", RealTimeWords.NOTE + " " + RealTimeWords.lag(about), "class", "notice");
+    if (about.wallClockLag() != null) {
+html.element("p", RealTimeWords.NOTE + " " + RealTimeWords.lag(about.wallClockLag(), about.virtualTime()), "class", "notice");
     }
     for (String jvm : TeamworkWords.of(about)) {
       html.element("p", jvm, "class", "quiet");
     }
-    String again = run.isRealTime() ? "run again with" : "repeat with";
+    String again = about.isRealTime() ? "run again with" : "repeat with";
     html.open("p", "class", "repeat").element("span", again, "class", "quiet").text(" ");
-    html.element("code", about.path("command").asText()).close("p").close("section");
+    html.element("code", about.command()).close("p").close("section");
   }
 
   private void fact(String name, String value) {

@@ -2,10 +2,17 @@ package dev.cascade.cli.report;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.cascade.metrics.SeriesFile;
+import dev.cascade.run.MetricVocabulary;
+import dev.cascade.run.result.Results;
 import dev.cascade.run.result.RunJson;
 import dev.cascade.run.folder.RunFolder;
 import dev.cascade.run.why.SpaceTime;
+import dev.cascade.scenario.ModelCatalog;
+import dev.cascade.scenario.ScenarioException;
+import dev.cascade.scenario.ScenarioReader;
+import dev.cascade.scenario.graph.SystemGraph;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -24,7 +31,7 @@ public final class RunPage {
   public static final String FILE = "report.html";
 
   private final FinishedRun run;
-  private final CallGraph wiring;
+  private final @Nullable SystemMap map;
   private final List<String> files;
   private final String prefix;
   private final Map<String, List<String>> whys;
@@ -41,9 +48,22 @@ public final class RunPage {
     this.whys = whys;
     this.around = around;
     this.run = FinishedRun.of(folder, series);
-    this.wiring = CallGraph.of(folder.scenarioFile());
+    SystemGraph graph = graph(run.results(), folder);
+this.map = graph == null ? null : new SystemMap(graph, MapMark.byBox(graph, StepLabels.of(folder.scenarioFile()), run), run);
     this.files = filesOf(folder.path());
     this.prefix = prefix(file, folder.path());
+  }
+
+  /**
+   * The graph that the run saved. Earlier versions saved none, so today's models declare it for
+   * their scenario; null if they cannot read that.
+   */
+  private static @Nullable SystemGraph graph(Results results, RunFolder folder) {
+    try {
+      return results.graph() != null ? results.graph() : SystemGraph.of(new ScenarioReader(ModelCatalog.load().withBuiltIns(MetricVocabulary.ENGINE_METRICS, List.of())).read(folder.scenarioFile()).scenario());
+    } catch (ScenarioException unreadable) {
+      return null;
+    }
   }
 
   /** Returns the link prefix from the page to the run folder; usually empty. */
@@ -106,17 +126,17 @@ public final class RunPage {
   private String text() {
     ObjectNode numbers = RunJson.MAPPER.createObjectNode();
     html.element("a", "Skip to the properties", "class", "skip", "href", "#properties");
-    new Opening(html, run).write(new SystemMap(wiring, run));
+    new Opening(html, run).write(map);
     new RunFacts(html, run).write();
     new RunTimeline(html, run).write();
     new PropertyTable(html, run, whys).write();
     messagesAround();
-    new RunCharts(html, run, wiring, files.contains("metrics.csv")).write(numbers);
-    new RunTables(html, run.about(), run.results()).write(run.history().milestones());
+    new RunCharts(html, run, files.contains("metrics.csv")).write(numbers);
+    new RunTables(html, run.results()).write(run.history().milestones());
     files();
     html.close("main");
     footer();
-    return HtmlPage.of(run.title() + " · " + Opening.verdict(run), html, numbers);
+    return HtmlPage.of(run.results().heading() + " · " + Opening.verdict(run), html, numbers);
   }
 
   private void messagesAround() {
@@ -150,10 +170,10 @@ public final class RunPage {
     html.text(
         "cascade %s, Java %s; begun %s, took %s on the wall clock"
             .formatted(
-                run.about().path("cascade").asText(),
-                run.about().path("java").asText(),
-                run.about().path("start").asText(),
-                Amounts.span(run.about().path("wallSeconds").decimalValue())));
+                run.about().cascade(),
+                run.about().java(),
+                run.about().start(),
+                Amounts.span(Objects.requireNonNullElse(run.about().wallSeconds(), BigDecimal.ZERO))));
     html.close("p").close("footer");
   }
 }

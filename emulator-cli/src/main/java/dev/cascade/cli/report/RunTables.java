@@ -1,11 +1,17 @@
 package dev.cascade.cli.report;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import java.math.BigDecimal;
+import dev.cascade.random.DurationText;
+import dev.cascade.run.JournalEntry;
+import dev.cascade.run.result.Results;
+import dev.cascade.run.result.Work;
+import dev.cascade.scenario.GuessedValue;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** The report's tables: measurements, work, drops, messages, journal and guesses. */
 final class RunTables {
@@ -13,18 +19,18 @@ final class RunTables {
   private static final int MILESTONES_MAX = 300;
 
   private final Html html;
-  private final JsonNode about;
-  private final JsonNode results;
+  
+  private final Results results;
 
-  /** Takes the contents of {@code run.json} and {@code results.json}. */
-  RunTables(Html html, JsonNode about, JsonNode results) {
+  
+  RunTables(Html html,  Results results) {
     this.html = html;
-    this.about = about;
+    
     this.results = results;
   }
 
   /** Writes them all. */
-  void write(List<JsonNode> milestones) {
+  void write(List<JournalEntry> milestones) {
     numbers();
     work();
     drops();
@@ -34,34 +40,31 @@ final class RunTables {
   }
 
   private void numbers() {
-    JsonNode measurements = results.path("measurements");
-    JsonNode steady = results.path("steadyState");
+    Map<String, @Nullable Double> measurements = results.measurements();
+Results.SteadyState steady = results.steadyState();
     if (!measurements.isEmpty()) {
       html.section("measurements", "Measurements");
       html.open("div", "class", "wide").open("table");
       html.head("measurement", "=value");
-      measurements
-          .properties()
-          .forEach(
-              one -> {
-                html.open("tr").element("th", one.getKey(), "scope", "row");
+      measurements.forEach((name, value) -> {
+                html.open("tr").element("th", name, "scope", "row");
                 html.element(
-                    "td", Outcomes.measurement(one.getKey(), one.getValue()), "class", "number");
+                    "td", Outcomes.measurement(name, value), "class", "number");
                 html.close("tr");
               });
       html.close("tbody").close("table").close("div").close("section");
     }
-    if (!steady.path("before").isEmpty() || !steady.path("after").isEmpty()) {
+    if (!steady.before().isEmpty() || !steady.after().isEmpty()) {
       html.section("steady-state", "Steady state");
       html.open("div", "class", "wide").open("table");
       html.head("", "probe", "tested", "result", "=measured");
       for (String when : List.of("before", "after")) {
-        for (JsonNode probe : steady.path(when)) {
+        for (Results.Probe probe : when.equals("before") ? steady.before() : steady.after()) {
           html.open("tr").open("td");
-          Marks.ofResult(html, probe.path("result").asText());
-          html.close("td").element("th", probe.path("name").asText(), "scope", "row");
-          html.element("td", when).element("td", probe.path("result").asText());
-          html.element("td", Outcomes.number(probe.path("measured")), "class", "number");
+          Marks.ofResult(html, probe.result());
+          html.close("td").element("th", probe.name(), "scope", "row");
+          html.element("td", when).element("td", probe.result().word());
+          html.element("td", Outcomes.number(probe.measured()), "class", "number");
           html.close("tr");
         }
       }
@@ -70,8 +73,8 @@ final class RunTables {
   }
 
   private void work() {
-    JsonNode work = results.path("work");
-    if (!work.path("total").isMissingNode()) { // runs of earlier versions have none
+    Work work = results.work();
+if (work != null) { // runs of earlier versions have none
       html.section("work", "Work: whom it served");
       new WorkTable(html, work).write();
       html.close("section");
@@ -80,21 +83,20 @@ final class RunTables {
 
   private void drops() {
     html.section("drops", "Drops");
-    List<JsonNode> drops = new ArrayList<>();
-    results.path("drops").forEach(drops::add);
+    List<Results.Drop> drops = new ArrayList<>(results.drops());
     drops.sort(
-        (one, other) -> Long.compare(other.path("count").asLong(), one.path("count").asLong()));
+        (one, other) -> Long.compare(other.count(), one.count()));
     if (drops.isEmpty()) {
       html.element("p", "No message was dropped.", "class", "quiet").close("section");
       return;
     }
     html.open("div", "class", "wide").open("table");
     html.head("place", "message", "why", "=count");
-    for (JsonNode drop : drops.subList(0, Math.min(DROPS_MAX, drops.size()))) {
-      html.open("tr").element("th", drop.path("place").asText(), "scope", "row");
-      html.element("td", drop.path("type").asText());
-      html.element("td", drop.path("reason").asText());
-      html.element("td", Amounts.number(drop.path("count").decimalValue()), "class", "number");
+    for (Results.Drop drop : drops.subList(0, Math.min(DROPS_MAX, drops.size()))) {
+      html.open("tr").element("th", drop.place(), "scope", "row");
+      html.element("td", drop.type());
+      html.element("td", drop.reason());
+      html.element("td", Amounts.number(drop.count()), "class", "number");
       html.close("tr");
     }
     html.close("tbody").close("table").close("div");
@@ -106,7 +108,7 @@ final class RunTables {
   }
 
   private void guesses() {
-    JsonNode guesses = results.path("guesses");
+    List<GuessedValue> guesses = results.guesses();
     if (guesses.isEmpty()) {
       return; // none, or a run of an earlier version
     }
@@ -117,13 +119,13 @@ final class RunTables {
         "class",
         "quiet");
     html.open("p", "class", "repeat");
-    html.element("code", "./cascade sensitivity " + about.path("scenario").asText()).close("p");
+    html.element("code", "./cascade sensitivity " + results.scenario()).close("p");
     html.open("div", "class", "wide").open("table");
     html.head("key", "value", "guessed from");
-    for (JsonNode guess : guesses) {
-      html.open("tr").element("th", guess.path("path").asText(), "scope", "row");
-      html.element("td", guess.path("value").asText());
-      html.element("td", guess.path("note").asText()).close("tr");
+    for (GuessedValue guess : guesses) {
+      html.open("tr").element("th", guess.path(), "scope", "row");
+      html.element("td", guess.value());
+      html.element("td", guess.note()).close("tr");
     }
     html.close("tbody").close("table").close("div").close("section");
   }
@@ -132,27 +134,24 @@ final class RunTables {
     html.section("messages", "Messages");
     html.element("p", "Message counts by outcome.", "class", "quiet");
     html.open("div", "class", "accounts");
-    account("came", List.of("sent", "duplicated"));
-    account("became", List.of("handled", "dropped", "lostInCrashes", "queued", "inFlight"));
+    Results.Messages all = results.messages();
+account("came", List.of("sent", "duplicated"), all.sent(), all.duplicated());
+    account("became", List.of("handled", "dropped", "lost in crashes", "queued", "in flight"), all.handled(), all.dropped(), all.lostInCrashes(), all.queued(), all.inFlight());
     html.close("div").close("section");
   }
 
-  private void account(String title, List<String> parts) {
+  private void account(String title, List<String> parts, long... counts) {
     html.open("table").element("caption", title, "class", "unseen").open("tbody");
-    BigDecimal sum = BigDecimal.ZERO;
-    for (String part : parts) {
-      BigDecimal count = results.path("messages").path(part).decimalValue();
-      sum = sum.add(count);
-      String words = part.replaceAll("([A-Z])", " $1").toLowerCase(Locale.ROOT);
-      html.open("tr").element("th", words, "scope", "row");
-      html.element("td", Amounts.number(count), "class", "number").close("tr");
+    for (int i = 0; i < counts.length; i++) {
+      html.open("tr").element("th", parts.get(i), "scope", "row");
+      html.element("td", Amounts.number(counts[i]), "class", "number").close("tr");
     }
     html.close("tbody").open("tfoot").open("tr").element("th", "together", "scope", "row");
-    html.element("td", Amounts.number(sum), "class", "number").close("tr").close("tfoot");
+    html.element("td", Amounts.number(Arrays.stream(counts).sum()), "class", "number").close("tr").close("tfoot");
     html.close("table");
   }
 
-  private void milestones(List<JsonNode> milestones) {
+  private void milestones(List<JournalEntry> milestones) {
     if (milestones.isEmpty()) {
       return;
     }
@@ -160,11 +159,11 @@ final class RunTables {
     html.open("details").element("summary", milestones.size() + " entries, events left out");
     html.open("div", "class", "wide").open("table");
     html.head("=time", "kind", "name", "");
-    for (JsonNode entry : milestones.subList(0, Math.min(MILESTONES_MAX, milestones.size()))) {
+    for (JournalEntry entry : milestones.subList(0, Math.min(MILESTONES_MAX, milestones.size()))) {
       html.open("tr");
-      html.element("td", Amounts.exactTime(entry.path("time").decimalValue()), "class", "number");
-      html.element("td", entry.path("kind").asText());
-      html.element("th", entry.path("name").asText(), "scope", "row");
+      html.element("td", DurationText.instant(Duration.ofNanos(entry.timeNanos())), "class", "number");
+      html.element("td", entry.kind().word());
+      html.element("th", entry.name(), "scope", "row");
       html.element("td", fields(entry)).close("tr");
     }
     html.close("tbody").close("table").close("div");
@@ -172,10 +171,9 @@ final class RunTables {
     html.close("section");
   }
 
-  private static String fields(JsonNode entry) {
-    return entry.properties().stream()
-        .filter(field -> !List.of("time", "kind", "name").contains(field.getKey()))
-        .map(field -> field.getKey() + " " + field.getValue().asText())
+  private static String fields(JournalEntry entry) {
+    return entry.fields().entrySet().stream()
+        .map(field -> field.getKey() + " " + field.getValue())
         .collect(Collectors.joining(", "));
   }
 }

@@ -1,6 +1,7 @@
 package dev.cascade.cli.report;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.cascade.run.result.PropertyReport;
+import dev.cascade.run.result.TimelineReport;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
@@ -37,8 +38,8 @@ final class RunTimeline {
       timeline.heading("Properties: when they were violated");
     }
     Map<String, List<History.Stretch>> pending = history.pending();
-    for (JsonNode property : run.properties()) {
-      bars(timeline, property, pending.getOrDefault(property.path("name").asText(), List.of()));
+    for (PropertyReport property : run.properties()) {
+      bars(timeline, property, pending.getOrDefault(property.name(), List.of()));
     }
     events(timeline);
     timeline.close();
@@ -48,7 +49,7 @@ final class RunTimeline {
   }
 
   private void postMortem() {
-    JsonNode entries = run.results().path("timeline");
+    List<TimelineReport> entries = run.results().timeline();
     if (!entries.isEmpty()) {
       html.section("post-mortem", "Beside the post-mortem");
       PostMortemTable.write(html, entries);
@@ -64,8 +65,8 @@ final class RunTimeline {
             step.kind(), step.name(), step.what(), when, to == null ? "" : " until " + time(to));
   }
 
-  private static void bars(Timeline timeline, JsonNode property, List<History.Stretch> pending) {
-    String name = property.path("name").asText();
+  private static void bars(Timeline timeline, PropertyReport property, List<History.Stretch> pending) {
+    String name = property.name();
     timeline.row(
         Marks.sign(property), Marks.style(property), name, name + ": " + Outcomes.said(property));
     timeline.bars(property, pending).endRow();

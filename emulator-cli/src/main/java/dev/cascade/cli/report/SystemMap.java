@@ -2,12 +2,14 @@ package dev.cascade.cli.report;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.cascade.cli.report.CallGraph.Arrow;
-import dev.cascade.cli.report.CallGraph.Box;
 import dev.cascade.cli.report.MapNumbers.Line;
 import dev.cascade.cli.report.MapNumbers.Traffic;
 import dev.cascade.metrics.SeriesStore;
+import dev.cascade.node.Dependency;
 import dev.cascade.run.result.RunJson;
+import dev.cascade.scenario.graph.SystemGraph;
+import dev.cascade.scenario.graph.SystemGraph.Edge;
+import dev.cascade.scenario.graph.SystemGraph.Node;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -38,8 +40,8 @@ final class SystemMap {
   /** Failure ratio from which an arrow is drawn as failing. */
   private static final double FAILING = 0.01;
 
-  private final List<Box> boxes = new ArrayList<>();
-  private final List<Arrow> arrows = new ArrayList<>();
+  private final List<Node> boxes = new ArrayList<>();
+  private final List<Edge> arrows = new ArrayList<>();
   private final List<List<Line>> lines = new ArrayList<>();
   private final List<double @Nullable []> full = new ArrayList<>();
   private final List<@Nullable Traffic> traffic = new ArrayList<>();
@@ -48,20 +50,20 @@ final class SystemMap {
   private final MapDamage damage;
   private final int left;
 
-  SystemMap(CallGraph wiring, FinishedRun run) {
+  SystemMap(SystemGraph graph, Map<String, List<MapMark>> done, FinishedRun run) {
     SeriesStore store = run.series().store();
-    Map<String, List<MapMark>> done = MapMark.byBox(wiring, run);
-    choose(wiring, new MapNumbers(wiring, store, Grid.of(store, MOMENTS_MIN)), done);
-    this.left = wiring.boxes().size() - boxes.size();
+    
+    choose(graph, new MapNumbers(graph, store, run.metrics(), Grid.of(store, MOMENTS_MIN)), done);
+    this.left = graph.nodes().size() - boxes.size();
     int columns = Math.max(1, 3 * boxes.size() + 2 * arrows.size());
     Grid grid = Grid.of(store, Math.max(MOMENTS_MIN, Math.min(MOMENTS_MAX, NUMBERS_MAX / columns)));
     this.times = grid.times();
-    MapNumbers numbers = new MapNumbers(wiring, store, grid);
-    for (Arrow arrow : arrows) {
+    MapNumbers numbers = new MapNumbers(graph, store, run.metrics(), grid);
+    for (Edge arrow : arrows) {
       traffic.add(numbers.traffic(arrow, callsOnly(arrow)));
     }
     List<Traffic> users = new ArrayList<>();
-    for (Box box : boxes) {
+    for (Node box : boxes) {
       Traffic own = ofUser(box);
       marks.add(done.getOrDefault(box.name(), List.of()));
       full.add(own == null ? numbers.full(box.name()) : null);
@@ -75,14 +77,18 @@ final class SystemMap {
     this.damage = MapDamage.of(run, times, users, full);
   }
 
-  private boolean callsOnly(Arrow arrow) {
-    return arrows.stream().filter(one -> one.from().equals(arrow.from())).count() == 1;
+  private boolean callsOnly(Edge arrow) {
+    return isCall(arrow) && arrows.stream().filter(one -> isCall(one) && one.from().equals(arrow.from())).count() == 1;
+}
+
+private static boolean isCall(Edge arrow) {
+return arrow.kind() == Dependency.Kind.CALLS;
   }
 
   /** Returns the traffic of a box with no callers and exactly one callee; null for other boxes. */
-  private @Nullable Traffic ofUser(Box box) {
+  private @Nullable Traffic ofUser(Node box) {
     for (int i = 0; i < arrows.size(); i++) {
-      Arrow arrow = arrows.get(i);
+      Edge arrow = arrows.get(i);
       if (arrow.from().equals(box.name()) && callsOnly(arrow) && isFirst(box)) {
         return traffic.get(i);
       }
@@ -90,48 +96,48 @@ final class SystemMap {
     return null;
   }
 
-  private boolean isFirst(Box box) {
-    return arrows.stream().noneMatch(arrow -> arrow.to().equals(box.name()));
+  private boolean isFirst(Node box) {
+    return arrows.stream().noneMatch(arrow -> isCall(arrow) && arrow.to().equals(box.name()));
   }
 
   /**
    * Selects boxes with metrics or calls; if there are too many, prefers marked ones, loads and the
    * busiest.
    */
-  private void choose(CallGraph wiring, MapNumbers numbers, Map<String, List<MapMark>> done) {
-    Map<String, Integer> calls = new LinkedHashMap<>();
-    wiring
-        .arrows()
-        .forEach(
+  private void choose(SystemGraph graph, MapNumbers numbers, Map<String, List<MapMark>> done) {
+    List<Edge> edges = graph.edges().stream().filter(edge -> !edge.from().equals(edge.to())).toList();
+Map<String, Integer> calls = new LinkedHashMap<>();
+edges.forEach(
             arrow -> {
               calls.merge(arrow.from(), 1, Integer::sum);
               calls.merge(arrow.to(), 1, Integer::sum);
             });
-    List<Box> seen =
-        wiring.boxes().stream()
+    List<Node> seen =
+        graph.nodes().stream()
             .filter(box -> numbers.isSeen(box.name()) || calls.containsKey(box.name()))
-            .filter(box -> box.cluster().isEmpty() || numbers.isSeen(box.name()))
+            .filter(box -> box.label().equals(box.name()) || numbers.isSeen(box.name()))
+.sorted(Comparator.comparing(box -> !numbers.isUser(box.name())))
             .toList();
     if (seen.size() <= BOXES_MAX) {
       boxes.addAll(seen);
     } else {
       Map<String, Double> rank = new LinkedHashMap<>();
-      for (Box box : seen) {
+      for (Node box : seen) {
         double busiest = greatest(numbers.full(box.name()));
         double rest = calls.getOrDefault(box.name(), 0) / 1e6;
         rank.put(
             box.name(),
-            (done.containsKey(box.name()) ? 4 : 0) + (box.isLoad() ? 2 : 0) + busiest + rest);
+            (done.containsKey(box.name()) ? 4 : 0) + (numbers.isUser(box.name()) ? 2 : 0) + busiest + rest);
       }
       List<String> first =
           seen.stream()
-              .map(Box::name)
+              .map(Node::name)
               .sorted(Comparator.comparingDouble(name -> -rank.getOrDefault(name, 0.0)))
               .limit(BOXES_MAX)
               .toList();
       seen.stream().filter(box -> first.contains(box.name())).forEach(boxes::add);
     }
-    wiring.arrows().stream()
+    edges.stream()
         .filter(arrow -> place(arrow.from()) >= 0 && place(arrow.to()) >= 0)
         .forEach(arrows::add);
   }
@@ -192,15 +198,14 @@ final class SystemMap {
     int at = damage.worst();
     List<MapDrawing.Box> drawn = new ArrayList<>();
     for (int i = 0; i < boxes.size(); i++) {
-      Box box = boxes.get(i);
+      Node box = boxes.get(i);
       double[] its = full.get(i);
       MapMark mark = MapMark.at(marks.get(i), times[at]);
       drawn.add(
-          new MapDrawing.Box(
-              box.name(),
+          new MapDrawing.Box(box.label(),
               "%s (%s)".formatted(box.name(), box.model()),
               ofUser(box) == null ? "" : "user",
-              lines.get(i).stream().map(line -> line.at(at)).toList(),
+              lines.get(i).stream().map(line -> new MapDrawing.Text(line.at(at), line.harm() && line.value(at) > 0)).toList(),
               its == null ? Double.NaN : Double.isNaN(its[at]) ? 0 : its[at],
               mark == null ? "" : mark.words(),
               mark == null ? "" : mark.style()));
@@ -212,14 +217,14 @@ final class SystemMap {
     int at = damage.worst();
     List<MapDrawing.Arrow> drawn = new ArrayList<>();
     for (int i = 0; i < arrows.size(); i++) {
-      Arrow arrow = arrows.get(i);
+      Edge arrow = arrows.get(i);
       Traffic its = traffic.get(i);
       boolean isSaid = ofUser(boxes.get(place(arrow.from()))) != null; // in the box
       boolean fails = its != null && its.failed().value(at) >= FAILING;
       String rate = its == null || isSaid ? "" : its.rate().at(at);
       String failed = fails && !isSaid ? its.failed().at(at) : "";
       String style = fails ? "failing" : its != null && its.rate().value(at) == 0 ? "idle" : "";
-      drawn.add(new MapDrawing.Arrow(place(arrow.from()), place(arrow.to()), rate, failed, style));
+      drawn.add(new MapDrawing.Arrow(arrow.from() + (isCall(arrow) ? " → " : " controls ") + arrow.to(), place(arrow.from()), place(arrow.to()), rate, failed, isCall(arrow) ? style : "control"));
     }
     return drawn;
   }
@@ -289,7 +294,7 @@ final class SystemMap {
       ObjectNode box = all.addObject();
       ArrayNode its = box.putArray("lines");
       for (Line line : lines.get(i)) {
-        ObjectNode one = its.addObject().put("words", line.words()).put("unit", line.unit());
+        ObjectNode one = its.addObject().put("words", line.words()).put("unit", line.unit()).put("harm", line.harm());
         ArrayNode columns = one.putArray("columns");
         line.columns().forEach(column -> columns.add(Packed.of(column)));
       }

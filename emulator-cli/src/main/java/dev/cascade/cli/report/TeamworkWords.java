@@ -1,81 +1,55 @@
 package dev.cascade.cli.report;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.cascade.random.DurationText;
-import java.time.Duration;
+import dev.cascade.run.RunResult;
+import dev.cascade.run.result.RunInfo;
+import dev.cascade.run.result.RunInfo.Jvm;
+import dev.cascade.run.result.RunInfo.LostJvm;
+import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
-/** Describes how several JVMs shared a run, from {@code run.json}. */
+/** Describes how several JVMs shared a run. */
 public final class TeamworkWords {
+
   private TeamworkWords() {}
 
   /** A line for each JVM, and for each that was lost; empty if one ran all. */
-  public static List<String> of(JsonNode about) {
+  public static List<String> of(RunResult result) {
+    return of(Jvm.of(result), LostJvm.of(result), RunInfo.wallSeconds(result));
+  }
+
+  static List<String> of(RunInfo about) {
+    return of(about.jvms(), about.lostJvms(), about.wallSeconds());
+  }
+
+  private static List<String> of(List<Jvm> jvms, @Nullable List<LostJvm> losses, @Nullable BigDecimal wallSeconds) {
     List<String> lines = new ArrayList<>();
-    JsonNode jvms = about.path("jvms");
-    for (JsonNode jvm : jvms) {
-      lines.add(
-          String.format(
-              Locale.ROOT,
-              "%s: %,d %s, %,d events%s",
-              jvm.path("name").asText(),
-              jvm.path("hosts").asLong(),
-              jvm.path("hosts").asLong() == 1 ? "host" : "hosts",
-              jvm.path("events").asLong(),
-              waited(jvm, jvms)));
+    for (Jvm jvm : jvms) {
+      lines.add(String.format(Locale.ROOT, "%s: %,d %s, %,d events%s", jvm.name(), jvm.hosts(), jvm.hosts() == 1 ? "host" : "hosts", jvm.events(), waited(jvm, jvms)));
     }
-    for (JsonNode loss : about.path("lostJvms")) {
-      lines.add(
-          "lost at %s: %s The run was repeated up to there in %s."
-              .formatted(
-                  span(loss, "atSeconds"),
-                  loss.path("reason").asText(),
-                  span(loss, "repeatedSeconds")));
+    for (LostJvm loss : losses == null ? List.<LostJvm>of() : losses) {
+      lines.add("lost at %s: %s The run was repeated up to there in %s.".formatted(DurationText.brief(loss.at()), loss.reason(), Amounts.span(loss.repeatedSeconds())));
     }
-    if (isSlower(about)) {
+    if (jvms.size() > 1 && wallSeconds != null && jvms.stream().allMatch(jvm -> waitedSeconds(jvm).doubleValue() > wallSeconds.doubleValue() / 2)) {
       lines.add("They mostly waited for each other. Maybe run it in one JVM, which is faster.");
     }
     return lines;
   }
 
-  /** Whether even the JVM that worked most spent more than half of the run waiting. */
-  private static boolean isSlower(JsonNode about) {
-    double least = Double.MAX_VALUE;
-    for (JsonNode jvm : about.path("jvms")) {
-      least = Math.min(least, waitedSeconds(jvm));
-    }
-    return about.path("jvms").size() > 1 && least > about.path("wallSeconds").asDouble() / 2;
-  }
-
-  private static double waitedSeconds(JsonNode jvm) {
-    double sum = 0;
-    for (JsonNode seconds : jvm.path("waitedSeconds")) {
-      sum += seconds.asDouble();
-    }
-    return sum;
+  private static BigDecimal waitedSeconds(Jvm jvm) {
+    return jvm.waitedSeconds().stream().reduce(BigDecimal.ZERO, BigDecimal::add);
   }
 
   /** Describes a JVM's total wait and the JVM that it waited for longest. */
-  private static String waited(JsonNode jvm, JsonNode jvms) {
-    JsonNode waited = jvm.path("waitedSeconds");
-    int longest = 0;
-    double sum = waitedSeconds(jvm);
-    for (int i = 0; i < waited.size(); i++) {
-      longest = waited.path(i).asDouble() > waited.path(longest).asDouble() ? i : longest;
+  private static String waited(Jvm jvm, List<Jvm> jvms) {
+    if (waitedSeconds(jvm).signum() == 0) {
+      return "";
     }
-    return sum == 0
-        ? ""
-        : ", waited %s, longest for %s"
-            .formatted(text(sum), jvms.path(longest).path("name").asText());
-  }
-
-  private static String span(JsonNode node, String field) {
-    return text(node.path(field).asDouble());
-  }
-
-  private static String text(double seconds) {
-    return DurationText.brief(Duration.ofNanos(Math.round(seconds * 1e9)));
+    int longest = jvm.waitedSeconds().indexOf(Collections.max(jvm.waitedSeconds()));
+    return ", waited %s, longest for %s".formatted(Amounts.span(waitedSeconds(jvm)), longest < jvms.size() ? jvms.get(longest).name() : "another");
   }
 }

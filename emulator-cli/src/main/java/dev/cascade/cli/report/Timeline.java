@@ -1,6 +1,6 @@
 package dev.cascade.cli.report;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.cascade.run.result.PropertyReport;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
@@ -82,7 +82,7 @@ final class Timeline {
   }
 
   /** Draws bars for the periods in which a property was pending or violated. */
-  Timeline bars(JsonNode property, List<History.Stretch> pending) {
+  Timeline bars(PropertyReport property, List<History.Stretch> pending) {
     for (History.Stretch stretch : pending) {
       String words = "not yet decided from %s to %s";
       bar(
@@ -91,9 +91,9 @@ final class Timeline {
           stretch.to(),
           words.formatted(time(stretch.from()), time(stretch.to())));
     }
-    for (JsonNode stretch : property.path("violations")) {
-      double from = stretch.path(0).asDouble();
-      double to = stretch.path(1).asDouble();
+    for (var stretch : property.violations()) {
+      double from = Amounts.seconds(stretch.from());
+      double to = Amounts.seconds(stretch.to());
       bar("violated", from, to, "violated from %s to %s".formatted(time(from), time(to)));
     }
     return this;

@@ -1,8 +1,11 @@
 package dev.cascade.cli.report;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.cascade.engine.RequestSpan;
+import dev.cascade.property.Stretch;
+import dev.cascade.run.JournalEntry;
+import dev.cascade.run.result.PropertyReport;
+import dev.cascade.run.result.Results;
 import dev.cascade.run.result.RunJson;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.folder.RunFolder;
@@ -55,15 +58,15 @@ public final class TraceFile {
     };
   }
 
-  private void write(List<JsonNode> journal, JsonNode results, RunResult.Requests requests)
+  private void write(List<JournalEntry> journal, Results results, RunResult.Requests requests)
       throws IOException {
     json.writeStartObject();
     json.writeStringField("displayTimeUnit", "ms");
     json.writeArrayFieldStart("traceEvents");
-    method(new History(journal, results.path("virtualSeconds").asDouble()));
-    properties(results.path("properties"));
-    for (JsonNode entry : journal) {
-      if (entry.path("kind").asText().equals("event")) {
+    method(new History(journal, results.virtualTime()));
+    properties(results.properties());
+    for (JournalEntry entry : journal) {
+      if (entry.kind() == JournalEntry.Kind.EVENT) {
         event(entry);
       }
     }
@@ -97,30 +100,30 @@ public final class TraceFile {
     }
   }
 
-  private void properties(JsonNode properties) throws IOException {
+  private void properties(List<PropertyReport> properties) throws IOException {
     name("process_name", PROPERTIES, 0, "properties");
     int thread = 0;
-    for (JsonNode property : properties) {
-      String name = property.path("name").asText();
+    for (PropertyReport property : properties) {
+      String name = property.name();
       name("thread_name", PROPERTIES, ++thread, name);
-      for (JsonNode stretch : property.path("violations")) {
-        begin("violated", "property", PROPERTIES, thread, stretch.path(0).asDouble());
-        span(stretch.path(0).asDouble(), stretch.path(1).asDouble(), false);
+      for (Stretch stretch : property.violations()) {
+        begin("violated", "property", PROPERTIES, thread, Amounts.seconds(stretch.from()));
+        span(Amounts.seconds(stretch.from()), Amounts.seconds(stretch.to()), false);
         json.writeEndObject();
       }
     }
   }
 
   /** Writes a recorded event as an instant on its process's track. */
-  private void event(JsonNode entry) throws IOException {
-    double at = entry.path("time").asDouble();
-    Track track = track(entry.path("process").asText());
-    begin(entry.path("name").asText(), "event", track.host(), track.process(), at);
+  private void event(JournalEntry entry) throws IOException {
+    double at = entry.timeNanos() / 1e9;
+    Track track = track(entry.fields().getOrDefault("process", ""));
+    begin(entry.name(), "event", track.host(), track.process(), at);
     span(at, at, true);
     json.writeObjectFieldStart("args");
-    for (Map.Entry<String, JsonNode> field : entry.properties()) {
-      if (!List.of("time", "kind", "name", "process").contains(field.getKey())) {
-        json.writeStringField(field.getKey(), field.getValue().asText());
+    for (Map.Entry<String, String> field : entry.fields().entrySet()) {
+      if (!field.getKey().equals("process")) {
+        json.writeStringField(field.getKey(), field.getValue());
       }
     }
     json.writeEndObject();

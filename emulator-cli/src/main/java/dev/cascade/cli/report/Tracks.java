@@ -3,6 +3,7 @@ package dev.cascade.cli.report;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.cascade.metrics.MetricIndex;
 import dev.cascade.metrics.Series;
 import dev.cascade.metrics.SeriesKey;
 import dev.cascade.metrics.SeriesStore;
@@ -15,6 +16,7 @@ import java.util.Map;
 /** A page's chart data; each track is stored once, however many charts show it. */
 final class Tracks {
   private final Sampler sampler;
+private final MetricIndex metrics;
   private final Map<List<SeriesKey>, Integer> known = new HashMap<>();
   private final List<Track> tracks = new ArrayList<>();
   private long packedLength;
@@ -30,13 +32,14 @@ final class Tracks {
   record Track(
       String name, String unit, Map<String, double[]> columns, Map<String, String> packed) {}
 
-  Tracks(Sampler sampler) {
+  Tracks(Sampler sampler, MetricIndex metrics) {
+this.metrics = metrics;
     this.sampler = sampler;
   }
 
   /** Tracks of numbers that come from elsewhere than series. */
   static Tracks ofNumbers() {
-    return new Tracks(new Sampler(new Grid(new SeriesStore(), 1)));
+    return new Tracks(new Sampler(new Grid(new SeriesStore(), 1)), MetricIndex.NONE);
   }
 
   /** Returns the index of the track that combines these series of one metric. */
@@ -45,7 +48,7 @@ final class Tracks {
     Integer place = known.get(keys);
     if (place == null) {
       String name = keys.size() == 1 ? keys.get(0).toString() : "";
-      place = add(name, MetricUnits.of(series.get(0)), sampler.columns(series));
+      place = add(name, MetricUnits.of(metrics.of(series.get(0))), sampler.columns(series));
       known.put(keys, place);
     }
     return place;

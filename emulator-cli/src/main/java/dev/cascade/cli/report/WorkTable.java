@@ -1,7 +1,8 @@
 package dev.cascade.cli.report;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.cascade.engine.WorkCounts;
+import dev.cascade.random.DurationText;
+import dev.cascade.run.result.Work;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
@@ -11,14 +12,14 @@ final class WorkTable {
   private static final int BAR_WIDTH = 160;
 
   private final Html html;
-  private final JsonNode work;
+  private final Work work;
   private final boolean byCpu;
 
   /** Takes the work section of {@code results.json}. */
-  WorkTable(Html html, JsonNode work) {
+  WorkTable(Html html, Work work) {
     this.html = html;
     this.work = work;
-    this.byCpu = work.path("total").path("cpuSeconds").asDouble() > 0;
+    this.byCpu = !work.total().cpu().isZero();
   }
 
   /** Writes the table. */
@@ -31,20 +32,20 @@ final class WorkTable {
     }
     html.element("th", byCpu ? "of CPU" : "of messages", "scope", "col");
     html.close("tr").close("thead").open("tbody");
-    for (JsonNode account : work.path("accounts")) {
+    for (Work.Account account : work.accounts()) {
       String cause =
-          "%s{from=%s}".formatted(account.path("purpose").asText(), account.path("from").asText());
-      row(account.path("end").asText(), cause, account);
+          "%s{from=%s}".formatted(account.purpose(), account.from());
+      row(account.end(), cause, account.amount());
     }
-    row(WorkCounts.UNFINISHED, "", work.path(WorkCounts.UNFINISHED));
-    row(WorkCounts.OWN, "", work.path(WorkCounts.OWN));
+    row(WorkCounts.UNFINISHED, "", work.unfinished());
+    row(WorkCounts.OWN, "", work.own());
     html.close("tbody").open("tfoot").open("tr").element("th", "together", "scope", "row");
     html.open("td").close("td");
-    numbers(work.path("total"));
+    numbers(work.total());
     html.open("td").close("td").close("tr").close("tfoot").close("table").close("div");
   }
 
-  private void row(String end, String cause, JsonNode amount) {
+  private void row(String end, String cause, Work.Amount amount) {
     html.open("tr").open("th", "scope", "row").text(end);
     html.element("span", meaning(end), "class", "note").close("th").element("td", cause);
     numbers(amount);
@@ -55,10 +56,10 @@ final class WorkTable {
     html.close("g").close("svg").close("td").close("tr");
   }
 
-  private void numbers(JsonNode amount) {
-    number(Amounts.number(amount.path("requests").decimalValue()));
-    number(Amounts.number(amount.path("messages").decimalValue()));
-    number(byCpu ? Amounts.span(amount.path("cpuSeconds").decimalValue()) : "-");
+  private void numbers(Work.Amount amount) {
+    number(Amounts.number(amount.requests()));
+    number(Amounts.number(amount.messages()));
+    number(byCpu ? DurationText.brief(amount.cpu()) : "-");
     number(Amounts.number(BigDecimal.valueOf(Math.round(1000 * share(amount)), 1)) + " %");
   }
 
@@ -66,10 +67,9 @@ final class WorkTable {
     html.element("td", text, "class", "number");
   }
 
-  private double share(JsonNode amount) {
-    String unit = byCpu ? "cpuSeconds" : "messages";
-    double total = work.path("total").path(unit).asDouble();
-    return total == 0 ? 0 : amount.path(unit).asDouble() / total;
+  private double share(Work.Amount amount) {
+    double total = byCpu ? work.total().cpu().toNanos() : work.total().messages();
+return total == 0 ? 0 : (byCpu ? amount.cpu().toNanos() : amount.messages()) / total;
   }
 
   private static String meaning(String end) {

@@ -51,7 +51,7 @@
         group.querySelectorAll('.line').forEach((text, i) => {
           const line = words(box.lines[i], at);
           text.textContent = line;
-          text.classList.toggle('hurt', line.includes('fail') && !/(^| )0( |$)/.test(line));
+          text.classList.toggle('hurt', box.lines[i].harm && box.lines[i].columns[0][at] > 0);
         });
         const label = group.querySelector('.mark');
         label.textContent = mark === null ? '' : mark.words;

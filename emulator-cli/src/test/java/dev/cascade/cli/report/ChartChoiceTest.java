@@ -3,6 +3,7 @@ package dev.cascade.cli.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.cascade.metrics.HostMetrics;
+import dev.cascade.metrics.MetricIndex;
 import dev.cascade.metrics.MetricRegistry;
 import dev.cascade.metrics.SeriesStore;
 import dev.cascade.node.Metrics.Gauge;
@@ -31,7 +32,7 @@ class ChartChoiceTest {
     }
 
     ChartChoice choice =
-        new ChartChoice(store, List.of(), new Tracks(new Sampler(Grid.of(store, 480))));
+        new ChartChoice(store, List.of(), new Tracks(new Sampler(Grid.of(store, 480)), MetricIndex.NONE));
 
     assertThat(choice.placed())
         .extracting(placed -> placed.chart().title())

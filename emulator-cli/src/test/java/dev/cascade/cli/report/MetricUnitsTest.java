@@ -2,6 +2,7 @@ package dev.cascade.cli.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.cascade.metrics.MetricIndex;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -20,6 +21,6 @@ class MetricUnitsTest {
         "increase('a_total', '1m') < 1; ``"
       })
   void unitOfAnExpression(String expression, String unit) {
-    assertThat(MetricUnits.ofExpression(expression)).isEqualTo(unit);
+    assertThat(MetricUnits.ofExpression(expression, MetricIndex.NONE)).isEqualTo(unit);
   }
 }

@@ -3,6 +3,7 @@ package dev.cascade.cli.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.cascade.metrics.HostMetrics;
+import dev.cascade.metrics.MetricIndex;
 import dev.cascade.metrics.MetricRegistry;
 import dev.cascade.metrics.Series;
 import dev.cascade.metrics.SeriesStore;
@@ -152,7 +153,7 @@ class SamplerTest {
       }
       store.tick(Duration.ofSeconds(tick + 1).toNanos(), List.of(registry));
     }
-    Tracks tracks = new Tracks(new Sampler(Grid.of(store, 480)));
+    Tracks tracks = new Tracks(new Sampler(Grid.of(store, 480)), MetricIndex.NONE);
 
     store.series().forEach(series -> tracks.of(List.of(series)));
 

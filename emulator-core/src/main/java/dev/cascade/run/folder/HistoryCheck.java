@@ -1,6 +1,5 @@
 package dev.cascade.run.folder;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.cascade.engine.Engine;
 import dev.cascade.engine.RunFailure;
 import dev.cascade.property.Result;
@@ -12,6 +11,7 @@ import dev.cascade.run.RunListener;
 import dev.cascade.run.RunOptions;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.Version;
+import dev.cascade.run.result.RunInfo;
 import dev.cascade.scenario.Scenario;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -39,7 +39,7 @@ public final class HistoryCheck implements Run.Check {
    * @throws RunFolderException if the run followed the wall clock, or a file cannot be read
    */
   public static void require(RunFolder folder, Scenario scenario) {
-    Scenario seeded = scenario.seed(folder.about().path("seed").asLong());
+    Scenario seeded = scenario.seed(folder.about().seed());
     HistoryCheck check = of(folder, seeded);
     Run.Witness toTheEnd = (engine, timeNanos) -> !check.comparer.isThrough();
     try (Run run =
@@ -60,7 +60,7 @@ public final class HistoryCheck implements Run.Check {
     HistoryCheck check = new HistoryCheck(folder);
     // An edited property changes no checkpoint. A new comment or mitigation changes no run.
     if (folder.isEdited()
-        && !scenario.hash().equals(folder.about().path("scenarioHash").asText())) {
+        && !scenario.hash().equals(folder.about().scenarioHash())) {
       throw check.refusal("Its scenario is no longer the one that was run.");
     }
     return check;
@@ -102,7 +102,7 @@ public final class HistoryCheck implements Run.Check {
   }
 
   private OtherHistoryException refusal(String difference) {
-    JsonNode about = folder.about();
+    RunInfo about = folder.about();
     List<String> lines = new ArrayList<>();
     lines.add("The run (%s) cannot be repeated.".formatted(folder.argument()));
     lines.add(difference);
@@ -115,7 +115,7 @@ public final class HistoryCheck implements Run.Check {
       lines.add("  ./cascade replay " + folder.argument());
     } else {
       lines.add("Maybe use the build that made it, or run it anew:");
-      lines.add("  " + about.path("command").asText());
+      lines.add("  " + about.command());
     }
     return new OtherHistoryException(String.join("\n  ", lines));
   }

@@ -5,7 +5,7 @@ import dev.cascade.property.Conclusion;
 import dev.cascade.property.Conclusion.Match;
 import dev.cascade.run.result.JsonNumbers;
 import dev.cascade.run.PropertyVerdict;
-import dev.cascade.run.result.RunJson;
+import dev.cascade.run.result.RunInfo;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.ThresholdVerdict;
 import dev.cascade.run.TimelineVerdict;
@@ -77,7 +77,7 @@ final class JunitXml {
     xml.append("\" failures=\"").append(count(tests, How.FAILURE));
     xml.append("\" skipped=\"").append(count(tests, How.SKIPPED));
     xml.append("\" errors=\"").append(count(tests, How.ERROR));
-    xml.append("\" time=\"").append(RunJson.wallSeconds(result).toPlainString()).append("\">\n");
+    xml.append("\" time=\"").append(RunInfo.wallSeconds(result).toPlainString()).append("\">\n");
     tests.forEach(test -> test.append(xml, suite));
     return xml.append("</testsuite>\n").toString();
   }

@@ -2,11 +2,16 @@ package dev.cascade.run.folder;
 
 import static dev.cascade.run.folder.RunFolderException.reason;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.cascade.metrics.SeriesFile;
 import dev.cascade.random.Hash64;
 import dev.cascade.run.Checkpoints;
+import dev.cascade.run.JournalEntry;
+import dev.cascade.run.result.PropertyReport;
+import dev.cascade.run.result.ResultMapper;
+import dev.cascade.run.result.Results;
+import dev.cascade.run.result.RunInfo;
 import dev.cascade.run.result.RunJson;
+import dev.cascade.scenario.ModelCatalog;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -61,19 +66,13 @@ public final class RunFolder {
   }
 
   /** The content of {@code run.json}. */
-  public JsonNode about() {
-    JsonNode about = read("run.json", file -> RunJson.MAPPER.readTree(file.toFile()));
-    if (!about.path("scenario").isTextual() || !about.path("seed").isIntegralNumber()) {
-      throw new RunFolderException(
-          "The file (%s) names no scenario and seed. Maybe this is no run's folder?"
-              .formatted(path.resolve("run.json")));
-    }
-    return about;
+  public RunInfo about() {
+    return read("run.json", file -> ResultMapper.read(Files.readString(file), RunInfo.class));
   }
 
   /** The version of the build that made the run. */
   public String build() {
-    return about().path("cascade").asText("unknown");
+    return about().cascade();
   }
 
   /**
@@ -81,9 +80,9 @@ public final class RunFolder {
    * builds that kept no hash of the file: their {@code scenarioHash} also covers their defaults.
    */
   public boolean isEdited() {
-    JsonNode then = about().path("scenarioFileHash");
-    return then.isTextual()
-        && !then.asText().equals(read("scenario.yaml", file -> hash(Files.readAllBytes(file))));
+    String then = about().scenarioFileHash();
+    return then != null
+        && !then.equals(read("scenario.yaml", file -> hash(Files.readAllBytes(file))));
   }
 
   static String hash(byte[] file) {
@@ -96,8 +95,8 @@ public final class RunFolder {
    * @throws RunFolderException if the run followed the wall clock
    */
   public void requireRepeatable() {
-    JsonNode about = about();
-    if (about.path("timeMode").asText().equals("real")) {
+    RunInfo about = about();
+    if (about.isRealTime()) {
       throw new RunFolderException(
           """
           The run (%s) followed the wall clock (--time real).
@@ -105,9 +104,7 @@ public final class RunFolder {
             Maybe run it in virtual time first: %s"""
               .formatted(
                   argument(),
-                  about
-                      .path("command")
-                      .asText()
+                  about.command()
                       .replaceFirst(" --time real( --shards \\d+)?", "")));
     }
   }
@@ -115,29 +112,27 @@ public final class RunFolder {
   /** When each violated property was first violated, by name. */
   public Map<String, Duration> firstViolations() {
     Map<String, Duration> first = new TreeMap<>();
-    for (JsonNode property : results().path("properties")) {
-      JsonNode at = property.path("firstViolation");
-      if (at.isNumber()) {
-        long nanos = at.decimalValue().movePointRight(9).longValue();
-        first.put(property.path("name").asText(), Duration.ofNanos(nanos));
+    for (PropertyReport property : results().properties()) {
+      if (property.firstViolation() != null) {
+        first.put(property.name(), property.firstViolation());
       }
     }
     return first;
   }
 
   /** The content of {@code results.json}. */
-  public JsonNode results() {
-    return read("results.json", file -> RunJson.MAPPER.readTree(file.toFile()));
+  public Results results() {
+    return read("results.json", file -> ResultMapper.read(Files.readString(file), Results.class));
   }
 
   /** The entries of {@code journal.jsonl}, one per line. */
-  public List<JsonNode> journal() {
+  public List<JournalEntry> journal() {
     return read(
         "journal.jsonl",
         file -> {
-          List<JsonNode> entries = new ArrayList<>();
+          List<JournalEntry> entries = new ArrayList<>();
           for (String line : Files.readAllLines(file)) {
-            entries.add(RunJson.MAPPER.readTree(line));
+            entries.add(RunJson.journalEntry(line));
           }
           return entries;
         });
@@ -154,7 +149,7 @@ public final class RunFolder {
         "series.bin",
         file -> {
           try (InputStream in = Files.newInputStream(file)) {
-            return SeriesFile.read(in);
+            return SeriesFile.read(in, () -> ModelCatalog.load().allMetrics());
           }
         });
   }
@@ -189,7 +184,7 @@ public final class RunFolder {
 
   /** When the run began, by the wall clock. */
   public Instant start() {
-    return Instant.parse(about().path("start").asText());
+    return Instant.parse(String.valueOf(about().start()));
   }
 
   /**
@@ -240,9 +235,9 @@ public final class RunFolder {
       String command =
           broken.equals("run.json")
               ? ""
-              : RunJson.MAPPER.readTree(path.resolve("run.json").toFile()).path("command").asText();
+              : about().command();
       return command.isEmpty() ? "" : " Maybe repeat it with: " + command;
-    } catch (IOException alsoBroken) {
+    } catch (RunFolderException alsoBroken) {
       return "";
     }
   }

@@ -2,19 +2,18 @@ package dev.cascade.run.folder;
 
 import static dev.cascade.run.folder.RunFolderException.unwritable;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.cascade.metrics.LatencyLog;
 import dev.cascade.metrics.SeriesFile;
 import dev.cascade.run.result.Answer;
 import dev.cascade.run.JournalEntry;
-import dev.cascade.run.result.JsonNumbers;
+import dev.cascade.run.result.ResultMapper;
+import dev.cascade.run.result.Results;
+import dev.cascade.run.result.RunInfo;
 import dev.cascade.run.result.RunJson;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.Snapshot;
-import dev.cascade.run.Version;
 import dev.cascade.run.WallClock;
 import dev.cascade.scenario.Scenario;
-import dev.cascade.schedule.Schedule;
 import java.io.BufferedOutputStream;
 import java.io.BufferedWriter;
 import java.io.IOException;
@@ -262,7 +261,7 @@ public final class RunFolderWriter {
             LatencyLog.write(recording.series(), latencies);
           }
         });
-    text("results.json", RunJson.text(RunJson.results(result, answer)));
+    text("results.json", RunJson.text(ResultMapper.tree(Results.of(result, answer))));
     try (BufferedWriter out = writer("journal.jsonl")) {
       for (JournalEntry entry : recording.journal()) {
         out.write(RunJson.line(RunJson.journal(entry)));
@@ -276,38 +275,7 @@ public final class RunFolderWriter {
     }
     text("cascade.log", RunLog.of(result));
     text("junit.xml", JunitXml.of(result));
-    text("run.json", RunJson.text(about(result, command)));
-  }
-
-  /** The content of run.json, including values that differ between repetitions of a run. */
-  private ObjectNode about(RunResult result, String command) {
-    ObjectNode json = RunJson.MAPPER.createObjectNode();
-    json.put("cascade", Version.of());
-    json.put("java", Runtime.version().toString());
-    json.put("scenario", scenario.metadata().name());
-    json.put("scenarioHash", scenario.hash());
-    json.put(
-        "scenarioFileHash", RunFolder.hash(scenario.merged().getBytes(StandardCharsets.UTF_8)));
-    json.put("seed", scenario.timing().seed());
-    scenario.active().forEach(json.putArray("mitigations")::add);
-    Schedule schedule = scenario.timing().schedule();
-    json.put("schedule", schedule == null ? null : schedule.toString());
-    json.put("shards", result.options().shards());
-    json.put("checked", result.options().checked());
-    json.put("timeMode", RunJson.timeMode(result));
-    json.put("speed", result.options().isRealTime() ? "1x" : result.options().pace().toString());
-    json.put("warmupNanos", scenario.timing().warmup().toNanos());
-    json.put("start", start.toString());
-    json.put("ending", result.end().ending().word());
-    json.put("verdict", result.verdict().word());
-    json.put("traceHash", RunJson.repeatableHash(result));
-    json.put("virtualSeconds", JsonNumbers.seconds(result.end().virtualTime()));
-    json.put("wallSeconds", RunJson.wallSeconds(result));
-    RunJson.lag(json, result);
-    RunJson.teamwork(json, result);
-    json.put("events", result.recording().events());
-    json.put("command", command);
-    return json;
+    text("run.json", RunJson.text(ResultMapper.tree(RunInfo.of(result, RunFolder.hash(scenario.merged().getBytes(StandardCharsets.UTF_8)), start, command))));
   }
 
   private void text(String name, String text) throws IOException {

@@ -1,8 +1,11 @@
 package dev.cascade.run.result;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import dev.cascade.property.analysis.Claim;
-import dev.cascade.analysis.AnswerSearch;
-import dev.cascade.run.RunResult;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -57,8 +60,9 @@ public record Answer(
    * @param worstSeconds the highest 95th percentile of any 10 s window in this period
    * @param lastsToEnd whether the impact lasted until the end of the run
    */
-  public record Harm(
-      List<String> loads,
+  @JsonPropertyOrder({"loads", "from", "to", "requests", "failed", "unanswered", "failedShare"})
+  @JsonIgnoreProperties(value = "failedShare", allowGetters = true)
+  public record Harm(List<String> loads,
       Duration from,
       Duration to,
       long requests,
@@ -73,6 +77,7 @@ public record Answer(
     }
 
     /** Share of the requests that failed, 0 to 1. */
+@JsonProperty
     public double failedShare() {
       return requests == 0 ? 0 : (double) failed / requests;
     }
@@ -82,7 +87,10 @@ public record Answer(
    * A property that was violated.
    *
    * @param property its name
-   * @param claim the quantity that it compares with a constant; null if there is none
+   * @param quantity what it compares with a constant, in words; null if there is no such thing
+   * @param demand the required relation, such as {@code below}; null without a quantity
+   * @param bound the constant; null without a quantity
+   * @param unit the unit of the quantity and the bound; null without a quantity
    * @param worst the worst value of this number; null if there is none
    * @param since start of the incident: the first violation or, with a deadline, the start of the
    *     waiting period; null if the violation has no time
@@ -92,12 +100,20 @@ public record Answer(
    */
   public record Violated(
       String property,
-      @Nullable Claim claim,
+      @JsonInclude(Include.NON_NULL) @Nullable String quantity,
+@JsonInclude(Include.NON_NULL) @Nullable String demand,
+@JsonInclude(Include.NON_NULL) @Nullable Double bound,
+@JsonInclude(Include.NON_NULL) Claim.@Nullable Unit unit,
       @Nullable Double worst,
       @Nullable Duration since,
       @Nullable Duration from,
-      @Nullable Duration to,
-      boolean lastsToEnd) {}
+      @Nullable Duration to, boolean lastsToEnd) {
+
+/** The comparison as one value; null if there is none. */
+public @Nullable Claim claim() {
+return quantity == null || demand == null || bound == null || unit == null ? null : new Claim(quantity, demand, bound, unit);
+}
+}
 
   /**
    * A step of the method.
@@ -127,7 +143,7 @@ public record Answer(
    * @param violated total time during which a property was violated; a missed deadline counts from
    *     the deadline on
    */
-  public record Toll(long requests, long failed, Duration measured, Duration violated) {
+  public record Toll(long requests, long failed, @JsonProperty("measuredSeconds") Duration measured, @JsonProperty("violatedSeconds") Duration violated) {
     /** Share of all requests that failed, 0 to 1; null if there were none. */
     public @Nullable Double failedShare() {
       return requests == 0 ? null : (Double) ((double) failed / requests);
@@ -146,7 +162,7 @@ public record Answer(
    * @param toll total impact with the mitigation
    * @param lasted duration of the incident; null if it lasted to the end of the run
    */
-  public record Remedy(String mitigation, Toll toll, @Nullable Duration lasted) {}
+  public record Remedy(String mitigation, Toll toll, @JsonProperty("lastedSeconds") @Nullable Duration lasted) {}
 
   /** This run as the result of a variant, for ranking it among others. */
   public Remedy asRemedy(String variant) {

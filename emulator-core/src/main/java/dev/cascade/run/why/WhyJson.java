@@ -4,8 +4,10 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.cascade.node.Purpose;
 import dev.cascade.run.result.JsonNumbers;
+import dev.cascade.run.result.ResultMapper;
 import dev.cascade.run.result.RunJson;
-import dev.cascade.run.result.WorkJson;
+
+import dev.cascade.run.result.Work;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -50,8 +52,8 @@ public final class WhyJson {
                     .put("type", drop.type())
                     .put("reason", drop.reason())
                     .put("count", count));
-    way.set("workBefore", WorkJson.of(why.workBefore()));
-    way.set("work", WorkJson.of(why.work()));
+    way.set("workBefore", ResultMapper.tree(Work.of(why.workBefore())));
+    way.set("work", ResultMapper.tree(Work.of(why.work())));
     json.put("forgotten", why.forgotten());
     return json;
   }

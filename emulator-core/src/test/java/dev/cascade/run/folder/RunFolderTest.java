@@ -9,8 +9,11 @@ import dev.cascade.run.Emulation;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.Stage;
 import dev.cascade.run.Verdict;
+import dev.cascade.run.result.ResultMapper;
+import dev.cascade.run.result.RunJson;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.ScenarioFile;
+import dev.cascade.scenario.graph.SystemGraph;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -47,7 +50,23 @@ class RunFolderTest {
   }
 
   @Test
-  void scenarioOfAFolderRunsByItselfToTheSame() throws IOException {
+void resultsAreReadAsTheyWereWritten() throws IOException {
+RunResult result = Emulation.of(FILE, List.of("longer"), 77).run();
+RunFolder folder = keep(result);
+Path file = folder.path().resolve("results.json");
+
+assertThat(RunJson.text(ResultMapper.tree(folder.results()))).isEqualTo(Files.readString(file));
+assertThat(RunJson.text(ResultMapper.tree(folder.about()))).isEqualTo(Files.readString(folder.path().resolve("run.json")));
+assertThat(folder.results().answer()).isEqualTo(AnswerSearch.of(result));
+assertThat(folder.results().graph()).isEqualTo(SystemGraph.of(result.scenario()));
+assertThat(folder.journal()).isEqualTo(result.recording().journal());
+
+Files.writeString(file, Files.readString(file).replace("\"longestViolation\"", "\"other\""));
+assertThatThrownBy(folder::results).isInstanceOf(RunFolderException.class).hasMessageContaining("(longestViolation) is missing");
+}
+
+@Test
+void scenarioOfAFolderRunsByItselfToTheSame() throws IOException {
     RunResult first = Emulation.of(FILE, List.of("longer"), 77).run();
     RunFolder folder = keep(first);
 
@@ -111,7 +130,7 @@ class RunFolderTest {
                     }))
         .hasMessage("the page");
 
-    assertThat(RunFolders.find(runs, "stage").results().path("verdict").asText()).isNotEmpty();
+    assertThat(RunFolders.find(runs, "stage").results().verdict().word()).isNotEmpty();
     assertThat(RunFolders.list(runs)).hasSize(1);
   }
 

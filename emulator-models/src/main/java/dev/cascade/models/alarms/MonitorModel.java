@@ -9,6 +9,7 @@ import dev.cascade.node.Offer;
 import dev.cascade.node.Placement;
 import dev.cascade.node.Reference;
 import dev.cascade.node.Surroundings;
+import dev.cascade.node.Vital;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -60,7 +61,7 @@ public final class MonitorModel implements Model<MonitorConfig> {
   @Override
   public List<MetricInfo> metrics() {
     return List.of(
-        MetricInfo.gauge("alarms_firing", "Hosts whose alarm fires now.", "monitor"),
+        MetricInfo.gauge("alarms_firing", "Hosts whose alarm fires now.", "monitor").vital(Vital.of(Vital.Way.SUM, "alarms: #")),
         MetricInfo.counter("alarms_fired_total", "Alarms that have fired.", "monitor"));
   }
 

@@ -2,6 +2,7 @@ package dev.cascade.models.autoscaler;
 
 import dev.cascade.models.service.ServiceConfig;
 import dev.cascade.node.Address;
+import dev.cascade.node.Dependency;
 import dev.cascade.node.EventInfo;
 import dev.cascade.node.HostSpec;
 import dev.cascade.node.MetricInfo;
@@ -10,6 +11,7 @@ import dev.cascade.node.Offer;
 import dev.cascade.node.Placement;
 import dev.cascade.node.Reference;
 import dev.cascade.node.Surroundings;
+import dev.cascade.node.Vital;
 import java.util.List;
 import java.util.Locale;
 
@@ -66,6 +68,12 @@ public final class AutoscalerModel implements Model<AutoscalerConfig> {
     return List.of(Reference.to(config.target(), "service"));
   }
 
+
+  @Override
+  public List<Dependency> dependencies(String entry, AutoscalerConfig config, Surroundings others) {
+return references(config).stream().map(to -> Dependency.controls(entry, to.entry())).toList();
+  }
+
   @Override
   public void check(String entry, AutoscalerConfig config, Surroundings others) {
     int first = others.replicas(config.target());
@@ -103,7 +111,7 @@ public final class AutoscalerModel implements Model<AutoscalerConfig> {
             "autoscaler_ready_replicas",
             "Number of replicas in discovery, which balancers and clients use.",
             "autoscaler",
-            "service"),
+            "service").vital(Vital.of(Vital.Way.SUM, "replicas ready: #")),
         MetricInfo.gauge(
             "autoscaler_utilization",
             "Average utilization of the replicas that answered, 1 for 100%. It keeps its value"

@@ -3,16 +3,20 @@ package dev.cascade.models.aws;
 import dev.cascade.models.kubernetes.ClusterConfig;
 import dev.cascade.models.kubernetes.DeploymentConfig;
 import dev.cascade.node.Address;
+import dev.cascade.node.Dependency;
 import dev.cascade.node.EventInfo;
 import dev.cascade.node.HostSpec;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Model;
 import dev.cascade.node.Offer;
 import dev.cascade.node.Placement;
+import dev.cascade.node.Reference;
 import dev.cascade.node.Surroundings;
+import dev.cascade.node.Vital;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
+import java.util.Map;
 import java.util.SortedMap;
 
 /** A load balancer: one control plane host and, in each zone, one node per replica of the entry. */
@@ -95,17 +99,17 @@ public final class LoadBalancerModel implements Model<LoadBalancerConfig> {
                 + " 504 if the target did not accept the connection within 10 s or answer within"
                 + " the idleTimeout.",
             "load_balancer",
-            "status"),
+            "status").role(MetricInfo.Role.FORWARDED),
         MetricInfo.gauge(
             "lb_healthy_targets",
             "Targets that a node considers healthy.",
             "load_balancer",
-            "target_group"),
+            "target_group").vital(Vital.of(Vital.Way.LEAST, "healthy targets: #")),
         MetricInfo.gauge("lb_targets", "Registered targets.", "load_balancer"),
         MetricInfo.counter(
             "lb_registrations_rejected_total",
             "Registrations rejected, as targetsMax was reached. The scaling group tries again.",
-            "load_balancer"));
+            "load_balancer").role(MetricInfo.Role.NONE));
   }
 
   @Override
@@ -146,20 +150,31 @@ public final class LoadBalancerModel implements Model<LoadBalancerConfig> {
             .orElse(Double.POSITIVE_INFINITY);
   }
 
+  @Override
+  public List<Dependency> dependencies(String entry, LoadBalancerConfig config, Surroundings others) {
+    return byName(entry, config, others).keySet().stream().map(to -> Dependency.calls(entry, to)).toList();
+  }
+
+  private static List<DeploymentConfig> behind(String entry, LoadBalancerConfig config, Surroundings others) {
+    return List.copyOf(byName(entry, config, others).values());
+  }
+
   /** Returns the deployments behind the targets, found through the attached scaling groups. */
-  private static List<DeploymentConfig> behind(
-      String entry, LoadBalancerConfig config, Surroundings others) {
+  private static Map<String, DeploymentConfig> byName(String entry, LoadBalancerConfig config, Surroundings others) {
     SortedMap<String, ClusterConfig> clusters = others.configs(ClusterConfig.class);
-    return others.configs(ScalingGroupConfig.class).values().stream()
-        .filter(group -> group.loadBalancers().contains(entry))
-        .map(group -> clusters.get(group.cluster()))
-        .filter(Objects::nonNull)
-        .distinct()
-        .flatMap(cluster -> cluster.deployments().stream())
-        .filter(
-            deployment ->
-                config.targetGroups().stream().anyMatch(group -> deployment.isAt(group.process())))
-        .toList();
+    Map<String, DeploymentConfig> behind = new LinkedHashMap<>();
+    for (ScalingGroupConfig group : others.configs(ScalingGroupConfig.class).values()) {
+      ClusterConfig cluster = clusters.get(group.cluster());
+      if (cluster == null || !group.loadBalancers().contains(entry)) {
+        continue;
+      }
+      for (DeploymentConfig pods : cluster.deployments()) {
+        if (config.targetGroups().stream().anyMatch(targets -> pods.isAt(targets.process()))) {
+          behind.put(Reference.name(group.cluster(), pods.name()), pods);
+        }
+      }
+    }
+    return behind;
   }
 
   @Override

@@ -9,6 +9,7 @@ import dev.cascade.models.kubernetes.NodeGroup;
 import dev.cascade.node.Action;
 import dev.cascade.node.Address;
 import dev.cascade.node.Boot;
+import dev.cascade.node.Dependency;
 import dev.cascade.node.EventInfo;
 import dev.cascade.node.HostSpec;
 import dev.cascade.node.MetricInfo;
@@ -18,6 +19,7 @@ import dev.cascade.node.Placement;
 import dev.cascade.node.Reference;
 import dev.cascade.node.Suggestion;
 import dev.cascade.node.Surroundings;
+import dev.cascade.node.Vital;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -60,6 +62,12 @@ public final class ScalingGroupModel implements Model<ScalingGroupConfig> {
       entries.add(Reference.to(loadBalancer, LoadBalancerModel.NAME));
     }
     return entries;
+  }
+
+
+  @Override
+  public List<Dependency> dependencies(String entry, ScalingGroupConfig config, Surroundings others) {
+return references(config).stream().map(to -> Dependency.controls(entry, to.entry())).toList();
   }
 
   @Override
@@ -180,7 +188,7 @@ public final class ScalingGroupModel implements Model<ScalingGroupConfig> {
   public List<MetricInfo> metrics() {
     return List.of(
         MetricInfo.gauge(
-            "scaling_group_desired", "Desired number of instances of a group.", "group"));
+            "scaling_group_desired", "Desired number of instances of a group.", "group").vital(Vital.of(Vital.Way.SUM, "machines: #")));
   }
 
   @Override

@@ -7,6 +7,7 @@ import dev.cascade.node.Env;
 import dev.cascade.node.EventInfo;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Metrics;
+import dev.cascade.node.Vital;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
@@ -18,7 +19,7 @@ final class ProxyMeter {
   static final List<MetricInfo> DOCUMENTATION =
       List.of(
           MetricInfo.counter(
-              "balancer_requests_total", "Requests answered, by status.", "balancer", "status"),
+              "balancer_requests_total", "Requests answered, by status.", "balancer", "status").role(MetricInfo.Role.FORWARDED),
           MetricInfo.histogram(
               "balancer_request_duration_seconds",
               "Time from when a proxy starts on a request until it responds.",
@@ -62,7 +63,7 @@ final class ProxyMeter {
           MetricInfo.gauge(
               "balancer_healthy_hosts",
               "Hosts that checks and outlier detection consider healthy.",
-              "balancer"),
+              "balancer").vital(Vital.of(Vital.Way.LEAST, "healthy hosts: #")),
           MetricInfo.gauge(
               "balancer_panic",
               "1 while a proxy uses all hosts, as too few are healthy, else 0.",

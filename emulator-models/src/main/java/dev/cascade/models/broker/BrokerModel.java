@@ -10,8 +10,10 @@ import dev.cascade.node.Model;
 import dev.cascade.node.Placement;
 import dev.cascade.node.Surroundings;
 import dev.cascade.node.Utilization;
+import dev.cascade.node.Vital;
 import dev.cascade.node.WorkerPool;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -157,7 +159,7 @@ public final class BrokerModel implements Model<BrokerConfig> {
                     "broker",
                     "topic",
                     "partition",
-                    "group"),
+                    "group").vital(Vital.of(Vital.Way.SUM, "records behind: #")),
                 MetricInfo.counter(
                     "broker_group_rebalances_total",
                     "Rebalances that gave a group's members new partitions.",
@@ -196,38 +198,39 @@ public final class BrokerModel implements Model<BrokerConfig> {
   @Override
   public List<String> estimates(String entry, BrokerConfig config, int replicas) {
     double disk = config.diskBandwidth().bytesPerSecond();
-    return config.topics().stream().map(topic -> estimate(entry, topic, replicas, disk)).toList();
+    ReplicaPlacement placement = new ReplicaPlacement(config, replicas);
+    return config.topics().stream().map(topic -> estimate(entry, topic, placement.copies(topic), disk)).toList();
   }
 
-  private static String estimate(String entry, Topic topic, int replicas, double disk) {
-    int copies = Math.min(topic.replicationFactor(), replicas);
-    int disks = Math.min(replicas, topic.partitions() * copies);
+  /** The broker with the most copies is the first to fill its disk's bandwidth. */
+  private static String estimate(String entry, Topic topic, int[] copies, double disk) {
+    int most = Arrays.stream(copies).max().orElse(0);
     return String.format(
         Locale.ROOT,
         "%s can write %.0f/s of %s: %d disks, %d B a record.",
         entry,
-        disks * disk / copies / topic.recordSize().bytes(),
+        most == 0 ? 0 : disk * topic.partitions() / most / topic.recordSize().bytes(),
         topic.name(),
-        disks,
+        Arrays.stream(copies).filter(count -> count > 0).count(),
         topic.recordSize().bytes());
   }
 
-  /**
-   * Estimates the disk utilization of the first broker, taken to have the most partition copies.
-   */
+  /** The utilization of the busiest broker's disk, if records spread evenly over partitions. */
   @Override
   public List<Utilization> utilization(
       String entry, BrokerConfig config, List<Demand> asked, Surroundings others) {
-    double bytes = 0;
+    double[] bytes = new double[others.replicas(entry)];
+    ReplicaPlacement placement = new ReplicaPlacement(config, bytes.length);
     for (Topic topic : config.topics()) {
       double records =
           Demand.total(
               asked.stream().filter(demand -> demand.path().equals("/" + topic.name())).toList());
-      int brokers = others.replicas(entry);
-      int copies = topic.partitions() * Math.min(topic.replicationFactor(), brokers);
-      double written = Math.ceil(copies / (double) brokers);
-      bytes += records * topic.recordSize().bytes() * written / topic.partitions();
+      int[] copies = placement.copies(topic);
+      for (int broker = 0; broker < bytes.length; broker++) {
+        bytes[broker] += records * topic.recordSize().bytes() * copies[broker] / topic.partitions();
+      }
     }
-    return List.of(new Utilization("disks", bytes / config.diskBandwidth().bytesPerSecond()));
+    double most = Arrays.stream(bytes).max().orElse(0);
+    return List.of(new Utilization("disks", most / config.diskBandwidth().bytesPerSecond()));
   }
 }

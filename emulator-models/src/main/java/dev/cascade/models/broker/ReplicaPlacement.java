@@ -39,20 +39,26 @@ final class ReplicaPlacement {
     List<PartitionState> all = new ArrayList<>();
     for (Topic topic : topics()) {
       for (int partition = 0; partition < topic.partitions(); partition++) {
-        int first = partition % brokers;
-        all.add(
-            PartitionState.first(
-                topic.name(),
-                partition,
-                IntStream.range(0, topic.replicationFactor())
-                    .mapToObj(replica -> (first + replica) % brokers)
-                    .toList()));
+        all.add(PartitionState.first(topic.name(), partition, replicas(topic, partition)));
       }
     }
     return all;
   }
 
-  List<String> uncleanTopics() {
+  private List<Integer> replicas(Topic topic, int partition) {
+return IntStream.range(0, topic.replicationFactor()).mapToObj(replica -> (partition + replica) % brokers).toList();
+}
+
+/** How many of a topic's partitions each broker has a copy of. */
+int[] copies(Topic topic) {
+int[] copies = new int[brokers];
+for (int partition = 0; brokers > 0 && partition < topic.partitions(); partition++) {
+replicas(topic, partition).forEach(broker -> copies[broker]++);
+}
+return copies;
+}
+
+List<String> uncleanTopics() {
     return config.topics().stream().filter(Topic::uncleanLeaderElection).map(Topic::name).toList();
   }
 }

@@ -2,6 +2,7 @@ package dev.cascade.models.cache;
 
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Metrics;
+import dev.cascade.node.Vital;
 import dev.cascade.node.WorkerPool;
 import java.util.List;
 import java.util.stream.Stream;
@@ -17,7 +18,7 @@ final class CacheMeter {
                       "Requests for items: hit or miss. A client that waits for a lease misses each"
                           + " time.",
                       "cache",
-                      "result"),
+                      "result").vital(Vital.of(Vital.Way.SHARE, "found: #").part("result=hit")),
                   MetricInfo.counter(
                       "cache_sets_total",
                       "Requests to store items: stored, or full if there was no room.",

@@ -18,7 +18,7 @@ final class CacheClientMeter {
               "service",
               "call",
               "cache",
-              "outcome"),
+              "outcome").role(MetricInfo.Role.CALLS),
           MetricInfo.counter(
               "cache_client_coalesced_total",
               "Calls that waited for another one of their process that missed the same item.",

@@ -21,7 +21,7 @@ final class CallMeter {
               "http_client_calls_total",
               "Calls that have ended: success, error, timeout, refused, reset, overflow,"
                   + " circuit-open or deadline.",
-              with("outcome")),
+              with("outcome")).role(MetricInfo.Role.CALLS),
           MetricInfo.counter(
               "http_client_calls_failed", "Calls that ended in anything but success.", LABELS),
           MetricInfo.histogram(
@@ -53,7 +53,7 @@ final class CallMeter {
           MetricInfo.gauge(
               "http_client_connections_pending",
               "Number of requests that wait for a connection, without those of a shared pool.",
-              with("process")),
+              with("process")).role(MetricInfo.Role.CONNECTION_QUEUE),
           MetricInfo.gauge(
               "http_client_circuit_breaker_state",
               "0 is closed, 1 half-open, 2 open.",

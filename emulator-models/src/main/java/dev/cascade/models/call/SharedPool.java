@@ -43,7 +43,7 @@ public final class SharedPool {
             "Calls and transactions that wait for a connection of a shared pool.",
             "service",
             "pool",
-            "process"),
+            "process").role(MetricInfo.Role.CONNECTION_QUEUE),
         MetricInfo.counter(
             "connection_pool_transactions_refused_total",
             "Requests answered with 503, as their transaction found no connection.",

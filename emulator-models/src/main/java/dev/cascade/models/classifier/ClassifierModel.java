@@ -3,12 +3,14 @@ package dev.cascade.models.classifier;
 import dev.cascade.models.files.FileSystem;
 import dev.cascade.node.Address;
 import dev.cascade.node.Boot;
+import dev.cascade.node.Dependency;
 import dev.cascade.node.EventInfo;
 import dev.cascade.node.HostSpec;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Model;
 import dev.cascade.node.Placement;
 import dev.cascade.node.Reference;
+import dev.cascade.node.Surroundings;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -65,6 +67,12 @@ public final class ClassifierModel implements Model<ClassifierHostConfig> {
   @Override
   public List<Reference> references(ClassifierHostConfig config) {
     return references(config.file());
+  }
+
+/** The file only lists the nodes. */
+  @Override
+  public List<Dependency> dependencies(String entry, ClassifierHostConfig config, Surroundings others) {
+return List.of();
   }
 
   @Override

@@ -14,6 +14,7 @@ import dev.cascade.node.Env;
 import dev.cascade.node.EventInfo;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Metrics;
+import dev.cascade.node.Vital;
 import dev.cascade.node.WireMessage;
 import dev.cascade.random.RandomStream;
 import java.time.Duration;
@@ -52,7 +53,7 @@ public final class ConsulServer extends AbstractBehavior<WireMessage> {
       List.of(
           MetricInfo.gauge("consul_catalog_nodes", "Nodes in the catalog of a server.", "service"),
           MetricInfo.gauge(
-              "consul_catalog_critical_nodes", "Nodes whose serfHealth is critical.", "service"),
+              "consul_catalog_critical_nodes", "Nodes whose serfHealth is critical.", "service").vital(Vital.of(Vital.Way.GREATEST, "nodes critical: #")),
           MetricInfo.gauge(
               "consul_healthy_instances",
               "Healthy instances in a server's catalog, by the service (of) that they belong to."

@@ -11,6 +11,7 @@ import dev.cascade.node.Env;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Metrics;
 import dev.cascade.node.ProcessSpec;
+import dev.cascade.node.Vital;
 import dev.cascade.node.WireMessage;
 import dev.cascade.node.WorkerPool;
 import dev.cascade.random.RandomStream;
@@ -163,7 +164,7 @@ final class DatabaseServer implements WorkerPool.Service<HttpRequest> {
                     "query",
                     "outcome"),
                 MetricInfo.gauge(
-                    "database_locks_waiting", "Queries that wait for a lock.", "database"),
+                    "database_locks_waiting", "Queries that wait for a lock.", "database").vital(Vital.of(Vital.Way.SUM, "waiting for locks: #").rank(1)),
                 MetricInfo.histogram(
                     "database_lock_wait_seconds",
                     "How long queries waited for the lock that they were granted.",
@@ -176,7 +177,7 @@ final class DatabaseServer implements WorkerPool.Service<HttpRequest> {
                     "database_replica_lag_seconds",
                     "Age of the change that a replica applied last, by both hosts' clocks. It stays"
                         + " the same while nothing is applied.",
-                    "database"),
+                    "database").vital(Vital.of(Vital.Way.GREATEST, "replica lags: #")),
                 MetricInfo.counter(
                     "database_changes_applied_total",
                     "Changes that replicas applied.",

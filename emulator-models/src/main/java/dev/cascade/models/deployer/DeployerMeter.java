@@ -4,6 +4,7 @@ import dev.cascade.node.Env;
 import dev.cascade.node.EventInfo;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Metrics;
+import dev.cascade.node.Vital;
 import java.util.List;
 
 /** Reports deployments. */
@@ -17,7 +18,7 @@ final class DeployerMeter {
               "deployments_failed_total",
               "Failed deployments by the call that gave up, or queue if too many waited.",
               "entry",
-              "reason"),
+              "reason").vital(Vital.of(Vital.Way.TOTAL, "failed deployments: #").harmful()),
           MetricInfo.histogram(
               "deployment_duration_seconds",
               "Duration of successful deployments, from their first call to a healthy instance.",

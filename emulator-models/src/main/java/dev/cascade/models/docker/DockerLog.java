@@ -3,6 +3,7 @@ package dev.cascade.models.docker;
 import dev.cascade.node.Env;
 import dev.cascade.node.EventInfo;
 import dev.cascade.node.MetricInfo;
+import dev.cascade.node.Vital;
 import dev.cascade.node.WireMessage;
 import java.util.List;
 import java.util.Locale;
@@ -12,7 +13,7 @@ public final class DockerLog {
   public static final List<MetricInfo> METRICS =
       List.of(
           MetricInfo.gauge(
-              "docker_containers", "Containers by state: created, running or exited.", "state"),
+              "docker_containers", "Containers by state: created, running or exited.", "state").vital(Vital.of(Vital.Way.SUM, "containers: #").part("state=running")),
           MetricInfo.counter(
               "docker_api_calls_total",
               "Calls to the daemon by status of the response.",

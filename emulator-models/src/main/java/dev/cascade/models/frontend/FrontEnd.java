@@ -12,6 +12,7 @@ import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Metrics;
 import dev.cascade.node.Outcome;
 import dev.cascade.node.ProcessSpec;
+import dev.cascade.node.Vital;
 import dev.cascade.node.WireMessage;
 import java.time.Duration;
 import java.util.List;
@@ -33,7 +34,7 @@ final class FrontEnd extends AbstractBehavior<WireMessage> {
           MetricInfo.counter(
               "front_end_requests_total", "Requests by status of the response.", "status"),
           MetricInfo.gauge(
-              "front_end_backends", "Backends of all services that the front end knows."));
+              "front_end_backends", "Backends of all services that the front end knows.").vital(Vital.of(Vital.Way.LEAST, "backends known: #")));
 
   private record Answered(HttpRequest request, List<Address> left, Outcome outcome)
       implements WireMessage {}

@@ -8,6 +8,7 @@ import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Metrics;
 import dev.cascade.node.Outcome;
 import dev.cascade.node.ProcessSpec;
+import dev.cascade.node.Vital;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.pekko.actor.typed.Behavior;
@@ -41,7 +42,7 @@ final class Canary extends AbstractBehavior<Canary.Command> implements SendBuffe
               "canary_probes_total",
               "Probes of an address: ok if it answered, else failed.",
               "canary",
-              "result"),
+              "result").vital(Vital.of(Vital.Way.SHARE, "failed probes: #").part("result=failed").harmful()),
           MetricInfo.counter(
               "canary_results_dropped_total",
               "Results that became too old to be stored.",

@@ -10,6 +10,7 @@ import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Metrics;
 import dev.cascade.node.Outcome;
 import dev.cascade.node.ProcessSpec;
+import dev.cascade.node.Vital;
 import dev.cascade.node.WireMessage;
 import dev.cascade.random.RandomStream;
 import java.util.List;
@@ -29,7 +30,7 @@ final class Gateway extends AbstractBehavior<WireMessage> {
               "gateway_batches_total",
               "Batches that reached a node, by result: forwarded, or swallowed by its firewall.",
               "gateway",
-              "result"),
+              "result").vital(Vital.of(Vital.Way.SHARE, "swallowed: #").part("result=swallowed").harmful()),
           MetricInfo.counter(
               "gateway_datagrams_lost_total",
               "Forwarded datagrams that no server accepted.",

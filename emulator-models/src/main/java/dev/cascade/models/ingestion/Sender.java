@@ -36,7 +36,7 @@ final class Sender extends AbstractBehavior<Sender.Command> implements SendBuffe
               "Measurements by result: ok (acknowledged at the first attempt), failed, or sent"
                   + " (never acknowledged, as over UDP).",
               "sender",
-              "result"),
+              "result").role(MetricInfo.Role.USER_DATA),
           MetricInfo.counter(
               "sender_points_caught_up_total",
               "Measurements that failed at first and were accepted later.",

@@ -4,6 +4,7 @@ import dev.cascade.models.records.LineKind;
 import dev.cascade.models.records.Records;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Metrics;
+import dev.cascade.node.Vital;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +28,7 @@ final class StreamReaderMeter {
               "log_newest_visible_age_seconds",
               "Age of the newest line that people can read, by the reader's clock. Each host has"
                   + " its own value, so take the minimum.",
-              "consumer"));
+              "consumer").vital(Vital.of(Vital.Way.LEAST, "newest log: #")));
 
   private final Metrics metrics;
   private final String application;

@@ -8,6 +8,7 @@ import dev.cascade.node.EventInfo;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Metrics;
 import dev.cascade.node.ProcessSpec;
+import dev.cascade.node.Vital;
 import dev.cascade.node.WireMessage;
 import dev.cascade.random.RandomStream;
 import java.time.Duration;
@@ -82,7 +83,7 @@ final class StreamServer extends AbstractBehavior<WireMessage> {
           MetricInfo.counter(
               "kinesis_write_throttled_total",
               "Records throttled because their shard had no room.",
-              "stream"),
+              "stream").vital(Vital.of(Vital.Way.RATE, "throttled: #").rank(-1)),
           MetricInfo.counter(
               "kinesis_read_bytes_total", "Bytes that an application read.", "stream", "consumer"),
           MetricInfo.counter(
@@ -109,7 +110,7 @@ final class StreamServer extends AbstractBehavior<WireMessage> {
               "kinesis_oldest_unread_seconds",
               "Age of the oldest line that an application has not processed, measured every 5 s.",
               "stream",
-              "consumer"));
+              "consumer").vital(Vital.of(Vital.Way.GREATEST, "behind: #")));
 
   private StreamServer(
       Env<WireMessage> env,

@@ -6,6 +6,7 @@ import dev.cascade.models.service.ServiceModel;
 import dev.cascade.models.shipper.ShipperModel;
 import dev.cascade.node.EventInfo;
 import dev.cascade.node.MetricInfo;
+import dev.cascade.node.Vital;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -26,12 +27,12 @@ final class ClusterDocumentation {
 
   private static List<MetricInfo> ownMetrics() {
     return List.of(
-        MetricInfo.gauge("kubernetes_nodes_ready", "Nodes that report in time and can run pods."),
+        MetricInfo.gauge("kubernetes_nodes_ready", "Nodes that report in time and can run pods.").vital(Vital.of(Vital.Way.SUM, "nodes ready: #")),
         MetricInfo.gauge("kubernetes_pods_pending", "Pods that wait for a node."),
         MetricInfo.gauge(
             "kubernetes_service_endpoints",
             "Pods that receive requests of the service.",
-            "service"),
+            "service").vital(Vital.of(Vital.Way.SUM, "pods ready: #")),
         MetricInfo.gauge(
             "node_collector_unhealthy_nodes_in_zone",
             "Nodes of a zone that are not ready.",
@@ -58,7 +59,7 @@ final class ClusterDocumentation {
             "Containers restarted, as their program exited (exited) or failed its liveness or"
                 + " startup probe.",
             "service",
-            "reason"),
+            "reason").role(MetricInfo.Role.RESTARTS),
         MetricInfo.counter(
             "kube_proxy_connections_total",
             "Connections to a service through a NodePort or from pods, by the client's host."

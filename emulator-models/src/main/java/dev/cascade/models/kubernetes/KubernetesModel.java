@@ -10,6 +10,7 @@ import dev.cascade.node.Action;
 import dev.cascade.node.Address;
 import dev.cascade.node.Boot;
 import dev.cascade.node.Demand;
+import dev.cascade.node.Dependency;
 import dev.cascade.node.EventInfo;
 import dev.cascade.node.HostSpec;
 import dev.cascade.node.MetricInfo;
@@ -20,10 +21,8 @@ import dev.cascade.node.Reference;
 import dev.cascade.node.Surroundings;
 import dev.cascade.node.Utilization;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import java.util.function.ToDoubleBiFunction;
 
 /** A cluster's control plane on a host of its own, and nodes. */
@@ -68,21 +67,48 @@ public final class KubernetesModel implements Model<ClusterConfig> {
     if (config.autoscaler() != null) {
       references.add(Reference.to(config.autoscaler().group(), NodeGroup.MODEL));
     }
-    Set<Reference> ofSidecars = new LinkedHashSet<>();
     for (DeploymentConfig deployment : config.deployments()) {
-      for (SidecarConfig sidecar : deployment.sidecars()) {
-        ShipperConfig shipper = sidecar.shipper();
-        ofSidecars.add(
-            shipper == null
-                ? Reference.to(String.valueOf(sidecar.consul()), ConsulModel.NAME)
-                : Reference.to(shipper.broker(), "broker"));
-      }
+      deployment.sidecars().forEach(sidecar -> references.add(reference(sidecar)));
     }
-    references.addAll(ofSidecars);
     for (DeploymentConfig deployment : config.deployments()) {
       references.addAll(references(config, deployment));
     }
     return references.stream().distinct().toList();
+  }
+
+
+  @Override
+  public List<Dependency> dependencies(String entry, ClusterConfig config, Surroundings others) {
+List<Dependency> edges = new ArrayList<>();
+if (config.autoscaler() != null) {
+edges.add(Dependency.controls(entry, config.autoscaler().group()));
+}
+for (DeploymentConfig deployment : config.deployments()) {
+String pods = Reference.name(entry, deployment.name());
+List<String> called = new ArrayList<>();
+if (deployment.server() != null) {
+deployment.server().references().forEach(to -> called.add(target(entry, config, to.entry())));
+}
+if (deployment.ingress() != null) {
+deployment.ingress().routes().values().forEach(to -> called.add(target(entry, config, to)));
+}
+if (deployment.logs() != null) {
+called.add(deployment.logs().stream());
+}
+deployment.sidecars().forEach(sidecar -> called.add(reference(sidecar).entry()));
+called.forEach(to -> edges.add(Dependency.calls(pods, to)));
+}
+return edges;
+}
+
+@Override
+public List<String> workloads(ClusterConfig config) {
+return config.services();
+}
+
+private static Reference reference(SidecarConfig sidecar) {
+ShipperConfig shipper = sidecar.shipper();
+return shipper == null ? Reference.to(String.valueOf(sidecar.consul()), ConsulModel.NAME) : Reference.to(shipper.broker(), "broker");
   }
 
   /** The entries that pods call, log to, and cache in; services of the cluster come first. */

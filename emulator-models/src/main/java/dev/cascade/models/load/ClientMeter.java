@@ -20,7 +20,7 @@ final class ClientMeter {
                   + " timeout, refused or reset.",
               "load",
               "path",
-              "outcome"),
+              "outcome").role(MetricInfo.Role.USER_REQUESTS),
           MetricInfo.counter(
               "http_client_requests_failed",
               "Requests that ended in anything but success.",
@@ -32,7 +32,7 @@ final class ClientMeter {
               "http_client_request_duration_seconds",
               "Time from the first attempt of a request to the end of the last, however it ended.",
               "load",
-              "path"),
+              "path").role(MetricInfo.Role.USER_LATENCY),
           MetricInfo.gauge(
               "http_client_goodput",
               "Requests of a host that succeeded in the last second.",

@@ -1,10 +1,12 @@
 package dev.cascade.models.provider;
 
+import dev.cascade.node.Dependency;
 import dev.cascade.node.HostSpec;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Model;
 import dev.cascade.node.Placement;
 import dev.cascade.node.Reference;
+import dev.cascade.node.Surroundings;
 import java.util.List;
 import java.util.Locale;
 
@@ -43,6 +45,12 @@ public final class ProviderModel implements Model<ProviderConfig> {
   @Override
   public List<Reference> references(ProviderConfig config) {
     return List.of(Reference.to(config.vips(), "virtual-ip"));
+  }
+
+
+  @Override
+  public List<Dependency> dependencies(String entry, ProviderConfig config, Surroundings others) {
+return references(config).stream().map(to -> Dependency.controls(entry, to.entry())).toList();
   }
 
   @Override

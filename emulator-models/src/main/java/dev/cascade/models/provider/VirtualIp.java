@@ -5,6 +5,7 @@ import dev.cascade.node.Env;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Metrics;
 import dev.cascade.node.ProcessSpec;
+import dev.cascade.node.Vital;
 import dev.cascade.node.WireMessage;
 import dev.cascade.node.WireRequest;
 import java.util.List;
@@ -24,11 +25,11 @@ final class VirtualIp extends AbstractBehavior<WireMessage> {
               "vip_messages_total",
               "Connections and datagrams: forwarded or swallowed.",
               "vip",
-              "result"),
+              "result").vital(Vital.of(Vital.Way.SHARE, "swallowed: #").part("result=swallowed").harmful()),
           MetricInfo.gauge(
               "vip_away",
               "1 while a virtual address leads to a host outside its target entry.",
-              "vip"));
+              "vip").vital(Vital.of(Vital.Way.SUM, "addresses moved: #")));
 
   private final Env<WireMessage> env;
   private final Set<String> first = new TreeSet<>();

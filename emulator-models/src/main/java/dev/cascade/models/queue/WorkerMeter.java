@@ -2,6 +2,7 @@ package dev.cascade.models.queue;
 
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Metrics;
+import dev.cascade.node.Vital;
 import java.util.List;
 
 /** Metrics of the workers of one entry. */
@@ -10,7 +11,7 @@ final class WorkerMeter {
 
   static final List<MetricInfo> DOCUMENTATION =
       List.of(
-          MetricInfo.counter("worker_jobs_done_total", "Jobs that succeeded.", LABEL),
+          MetricInfo.counter("worker_jobs_done_total", "Jobs that succeeded.", LABEL).vital(Vital.of(Vital.Way.RATE, "jobs done: #")),
           MetricInfo.counter("worker_jobs_failed_total", "Jobs that failed.", LABEL),
           MetricInfo.counter(
               "worker_jobs_repeated_total",

@@ -3,6 +3,7 @@ package dev.cascade.models.shipper;
 import dev.cascade.node.EventInfo;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Metrics;
+import dev.cascade.node.Vital;
 import java.util.List;
 
 /** Metrics and events of one shipper. */
@@ -22,7 +23,7 @@ final class ShipperMeter {
               "shipper_lines_waiting",
               "Lines that wait, as of the shipper's last activity.",
               "shipper",
-              "process"),
+              "process").vital(Vital.of(Vital.Way.SUM, "log lines waiting: #").rank(2)),
           MetricInfo.counter(
               "shipper_reconnects_total", "Connections made after an outage.", "shipper"),
           MetricInfo.counter(

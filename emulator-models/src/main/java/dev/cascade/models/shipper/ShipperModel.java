@@ -1,6 +1,7 @@
 package dev.cascade.models.shipper;
 
 import dev.cascade.node.Demand;
+import dev.cascade.node.Dependency;
 import dev.cascade.node.EventInfo;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Model;
@@ -49,6 +50,12 @@ public final class ShipperModel implements Model<ShipperConfig> {
             Stream.of(Reference.to(config.broker(), "broker")),
             config.beside().stream().map(Reference::to))
         .toList();
+  }
+
+/** Shippers only share hosts with the entries that they run beside. */
+  @Override
+  public List<Dependency> dependencies(String entry, ShipperConfig config, Surroundings others) {
+return List.of(Dependency.calls(entry, config.broker()));
   }
 
   @Override

@@ -5,6 +5,7 @@ import dev.cascade.models.logs.LogAgent;
 import dev.cascade.node.Action;
 import dev.cascade.node.Address;
 import dev.cascade.node.Boot;
+import dev.cascade.node.Dependency;
 import dev.cascade.node.EventInfo;
 import dev.cascade.node.HostSpec;
 import dev.cascade.node.MetricInfo;
@@ -81,6 +82,12 @@ public final class SpartaModel implements Model<SpartaConfig> {
       references.add(Reference.to(config.log().stream(), "kinesis"));
     }
     return references;
+  }
+
+/** The services open their sessions themselves. */
+  @Override
+  public List<Dependency> dependencies(String entry, SpartaConfig config, Surroundings others) {
+return Stream.ofNullable(config.log()).map(log -> Dependency.calls(entry, log.stream())).toList();
   }
 
   @Override

@@ -4,6 +4,7 @@ import dev.cascade.node.Env;
 import dev.cascade.node.EventInfo;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Metrics;
+import dev.cascade.node.Vital;
 import java.util.List;
 
 /** Metrics and events of a client. */
@@ -15,7 +16,7 @@ final class SpartanMeter {
           MetricInfo.gauge(
               "spartan_allocated",
               "Whether a service is in the ring and has its buckets, as far as it knows.",
-              "service"),
+              "service").vital(Vital.of(Vital.Way.FRACTION, "with their data: #")),
           MetricInfo.gauge("spartan_version", "The version that a client knows.", "service"),
           MetricInfo.counter(
               "spartan_older_versions_total",

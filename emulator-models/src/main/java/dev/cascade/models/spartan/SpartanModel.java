@@ -8,6 +8,7 @@ import dev.cascade.models.sparta.SpartaModel;
 import dev.cascade.node.Action;
 import dev.cascade.node.Address;
 import dev.cascade.node.Boot;
+import dev.cascade.node.Dependency;
 import dev.cascade.node.EventInfo;
 import dev.cascade.node.HostSpec;
 import dev.cascade.node.MetricInfo;
@@ -15,6 +16,8 @@ import dev.cascade.node.Model;
 import dev.cascade.node.Placement;
 import dev.cascade.node.ProcessSpec;
 import dev.cascade.node.Reference;
+import dev.cascade.node.Surroundings;
+import dev.cascade.node.Vital;
 import dev.cascade.node.WorkerPool;
 import dev.cascade.random.Hash64;
 import java.util.ArrayList;
@@ -22,6 +25,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -141,6 +145,13 @@ public final class SpartanModel implements Model<SpartanConfig> {
     return references;
   }
 
+/** The other services are named only for their order. */
+  @Override
+  public List<Dependency> dependencies(String entry, SpartanConfig config, Surroundings others) {
+return Stream.of(config.sparta(), config.routesTo(), config.log() == null ? null : config.log().stream())
+.filter(Objects::nonNull).map(to -> Dependency.calls(entry, to)).toList();
+  }
+
   @Override
   public List<Action<SpartanConfig, ?>> actions() {
     return List.of(
@@ -161,7 +172,7 @@ public final class SpartanModel implements Model<SpartanConfig> {
                     "Requests dropped because the service left the ring or the bucket had no"
                         + " owner.",
                     "service",
-                    "reason")))
+                    "reason").vital(Vital.of(Vital.Way.RATE, "dropped: #").harmful())))
         .flatMap(List::stream)
         .toList();
   }

@@ -4,14 +4,15 @@ import dev.cascade.node.Env;
 import dev.cascade.node.EventInfo;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Metrics;
+import dev.cascade.node.Vital;
 import java.util.List;
 
 /** Metrics and events of a server's state and responses. */
 final class VaultMeter {
   static final List<MetricInfo> METRICS =
       List.of(
-          MetricInfo.gauge("vault_sealed", "1 while a server is sealed.", "entry"),
-          MetricInfo.gauge("vault_active", "1 while a server is active.", "entry"),
+          MetricInfo.gauge("vault_sealed", "1 while a server is sealed.", "entry").vital(Vital.of(Vital.Way.SUM, "sealed servers: #")),
+          MetricInfo.gauge("vault_active", "1 while a server is active.", "entry").vital(Vital.of(Vital.Way.SUM, "active servers: #")),
           MetricInfo.counter(
               "vault_leadership_changes_total",
               "Times a server became active (gained) or lost the lock (lost).",

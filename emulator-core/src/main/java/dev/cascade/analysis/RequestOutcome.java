@@ -1,0 +1,32 @@
+package dev.cascade.analysis;
+
+import dev.cascade.metrics.SeriesKey;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Pattern;
+
+/** What the outcome label of a counter of requests says. */
+public enum RequestOutcome {
+  SUCCEEDED,
+  FAILED,
+  TIMED_OUT,
+  /** A datagram, whose delivery is never confirmed. */
+  UNKNOWN;
+
+  private static final List<String> LABELS = List.of("outcome", "result", "status");
+  private static final Pattern SUCCESS = Pattern.compile("success|ok|hit|miss|wait|[1-4]\\d\\d");
+
+  /** The outcome of the requests that a series counts. */
+  public static RequestOutcome of(SeriesKey key) {
+    String word = LABELS.stream().map(key::label).filter(Objects::nonNull).findFirst().orElse("sent");
+    return switch (word) {
+      case "sent" -> UNKNOWN;
+      case "timeout" -> TIMED_OUT;
+      default -> SUCCESS.matcher(word).matches() ? SUCCEEDED : FAILED;
+    };
+  }
+
+  public boolean isFailure() {
+    return this == FAILED || this == TIMED_OUT;
+  }
+}

@@ -1,0 +1,105 @@
+package dev.cascade.scenario.graph;
+
+import dev.cascade.node.Demand;
+import dev.cascade.node.Dependency;
+import dev.cascade.node.Reference;
+import dev.cascade.node.Surroundings;
+import dev.cascade.scenario.Scenario;
+import dev.cascade.scenario.TopologyEntry;
+import dev.cascade.scenario.graph.SystemGraph.Edge;
+import dev.cascade.scenario.graph.SystemGraph.Node;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Asks the models for their edges, and follows the loads' requests along them. */
+final class GraphBuilder {
+
+  /** Maximum call depth; cuts off cycles. */
+  private static final int HOPS_MAX = 100;
+
+  private record Ends(String from, String to) {}
+
+  private final Map<String, TopologyEntry<?>> entries = new LinkedHashMap<>();
+  private final Surroundings others;
+  private final SystemGraph places;
+  private final Map<Ends, Dependency.Kind> kinds = new TreeMap<>(Comparator.comparing(Ends::from).thenComparing(Ends::to));
+  private final Map<Ends, Map<String, Demand>> demands = new LinkedHashMap<>();
+
+  GraphBuilder(Scenario scenario) {
+    scenario.topology().forEach(entry -> entries.put(entry.name(), entry));
+    this.others = scenario.surroundings();
+    List<Node> nodes = new ArrayList<>();
+    scenario.topology().forEach(entry -> addNodes(entry, nodes));
+    this.places = new SystemGraph(nodes, List.of());
+  }
+
+  private static <C> void addNodes(TopologyEntry<C> entry, List<Node> nodes) {
+    nodes.add(new Node(entry.name(), entry.model().name()));
+    for (String workload : entry.model().workloads(entry.config())) {
+      nodes.add(new Node(Reference.name(entry.name(), workload), entry.model().name()));
+    }
+  }
+
+  SystemGraph build() {
+    Map<String, Demand> round = new LinkedHashMap<>();
+    int names = 0;
+    for (TopologyEntry<?> entry : entries.values()) {
+      declare(entry, round);
+      names += Scenario.askedAs(entry).size();
+    }
+    for (int hops = 1; hops < Math.min(names, HOPS_MAX) && !round.isEmpty(); hops++) {
+      Map<String, Demand> next = new LinkedHashMap<>();
+      for (Demand asked : round.values()) {
+        TopologyEntry<?> entry = entries.get(Reference.owner(asked.target()));
+        if (entry != null) {
+          onBehalf(entry, asked).forEach(demand -> add(asked.target(), demand, next));
+        }
+      }
+      round = next;
+    }
+    List<Edge> edges = new ArrayList<>();
+    kinds.forEach((ends, kind) -> edges.add(new Edge(ends.from(), ends.to(), kind, List.copyOf(demands.getOrDefault(ends, Map.of()).values()))));
+    return new SystemGraph(places.nodes(), edges);
+  }
+
+  private <C> void declare(TopologyEntry<C> entry, Map<String, Demand> begun) {
+    for (Dependency edge : entry.model().dependencies(entry.name(), entry.config(), others)) {
+      connect(edge);
+    }
+    for (Demand demand : entry.model().demands(entry.config(), entry.replicas(), others)) {
+      add(entry.name(), demand, begun);
+    }
+  }
+
+  private static <C> List<Demand> onBehalf(TopologyEntry<C> entry, Demand asked) {
+    return entry.model().demandsOnBehalf(entry.config(), asked);
+  }
+
+  /** Adds a demand to its edge, and to those that are passed on next. */
+  private void add(String from, Demand demand, Map<String, Demand> next) {
+    Ends ends = connect(Dependency.calls(from, demand.target()));
+    if (ends != null) {
+      // Merged by target and path; otherwise cycles with many calls would grow exponentially.
+      String key = demand.target() + " " + demand.path();
+      demands.computeIfAbsent(ends, none -> new LinkedHashMap<>()).merge(key, demand, Demand::plus);
+      next.merge(key, demand, Demand::plus);
+    }
+  }
+
+  /** Adds an edge, of which a call outweighs control; returns null if an end is unknown. */
+  private @Nullable Ends connect(Dependency edge) {
+    Node from = places.node(edge.from());
+    Node to = places.node(edge.to());
+    if (from == null || to == null) {
+      return null;
+    }
+    Ends ends = new Ends(from.name(), to.name());
+    kinds.merge(ends, edge.kind(), (one, other) -> one == other ? one : Dependency.Kind.CALLS);
+    return ends;
+  }
+}
