@@ -145,20 +145,27 @@ public record Call(
     return connectionPool == null ? null : connectionPool.idleTimeout();
   }
 
+  /** Returns the demand on the target, without a cache, that results from demand on the caller. */
+  public Demand demandFor(Demand asked) {
+    double attempts =
+        (retries == null ? 1 : retries.attemptsIfAllFail())
+            + (hedging == null ? 0 : hedging.maxAttempts() - 1);
+    double atWorst = asked.perSecondIfAllFail() * share.value();
+    return new Demand(target, path, asked.perSecond() * share.value(), atWorst * attempts);
+  }
+
   /**
    * Returns the demand on the target and the cache that results from demand on the calling
    * endpoint.
    */
   public List<Demand> demandsFor(Demand asked) {
-    double attempts =
-        (retries == null ? 1 : retries.attemptsIfAllFail())
-            + (hedging == null ? 0 : hedging.maxAttempts() - 1);
-    double perSecond = asked.perSecond() * share.value();
+    Demand origin = demandFor(asked);
+    if (cache == null) {
+      return List.of(origin);
+    }
     double atWorst = asked.perSecondIfAllFail() * share.value();
-    Demand origin = new Demand(target, path, perSecond, atWorst * attempts);
-    return cache == null
-        ? List.of(origin)
-        : List.of(new Demand(cache.target(), path, perSecond, atWorst), origin.onlyAtWorst());
+    return List.of(
+        new Demand(cache.target(), path, origin.perSecond(), atWorst), origin.onlyAtWorst());
   }
 
   /**
