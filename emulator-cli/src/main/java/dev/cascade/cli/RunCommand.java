@@ -1,18 +1,18 @@
 package dev.cascade.cli;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.cascade.analysis.AnswerSearch;
 import dev.cascade.engine.RunFailure;
-import dev.cascade.run.result.Answer;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.Jvms;
-import dev.cascade.run.result.RunJson;
 import dev.cascade.run.RunListener;
 import dev.cascade.run.RunOptions;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.folder.RunFolderWriter;
-import dev.cascade.run.folder.RunFolder;
 import dev.cascade.run.remote.RunPool;
+import dev.cascade.run.result.Answer;
+import dev.cascade.run.result.RunJson;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.ScenarioFile;
 import java.util.List;
@@ -95,7 +95,7 @@ final class RunCommand implements Callable<Integer> {
     if (output.isText()) {
       Summary.printPlaces(kept, output.screen().out());
     } else {
-      output.print(RunJson.summary(kept.result(), kept.answer(), kept.folder()));
+      output.print(json(kept));
     }
     SavedRun.complain(List.of(kept));
     return ExitCode.of(kept.result());
@@ -122,7 +122,12 @@ final class RunCommand implements Callable<Integer> {
   /** Several runs as JSON. */
   static ArrayNode array(List<SavedRun> runs) {
     ArrayNode json = RunJson.MAPPER.createArrayNode();
-    runs.forEach(run -> json.add(RunJson.summary(run.result(), run.answer(), run.folder())));
+    runs.forEach(run -> json.add(json(run)));
     return json;
+  }
+
+  private static ObjectNode json(SavedRun run) {
+    return CorrectedDefaults.addTo(
+        RunJson.summary(run.result(), run.answer(), run.folder()), run.result());
   }
 }

@@ -16,13 +16,17 @@ import dev.cascade.property.Result;
 import dev.cascade.property.Vocabulary;
 import dev.cascade.property.analysis.Claim;
 import dev.cascade.random.DurationText;
-import dev.cascade.run.result.Answer;
 import dev.cascade.run.MetricVocabulary;
 import dev.cascade.run.PropertyVerdict;
 import dev.cascade.run.RunResult;
+import dev.cascade.run.Shell;
 import dev.cascade.run.ThresholdVerdict;
 import dev.cascade.run.Verdict;
+import dev.cascade.run.folder.RunFolder;
+import dev.cascade.run.result.Answer;
+import dev.cascade.run.result.RunJson;
 import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,13 +40,18 @@ final class Summary {
   /** Sentences are wrapped for a terminal of the usual width. */
   private static final int TERMINAL_COLUMNS = 80;
 
+  /** Size of a run's metric files from which the summary says how to do without them. */
+  private static final long LARGE_METRIC_FILES_BYTES = 20_000_000;
+
   private final RunResult result;
+  private final List<CorrectedDefaults.Correction> corrections;
   private final Paint paint;
   private final PrintWriter out;
   private final Vocabulary vocabulary;
 
   private Summary(RunResult result, Paint paint, PrintWriter out) {
     this.result = result;
+    this.corrections = CorrectedDefaults.of(result);
     this.paint = paint;
     this.out = out;
     this.vocabulary = MetricVocabulary.vocabulary(result.scenario());
@@ -64,6 +73,7 @@ final class Summary {
     summary.measurements();
     summary.totals();
     summary.work();
+    summary.corrections();
     summary.verdict(answer);
     out.flush();
   }
@@ -71,6 +81,7 @@ final class Summary {
   /** Prints the last lines: where the run and its page are kept. */
   static void printPlaces(SavedRun kept, PrintWriter out) {
     if (kept.folder() != null) {
+      printSize(RunFolder.at(Path.of(kept.folder())), out);
       out.println("  results  " + kept.folder());
     }
     String report = kept.report();
@@ -78,6 +89,16 @@ final class Summary {
       out.println("  report   " + report);
     }
     out.flush();
+  }
+
+  /** Says how to do without the metric files, if they are large. */
+  static void printSize(RunFolder folder, PrintWriter out) {
+    long bytes = folder.metricFilesBytes();
+    if (bytes >= LARGE_METRIC_FILES_BYTES) {
+      out.println(
+          "  size     metrics.csv and metrics.om take %d MB; --no-metric-files omits them"
+              .formatted(bytes / 1_000_000));
+    }
   }
 
   private void answer(Answer answer, String whatHelps) {
@@ -114,7 +135,9 @@ final class Summary {
                       : paint.dim("  (" + property.result().reason() + ")")),
           8);
       for (String note : property.result().notes()) {
-        Wrapping.of("        " + note, 8, TERMINAL_COLUMNS)
+        // A corrected default is a likelier cause than the note's guess.
+        String shown = corrections.isEmpty() ? note : note.replaceFirst(" Maybe a label.*", "");
+        Wrapping.of("        " + shown, 8, TERMINAL_COLUMNS)
             .forEach(line -> out.println(paint.dim(line)));
       }
     }
@@ -283,6 +306,23 @@ final class Summary {
     heading("WORK");
     int width = width(lines.stream().map(WorkLines.Line::name).toList());
     lines.forEach(line -> line(line.name(), width, line.value()));
+    out.println();
+  }
+
+  private void corrections() {
+    if (corrections.isEmpty()) {
+      return;
+    }
+    heading("CORRECTED DEFAULTS");
+    println(
+        "    The file relies on these defaults, which changed after 0.1. If it was written for"
+            + " 0.1, they may be why it deviates; the options restore the old behavior.",
+        4);
+    for (CorrectedDefaults.Correction correction : corrections) {
+      boolean isFixed = correction.restoredBy().isEmpty();
+      println("    - " + correction.change() + (isFixed ? " No setting restores it." : ""), 6);
+      correction.restoredBy().forEach(one -> out.println("        --set " + Shell.quoted(one)));
+    }
     out.println();
   }
 

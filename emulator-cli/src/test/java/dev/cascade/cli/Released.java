@@ -1,0 +1,36 @@
+package dev.cascade.cli;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Files of the releases: their bundled scenarios, and run folders that their builds wrote. */
+final class Released {
+  /** The first release, 0.1. */
+  static final String FIRST = "b488426";
+
+  static final String SECOND = "86c48bbb";
+  static final List<String> ALL = List.of(FIRST, SECOND);
+
+  private Released() {}
+
+  /** Copies a folder of a release's archive to {@code parent/release/name}. */
+  static Path unpack(String release, String name, Path parent) {
+    Path archive = Path.of("src/test/resources/released", release + ".zip");
+    try (FileSystem zip = FileSystems.newFileSystem(archive);
+        Stream<Path> files = Files.list(zip.getPath(name))) {
+      Path target = Files.createDirectories(parent.resolve(release).resolve(name));
+      for (Path file : files.toList()) {
+        Files.copy(file, target.resolve(file.getFileName().toString()));
+      }
+      return target;
+    } catch (IOException failed) {
+      throw new UncheckedIOException(failed);
+    }
+  }
+}
