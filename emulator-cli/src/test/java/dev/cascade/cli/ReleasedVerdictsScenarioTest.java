@@ -1,0 +1,167 @@
+package dev.cascade.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.cascade.property.Result;
+import dev.cascade.run.Emulation;
+import dev.cascade.run.RunResult;
+import dev.cascade.run.Verdict;
+import dev.cascade.scenario.Overrides;
+import dev.cascade.scenario.Scenario;
+import dev.cascade.scenario.ScenarioReader;
+import dev.cascade.scenario.ScenarioSource;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * The scenarios of the releases pass as they did, unchanged. One that a corrected default makes
+ * deviate names the corrections. A file that still means the same as today's is left to the test of
+ * the bundled scenarios.
+ */
+class ReleasedVerdictsScenarioTest {
+  private static final List<String> SHORT = List.of("lost-update", "three-services", "torn-read");
+  private static final List<String> INCIDENTS =
+      List.of(
+          "gossip-poisoning",
+          "healthcheck-storm",
+          "journald-restart",
+          "torn-classifier",
+          "version-rollback");
+
+  /** The files of 0.1 that need an upgrade step; each has a test of its own. */
+  private static final List<String> CORRECTED = List.of("blind", "journald-restart");
+
+  @TempDir private static Path folder;
+
+  @BeforeAll
+  static void unpack() {
+    Released.ALL.forEach(release -> Released.unpack(release, "scenarios", folder));
+  }
+
+  @TestFactory
+  List<DynamicTest> shortScenariosPass() throws IOException {
+    return passes(SHORT::contains);
+  }
+
+  @Tag("incident")
+  @TestFactory
+  List<DynamicTest> longerScenariosPass() throws IOException {
+    return passes(name -> !SHORT.contains(name) && !INCIDENTS.contains(name));
+  }
+
+  @Tag("long")
+  @TestFactory
+  List<DynamicTest> wholeIncidentsPass() throws IOException {
+    return passes(INCIDENTS::contains);
+  }
+
+  /**
+   * Whether the logs get 45 minutes old depends on the seed, and did in 0.1: of the seeds 1 to 4,
+   * it passed with 1 and 3. No setting gives seed 1 its old history, as the log appender has
+   * changed.
+   */
+  @Tag("incident")
+  @Test
+  void blindNamesItsCorrectionsAndPassesWithAnotherSeedOfTheRelease() {
+    RunResult deviating = run("blind", "duration=2h");
+
+    assertThat(deviating.verdict()).isEqualTo(Verdict.FAIL);
+    assertThat(settings(deviating)).contains("topology.indexer.library=kcl-1");
+    assertThat(CorrectedDefaults.of(deviating))
+        .anyMatch(one -> one.change().contains("log appender") && one.restoredBy().isEmpty());
+    assertThat(run("blind", settings(deviating, "duration=2h", "seed=3")).verdict())
+        .isEqualTo(Verdict.PASS);
+  }
+
+  /** The daemons die, and users get errors, in the first 27 of 85 minutes. */
+  @Tag("incident")
+  @Test
+  void journaldRestartHasItsOutageWithTheSettingsThatItNames() {
+    RunResult deviating = run("journald-restart", "duration=27m");
+    RunResult restored = run("journald-restart", settings(deviating, "duration=27m"));
+
+    for (String property : List.of("names-are-free", "daemons-live", "users-are-served")) {
+      assertThat(deviating.property(property).result().result()).isEqualTo(Result.HOLDS);
+      assertThat(restored.property(property).result().result()).isEqualTo(Result.VIOLATED);
+    }
+  }
+
+  @Tag("long")
+  @Test
+  void journaldRestartPassesWithTheSettingsThatItNames() {
+    RunResult deviating = run("journald-restart");
+
+    assertThat(deviating.verdict()).isEqualTo(Verdict.FAIL);
+    assertThat(run("journald-restart", settings(deviating)).verdict()).isEqualTo(Verdict.PASS);
+  }
+
+  private static List<DynamicTest> passes(Predicate<String> isMeant) throws IOException {
+    List<DynamicTest> tests = new ArrayList<>();
+    for (String release : Released.ALL) {
+      try (Stream<Path> files = Files.list(folder.resolve(release).resolve("scenarios"))) {
+        for (Path file : files.sorted().toList()) {
+          String name = file.getFileName().toString().replace(".yaml", "");
+          boolean isCorrected = release.equals(Released.FIRST) && CORRECTED.contains(name);
+          if (isMeant.test(name) && !isCorrected && differsFromToday(file)) {
+            tests.add(DynamicTest.dynamicTest(name + " of " + release, () -> assertPasses(file)));
+          }
+        }
+      }
+    }
+    return tests;
+  }
+
+  private static boolean differsFromToday(Path file) {
+    Path today = Path.of("../config/scenarios").resolve(file.getFileName().toString());
+    return !Files.exists(today) || !meaning(read(today)).equals(meaning(read(file)));
+  }
+
+  private static List<Object> meaning(Scenario scenario) {
+    return List.of(scenario.hash(), scenario.expected(), scenario.timeline());
+  }
+
+  private static void assertPasses(Path file) {
+    RunResult result = run(read(file));
+
+    assertThat(result.verdict())
+        .as(
+            "%s",
+            result.findings().properties().stream().map(p -> p.name() + " " + p.word()).toList())
+        .isEqualTo(Verdict.PASS);
+  }
+
+  private static String[] settings(RunResult deviating, String... more) {
+    return Stream.concat(
+            CorrectedDefaults.of(deviating).stream().flatMap(one -> one.restoredBy().stream()),
+            Stream.of(more))
+        .toArray(String[]::new);
+  }
+
+  private static RunResult run(String ofFirstRelease, String... settings) {
+    return run(
+        read(folder.resolve(Released.FIRST + "/scenarios/" + ofFirstRelease + ".yaml"), settings));
+  }
+
+  private static RunResult run(Scenario scenario) {
+    try (Emulation emulation = Emulation.of(scenario)) {
+      return emulation.run();
+    }
+  }
+
+  private static Scenario read(Path file, String... settings) {
+    return new ScenarioReader(Models.catalog())
+        .read(ScenarioSource.file(file), Overrides.set(settings))
+        .scenario();
+  }
+}
