@@ -220,8 +220,10 @@ final class CorrectedDefaults {
   private void call(FileValue value) {
     FileValue retryOn = value.get("retries").get("retryOn");
     List<String> words = retryOn.items().stream().map(FileValue::text).toList();
-    Map<String, String> narrower = Map.of("5xx", "5xx-answer", "reset", "disconnect");
-    List<String> restored = words.stream().map(word -> narrower.getOrDefault(word, word)).toList();
+    List<String> restored =
+        words.stream()
+            .map(word -> word.equals("5xx") ? "5xx-answer" : word.replace("reset", "disconnect"))
+            .toList();
     if (!restored.equals(words)) {
       add(
           "retryOn: 5xx and reset cover every failure without an answer.",
