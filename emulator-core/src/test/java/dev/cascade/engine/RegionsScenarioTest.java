@@ -67,6 +67,13 @@ class RegionsScenarioTest {
     return hosts;
   }
 
+  @Test
+  void laysOutRunWithoutHosts() {
+    ShardLayout layout = Regions.layout(List.of(1, 2), new Latencies(network()), List.of(), Map.of());
+
+    assertThat(layout.shards()).isEqualTo(3);
+  }
+
   /** An event that invalidates the chosen layout during the run. */
   enum Surprise {
     NONE,

@@ -56,6 +56,9 @@ public final class Regions {
       List<HostInfo> hosts,
       Map<String, Long> work) {
     int shards = shardsOfMembers.stream().mapToInt(Integer::intValue).sum();
+    if (hosts.isEmpty()) {
+      return ShardLayout.even(shardsOfMembers, latencies.leastNanos());
+    }
     if (!latencies.areEqual()) {
       Regions apart = new Regions(latencies, hosts, work);
       apart.mergeNearest(shards);
