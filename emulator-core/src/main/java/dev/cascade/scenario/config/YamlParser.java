@@ -41,8 +41,11 @@ public final class YamlParser {
   /** Maximum number of nodes in a document after alias expansion. */
   static final int MAX_NODES = 1_000_000;
 
-  /** Characters of one word or comment; the size of the largest file that 0.1 read. */
-  private static final int MAX_WORD = 4 << 20;
+  /** Characters of one key, value or comment; the size of the largest file that 0.1 read. */
+  private static final int MAX_TEXT = 4 << 20;
+
+  private static final String TOO_LONG =
+      "This text has more than " + MAX_TEXT + " characters. Maybe shorten it?";
 
   private static final int MAX_DEPTH = 50;
   private static final int MAX_ALIASES = 50;
@@ -73,13 +76,16 @@ public final class YamlParser {
 
   private @Nullable Tree parse() {
     String text = source.text().startsWith("\uFEFF") ? source.text().substring(1) : source.text();
+    if (!isPrintable(text)) {
+      return null;
+    }
     LoaderOptions options = new LoaderOptions();
     options.setCodePointLimit(ScenarioSource.MAX_BYTES + 1);
     options.setMaxAliasesForCollections(MAX_ALIASES);
     options.setNestingDepthLimit(MAX_DEPTH);
     try {
       Node root =
-          new Composer(new ParserImpl(new BoundedReader(text), options), new Resolver(), options)
+          new Composer(new ParserImpl(new LinearReader(text), options), new Resolver(), options)
               .getSingleNode();
       if (root == null) {
         problems.error(at(1, 1), "The file is empty.");
@@ -90,30 +96,58 @@ public final class YamlParser {
       Mark mark = unparsable.getProblemMark();
       Location location = mark == null ? at(1, 1) : at(mark.getLine() + 1, mark.getColumn() + 1);
       problems.error(location, explain(unparsable, lineOf(text, location.line())));
-    } catch (ReaderException unprintable) {
-      problems.error(
-          locate(text, unprintable.getPosition()),
-          "The character (U+%04X) is not allowed in YAML.".formatted(unprintable.getCodePoint()));
     } catch (YAMLException refused) {
       problems.error(at(1, 1), "The file is refused: " + refused.getMessage() + ".");
     }
     return null;
   }
 
-  /** SnakeYAML 2.6 copies a word or comment for each 1,024 characters of it: quadratic time. */
-  private static final class BoundedReader extends StreamReader {
-    BoundedReader(String text) {
+  /** Reports the first character that YAML does not allow; returns whether there is none. */
+  private boolean isPrintable(String text) {
+    for (int i = 0; i < text.length(); i += Character.charCount(text.codePointAt(i))) {
+      if (!StreamReader.isPrintable(text.codePointAt(i))) {
+        problems.error(
+            locate(text, i),
+            "The character (U+%04X) is not allowed in YAML.".formatted(text.codePointAt(i)));
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /**
+   * Looks ahead in the whole text. SnakeYAML 2.6 copies its window for each 1,024 characters of a
+   * word, line or comment, which takes quadratic time.
+   */
+  private static final class LinearReader extends StreamReader {
+    private final int[] characters;
+
+    LinearReader(String text) {
       super(text);
+      this.characters = text.codePoints().toArray();
     }
 
     @Override
     public int peek(int ahead) {
-      if (ahead > MAX_WORD) {
+      if (ahead > MAX_TEXT) {
         throw new YAMLException(
-            "line %d has a word or comment of more than %d characters"
-                .formatted(getLine() + 1, MAX_WORD));
+            "line %d has a word, text or comment of more than %d characters"
+                .formatted(getLine() + 1, MAX_TEXT));
       }
-      return super.peek(ahead);
+      int index = getIndex() + ahead;
+      return index < characters.length ? characters[index] : 0;
+    }
+
+    @Override
+    public String prefix(int length) {
+      return new String(characters, getIndex(), Math.min(length, characters.length - getIndex()));
+    }
+
+    @Override
+    public String prefixForward(int length) {
+      String prefix = prefix(length);
+      forward(length);
+      return prefix;
     }
   }
 
@@ -228,6 +262,10 @@ public final class YamlParser {
 
   private boolean checkKey(ScalarNode key, Location location) {
     String text = key.getValue();
+    if (text.length() > MAX_TEXT) {
+      problems.error(location, TOO_LONG);
+      return false;
+    }
     if (!isPlain(key)) {
       return true;
     }
@@ -256,6 +294,9 @@ public final class YamlParser {
   }
 
   private Scalar scalar(ScalarNode node, Location location) {
+    if (node.getValue().length() > MAX_TEXT) {
+      return broken(location, TOO_LONG);
+    }
     Kind kind = isPlain(node) ? kindOf(node.getValue()) : Kind.TEXT;
     return new Scalar(location, node.getValue(), kind, quotes(node));
   }
