@@ -1,5 +1,6 @@
 package dev.cascade.cluster;
 
+import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
@@ -52,14 +53,20 @@ final class Lifeline extends AbstractActorWithTimers {
   }
 
   private void onFailed(Tcp.CommandFailed failed) {
-    boolean refused =
-        failed.cause().exists(cause -> String.valueOf(cause.getMessage()).contains("refused"));
-    if (refused) {
+    if (failed.cause().exists(Lifeline::isRefusal)) {
       getContext().stop(getSelf());
       onEnded.run();
     } else {
       later();
     }
+  }
+
+  /**
+   * Decides by the class, as the system translates the message. Pekko's time-out, which comes before
+   * the kernel's, is a subclass; an unreachable host or network is another class.
+   */
+  static boolean isRefusal(Throwable cause) {
+    return cause.getClass() == ConnectException.class;
   }
 
   private void later() {
