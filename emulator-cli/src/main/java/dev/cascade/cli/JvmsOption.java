@@ -76,7 +76,7 @@ final class JvmsOption {
         if (jvms < 1 || jvms > JVMS_MAX) {
           throw new UsageException("--jvms (%d) must be 1 to %d.".formatted(jvms, JVMS_MAX));
         }
-        return Jvms.start(jvms, workerCommand(), line -> tell(line, output));
+        return Jvms.start(jvms, workerCommand(), line -> warn(line, output));
       }
       if (cluster != null && awaitNodes > 1) {
         tell("Waiting up to a minute for %d nodes.".formatted(awaitNodes), output);
@@ -114,14 +114,19 @@ final class JvmsOption {
         NodeAddress.bind(ClusterSettings.local(), bind == null ? "127.0.0.1" : bind)
             .withSeed(NodeAddress.required("--cluster", String.valueOf(cluster)))
             .withKeys(keys);
-    return settings.withNotices(line -> tell(line, output));
+    return settings.withNotices(line -> warn(line, output));
   }
 
   private static void tell(String line, OutputOptions output) {
     if (!output.quiet) {
-      output.screen().err().println(line);
-      output.screen().err().flush();
+      warn(line, output);
     }
+  }
+
+  /** Prints a line even with --quiet, which hides only progress. */
+  private static void warn(String line, OutputOptions output) {
+    output.screen().err().println(line);
+    output.screen().err().flush();
   }
 
   /** Returns the command line of a worker with the same JVM options and models. */

@@ -42,12 +42,16 @@ final class Assembly {
     answers.add(answer);
   }
 
-  /** Asks candidates in order, as many at a time as are still needed; returns the acceptances. */
+  /**
+   * Asks candidates in order, as many at a time as are still needed; returns the acceptances.
+   *
+   * @param onAbsence receives the address of each candidate that does not accept, and the reason
+   */
   List<Answer> ask(
       List<String> candidates,
       int workersMax,
       SortedMap<String, String> identity,
-      Consumer<Answer> onRefusal) {
+      Consumer<Answer> onRefusal, BiConsumer<String, String> onAbsence) {
     ArrayDeque<String> notAsked = new ArrayDeque<>(candidates);
     TreeSet<String> asked = new TreeSet<>();
     List<Answer> accepted = new ArrayList<>();
@@ -62,13 +66,19 @@ final class Assembly {
       }
       Envelope next = next();
       if (next == null) {
-        asked.forEach(silent -> post.accept(silent, new Ended(mesh, "The answer came too late.")));
+        for (String silent : asked) {
+          post.accept(silent, new Ended(mesh, "The answer came too late."));
+          onAbsence.accept(silent, "did not answer within " + ANSWER_WITHIN_SECONDS + " s");
+        }
         asked.clear();
       } else if (next instanceof Answer answer && asked.remove(answer.from())) {
         if (answer.reply() == Reply.ACCEPTED) {
           accepted.add(answer);
         } else if (answer.reply() == Reply.REFUSED) {
           onRefusal.accept(answer);
+          onAbsence.accept(answer.from(), "has another version, Java or set of models");
+        } else {
+          onAbsence.accept(answer.from(), "is busy with other work");
         }
       }
     }

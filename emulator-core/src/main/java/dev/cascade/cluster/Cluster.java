@@ -37,6 +37,11 @@ public final class Cluster implements AutoCloseable {
   private final Map<Long, Assembly> assemblies = new TreeMap<>();
   private final SortedMap<String, String> refusals = new TreeMap<>();
 
+  /** Each worker that was awaited or asked, by address, with the last reason why it was absent. */
+  private final SortedMap<String, String> absences = new TreeMap<>();
+
+  private volatile boolean keysDiffer;
+
   private Cluster(
       ClusterSettings settings, SortedMap<String, String> identity, @Nullable Worker worker) {
     this.settings = settings;
@@ -53,18 +58,25 @@ public final class Cluster implements AutoCloseable {
    *
    * @param identity named values that must match in cooperating JVMs, such as versions
    * @param worker does the work of coordinators; null for a coordinator that lends nothing
-   * @throws ClusterException if the address is taken or the seed does not answer
+   * @throws ClusterException if the address is taken, or the seed does not answer or has other keys
    */
   public static Cluster join(
       ClusterSettings settings, Map<String, String> identity, @Nullable Worker worker) {
     Cluster cluster = new Cluster(settings, JvmComparison.of(identity), worker);
-    if (!cluster.membership.await(settings.joinWithin(), cluster.membership::hasJoined)) {
-      cluster.close();
-      throw new ClusterException(
-          "No cluster answered at (%s) within %s s. Maybe start one there with: ./cascade node --bind %s (Both need the same --keys, or none.)"
-              .formatted(settings.seed(), settings.joinWithin().toSeconds(), settings.seed()));
+    Membership membership = cluster.membership;
+    membership.await(settings.joinWithin(), () -> membership.hasJoined() || cluster.keysDiffer);
+    if (membership.hasJoined()) {
+      return cluster;
     }
-    return cluster;
+    cluster.close();
+    if (cluster.keysDiffer) {
+      throw new ClusterException(
+          "The keys in (%s) differ from those of the cluster at (%s). Maybe copy the cluster's folder of keys to this machine?"
+              .formatted(settings.keys(), settings.seed()));
+    }
+    throw new ClusterException(
+        "No cluster answered at (%s) within %s s. Maybe start one there with: ./cascade node --bind %s (Both need the same --keys, or none.)"
+            .formatted(settings.seed(), settings.joinWithin().toSeconds(), settings.seed()));
   }
 
   /** {@code HOST:PORT} at which others can join. */
@@ -79,7 +91,29 @@ public final class Cluster implements AutoCloseable {
 
   /** Waits for workers to join; returns whether {@code count} was reached. */
   public boolean awaitWorkers(int count, Duration atMost) {
-    return membership.await(atMost, () -> workers() >= count);
+    return membership.await(atMost, () -> candidates().size() >= count);
+  }
+
+  /** Returns the reachable workers, and remembers them for {@link #absentFrom}. */
+  private List<String> candidates() {
+    List<String> workers = membership.workers();
+    synchronized (this) {
+      workers.forEach(worker -> absences.putIfAbsent(worker, "was not asked"));
+    }
+    return workers;
+  }
+
+  /** Returns a sentence for each known worker that is in none of these meshes, with the reason. */
+  public synchronized List<String> absentFrom(List<Mesh> assembled) {
+    SortedMap<String, String> absent = new TreeMap<>(absences);
+    for (Mesh mesh : assembled) {
+      ((ClusterMesh) mesh).addresses().forEach(absent::remove);
+    }
+    return absent.entrySet().stream().map(one -> one.getKey() + " " + one.getValue() + ".").toList();
+  }
+
+  private synchronized void absent(String worker, String why) {
+    absences.computeIfPresent(worker, (address, before) -> why);
   }
 
   /** Waits for a condition, rechecking it on membership changes and every 500 ms. */
@@ -137,9 +171,9 @@ public final class Cluster implements AutoCloseable {
   /** One attempt; null if a worker accepted and then fell silent, which is left out next time. */
   private @Nullable ClusterMesh assemble(
       long id, Assembly assembly, int workersMax, Set<String> leftOut) {
-    List<String> candidates = new ArrayList<>(membership.workers());
+    List<String> candidates = new ArrayList<>(candidates());
     candidates.removeAll(leftOut);
-    List<Answer> accepted = assembly.ask(candidates, workersMax, identity, this::refused);
+    List<Answer> accepted = assembly.ask(candidates, workersMax, identity, this::refused, this::absent);
     List<String> addresses = new ArrayList<>(List.of(address()));
     List<String> names = new ArrayList<>(List.of(name()));
     for (Answer answer : accepted) {
@@ -154,7 +188,10 @@ public final class Cluster implements AutoCloseable {
     if (missing.isEmpty()) {
       return mesh;
     }
-    missing.forEach(i -> leftOut.add(addresses.get(i)));
+    for (int member : missing) {
+      leftOut.add(addresses.get(member));
+      absent(addresses.get(member), "accepted the work but did not start it");
+    }
     mesh.end("%s did not start.".formatted(names.get(missing.first())));
     return null;
   }
@@ -241,12 +278,18 @@ public final class Cluster implements AutoCloseable {
     @Override
     public void lost(String address, String why) {
       loan.lost(address);
+      absent(address, why);
       for (ClusterMesh mesh : openMeshes()) {
         int member = mesh.addresses().indexOf(address);
         if (member >= 0 && member != mesh.self()) {
           mesh.lost(member, why);
         }
       }
+    }
+
+    @Override
+    public void keysDiffer() {
+      keysDiffer = true;
     }
 
     @Override

@@ -1,5 +1,9 @@
 package dev.cascade.cluster;
 
+import dev.cascade.random.Hash64;
+import java.security.KeyStore;
+import java.security.GeneralSecurityException;
+import java.util.HexFormat;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -131,6 +135,19 @@ public final class ClusterKey {
     Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(file);
     return permissions.contains(PosixFilePermission.OTHERS_READ)
         || permissions.contains(PosixFilePermission.GROUP_READ);
+  }
+
+  /** Returns a hash of the public certificate, which tells keys apart. */
+  String fingerprint() {
+    try {
+      KeyStore keys = KeyStore.getInstance(store.toFile(), password.toCharArray());
+      byte[] certificate = keys.getCertificate(keys.aliases().nextElement()).getEncoded();
+      return HexFormat.of().toHexDigits(Hash64.of(certificate));
+    } catch (IOException | GeneralSecurityException unreadable) {
+      throw new ClusterException(
+          "The key (%s) is damaged, or the password beside it belongs to another key. Maybe copy the whole folder again?"
+              .formatted(store));
+    }
   }
 
   /**

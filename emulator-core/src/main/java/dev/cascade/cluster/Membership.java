@@ -39,6 +39,9 @@ final class Membership implements AutoCloseable {
     /** Another JVM cannot be reached any more. */
     void lost(String address, String why);
 
+    /** A JVM that this one connected to has other keys. */
+    void keysDiffer();
+
     /** Members joined, left or changed reachability. */
     void changed();
   }

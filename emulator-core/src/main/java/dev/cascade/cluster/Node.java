@@ -1,5 +1,6 @@
 package dev.cascade.cluster;
 
+import org.apache.pekko.remote.artery.tcp.SSLEngineProviderSetup;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.cascade.random.Hash64;
@@ -62,12 +63,19 @@ final class Node {
   Node(ClusterSettings settings, int port, boolean lends, Membership.Listener listener) {
     this.listener = listener;
     this.systemName = systemName(settings);
-    this.system =
-        ActorSystem.create(
-            systemName,
-            ActorSystemSetup.create(
-                BootstrapSetup.create(config(settings, port, lends)),
-                new PekkoLog.Notices(settings.notices())));
+    ClusterKey key = settings.keys() == null ? null : ClusterKey.read(settings.keys());
+    ActorSystemSetup setup =
+        ActorSystemSetup.create(
+            BootstrapSetup.create(config(settings, port, lends, key)),
+            new PekkoLog.Notices(settings.notices(), listener::keysDiffer));
+    if (key != null) {
+      String fingerprint = key.fingerprint();
+      setup =
+          setup.withSetup(
+              SSLEngineProviderSetup.create(
+                  made -> new KeyAnnouncement(made, fingerprint, settings.notices())));
+    }
+    this.system = ActorSystem.create(systemName, setup);
     this.cluster = Cluster.get(system);
     this.address = hostPort(cluster.selfAddress());
     system.actorOf(
@@ -79,7 +87,7 @@ final class Node {
     return "cascade" + (settings.secret().isEmpty() ? "" : "-" + settings.secret());
   }
 
-  private static Config config(ClusterSettings settings, int port, boolean lends) {
+  private static Config config(ClusterSettings settings, int port, boolean lends, @Nullable ClusterKey key) {
     List<String> roles = new ArrayList<>();
     if (lends) {
       roles.add(WORKER);
@@ -94,8 +102,8 @@ final class Node {
     if (!settings.secret().isEmpty()) {
       more.put("pekko.remote.artery.advanced.tcp-magic", List.of(magic(settings.secret())));
     }
-    if (settings.keys() != null) {
-      more.putAll(ClusterKey.read(settings.keys()).config());
+    if (key != null) {
+      more.putAll(key.config());
     }
     return ConfigFactory.parseMap(more)
         .withFallback(ConfigFactory.parseResources(Node.class, "/cascade-cluster.conf"))

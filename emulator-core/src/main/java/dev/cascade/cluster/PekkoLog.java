@@ -1,5 +1,6 @@
 package dev.cascade.cluster;
 
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -20,12 +21,18 @@ public final class PekkoLog extends AbstractActor {
   private static final Pattern REFUSED =
       Pattern.compile("Aborting connection from (\\S+) because of .*(Framing|IllegalArg).*");
 
+  /** Matches Pekko's log line for a server whose certificate is not the one of this JVM's key. */
+  private static final Pattern OTHER_KEYS =
+      Pattern.compile("\\[outbound connection to .*SSLHandshakeException: .*PKIX.*");
+
   /** Hands the receiver of notices to this actor, which Pekko creates. */
   static final class Notices extends Setup {
     private final Consumer<String> receiver;
+    private final Runnable onOtherKeys;
 
-    Notices(Consumer<String> receiver) {
+    Notices(Consumer<String> receiver, Runnable onOtherKeys) {
       this.receiver = receiver;
+      this.onOtherKeys = onOtherKeys;
     }
   }
 
@@ -47,13 +54,14 @@ public final class PekkoLog extends AbstractActor {
     LOG.debug("{}", line);
     Matcher refused = REFUSED.matcher(line);
     if (refused.matches()) {
-      getContext()
-          .getSystem()
-          .settings()
-          .setup()
-          .get(Notices.class)
-          .ifPresent(notices -> notices.receiver.accept(sentence(refused.group(1))));
+      notices().ifPresent(notices -> notices.receiver.accept(sentence(refused.group(1))));
+    } else if (OTHER_KEYS.matcher(line).matches()) {
+      notices().ifPresent(notices -> notices.onOtherKeys.run());
     }
+  }
+
+  private Optional<Notices> notices() {
+    return getContext().getSystem().settings().setup().get(Notices.class);
   }
 
   private static String sentence(String stranger) {

@@ -1,5 +1,6 @@
 package dev.cascade.cluster;
 
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -25,7 +26,8 @@ class KeysIT {
     Path others = scratch.resolve("others");
     ClusterKey.make(keys);
     ClusterKey.make(others);
-    ClusterSettings settings = ClusterSettings.local().withKeys(keys);
+    List<String> notices = new CopyOnWriteArrayList<>();
+    ClusterSettings settings = ClusterSettings.local().withKeys(keys).withNotices(notices::add);
     try (Cluster cluster = Cluster.join(settings, Peer.identity("1"), null)) {
       try (TestJvm peer =
           TestJvm.start(Peer.class, cluster.address(), "1", "127.0.0.1", keys.toString())) {
@@ -34,6 +36,7 @@ class KeysIT {
           mesh.send(1, new byte[1_000_000]);
           assertThat(mesh.receive(1)).hasSize(1_000_000);
         }
+        assertThat(notices).isEmpty();
         ClusterSettings stranger =
             ClusterSettings.local()
                 .withSeed(cluster.address())
@@ -45,6 +48,42 @@ class KeysIT {
         assertThat(cluster.workers()).isEqualTo(1);
       }
     }
+  }
+
+  @Test
+  void bothSidesSayThatTheKeysDiffer() {
+    Path keys = scratch.resolve("keys");
+    Path others = scratch.resolve("others");
+    ClusterKey.make(keys);
+    ClusterKey.make(others);
+    List<String> notices = new CopyOnWriteArrayList<>();
+    ClusterSettings settings = ClusterSettings.local().withKeys(keys).withNotices(notices::add);
+    try (Cluster cluster = Cluster.join(settings, Peer.identity("1"), null)) {
+      ClusterSettings stranger =
+          ClusterSettings.local()
+              .withSeed(cluster.address())
+              .withKeys(others)
+              .withJoinWithin(Duration.ofDays(1)); // the answer does not wait for this limit
+
+      assertThatThrownBy(() -> Cluster.join(stranger, Peer.identity("1"), Peer::relay))
+          .hasMessageStartingWith(
+              "The keys in (%s) differ from those of the cluster at (%s).",
+              others, cluster.address());
+      assertThat(notices)
+          .containsOnly("refused: a connection whose keys differ from those of this JVM");
+      assertThat(cluster.workers()).isZero();
+    }
+  }
+
+  @Test
+  void rejectsKeyWithAnotherPassword() throws IOException {
+    ClusterKey.make(scratch);
+    Files.writeString(scratch.resolve("password"), "another");
+
+    assertThatThrownBy(
+            () -> Cluster.join(ClusterSettings.local().withKeys(scratch), Peer.identity("1"), null))
+        .isInstanceOf(ClusterException.class)
+        .hasMessageContaining("password beside it belongs to another key");
   }
 
   @Test

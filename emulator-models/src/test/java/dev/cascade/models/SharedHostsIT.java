@@ -331,7 +331,10 @@ class SharedHostsIT {
       assertSameHistory(result);
       assertThat(teamwork(result).members()).hasSize(2);
     }
-    assertThat(notices).singleElement().asString().startsWith("refused: ");
+    assertThat(notices).hasSize(3);
+    assertThat(notices.get(0)).startsWith("refused: ");
+    assertThat(notices.get(1)).startsWith("warning: nodes that take part: 1 of 2");
+    assertThat(notices.get(2)).endsWith(" has another version, Java or set of models.");
     String refused = notices.get(0).substring("refused: ".length());
     assertThat(refused)
         .matches(".* cannot work for .*: Cascade version differs, \\(.+\\) and \\(.+\\)\\.");

@@ -100,6 +100,7 @@ public final class RunPool implements AutoCloseable {
     RunPool pool = new RunPool(threads(options.shards(), sharing), jvms, listener);
     if (jvms != null) {
       byte[] task = EmulationWorker.task(new RunServer.Terms(options.shards(), sharing));
+      jvms.hireAwaited(task, pool::begin);
       pool.startThread(() -> pool.hire(jvms, task), "cascade-hiring");
     }
     return pool;

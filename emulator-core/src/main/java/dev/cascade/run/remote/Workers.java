@@ -1,5 +1,6 @@
 package dev.cascade.run.remote;
 
+import java.util.function.Predicate;
 import dev.cascade.cluster.Children;
 import dev.cascade.cluster.Cluster;
 import dev.cascade.cluster.ClusterException;
@@ -27,6 +28,7 @@ public final class Workers implements AutoCloseable {
   private final IntSupplier workers;
   private final BiFunction<Integer, byte[], Mesh> assemble;
   private final int others;
+  private Attendance attendance = Attendance.none();
   private final List<AutoCloseable> owned = new ArrayList<>();
 
   /** Uses the given functions to count workers and to assemble them into a mesh. */
@@ -53,6 +55,7 @@ public final class Workers implements AutoCloseable {
     try {
       Children children = Children.start(cluster, count - 1, command, errors);
       Workers all = new Workers(cluster::workers, cluster::assemble, count - 1);
+      all.attendance = new Attendance(count - 1, cluster::absentFrom, errors);
       all.owned.add(cluster);
       all.owned.add(children);
       return all;
@@ -78,6 +81,7 @@ public final class Workers implements AutoCloseable {
               .formatted(found, atLeast, atMost.toSeconds(), settings.seed()));
     }
     Workers all = new Workers(cluster::workers, cluster::assemble, Integer.MAX_VALUE);
+    all.attendance = new Attendance(atLeast, cluster::absentFrom, settings.notices());
     all.owned.add(cluster);
     return all;
   }
@@ -123,6 +127,23 @@ public final class Workers implements AutoCloseable {
     return assemble.apply(1, task);
   }
 
+  /**
+   * Gives a task to each awaited JVM before a batch begins, and warns if some are missing.
+   *
+   * @param hire takes a mesh of {@link #one}; returns whether it has a worker that has begun
+   */
+  void hireAwaited(byte[] task, Predicate<Mesh> hire) {
+    List<Mesh> hired = new ArrayList<>();
+    while (hired.size() < attendance.awaited()) {
+      Mesh mesh = one(task);
+      if (!hire.test(mesh)) {
+        break;
+      }
+      hired.add(mesh);
+    }
+    attendance.check(hired);
+  }
+
   /** A workforce in which these JVMs each run a share of a scenario's hosts. */
   public Workforce share(Scenario scenario, RunOptions options) {
     byte[] task =
@@ -136,6 +157,7 @@ public final class Workers implements AutoCloseable {
         mesh = assemble.apply(others, task);
       }
       isRepeated[0] = true;
+      attendance.check(List.of(mesh));
       return mesh;
     };
   }

@@ -40,7 +40,7 @@ class RunPoolTest {
         }
       };
 
-  private static Emulation emulation(long seed) {
+  static Emulation emulation(long seed) {
     return Emulation.of(Scenario.named("empty").duration(Duration.ofMinutes(1))).withSeed(seed);
   }
 
