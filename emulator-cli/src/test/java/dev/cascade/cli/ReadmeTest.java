@@ -8,19 +8,24 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.ArrayList;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The README shows what its command prints. */
+/** The README shows real output, commands and code. */
 class ReadmeTest {
   private static final Path ROOT = Path.of("").toAbsolutePath().getParent();
   private static final Pattern BLOCK = Pattern.compile("```\\n(.*?)```", Pattern.DOTALL);
+  private static final Pattern JAVA = Pattern.compile("```java\\n(.*?)```", Pattern.DOTALL);
+  private static final Pattern COMMAND = Pattern.compile("(?m)^ {4}\\./cascade (.*?) *(#.*)?$");
+  private static final Pattern LINK = Pattern.compile("\\]\\(([^)#:]+)[)#]");
 
   @TempDir private Path folder;
 
   @Test
   void outputOfTheFirstCommandIsReal() throws IOException {
-    Matcher block = BLOCK.matcher(Files.readString(ROOT.resolve("README.md")));
+    Matcher block = BLOCK.matcher(readme());
     assertThat(block.find()).isTrue();
 
     Cli.Said said =
@@ -39,8 +44,57 @@ class ReadmeTest {
   }
 
   @Test
-  void readmeFitsOneScreen() throws IOException {
-    assertThat(Files.readAllLines(ROOT.resolve("README.md"))).hasSizeLessThan(70);
+  void commandsHaveValidOptionsAndScenarios() throws IOException {
+    List<List<String>> commands =
+        COMMAND.matcher(readme()).results().map(one -> List.of(one.group(1).split(" "))).toList();
+
+    assertThat(commands).hasSizeGreaterThanOrEqualTo(6);
+    for (List<String> command : commands) {
+      List<String> typed = new ArrayList<>(command);
+      if (command.get(0).equals("init")) {
+        typed.addAll(List.of("--dir", folder.toString()));
+        assertThat(new Cli(folder).call(typed.toArray(String[]::new)).code()).isZero();
+      } else {
+        assertThat(Path.of(scenario(command.get(1)))).isRegularFile();
+        // Options are parsed before the scenario is read, so a missing file spares the runs.
+        typed.set(1, folder.resolve("missing.yaml").toString());
+        assertThat(new Cli(folder).call(typed.toArray(String[]::new)).err())
+            .as("%s", command)
+            .contains("missing.yaml")
+            .doesNotContain("--help");
+      }
+    }
+  }
+
+  @Test
+  void javaIsATestOfTheBuild() throws IOException {
+    Path test =
+        ROOT.resolve(
+            "emulator-models/src/test/java/dev/cascade/models/ThreeServicesScenarioTest.java");
+    List<String> shown = JAVA.matcher(readme()).results().map(one -> one.group(1)).toList();
+
+    assertThat(shown).hasSize(1);
+    assertThat(Files.readString(test)).contains(shown);
+  }
+
+  @Test
+  void linksLeadToFilesAndNameEveryPage() throws IOException {
+    List<Path> linked = LINK.matcher(readme()).results().map(to -> ROOT.resolve(to.group(1))).toList();
+
+    assertThat(linked).allSatisfy(file -> assertThat(file).exists());
+    try (Stream<Path> pages = Files.list(ROOT.resolve("docs"))) {
+      assertThat(linked).containsAll(pages.filter(Files::isRegularFile).toList());
+    }
+  }
+
+  @Test
+  void staysShort() throws IOException {
+    assertThat(readme().lines().takeWhile(line -> !line.startsWith("## "))).hasSizeLessThan(40);
+    assertThat(readme().lines()).hasSizeLessThan(100);
+  }
+
+  private static String readme() throws IOException {
+    return Files.readString(ROOT.resolve("README.md"));
   }
 
   /** Masks the wall-clock time and the paths of the results. */

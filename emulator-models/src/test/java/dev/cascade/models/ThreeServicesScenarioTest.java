@@ -1,0 +1,17 @@
+package dev.cascade.models;
+
+import static dev.cascade.testkit.EmulationAssertions.assertThat;
+
+import dev.cascade.run.Emulation;
+import dev.cascade.testkit.EmulationTest;
+import org.junit.jupiter.api.Test;
+
+/** The example of the README. */
+@EmulationTest("../config/scenarios/three-services.yaml")
+class ThreeServicesScenarioTest {
+  @Test
+  void bulkheadKeepsTheHomePageUp(Emulation emulation) {
+    assertThat(emulation.run()).violates("home-works");
+    assertThat(emulation.withMitigation("bulkhead").run()).holds("home-works");
+  }
+}
