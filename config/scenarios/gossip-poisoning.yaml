@@ -326,25 +326,6 @@ spec:
       holdsFor: 10m
       eventually: orElse(sum(increase('deployments_failed_total', '10m')), 0) <= 2
 
-  # The post-mortem has no times of day, only an order of events within "several hours".
-  timeline:
-    - name: kafka-cut-off
-      clock: +0s
-      given: event('network-upgrade')
-    - &that-night
-      name: nodes-unhealthy
-      clock: +4h
-      tolerance: 4h
-      emergent: event('node-not-ready')
-    - <<: *that-night
-      name: workloads-move
-      follows: nodes-unhealthy
-      emergent: event('node-evicted')
-    - <<: *that-night
-      name: vault-seals-itself
-      follows: workloads-move
-      emergent: event('vault-sealed')
-
   measurements:
     pods_created: total('scheduler_pods_bound_total')   # with those of the redeployment
     pods_never_started: orElse(sum(total('kubelet_pods_ended_total{started!="program"}')), 0)
@@ -415,7 +396,6 @@ spec:
   # Chance decides whether 8 nodes cascade; if they do not, operators have nothing to cure.
   expect:
     base: &outage
-      "*": any
       shippers-stay-calm: violated
       nodes-stay-ready: violated
       workloads-stay: {violatedIn: [0.6, 1]}
@@ -425,32 +405,51 @@ spec:
       consul-answers: {violatedIn: [0.5, 1]}
       vault-stays-open: {violatedIn: [0.4, 1]}
       deployments-succeed: {violatedIn: [0.4, 1]}
-    no-flapping: {"*": holds, new-key-cures: any, deployments-recover: any}
+      new-key-cures: holds-or-unknown
+      deployments-recover: {violatedIn: [0, 0.3], orUnknown: true}
+    no-flapping: {"*": holds, new-key-cures: unknown, deployments-recover: unknown}
     log-files: &no-cascade
       "*": holds
       shippers-stay-calm: violated
-      new-key-cures: any
-      deployments-recover: any
+      new-key-cures: unknown
+      deployments-recover: unknown
     shared-shippers: *no-cascade
-    sparse: {<<: *no-cascade, nodes-stay-ready: any}
+    sparse: {<<: *no-cascade, nodes-stay-ready: {violatedIn: [0, 0.7]}}
+    # Some nodes fail, but the others can take their workloads.
     two-daemons:
-      "*": any
-      workloads-stay: {violatedIn: [0, 0.3]}
-      vault-stays-open: {violatedIn: [0, 0.3]}
+      "*": {violatedIn: [0, 0.3]}
+      shippers-stay-calm: violated
+      nodes-stay-ready: {violatedIn: [0.3, 1]}
+      production-stays: holds
+      new-key-cures: holds-or-unknown
+      deployments-recover: holds-or-unknown
+    # The cluster cascades, but its pods never join the mesh.
     agent-last:
-      "*": any
-      workloads-stay: {violatedIn: [0.6, 1]}
+      <<: *outage
+      mesh-keeps-up: {violatedIn: [0, 0.3]}
       dead-stay-dead: {violatedIn: [0, 0.3]}
+      consul-answers: {violatedIn: [0, 0.3]}
       vault-stays-open: {violatedIn: [0, 0.3]}
+      deployments-succeed: {violatedIn: [0, 0.3]}
     one-cluster: {<<: *outage, production-stays: {violatedIn: [0.4, 1]}}
+    # Evictions pause, so that fewer pods may reach the mesh.
     small-clusters:
-      "*": any
+      <<: *outage
       workloads-stay: {violatedIn: [0.3, 1]}
+      mesh-keeps-up: {violatedIn: [0.3, 1]}
+      dead-stay-dead: {violatedIn: [0.1, 1]}
+      consul-answers: {violatedIn: [0.1, 1]}
+      vault-stays-open: {violatedIn: [0.1, 1]}
+      deployments-succeed: {violatedIn: [0.1, 1]}
     jitter: *outage
+    # Ghosts come later; they can still seal Vault.
     graceful-leave:
-      "*": any
+      <<: *outage
       dead-stay-dead: {violatedIn: [0.3, 1]}
-    encrypted-before: *outage
+      consul-answers: {violatedIn: [0.1, 1]}
+      vault-stays-open: {violatedIn: [0, 0.8]}
+      deployments-succeed: {violatedIn: [0, 0.8]}
+    encrypted-before: {<<: *outage, new-key-cures: violated-or-unknown}
     alive-first: *outage
     exchange-limit: *outage
     background-snapshot: &no-ghosts
@@ -458,4 +457,4 @@ spec:
       mesh-keeps-up: {violatedIn: [0, 0.3]}
       dead-stay-dead: {violatedIn: [0, 0.3]}
     consul-1.2.3: *no-ghosts
-    vault-retries: {<<: *outage, vault-stays-open: holds, deployments-succeed: any}
+    vault-retries: {<<: *outage, vault-stays-open: holds, deployments-succeed: {violatedIn: [0.1, 1]}}

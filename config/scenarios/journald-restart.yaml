@@ -222,8 +222,12 @@ spec:
       always: "seconds() > 1480 || orElse(sum(total('systemd_unit_exits_total{unit=\"docker\",code=\"141\"}')), 0.0) < 10.0"
     - name: the-tenth-write-kills
       never: "event('killed-by-sigpipe') && !event('killed-by-sigpipe', 'writes', '10')"
-    - name: a-tenth-of-the-applications-live
+    - &applications-live
+      name: a-tenth-of-the-applications-live
       always: "seconds() < 300 || sum(gauge('systemd_units{unit=\"app\",state=\"active\"}')) >= 6"
+    - <<: *applications-live
+      name: a-tenth-of-the-containers-live
+      description: The earlier name of a-tenth-of-the-applications-live.
     # (3) Half of the servers' starts and more end with 125: docker run found the name taken. Nobody leads for longer than a forced removal takes.
     - {name: names-are-free, always: "orElse(sum(total('docker_name_conflicts_total')), 0.0) < 1.0"}
     - name: consul-starts-again
@@ -415,6 +419,7 @@ spec:
     base:
       daemons-live: violated
       a-tenth-of-the-applications-live: violated
+      a-tenth-of-the-containers-live: violated
       names-are-free: violated
       consul-starts-again: violated
       consul-has-a-leader: violated
@@ -429,17 +434,17 @@ spec:
       out-for-less-than-25-minutes: violated
       no-unit-fails: violated
       "*": holds
-    # Where nobody follows a runbook, nobody can tell whether it helps: runbook-helps is unknown.
-    no-fix: {fix-helps: violated, runbook-helps: any, "*": holds}
+    # Where nobody follows a runbook, runbook-helps is skipped: that meets holds and unknown.
+    no-fix: {fix-helps: violated, "*": holds}
     # Consul stays away: nobody leads, and nobody can tell that its keys are gone.
-    no-runbook:
+    no-runbook: &never-recovers
       keys-survive: holds
       units-stay: holds
       pilot-kills-no-container: holds
       fix-helps: holds
       the-tenth-write-kills: holds
       no-registry-without-consul: holds
-      runbook-helps: any
+      runbook-helps: unknown
       "*": violated
     # Ten minutes are few for people who take twice as long for each step.
     slow-operators:
@@ -449,94 +454,71 @@ spec:
       the-tenth-write-kills: holds
       no-registry-without-consul: holds
       out-for-less-than-an-hour: holds
-      runbook-helps: any
+      runbook-helps: {violatedIn: [0, 0.7]}
       "*": violated
     # Units move, as they should; a fifth of them at once, so that a few requests in a thousand fail.
     new-machines:
       pilot-kills-no-container: violated
       units-stay: violated
       three-nines-are-served: violated
-      runbook-helps: any
       "*": holds
-    bake-time: {runbook-helps: any, "*": holds}
-    one-command: {runbook-helps: any, "*": holds}
-    # Each edge of the circle that is not there ends the outage in less than five minutes, and nobody has done anything. Which
-    # units are down at once depends on chance; all Consul servers may be, and their keys with them, but nothing needs them then.
+    bake-time: {"*": holds}
+    one-command: {"*": holds}
+    # Without one edge of the circle, each application starts again soon after its daemon has died, and nobody has
+    # done anything. Daemons die minutes apart, so a few requests in a thousand fail. By chance all Consul servers
+    # may be down at once, and their keys gone.
     third-party-registry:
-      keys-survive: any
+      keys-survive: &seldom {violatedIn: [0, 0.4]}
       daemons-live: violated
-      a-tenth-of-the-applications-live: any
       names-are-free: violated
       consul-starts-again: violated
       consul-has-a-leader: violated
       registry-gets-its-settings: violated
-      three-nines-are-served: any
-      users-are-served: any
+      three-nines-are-served: violated
       no-unit-fails: violated
-      runbook-helps: any
       "*": holds
     forced-removal:
-      keys-survive: any
+      keys-survive: *seldom
       daemons-live: violated
-      a-tenth-of-the-applications-live: any
-      three-nines-are-served: any
-      users-are-served: any
-      no-unit-fails: any
-      no-registry-without-consul: any
-      registry-gets-its-settings: any
-      runbook-helps: any
+      three-nines-are-served: violated
+      no-unit-fails: *seldom
+      no-registry-without-consul: *seldom
+      registry-gets-its-settings: *seldom
       "*": holds
     consul-on-the-machine:
       daemons-live: violated
-      a-tenth-of-the-applications-live: any
-      three-nines-are-served: any
-      users-are-served: any
-      no-unit-fails: any
-      runbook-helps: any
+      three-nines-are-served: violated
+      no-unit-fails: *seldom
       "*": holds
     settings-elsewhere:
-      keys-survive: any
+      keys-survive: *seldom
       no-registry-without-consul: violated
       daemons-live: violated
-      a-tenth-of-the-applications-live: any
       names-are-free: violated
       consul-starts-again: violated
       consul-has-a-leader: violated
-      three-nines-are-served: any
-      users-are-served: any
+      three-nines-are-served: violated
       no-unit-fails: violated
-      runbook-helps: any
       "*": holds
-    # Its clients die at their first write, so that names stay taken, by containers that run on.
+    # Its clients die at their first write, so that names stay taken, by containers that run on. In some runs
+    # that costs requests, too.
     later-docker:
       the-tenth-write-kills: violated
       names-are-free: violated
       consul-starts-again: violated
-      three-nines-are-served: any
+      three-nines-are-served: {violatedIn: [0, 0.7]}
       no-unit-fails: violated
-      runbook-helps: any
       "*": holds
     live-restore:
       daemons-live: violated
-      a-tenth-of-the-applications-live: any
       names-are-free: violated
       consul-starts-again: violated
       no-unit-fails: violated
-      three-nines-are-served: any
-      users-are-served: any
-      runbook-helps: any
+      three-nines-are-served: violated
       "*": holds
     # Consul's clients have died before, and their units have met the start limit while the containers ran on under their names.
-    # The next daemon frees the names, and nobody starts Consul again.
-    removal-by-the-daemon:
-      keys-survive: any
-      units-stay: holds
-      pilot-kills-no-container: holds
-      fix-helps: holds
-      the-tenth-write-kills: holds
-      no-registry-without-consul: holds
-      runbook-helps: any
-      "*": violated
+    # The next daemon frees the names, but starts no unit that systemd has given up. Mostly Consul gets a leader, without keys.
+    removal-by-the-daemon: {<<: *never-recovers, keys-survive: {violatedIn: [0.3, 1]}}
     later-fleet:
       pilot-kills-no-container: holds
       fix-helps: holds
@@ -546,15 +528,15 @@ spec:
       out-for-less-than-an-hour: holds
       runbook-helps: holds
       "*": violated
-    # What only waits for something else comes by itself once people have freed the names.
+    # What only waits for something else comes by itself once people have freed the names: after about 25 minutes.
     patient-units:
       units-stay: holds
       pilot-kills-no-container: holds
       fix-helps: holds
       the-tenth-write-kills: holds
-      no-registry-without-consul: any
+      no-registry-without-consul: *seldom
       no-unit-fails: holds
-      out-for-less-than-25-minutes: any
+      out-for-less-than-25-minutes: {violatedIn: [0, 0.8]}
       out-for-less-than-41-minutes: holds
       out-for-less-than-an-hour: holds
       runbook-helps: holds

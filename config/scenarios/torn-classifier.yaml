@@ -236,8 +236,8 @@ spec:
       no-torn-copy-is-believed: *mostly
       addresses-stay: *mostly
       at-most-two-move: *mostly
-      ingestion-works: any
-      some-traffic-is-taken: any
+      ingestion-works: *mostly   # for 64 to 70 s
+      some-traffic-is-taken: {violatedIn: [0.05, 0.8]}
       "*": holds
     # People know with the first move; that they do anything about it is not in the model.
     notify-each:

@@ -526,80 +526,84 @@ spec:
       set: {method.block-traffic.after: 10m}
 
   # Which runs go wrong is chance. Measured: the first act in 9 of 16 seeds, the second alone in 7 of 8; intervals of 95 % about those.
+  # A staged restart has the same race, and failed in 1 of 9. Properties with a trigger are unknown where it does not come.
   expect:
     base:
       no-version-decreases: {violatedIn: [0.4, 0.95]}   # in either act
       no-client-is-told-an-older-version: {violatedIn: [0.4, 0.95]}
       no-two-dozen-alarms: {violatedIn: [0.3, 0.95]}
       a-fifth-stays-in-the-ring: {violatedIn: [0.3, 0.95]}
+      logs-come-no-faster-than-they-are-read: {violatedIn: [0.3, 0.95]}
+      people-can-see: {violatedIn: [0.3, 0.95]}
+      heals-by-itself: &hardly-heals {violatedIn: [0.5, 1], orUnknown: true}
+      a-staged-restart-restores-payments: &restart {violatedIn: [0, 0.5], orUnknown: true}
       sessions-do-not-multiply: {violatedIn: [0.05, 0.75]}   # only with the patch
-      sessions-stay-below-six-each: any
-      two-dozen-alarms: {violatedIn: [0.15, 0.75]}   # of the timeline: the first act
-      four-of-five-are-out: {violatedIn: [0.15, 0.75]}
-      "*": any
-    first-act:
-      a-staged-restart-restores-payments: any
-      blocked-traffic-heals-the-sessions: any
-      blocked-traffic-ends-the-flood: any
-      the-second-restart-restores-payments: any
+      sessions-stay-below-six-each: {violatedIn: [0, 0.4]}
+      blocked-traffic-heals-the-sessions: *hardly-heals
+      blocked-traffic-ends-the-flood: holds-or-unknown
+      the-second-restart-restores-payments: *restart
+      # The timeline. A run has neither act, one or both, so each entry has the rate at which it is missed.
+      two-dozen-alarms: &no-first-act {violatedIn: [0.15, 0.75]}
+      four-of-five-are-out: *no-first-act
+      payments-with-partial-capacity: *no-first-act
+      no-dropped-messages: {violatedIn: [0.15, 0.85]}   # or its restart fails
+      bad-again: &no-second-act {violatedIn: [0.25, 0.95]}   # or it comes with the last pair of moves
+      sessions-have-multiplied: *no-second-act
+      visibility-lost: *no-second-act
+      visibility-regained: *no-second-act
+      back-to-capacity: *no-second-act
+      payments-restored: *restart
+    first-act: &first-act
+      "*": &ring-breaks {violatedIn: [0.25, 0.85]}
+      heals-by-itself: violated-or-unknown
+      a-staged-restart-restores-payments: *restart
       sessions-do-not-multiply: holds
-      people-can-see: any
-      logs-come-no-faster-than-they-are-read: any
       sessions-stay-below-six-each: holds
-      "*": {violatedIn: [0.25, 0.85]}
-    second-act:
-      a-staged-restart-restores-payments: any
-      blocked-traffic-heals-the-sessions: any
-      blocked-traffic-ends-the-flood: any
-      the-second-restart-restores-payments: any
-      heals-by-itself: any
-      sessions-stay-below-six-each: any
-      people-can-see: any
-      no-two-dozen-alarms: any
-      a-fifth-stays-in-the-ring: any
-      logs-come-no-faster-than-they-are-read: any
+      blocked-traffic-heals-the-sessions: unknown
+      blocked-traffic-ends-the-flood: unknown
+      the-second-restart-restores-payments: unknown
+    second-act: &second-act
       "*": {violatedIn: [0.45, 1]}
-    compare-and-set:
-      a-staged-restart-restores-payments: any
-      blocked-traffic-heals-the-sessions: any
-      blocked-traffic-ends-the-flood: any
-      the-second-restart-restores-payments: any
-      heals-by-itself: any
+      no-two-dozen-alarms: {violatedIn: [0.3, 1]}
+      a-fifth-stays-in-the-ring: {violatedIn: [0.3, 1]}
+      logs-come-no-faster-than-they-are-read: {violatedIn: [0.3, 1]}
+      people-can-see: {violatedIn: [0.3, 1]}
+      heals-by-itself: *hardly-heals
+      a-staged-restart-restores-payments: unknown
+      sessions-stay-below-six-each: {violatedIn: [0, 0.4]}
+      blocked-traffic-heals-the-sessions: *hardly-heals
+      blocked-traffic-ends-the-flood: holds-or-unknown
+      the-second-restart-restores-payments: *restart
+    compare-and-set: &no-outage
       "*": holds
-    single-writer:
-      a-staged-restart-restores-payments: any
-      blocked-traffic-heals-the-sessions: any
-      blocked-traffic-ends-the-flood: any
-      the-second-restart-restores-payments: any
-      heals-by-itself: any
-      "*": holds
-    one-session:
-      a-staged-restart-restores-payments: any
-      blocked-traffic-heals-the-sessions: any
-      blocked-traffic-ends-the-flood: any
-      the-second-restart-restores-payments: any
-      heals-by-itself: any
-      "*": holds
+      heals-by-itself: unknown
+      a-staged-restart-restores-payments: unknown
+      blocked-traffic-heals-the-sessions: unknown
+      blocked-traffic-ends-the-flood: unknown
+      the-second-restart-restores-payments: unknown
+    single-writer: *no-outage
+    one-session: *no-outage
     # Versions fall as before, and nobody leaves the ring for it.
     client-tolerance:
-      a-staged-restart-restores-payments: any
-      blocked-traffic-heals-the-sessions: any
-      blocked-traffic-ends-the-flood: any
-      the-second-restart-restores-payments: any
-      heals-by-itself: any
-      no-version-decreases: any
-      no-client-is-told-an-older-version: any
-      "*": holds
+      <<: *no-outage
+      no-version-decreases: *ring-breaks
+      no-client-is-told-an-older-version: *ring-breaks
+    # Every client leaves before any rejoins, so waiting changes nothing.
+    back-off: *first-act
+    back-off-with-jitter: *first-act
+    # Three quarters know nothing of it.
+    cells:
+      <<: *first-act
+      a-fifth-stays-in-the-ring: holds
+      logs-come-no-faster-than-they-are-read: holds
+      people-can-see: holds
+    # The starts overlap, and break the ring again.
+    simultaneous-start: {<<: *first-act, a-staged-restart-restores-payments: violated-or-unknown}
     # The ring breaks as in the first act, but nobody's sessions multiply.
-    patch-with-retries: {sessions-do-not-multiply: holds, sessions-stay-below-six-each: holds, "*": any}
-    cells: {a-fifth-stays-in-the-ring: holds, "*": any}   # three quarters know nothing of it
+    patch-with-retries: {<<: *second-act, sessions-do-not-multiply: holds, sessions-stay-below-six-each: holds}
     # The ring breaks as it does without them, and people go on seeing.
-    log-rate-limit: {people-can-see: holds, logs-come-no-faster-than-they-are-read: holds, "*": any}
-    more-shards-before: {people-can-see: holds, "*": any}
-    enhanced-fan-out: {people-can-see: holds, "*": any}
-    # These depend on chance as well; how often has not been measured.
-    back-off: {"*": any}
-    back-off-with-jitter: {"*": any}
-    simultaneous-start: {"*": any}
-    more-shards-during: {"*": any}
-    traffic-blocked-early: {"*": any}
+    log-rate-limit: &no-flood {<<: *second-act, people-can-see: holds, logs-come-no-faster-than-they-are-read: holds}
+    more-shards-before: *no-flood
+    enhanced-fan-out: &people-see {<<: *second-act, people-can-see: holds}
+    more-shards-during: *people-see
+    traffic-blocked-early: *people-see

@@ -1,9 +1,5 @@
 package dev.cascade.architecture;
 
-import dev.cascade.node.Ratio;
-import dev.cascade.models.kubernetes.RollingUpdate;
-import dev.cascade.models.systemd.StartLimit;
-import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,19 +7,20 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import dev.cascade.models.broker.Topic;
+import dev.cascade.models.kubernetes.RollingUpdate;
 import dev.cascade.models.load.LoadConfig;
+import dev.cascade.models.systemd.StartLimit;
 import dev.cascade.models.vault.VaultConfig;
+import dev.cascade.node.Ratio;
 import dev.cascade.scenario.Settings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** Java code gets the defaults that scenario files get. */
 class DefaultsTest {
@@ -39,7 +36,8 @@ class DefaultsTest {
   @Test
   void constantsHaveTheDefaultsOfTheirOriginals() {
     assertThat(StartLimit.DEFAULT).isEqualTo(new StartLimit(5, Duration.ofSeconds(10)));
-    assertThat(RollingUpdate.DEFAULT).isEqualTo(new RollingUpdate(new Ratio(0.25), new Ratio(0.25)));
+    assertThat(RollingUpdate.DEFAULT)
+        .isEqualTo(new RollingUpdate(new Ratio(0.25), new Ratio(0.25)));
   }
 
   @Test

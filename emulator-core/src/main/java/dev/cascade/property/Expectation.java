@@ -1,11 +1,11 @@
 package dev.cascade.property;
 
-import java.util.Arrays;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.cascade.node.Suggestion;
 import dev.cascade.property.Conclusion.Match;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -115,7 +115,8 @@ public final class Expectation {
         "An expectation is holds, violated, any, unknown or {violatedIn: [0.8, 1]}, not (%s).%s"
             .formatted(
                 written,
-                Suggestion.maybe(written, Arrays.stream(Word.values()).map(Word::written).toList())));
+                Suggestion.maybe(
+                    written, Arrays.stream(Word.values()).map(Word::written).toList())));
   }
 
   /**
@@ -153,7 +154,8 @@ public final class Expectation {
       throw new IllegalArgumentException(
           "The confidence (%s) must be at least 0.5 and below 1. Maybe 0.95.".formatted(sure));
     }
-    return new Expectation(null, new Rate(violatedIn.get(0), violatedIn.get(1), sure, Boolean.TRUE.equals(orUnknown)));
+    return new Expectation(
+        null, new Rate(violatedIn.get(0), violatedIn.get(1), sure, Boolean.TRUE.equals(orUnknown)));
   }
 
   /** The expectation as written in files. */

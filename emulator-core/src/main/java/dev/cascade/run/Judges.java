@@ -195,8 +195,7 @@ final class Judges {
     return properties.stream()
         .filter(one -> one.counts() && one.expected().isRate())
         .anyMatch(
-            one ->
-                one.expected().requiresViolations() && one.result().result() != Result.VIOLATED);
+            one -> one.expected().requiresViolations() && one.result().result() != Result.VIOLATED);
   }
 
   /**

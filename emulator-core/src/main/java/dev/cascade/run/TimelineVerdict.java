@@ -1,11 +1,11 @@
 package dev.cascade.run;
 
-import dev.cascade.property.Result;
-import java.util.Optional;
-import java.util.List;
 import dev.cascade.property.Conclusion;
 import dev.cascade.property.Expectation;
+import dev.cascade.property.Result;
 import dev.cascade.property.TimelineFinding;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * A timeline entry's actual and expected result.

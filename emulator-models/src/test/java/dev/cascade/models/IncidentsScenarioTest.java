@@ -7,6 +7,7 @@ import dev.cascade.property.Result;
 import dev.cascade.run.RunResult;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -34,16 +35,18 @@ class IncidentsScenarioTest {
     "gossip-poisoning, configuration.readLine=0s, vault-stays-open",
     "version-rollback, configuration.commit=compare-and-set, a-fifth-stays-in-the-ring",
   })
-  void checkFailsWithoutTheMechanism(String name, String setting, String property) {
+  void checkFailsWithoutTheMechanism(
+      String name, String setting, String property, TestReporter reporter) {
     PinnedRun pinned = PinnedRun.baseOf(name);
 
     RunResult result = pinned.run(setting);
 
     assertThat(result.end().ending().isWhole()).isTrue();
+    assertThat(pinned.violated()).contains(property);
     assertThat(result.property(property).result().result()).isEqualTo(Result.HOLDS);
     assertThatThrownBy(() -> pinned.checkOutcome(result))
         .isInstanceOf(AssertionError.class)
-        .hasMessageContaining("could not find")
-        .hasMessageContaining(property);
+        .hasMessageContaining(property)
+        .satisfies(failure -> reporter.publishEntry(failure.getMessage()));
   }
 }

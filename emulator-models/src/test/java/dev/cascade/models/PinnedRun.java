@@ -19,6 +19,8 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -31,6 +33,7 @@ import java.util.stream.Stream;
 public record PinnedRun(
     String group, String name, String variant, long seed, String hash, List<String> violated) {
   private static final Path TABLE = Path.of("src", "test", "resources", "pinned-runs.txt");
+  private static final Map<String, ScenarioFile> FILES = new TreeMap<>();
 
   static List<PinnedRun> all() {
     try {
@@ -65,11 +68,19 @@ public record PinnedRun(
         .orElseThrow();
   }
 
+  /** A bundled scenario's file. Reading it checks all its variants, so it is done once. */
+  static ScenarioFile file(String name) {
+    return FILES.computeIfAbsent(name, unused -> read(name));
+  }
+
+  private static ScenarioFile read(String name, String... settings) {
+    return ShippedScenariosScenarioTest.read(
+        ShippedScenariosScenarioTest.FOLDER.resolve(name + ".yaml"), Overrides.set(settings));
+  }
+
   /** The variant with its seed, changed as by {@code --set}. */
   public Scenario scenario(String... settings) {
-    ScenarioFile file =
-        ShippedScenariosScenarioTest.read(
-            ShippedScenariosScenarioTest.FOLDER.resolve(name + ".yaml"), Overrides.set(settings));
+    ScenarioFile file = settings.length == 0 ? file(name) : read(name, settings);
     if (variant.startsWith("@")) {
       return file.experiment(variant.substring(1)).scenario().seed(seed);
     }

@@ -2,8 +2,8 @@ package dev.cascade.models;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.cascade.property.Expectation;
 import dev.cascade.property.PropertySpec;
-import dev.cascade.scenario.Overrides;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.ScenarioFile;
 import java.io.IOException;
@@ -28,7 +28,10 @@ class PinnedRunsScenarioTest {
 
   static List<String> names() throws IOException {
     try (Stream<Path> files = Files.list(ShippedScenariosScenarioTest.FOLDER)) {
-      return files.map(file -> file.getFileName().toString().replace(".yaml", "")).sorted().toList();
+      return files
+          .map(file -> file.getFileName().toString().replace(".yaml", ""))
+          .sorted()
+          .toList();
     }
   }
 
@@ -55,9 +58,7 @@ class PinnedRunsScenarioTest {
   @ParameterizedTest
   @MethodSource("names")
   void scenarioIsPinnedWithItsOutage(String name) {
-    ScenarioFile file =
-        ShippedScenariosScenarioTest.read(
-            ShippedScenariosScenarioTest.FOLDER.resolve(name + ".yaml"), Overrides.NONE);
+    ScenarioFile file = PinnedRun.file(name);
     Scenario base = file.scenario();
     List<String> variants =
         file.experiments().isEmpty()
@@ -78,5 +79,20 @@ class PinnedRunsScenarioTest {
                   .filter(property -> base.expected().of(property).requiresViolations())
                   .toList());
     }
+  }
+
+  @ParameterizedTest
+  @MethodSource("names")
+  void scenarioHasNoExpectationThatAlwaysPasses(String name) {
+    ScenarioFile file = PinnedRun.file(name);
+
+    assertThat(file.warnings()).isEmpty();
+    assertThat(
+            Stream.concat(
+                Stream.of(file),
+                file.experiments().stream().map(one -> file.experiment(one.name()))))
+        .flatMap(one -> one.scenario().expect().values())
+        .flatMap(table -> table.written().values())
+        .noneMatch(Expectation::isAlwaysMet);
   }
 }

@@ -1,11 +1,10 @@
 package dev.cascade.models;
 
-import java.util.ArrayList;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.fail;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.toList;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 
 import dev.cascade.engine.Lag;
 import dev.cascade.engine.RequestSpan;
@@ -19,13 +18,11 @@ import dev.cascade.scenario.Overrides;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.ScenarioReader;
 import dev.cascade.scenario.ScenarioSource;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
-import org.apache.commons.statistics.distribution.TDistribution;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -90,7 +87,8 @@ class RealTimeAgreesIT {
             groupingBy(
                 RequestSpan::callee,
                 TreeMap::new,
-                mapping(one -> one.fromNanos() + " " + one.toNanos() + " " + one.outcome(), toList())));
+                mapping(
+                    one -> one.fromNanos() + " " + one.toNanos() + " " + one.outcome(), toList())));
   }
 
   /** Checks that each group that differs has a late message to account for it; returns the lag. */
@@ -106,7 +104,10 @@ class RealTimeAgreesIT {
         .hasSize(GROUPS)
         .allSatisfy(group -> assertThat(group).hasSizeGreaterThanOrEqualTo(2 * (40 / 6)));
     assertThat(inRealTime.end().wallTime()).isGreaterThanOrEqualTo(inRealTime.end().virtualTime());
-    assertThat(virtual.keySet().stream().filter(key -> !virtual.get(key).equals(real.get(key))).count())
+    assertThat(
+            virtual.keySet().stream()
+                .filter(key -> !virtual.get(key).equals(real.get(key)))
+                .count())
         .as("groups that differ, with a latency of %d ms and %s", latency, lag)
         .isLessThanOrEqualTo(lag.lateMessages());
     return lag;

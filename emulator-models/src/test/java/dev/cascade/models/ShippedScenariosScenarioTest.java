@@ -1,16 +1,11 @@
 package dev.cascade.models;
 
-import org.junit.jupiter.params.provider.FieldSource;
-import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.within;
 
-import dev.cascade.engine.WorkCounts;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.MetricVocabulary;
 import dev.cascade.run.RunOptions;
 import dev.cascade.run.RunResult;
-import dev.cascade.scenario.Mitigation;
 import dev.cascade.scenario.ModelCatalog;
 import dev.cascade.scenario.Overrides;
 import dev.cascade.scenario.ScenarioFile;
@@ -23,8 +18,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Every scenario that comes with Cascade, shortened, in each of its variants. */

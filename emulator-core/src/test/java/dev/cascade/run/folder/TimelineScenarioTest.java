@@ -1,18 +1,18 @@
 package dev.cascade.run.folder;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import dev.cascade.property.Conclusion;
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.cascade.property.Conclusion;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.Stage;
 import dev.cascade.run.TimelineVerdict;
 import dev.cascade.run.Verdict;
 import dev.cascade.testkit.EmulationAssertions;
+import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Tests a post-mortem timeline in a full run: given entries are shown, emergent ones are scored.

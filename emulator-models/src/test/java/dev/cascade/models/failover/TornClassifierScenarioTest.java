@@ -1,7 +1,5 @@
 package dev.cascade.models.failover;
 
-import dev.cascade.run.Verdict;
-import dev.cascade.run.TimelineVerdict;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
@@ -13,6 +11,8 @@ import dev.cascade.property.Result;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.JournalEntry;
 import dev.cascade.run.RunResult;
+import dev.cascade.run.TimelineVerdict;
+import dev.cascade.run.Verdict;
 import dev.cascade.scenario.ModelCatalog;
 import dev.cascade.scenario.Overrides;
 import dev.cascade.scenario.ScenarioReader;
@@ -31,9 +31,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The incident of {@code config/scenarios/torn-classifier.yaml}, point by point, for one seed
- * each, for five with {@code -Pfull}. Moves take 45 to 65 s, 5 s more where the provider's API
- * fails, as it does once in a hundred times.
+ * The incident of {@code config/scenarios/torn-classifier.yaml}, point by point, for one seed each,
+ * for five with {@code -Pfull}. Moves take 45 to 65 s, 5 s more where the provider's API fails, as
+ * it does once in a hundred times.
  */
 @Slow
 class TornClassifierScenarioTest {

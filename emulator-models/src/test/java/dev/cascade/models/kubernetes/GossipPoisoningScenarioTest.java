@@ -1,13 +1,12 @@
 package dev.cascade.models.kubernetes;
 
-import dev.cascade.models.PinnedRun;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.cascade.models.PinnedRun;
 import dev.cascade.models.world.Slow;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.JournalEntry;
 import dev.cascade.run.RunResult;
-import dev.cascade.run.Verdict;
 import dev.cascade.scenario.ModelCatalog;
 import dev.cascade.scenario.Overrides;
 import dev.cascade.scenario.ScenarioFile;
