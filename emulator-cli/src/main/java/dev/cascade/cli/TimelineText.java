@@ -49,17 +49,19 @@ final class TimelineText {
   Table table(Paint paint) {
     Table table = new Table();
     table.row("", "", "clock", "expected at", "measured at", "off by", "tolerance", "");
-    for (List<TimelineVerdict> verdicts : entries) {
+    for (List<TimelineVerdict> runs : entries) {
+      List<TimelineVerdict> scored = runs.stream().filter(TimelineVerdict::isScored).toList();
+      List<TimelineVerdict> verdicts = scored.isEmpty() ? runs : scored;
       TimelineFinding first = verdicts.get(0).finding();
       table.row(
-          TimelineVerdict.conclusion(verdicts).map(all -> paint.mark(all.match())).orElse("·"),
+          TimelineVerdict.conclusion(runs).map(all -> paint.mark(all.match())).orElse("·"),
           verdicts.get(0).name(),
           first.entry().clock().toString(),
           range(verdicts.stream().map(verdict -> verdict.finding().expected()).toList()),
           range(verdicts.stream().map(verdict -> verdict.finding().measured()).toList()),
           late(verdicts),
           first.entry().isEmergent() ? "±" + time(first.tolerance()) : "",
-          words(verdicts));
+          words(verdicts, runs.size() - verdicts.size()));
     }
     return table;
   }
@@ -91,20 +93,17 @@ final class TimelineText {
     return verdict.finding().result();
   }
 
-  private static String words(List<TimelineVerdict> verdicts) {
+  private static String words(List<TimelineVerdict> verdicts, int spared) {
     TimelineFinding first = verdicts.get(0).finding();
     if (!first.entry().isEmergent()) {
       return "given";
     }
-    if (verdicts.size() == 1) {
+    if (verdicts.size() + spared == 1) {
       String reason = first.reason();
       return reason == null ? "in time" : reason;
     }
-    List<TimelineVerdict> scored = verdicts.stream().filter(TimelineVerdict::isScored).toList();
-    List<TimelineVerdict> shown = scored.isEmpty() ? verdicts : scored;
-    long inTime = shown.stream().filter(verdict -> result(verdict) == Result.HOLDS).count();
-    int spared = verdicts.size() - shown.size();
-    return "in time %d/%d".formatted(inTime, shown.size())
+    long inTime = verdicts.stream().filter(verdict -> result(verdict) == Result.HOLDS).count();
+    return "in time %d/%d".formatted(inTime, verdicts.size())
         + (spared == 0 ? "" : ", %d not scored".formatted(spared));
   }
 
