@@ -6,6 +6,7 @@ import dev.cascade.run.Version;
 import dev.cascade.run.folder.OtherHistoryException;
 import dev.cascade.run.folder.RunFolderException;
 import dev.cascade.scenario.ScenarioException;
+import dev.cascade.study.StudyException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -89,7 +90,7 @@ public final class CascadeMain implements Callable<Integer> {
     StandardOutput results = StandardOutput.ofProcess();
     PrintWriter out = new PrintWriter(results, true, StandardCharsets.UTF_8);
     PrintWriter err = new PrintWriter(System.err, true, StandardCharsets.UTF_8);
-    MemoryWatch.start(err);
+    MemoryWatch.start();
     System.exit(written(execute(out, err, args), out, results, err));
   }
 
@@ -247,6 +248,7 @@ public final class CascadeMain implements Callable<Integer> {
   private static boolean isUsersOwn(Exception thrown) {
     return List.of(
             UsageException.class,
+            StudyException.class,
             UnsupportedScenarioException.class,
             RunFolderException.class,
             dev.cascade.property.ExpressionException.class)

@@ -18,6 +18,7 @@ import picocli.CommandLine.Mixin;
 final class CompareCommand implements Callable<Integer> {
   @Mixin ScenarioOptions which = new ScenarioOptions();
   @Mixin RunningOptions how = new RunningOptions();
+  @Mixin BatchOptions many = new BatchOptions();
   @Mixin OutputOptions output = new OutputOptions();
 
   @Override
@@ -37,6 +38,8 @@ final class CompareCommand implements Callable<Integer> {
             ? file.mitigations().stream().map(Mitigation::name).toList()
             : how.mitigations();
     names.forEach(name -> choices.add(List.of(name)));
-    return VariantRuns.of(file, choices, how.seedsOf(base)).run(which, how, output).code;
+    return new VariantRuns(which, how, many, output)
+        .run("compare", file, choices, how.seedsOf(base))
+        .code;
   }
 }

@@ -2,8 +2,7 @@ package dev.cascade.cli;
 
 import dev.cascade.run.Ending;
 import dev.cascade.run.RunResult;
-import java.util.Comparator;
-import java.util.List;
+import dev.cascade.run.Verdict;
 
 /** How a command ended, as the shell sees it. */
 enum ExitCode {
@@ -34,17 +33,27 @@ enum ExitCode {
       case FAILED -> INTERNAL;
       case STOPPED -> INTERRUPTED;
       case TIME_LIMIT -> TIME_LIMIT;
-      default ->
-          switch (result.verdict()) {
-            case PASS -> AS_EXPECTED;
-            case FAIL -> DEVIATED;
-            case INCONCLUSIVE -> INCONCLUSIVE;
-          };
+      default -> of(result.verdict());
     };
   }
 
-  /** Returns the most severe exit code of the runs. */
-  static ExitCode gravest(List<RunResult> results) {
-    return results.stream().map(ExitCode::of).max(Comparator.naturalOrder()).orElse(AS_EXPECTED);
+  static ExitCode of(Verdict verdict) {
+    return switch (verdict) {
+      case PASS -> AS_EXPECTED;
+      case FAIL -> DEVIATED;
+      case INCONCLUSIVE -> INCONCLUSIVE;
+    };
+  }
+
+  /** The verdict that this code stands for; inconclusive if it is about something else. */
+  Verdict verdict() {
+    return this == AS_EXPECTED
+        ? Verdict.PASS
+        : this == DEVIATED ? Verdict.FAIL : Verdict.INCONCLUSIVE;
+  }
+
+  /** The more severe of two exit codes. */
+  ExitCode or(ExitCode other) {
+    return other.compareTo(this) > 0 ? other : this;
   }
 }

@@ -1,18 +1,20 @@
 package dev.cascade.cli;
 
 import dev.cascade.analysis.AnswerSearch;
-import dev.cascade.cli.explore.Look;
-import dev.cascade.cli.explore.Tally;
-import dev.cascade.run.result.Answer;
 import dev.cascade.run.Emulation;
+import dev.cascade.run.RunOptions;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.Shell;
+import dev.cascade.run.batch.Runner;
 import dev.cascade.run.folder.RunFolder;
 import dev.cascade.run.folder.RunFolderWriter;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.ScenarioFile;
 import dev.cascade.schedule.Schedule;
 import dev.cascade.schedule.Strategy;
+import dev.cascade.study.explore.Look;
+import dev.cascade.study.explore.Search;
+import dev.cascade.study.explore.Tally;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -52,40 +54,69 @@ final class ExploreCommand implements Callable<Integer> {
   boolean noReport;
 
   @Mixin JvmsOption jvms = new JvmsOption();
+  @Mixin ResumeOption resume = new ResumeOption();
   @Mixin RunsOption runs = new RunsOption();
   @Mixin OutputOptions output = new OutputOptions();
 
   @Override
   public Integer call() {
     if (shrink != null) {
-      Shrinking.checkUnused(shrink);
-      shrinking.budget();
+      ShrunkFile.check(shrink, shrinking);
     }
     asked.check();
     ScenarioFile file = which.read(output);
     Scenario scenario = file.scenario(mitigations.names);
     asked.check(scenario);
     long began = System.nanoTime();
-    Search search = new Search(asked, output);
-    Schedule schedule = search.schedule(scenario);
-    Tally tally = new Tally(asked.deviations);
-    Search.End end = search.run(scenario, schedule, tally, jvms);
+    Duration limit = asked.limit();
+    Search search = asked.search(scenario);
+    Schedule schedule = search.schedule();
+    Search.Outcome outcome = run(search, limit, began);
+    Tally tally = outcome.tally();
+    Search.End end = outcome.end();
     Duration wall = Duration.ofNanos(System.nanoTime() - began);
     Look failed = tally.failed();
     if (failed != null) {
       tellFailure(failed, schedule);
     }
     Look hit = tally.hits().isEmpty() ? null : tally.hits().get(0);
-    SavedRun first = hit == null ? null : keep(file, schedule, hit);
+    SavedRun first = hit == null ? null : keep(file, search, hit);
     String command = hit == null ? "" : command(schedule, hit);
     Path messages = messages(tally, first);
     new SearchAnswer(
             scenario, schedule, tally, end, wall, command, first, shrunk(tally, first), messages)
         .tell(asked, output);
     if (first != null) {
-      SavedRun.complain(List.of(first));
+      first.requireSaved();
     }
     return code(tally, end).code;
+  }
+
+  private Search.Outcome run(Search search, @Nullable Duration limit, long beganNanos) {
+    try (CommandRunner batch = new CommandRunner(jvms.pool(RunOptions.DEFAULT, output), output)) {
+      String question =
+          List.of(which.typed(), mitigations.names, search.schedule(), asked.from).toString();
+      batch.saveIfPossibleIn(
+          runs.folder(search.scenario()), "./cascade explore " + question, resume);
+      SlowProgress progress = new SlowProgress(output);
+      return batch.run(
+          runner ->
+              search.run(
+                  runner.timeLimit(limit),
+                  Runner.seeds(asked.from, asked.runsMax),
+                  asked.deviations,
+                  tally -> progress.print(() -> progress(tally, beganNanos))));
+    }
+  }
+
+  private String progress(Tally tally, long beganNanos) {
+    return "%d of %d runs done, %d deviate, %d schedules, %s runs/s"
+        .formatted(
+            tally.runs(),
+            asked.runsMax,
+            tally.hits().size(),
+            tally.schedules(),
+            Figures.of(tally.runs() / ((System.nanoTime() - beganNanos) / 1e9)));
   }
 
   /**
@@ -105,30 +136,29 @@ final class ExploreCommand implements Callable<Integer> {
     }
   }
 
-  private Shrinking.@Nullable Shrunk shrunk(Tally tally, @Nullable SavedRun first) {
+  private @Nullable ShrunkFile shrunk(Tally tally, @Nullable SavedRun first) {
     Path file = shrink;
     String folder = first == null ? null : first.folder();
     if (file == null || folder == null) {
       return null;
     }
     String property = tally.hits().get(0).hits().get(0);
-    return ShrinkCommand.shrink(
-        RunFolder.at(Path.of(folder)), property, file, shrinking.budget(), output);
+    return ShrunkFile.of(
+        RunFolder.at(Path.of(folder)), property, file, shrinking, jvms, new ResumeOption(), output);
   }
 
   /** Reruns the first deviating run to its end and saves it. */
-  private SavedRun keep(ScenarioFile file, Schedule schedule, Look hit) {
-    RunFolderWriter[] begun = new RunFolderWriter[1];
-    Scenario scenario = file.scenario(mitigations.names);
+  private SavedRun keep(ScenarioFile file, Search search, Look hit) {
+    Schedule schedule = search.schedule();
     Schedule repeated =
         schedule.strategy() == Strategy.RANDOM
             ? null
-            : asked.variant(scenario, schedule, hit.seed()).timing().schedule();
+            : search.variant(hit.seed()).timing().schedule();
     try (Emulation emulation = Emulation.of(file, mitigations.names, seed(hit), repeated)) {
-      begun[0] = RunFolderWriter.begin(runs.folder(), emulation.scenario());
-      RunResult result = SavedRun.orDiscard(begun[0], emulation::run);
+      RunFolderWriter begun = RunFolderWriter.begin(runs.folder(), emulation.scenario());
+      RunResult result = SavedRun.orDiscard(begun, emulation::run);
       return SavedRun.of(
-          begun[0],
+          begun,
           result,
           AnswerSearch.of(result),
           command(schedule, hit),

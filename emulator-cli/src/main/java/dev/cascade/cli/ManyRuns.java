@@ -1,8 +1,12 @@
 package dev.cascade.cli;
 
+import dev.cascade.run.Emulation;
 import dev.cascade.run.Pace;
 import dev.cascade.run.RunOptions;
+import dev.cascade.run.batch.Finished;
 import dev.cascade.run.remote.RunPool;
+import dev.cascade.scenario.ScenarioFile;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
 import picocli.CommandLine.ITypeConverter;
@@ -22,9 +26,17 @@ final class ManyRuns {
 
   @Mixin private EachRun each = new EachRun();
 
+  @Mixin ResumeOption resume = new ResumeOption();
+
   @Mixin RunsOption runs = new RunsOption();
 
-  RunOptions options() {
+  /** An emulation of a file with these mitigations and options. */
+  Emulation emulation(ScenarioFile file) {
+    return Emulation.of(file, mitigations.names, file.scenario().timing().seed())
+        .options(options());
+  }
+
+  private RunOptions options() {
     return each.options(Pace.MAX, false, false);
   }
 
@@ -33,18 +45,17 @@ final class ManyRuns {
     return each.jvms().pool(options(), output);
   }
 
-  /** The mitigations asked for. */
-  List<String> mitigations() {
-    return mitigations.names;
-  }
-
   /** Returns the options as command-line text, for the repeat command. */
   String typed() {
     return mitigations.typed() + " --seeds " + words(seeds.all());
   }
 
-  String typedMitigations() {
-    return mitigations.typed();
+  /** The command that repeats one run of a variant. */
+  String repeat(ScenarioOptions which, Finished<?> run) {
+    List<String> settings = new ArrayList<>(which.settings);
+    settings.addAll(run.variant().settings());
+    return "./cascade run %s%s --seed %d"
+        .formatted(which.with(settings).typed(), mitigations.typed(), run.seed());
   }
 
   private static String words(List<Long> all) {

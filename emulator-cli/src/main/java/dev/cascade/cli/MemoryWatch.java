@@ -1,31 +1,42 @@
 package dev.cascade.cli;
 
 import dev.cascade.engine.RunFailure;
-import java.io.PrintWriter;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.IOException;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
 /**
- * Halts the JVM after a minute spent almost entirely on garbage collection. It would otherwise keep
- * running for hours without responding to signals.
+ * Reports a full heap and halts the JVM: when a thread dies of it, or after a minute spent almost
+ * entirely on garbage collection, in which the JVM would not even respond to signals.
  */
 final class MemoryWatch {
   private static final Duration INTERVAL = Duration.ofSeconds(10);
   private static final double MOST = 0.85;
   private static final int INTERVALS = 6;
 
+  /** The message and its stream are made at the start: a full heap has no room for them. */
+  private static final byte[] MESSAGE =
+      ("cascade: " + RunFailure.fullMemory(new OutOfMemoryError("Java heap space")) + "\n")
+          .getBytes(StandardCharsets.UTF_8);
+
+  private static final FileOutputStream ERR = new FileOutputStream(FileDescriptor.err);
+
   private long collectedMillis;
   private int fullIntervals;
 
   /** Starts checking every ten seconds, so short runs pay nothing. */
-  static void start(PrintWriter err) {
-    Thread thread = new Thread(() -> watch(err), "cascade-memory");
+  static void start() {
+    Thread.setDefaultUncaughtExceptionHandler(MemoryWatch::onUncaught);
+    Thread thread = new Thread(MemoryWatch::watch, "cascade-memory");
     thread.setDaemon(true);
     thread.start();
   }
 
-  private static void watch(PrintWriter err) {
+  private static void watch() {
     MemoryWatch watch = new MemoryWatch();
     long before = System.nanoTime();
     try {
@@ -33,23 +44,31 @@ final class MemoryWatch {
         Thread.sleep(INTERVAL.toMillis());
         long now = System.nanoTime();
         if (watch.isFull(Duration.ofNanos(now - before).toMillis(), collectionMillis())) {
-          end(err);
+          end();
         }
         before = now;
       }
     } catch (InterruptedException ended) {
       Thread.currentThread().interrupt();
     } catch (OutOfMemoryError full) {
-      end(err);
+      end();
     }
   }
 
-  private static void end(PrintWriter err) {
+  private static void onUncaught(Thread thread, Throwable thrown) {
+    if (thrown instanceof OutOfMemoryError) {
+      end();
+    }
+    System.err.print("Exception in thread \"" + thread.getName() + "\" ");
+    thrown.printStackTrace();
+  }
+
+  private static synchronized void end() {
     try {
-      OutOfMemoryError full = new OutOfMemoryError("garbage collection takes nearly all the time");
-      err.println("cascade: " + RunFailure.fullMemory(full));
-      err.flush();
-    } finally { // there may be no memory for the message either
+      ERR.write(MESSAGE);
+    } catch (IOException closed) {
+      // nobody reads it
+    } finally {
       Runtime.getRuntime().halt(ExitCode.INTERNAL.code);
     }
   }

@@ -67,6 +67,19 @@ final class Models {
     return JARS.isEmpty() ? List.of() : List.of("--models", typed());
   }
 
+  /** A text that changes whenever one of the user's jars or classes does. */
+  static String fingerprint() throws IOException {
+    StringBuilder text = new StringBuilder();
+    for (Path jar : JARS) {
+      try (Stream<Path> files = Files.walk(jar)) {
+        for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
+          text.append(List.of(file, Files.size(file), Files.getLastModifiedTime(file)));
+        }
+      }
+    }
+    return text.toString();
+  }
+
   private static String typed() {
     return String.join(",", JARS.stream().map(Path::toString).toList());
   }

@@ -1,11 +1,19 @@
 package dev.cascade.cli;
 
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.cascade.run.result.RunJson;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.function.Function;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -63,17 +71,50 @@ final class OutputOptions {
     screen().out().flush();
   }
 
-  private static String yaml(JsonNode json) {
+  /** Prints a list as JSON or YAML; each item becomes a tree only while it is printed. */
+  <T> void printAll(List<T> items, Function<T, JsonNode> json) {
+    PrintWriter out = screen().out();
+    Iterable<JsonNode> trees = () -> items.stream().map(json).iterator();
     try {
-      return YAMLMapper.builder()
-          .disable(YAMLGenerator.Feature.WRITE_DOC_START_MARKER)
-          .enable(YAMLGenerator.Feature.MINIMIZE_QUOTES)
-          // A trace hash may be all digits but must remain a string.
-          .enable(YAMLGenerator.Feature.ALWAYS_QUOTE_NUMBERS_AS_STRINGS)
-          .build()
-          .writeValueAsString(json);
+      (format == Format.yaml ? yamlMapper() : RunJson.MAPPER)
+          .writer()
+          .without(JsonGenerator.Feature.AUTO_CLOSE_TARGET)
+          .writeValue(out, trees);
     } catch (IOException impossible) {
       throw new UncheckedIOException(impossible);
     }
+    out.print(format == Format.yaml ? "" : "\n");
+    out.flush();
+  }
+
+  /** Reads a JSON object so that it prints with the same digits. */
+  static ObjectNode parse(String json) {
+    try {
+      return (ObjectNode)
+          RunJson.MAPPER
+              .reader()
+              .with(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+              .without(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
+              .readTree(json);
+    } catch (IOException impossible) {
+      throw new UncheckedIOException(impossible);
+    }
+  }
+
+  private static String yaml(JsonNode json) {
+    try {
+      return yamlMapper().writeValueAsString(json);
+    } catch (IOException impossible) {
+      throw new UncheckedIOException(impossible);
+    }
+  }
+
+  private static ObjectMapper yamlMapper() {
+    return YAMLMapper.builder()
+        .disable(YAMLGenerator.Feature.WRITE_DOC_START_MARKER)
+        .enable(YAMLGenerator.Feature.MINIMIZE_QUOTES)
+        // A trace hash may be all digits but must remain a string.
+        .enable(YAMLGenerator.Feature.ALWAYS_QUOTE_NUMBERS_AS_STRINGS)
+        .build();
   }
 }

@@ -2,10 +2,22 @@ package dev.cascade.cli;
 
 import dev.cascade.run.Shell;
 import dev.cascade.scenario.Scenario;
+import java.util.List;
 
 /** Builds the command line that repeats a run. Real-time runs do not repeat exactly. */
 final class Repeat {
   private Repeat() {}
+
+  /** The command that repeats a batch with these seeds. */
+  static String batch(String name, ScenarioOptions which, RunningOptions how, List<Long> seeds) {
+    StringBuilder command = new StringBuilder("./cascade " + name + " " + which.typed());
+    command.append(MitigationsOption.typed(how.mitigations()));
+    command
+        .append(seeds.size() == 1 ? " --seed " : " --seeds ")
+        .append(new SeedList(seeds).typed());
+    Models.arguments().forEach(word -> command.append(' ').append(Shell.quoted(word)));
+    return command.toString();
+  }
 
   static String command(ScenarioOptions which, RunningOptions how, Scenario scenario) {
     StringBuilder command = new StringBuilder("./cascade run ").append(which.typed());

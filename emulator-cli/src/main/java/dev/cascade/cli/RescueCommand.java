@@ -3,35 +3,31 @@ package dev.cascade.cli;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.cascade.analysis.UserImpact;
-import dev.cascade.cli.sweep.Moments;
-import dev.cascade.engine.RunFailure;
 import dev.cascade.metrics.SeriesFile;
-import dev.cascade.run.Emulation;
+import dev.cascade.property.Result;
 import dev.cascade.run.JournalEntry;
-import dev.cascade.run.Pace;
-import dev.cascade.run.result.Results;
-import dev.cascade.run.result.RunJson;
 import dev.cascade.run.RunOptions;
-import dev.cascade.run.RunResult;
+import dev.cascade.run.folder.HistoryCheck;
 import dev.cascade.run.folder.RunFolder;
-import dev.cascade.scenario.Mitigation;
+import dev.cascade.run.result.PropertyReport;
+import dev.cascade.run.result.RunJson;
 import dev.cascade.scenario.Overrides;
 import dev.cascade.scenario.Remedy;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.ScenarioFile;
 import dev.cascade.scenario.ScenarioReader;
 import dev.cascade.scenario.ScenarioSource;
+import dev.cascade.scenario.Timing;
+import dev.cascade.study.rescue.Moments;
+import dev.cascade.study.rescue.Rescue;
+import dev.cascade.study.rescue.RescuePlan;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -80,81 +76,65 @@ final class RescueCommand implements Callable<Integer> {
           "How long the system has to recover after the remedy; a quarter of the run if absent.")
   @Nullable String within;
 
+  @Mixin JvmsOption jvms = new JvmsOption();
+  @Mixin ResumeOption resume = new ResumeOption();
   @Mixin OutputOptions output = new OutputOptions();
-
-  private final AtomicBoolean hasFailed = new AtomicBoolean();
-
-  /** Search parameters: the times to try and the recovery criterion. */
-  private record Question(
-      ScenarioFile file, Duration from, Duration until, Duration within, RecoveryCheck recovery) {
-    Scenario future(Remedy remedy, Duration at) {
-      return file.applied(remedy, at, at.plus(within));
-    }
-  }
-
-  /** A planned run that applies a remedy at a given time. */
-  private record Future(Remedy remedy, Duration at) {}
 
   @Override
   public Integer call() {
     RunFolder run = which.folder();
-    ScenarioFile file =
-        new ScenarioReader(Models.catalog())
-            .readToRun(ScenarioSource.file(run.scenarioFile()), Overrides.NONE);
-    Question question = question(run, file);
-    List<Remedy> all = remedies(file);
-    Map<Remedy, Moments> tried = new LinkedHashMap<>();
-    for (Remedy remedy : withControls(all)) {
-      tried.put(remedy, new Moments(question.from(), question.until()));
+    RescuePlan plan = plan(run);
+    HistoryCheck.require(run, plan.file().scenario());
+    String command = "./cascade rescue " + run.path();
+    Rescue rescue;
+    CommandRunner runs = new CommandRunner(jvms.pool(RunOptions.DEFAULT, output), output);
+    try (runs) {
+      String question =
+          List.of(mitigations.names, seeds, plan.from(), plan.until(), plan.within()).toString();
+      runs.saveIfPossibleIn(run.path(), "./cascade rescue " + question, resume);
+      runs.reportFailures(failed -> command);
+      runs.reportProgress(one -> one.value().equals(true) ? ", recovers" : ", does not recover");
+      rescue = runs.run(runner -> Rescue.of(runner, plan, seeds.all()));
     }
-    boolean isStopped;
-    try (Crew crew = new Crew(new RunOptions(1, false, Pace.MAX, null, false))) {
-      search(crew, question, tried);
-      isStopped = crew.isStopped();
-    }
-    ObjectNode json = json(run, question, all, tried);
-    Path kept = keep(run, question, all, tried, json);
+
+    ObjectNode json = json(run, plan, rescue);
+    Path kept = keep(run, plan, rescue, json);
     if (output.isText()) {
-      print(question, all, tried, kept);
+      print(plan, rescue, kept);
     } else {
       output.print(json);
     }
-    boolean isAnswered = tried.values().stream().anyMatch(moments -> !moments.tried().isEmpty());
-    if (hasFailed.get()) {
-      return ExitCode.INTERNAL.code;
-    }
-    return (isStopped
-            ? ExitCode.INTERRUPTED
-            : isAnswered ? ExitCode.AS_EXPECTED : ExitCode.INCONCLUSIVE)
-        .code;
+    boolean isAnswered = rescue.tried().stream().anyMatch(one -> !one.moments().tried().isEmpty());
+    return runs.gravest().or(isAnswered ? ExitCode.AS_EXPECTED : ExitCode.INCONCLUSIVE).code;
   }
 
-  private Question question(RunFolder run, ScenarioFile file) {
-    Results results = run.results();
-    Scenario scenario = file.scenario();
-    Duration end = scenario.timing().duration();
-    Duration first = from == null ? firstStep(run, scenario) : TypedTime.of(from);
-    Duration last = until == null ? end : TypedTime.of(until);
-    if (last.compareTo(first) < 0) {
-      throw new UsageException(
-          "The --until (%s) is before the --from (%s)."
-              .formatted(TypedTime.words(last), TypedTime.words(first)));
-    }
-    Duration patience = within == null ? end.dividedBy(4) : TypedTime.of(within);
-    var violated = RecoveryCheck.violated(scenario, results);
-    if (violated.isEmpty() && !isHurt(run, scenario)) {
+  private RescuePlan plan(RunFolder run) {
+    ScenarioFile file =
+        new ScenarioReader(Models.catalog())
+            .readToRun(ScenarioSource.file(run.scenarioFile()), Overrides.NONE);
+    Timing timing = file.scenario().timing();
+    List<String> violated =
+        run.results().properties().stream()
+            .filter(property -> property.result() == Result.VIOLATED)
+            .map(PropertyReport::name)
+            .toList();
+    RescuePlan plan =
+        new RescuePlan(
+            file,
+            mitigations.names,
+            from == null ? firstStep(run, file.scenario()) : TypedTime.of(from),
+            until == null ? timing.duration() : TypedTime.of(until),
+            within == null ? timing.duration().dividedBy(4) : TypedTime.of(within),
+            violated);
+    SeriesFile.Content series = run.series();
+    if (!plan.recovery()
+        .isNeededAfter(UserImpact.of(series.store(), series.infos(), timing.warmup()))) {
       throw new UsageException(
           ("There is nothing to rescue in %s: no property was violated that could be true again,"
                   + " and no more than 1 %% of the users' requests failed. Maybe another run?")
               .formatted(run.path()));
     }
-    return new Question(
-        file, first, last, patience, new RecoveryCheck(violated, patience.dividedBy(4)));
-  }
-
-  private static boolean isHurt(RunFolder run, Scenario scenario) {
-    SeriesFile.Content saved = run.series();
-return UserImpact.of(saved.store(), saved.infos(), scenario.timing().warmup()).failedRatio() > 0.01;
+    return plan;
   }
 
   private static Duration firstStep(RunFolder run, Scenario scenario) {
@@ -165,137 +145,34 @@ return UserImpact.of(saved.store(), saved.infos(), scenario.timing().warmup()).f
         .orElse(scenario.timing().warmup());
   }
 
-  private List<Remedy> remedies(ScenarioFile file) {
-    List<String> names =
-        mitigations.names.isEmpty()
-            ? file.mitigations().stream().map(Mitigation::name).toList()
-            : mitigations.names;
-    if (names.isEmpty()) {
-      throw new UsageException(
-          "The run's scenario has no mitigations to apply. Maybe it was run with --mitigation,"
-              + " which are merged into it? Then rescue a run without.");
-    }
-    return names.stream().map(file::remedy).toList();
-  }
-
-  /** Returns the applicable remedies plus controls: each required restart alone, and no action. */
-  private static List<Remedy> withControls(List<Remedy> all) {
-    List<Remedy> possible = all.stream().filter(remedy -> remedy.obstacles().isEmpty()).toList();
-    Map<List<String>, Remedy> restarts = new LinkedHashMap<>();
-    for (Remedy remedy : possible) {
-      if (!remedy.restarted().isEmpty()) {
-        restarts.putIfAbsent(remedy.restarted(), remedy.restartOnly());
-      }
-    }
-    List<Remedy> tried = new ArrayList<>(possible);
-    tried.addAll(restarts.values());
-    tried.add(Remedy.nothing());
-    return tried;
-  }
-
-  private void search(Crew crew, Question question, Map<Remedy, Moments> tried) {
-    while (!crew.isStopped()) {
-      List<Future> next = new ArrayList<>();
-      tried.forEach(
-          (remedy, moments) -> moments.next().forEach(at -> next.add(new Future(remedy, at))));
-      if (next.isEmpty()) {
-        return;
-      }
-      Map<Integer, Integer> recovered = outcomes(crew, question, next);
-      for (int i = 0; i < next.size(); i++) {
-        Future future = next.get(i);
-        Moments moments = tried.get(future.remedy());
-        Integer count = recovered.get(i);
-        if (moments != null && count != null) {
-          moments.add(future.at(), count, seeds.all().size());
-        }
-      }
-      if (recovered.size() < next.size()) {
-        return; // stopped
-      }
-    }
-  }
-
-  /**
-   * Returns the number of recovered seeds by index in {@code futures}; empty if any run was
-   * stopped.
-   */
-  private Map<Integer, Integer> outcomes(Crew crew, Question question, List<Future> futures) {
-    List<Crew.Job<Boolean>> jobs = new ArrayList<>();
-    List<Integer> places = new ArrayList<>();
-    for (int i = 0; i < futures.size(); i++) {
-      Future future = futures.get(i);
-      Scenario scenario = question.future(future.remedy(), future.at());
-      for (long seed : seeds.all()) {
-        places.add(i);
-        jobs.add(
-            new Crew.Job<>(
-                () -> Emulation.of(scenario.seed(seed)), result -> look(question, future, result)));
-      }
-    }
-    List<Boolean> results = crew.run(jobs);
-    Map<Integer, Integer> recovered = new LinkedHashMap<>();
-    if (results.size() == jobs.size()) {
-      for (int i = 0; i < results.size(); i++) {
-        recovered.merge(places.get(i), results.get(i) ? 1 : 0, Integer::sum);
-      }
-    }
-    return recovered;
-  }
-
-  private boolean look(Question question, Future future, RunResult result) {
-    RunFailure failure = result.end().failure();
-    if (failure != null && !hasFailed.getAndSet(true)) {
-      String command = "./cascade rescue %s".formatted(which.folder().path());
-      FailureReport.print(result, failure, command, output.verbose, output.screen().err());
-    }
-    boolean isWell = question.recovery().isSeenIn(result, future.at());
-    if (!output.quiet) {
-      PrintWriter err = output.screen().err();
-      synchronized (err) {
-        err.println(
-            "%s at %s, seed %d: %s"
-                .formatted(
-                    future.remedy().name(),
-                    TypedTime.words(future.at()),
-                    result.scenario().timing().seed(),
-                    isWell ? "recovers" : "does not recover"));
-        err.flush();
-      }
-    }
-    return isWell;
-  }
-
-  // ---- output
-
-  private void print(
-      Question question, List<Remedy> all, Map<Remedy, Moments> tried, @Nullable Path kept) {
+  private void print(RescuePlan plan, Rescue rescue, @Nullable Path kept) {
     PrintWriter out = output.screen().out();
     Paint paint = output.paint();
     out.println(
         "  %s  %s  (%s)"
             .formatted(
                 paint.bold("RESCUE"),
-                question.file().scenario().metadata().name(),
+                plan.file().scenario().metadata().name(),
                 Figures.count(seeds.all().size(), "seed")));
     wrapped(
         "  Recovered means: %s that ends %s after the remedy."
-            .formatted(question.recovery().words(), TypedTime.words(question.within())),
+            .formatted(plan.recovery().words(), TypedTime.words(plan.within())),
         2,
         out);
     out.println();
-    String first = TypedTime.words(question.from());
-    String last = TypedTime.words(question.until());
+    String first = TypedTime.words(plan.from());
+    String last = TypedTime.words(plan.until());
     String axis =
         first + " ".repeat(Math.max(1, BAR_COLUMNS - first.length() - last.length())) + last;
     Table table = new Table();
     table.row("applied at", axis, "recovers");
-    tried.forEach(
-        (remedy, moments) -> table.row(remedy.name(), moments.bar(BAR_COLUMNS), moments.words()));
+    for (Rescue.Tried one : rescue.tried()) {
+      table.row(one.remedy().name(), one.moments().bar(BAR_COLUMNS), one.moments().words());
+    }
     out.print(table.text("    "));
     out.println("    █ all seeds recover, ▒ some, · none");
     out.println();
-    List<Remedy> impossible = all.stream().filter(one -> !one.obstacles().isEmpty()).toList();
+    List<Remedy> impossible = rescue.notApplicable();
     if (!impossible.isEmpty()) {
       out.println("  Cannot be applied while the system runs:");
       for (Remedy remedy : impossible) {
@@ -313,43 +190,41 @@ return UserImpact.of(saved.store(), saved.infos(), scenario.timing().warmup()).f
     Wrapping.of(line, hang, TERMINAL_COLUMNS).forEach(out::println);
   }
 
-  private ObjectNode json(
-      RunFolder run, Question question, List<Remedy> all, Map<Remedy, Moments> tried) {
+  private ObjectNode json(RunFolder run, RescuePlan plan, Rescue rescue) {
     ObjectNode json = RunJson.MAPPER.createObjectNode();
     json.put("run", run.path().toString());
-    json.put("recovered", question.recovery().words());
-    json.put("fromSeconds", question.from().toSeconds());
-    json.put("untilSeconds", question.until().toSeconds());
-    json.put("withinSeconds", question.within().toSeconds());
+    json.put("recovered", plan.recovery().words());
+    json.put("fromSeconds", plan.from().toSeconds());
+    json.put("untilSeconds", plan.until().toSeconds());
+    json.put("withinSeconds", plan.within().toSeconds());
     seeds.all().forEach(json.putArray("seeds")::add);
     ArrayNode remedies = json.putArray("remedies");
-    tried.forEach(
-        (remedy, moments) -> {
-          ObjectNode one = remedies.addObject().put("name", remedy.name());
-          one.put("isMitigation", all.contains(remedy));
-          remedy.restarted().forEach(one.putArray("restarts")::add);
-          Duration last = moments.lastThatWorks();
-          Duration late = moments.tooLate();
-          one.put("lastThatWorksSeconds", last == null ? null : (Long) last.toSeconds());
-          one.put("tooLateSeconds", late == null ? null : (Long) late.toSeconds());
-          one.put("isMonotonic", moments.isMonotonic());
-          ArrayNode points = one.putArray("moments");
-          moments
-              .tried()
-              .forEach(
-                  (at, share) ->
-                      points
-                          .addObject()
-                          .put("atSeconds", at.toSeconds())
-                          .put("recovered", share.recovered())
-                          .put("runs", share.runs()));
-        });
+    for (Rescue.Tried tried : rescue.tried()) {
+      Remedy remedy = tried.remedy();
+      Moments moments = tried.moments();
+      ObjectNode one = remedies.addObject().put("name", remedy.name());
+      one.put("isMitigation", tried.isMitigation());
+      remedy.restarted().forEach(one.putArray("restarts")::add);
+      Duration last = moments.lastThatWorks();
+      Duration late = moments.tooLate();
+      one.put("lastThatWorksSeconds", last == null ? null : (Long) last.toSeconds());
+      one.put("tooLateSeconds", late == null ? null : (Long) late.toSeconds());
+      one.put("isMonotonic", moments.isMonotonic());
+      ArrayNode points = one.putArray("moments");
+      moments
+          .tried()
+          .forEach(
+              (at, share) ->
+                  points
+                      .addObject()
+                      .put("atSeconds", at.toSeconds())
+                      .put("recovered", share.recovered())
+                      .put("runs", share.runs()));
+    }
     ArrayNode impossible = json.putArray("notApplicable");
-    for (Remedy remedy : all) {
-      if (!remedy.obstacles().isEmpty()) {
-        ObjectNode one = impossible.addObject().put("name", remedy.name());
-        remedy.obstacles().forEach(one.putArray("reasons")::add);
-      }
+    for (Remedy remedy : rescue.notApplicable()) {
+      ObjectNode one = impossible.addObject().put("name", remedy.name());
+      remedy.obstacles().forEach(one.putArray("reasons")::add);
     }
     return json;
   }
@@ -358,18 +233,13 @@ return UserImpact.of(saved.store(), saved.infos(), scenario.timing().warmup()).f
    * Writes the results to the run folder, plus a scenario per mitigation that applies it at the
    * last time that works.
    */
-  private @Nullable Path keep(
-      RunFolder run,
-      Question question,
-      List<Remedy> all,
-      Map<Remedy, Moments> tried,
-      ObjectNode json) {
+  private @Nullable Path keep(RunFolder run, RescuePlan plan, Rescue rescue, ObjectNode json) {
     try {
-      for (Map.Entry<Remedy, Moments> one : tried.entrySet()) {
-        Duration last = one.getValue().lastThatWorks();
-        if (last != null && all.contains(one.getKey())) {
-          String name = one.getKey().name().replaceAll("[^\\p{L}\\p{N}._-]+", "-");
-          Scenario future = question.future(one.getKey(), last).seed(seeds.all().get(0));
+      for (Rescue.Tried one : rescue.tried()) {
+        Duration last = one.moments().lastThatWorks();
+        if (last != null && one.isMitigation()) {
+          String name = one.remedy().name().replaceAll("[^\\p{L}\\p{N}._-]+", "-");
+          Scenario future = plan.applied(one.remedy(), last).seed(seeds.all().get(0));
           Files.writeString(run.path().resolve("rescue-" + name + ".yaml"), future.merged());
         }
       }

@@ -1,6 +1,5 @@
 package dev.cascade.cli;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.cascade.analysis.AnswerSearch;
 import dev.cascade.engine.RunFailure;
@@ -10,13 +9,14 @@ import dev.cascade.run.RunListener;
 import dev.cascade.run.RunOptions;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.folder.RunFolderWriter;
-import dev.cascade.run.remote.RunPool;
 import dev.cascade.run.result.Answer;
 import dev.cascade.run.result.RunJson;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.ScenarioFile;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -30,6 +30,7 @@ import picocli.CommandLine.Option;
 final class RunCommand implements Callable<Integer> {
   @Mixin ScenarioOptions which = new ScenarioOptions();
   @Mixin RunningOptions how = new RunningOptions();
+  @Mixin BatchOptions many = new BatchOptions();
   @Mixin OutputOptions output = new OutputOptions();
 
   @Option(
@@ -51,7 +52,7 @@ final class RunCommand implements Callable<Integer> {
         throw new UsageException(
             "--what-helps is about one run, and this file has several experiments. Maybe choose one with --experiment?");
       }
-      return new ExperimentRuns(which, how, output).run(file).code;
+      return new ExperimentRuns(which, how, many, output).run(file).code;
     }
     Scenario scenario = how.variant(file);
     List<Long> seeds = how.seedsOf(scenario);
@@ -61,7 +62,14 @@ final class RunCommand implements Callable<Integer> {
             "--what-helps is about one run. Maybe compare over all seeds: ./cascade compare %s --seeds %d..%d"
                 .formatted(which.typed(), seeds.get(0), seeds.get(seeds.size() - 1)));
       }
-      return VariantRuns.of(file, List.of(how.mitigations()), seeds).run(which, how, output).code;
+      return new VariantRuns(which, how, many, output)
+          .run("run", file, List.of(how.mitigations()), seeds)
+          .code;
+    }
+    if (many.noRunFolders || (many.resume.isGiven && !whatHelps)) {
+      throw new UsageException(
+          "%s is about several runs, and this is one. Maybe add --seeds 1..10, or leave it out?"
+              .formatted(many.noRunFolders ? "--no-run-folders" : "--resume"));
     }
     return one(file, Emulation.of(file, how.mitigations(), seeds.get(0), how.schedule)).code;
   }
@@ -77,34 +85,32 @@ final class RunCommand implements Callable<Integer> {
     RunListener listener = output.quiet ? RunListener.NONE : view;
     SavedRun kept;
     try (Jvms jvms = how.jvms(output)) {
-      emulation.jvms(jvms);
-      kept =
-          new RunBatch(List.of(emulation), RunPool.here(1))
-              .run(
-                  (one, turn) -> {
-                    RunFolderWriter begun = how.begin(scenario);
-                    one.listener(SavedRun.keeping(begun, command, listener));
-                    RunResult result = SavedRun.orDiscard(begun, () -> turn.run(one));
-                    view.done();
-                    Answer answer = answer(file, result);
-                    tell(result, answer, command); // before the files: writing them takes a while
-                    return SavedRun.of(begun, result, answer, command, page);
-                  })
-              .get(0);
+      Interrupts interrupts = Interrupts.onFirst(emulation::stop);
+      try {
+        RunFolderWriter begun = how.begin(scenario, Instant.now());
+        emulation.jvms(jvms).listener(SavedRun.keeping(begun, command, listener));
+        RunResult result = SavedRun.orDiscard(begun, emulation::run);
+        view.done();
+        Answer answer = answer(file, result, command);
+        tell(result, answer, command); // before the files: writing them takes a while
+        kept = SavedRun.of(begun, result, answer, command, page);
+      } finally {
+        interrupts.close();
+      }
     }
     if (output.isText()) {
       Summary.printPlaces(kept, output.screen().out());
     } else {
-      output.print(json(kept));
+      output.print(json(kept.result(), kept.answer(), kept.folder()));
     }
-    SavedRun.complain(List.of(kept));
+    kept.requireSaved();
     return ExitCode.of(kept.result());
   }
 
-  private Answer answer(ScenarioFile file, RunResult result) {
+  private Answer answer(ScenarioFile file, RunResult result, String command) {
     Answer answer = AnswerSearch.of(result);
     return whatHelps && result.end().ending().isWhole()
-        ? new WhatHelps(file, how, output).addTo(answer, result.scenario(), result.end().wallTime())
+        ? new WhatHelpsText(how, many.resume, output).addTo(answer, file, result, command)
         : answer;
   }
 
@@ -119,15 +125,8 @@ final class RunCommand implements Callable<Integer> {
     }
   }
 
-  /** Several runs as JSON. */
-  static ArrayNode array(List<SavedRun> runs) {
-    ArrayNode json = RunJson.MAPPER.createArrayNode();
-    runs.forEach(run -> json.add(json(run)));
-    return json;
-  }
-
-  private static ObjectNode json(SavedRun run) {
-    return CorrectedDefaults.addTo(
-        RunJson.summary(run.result(), run.answer(), run.folder()), run.result());
+  /** A run's summary, as {@code -o json} prints it. */
+  static ObjectNode json(RunResult result, Answer answer, @Nullable String folder) {
+    return CorrectedDefaults.addTo(RunJson.summary(result, answer, folder), result);
   }
 }

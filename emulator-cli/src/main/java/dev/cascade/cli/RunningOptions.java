@@ -1,14 +1,15 @@
 package dev.cascade.cli;
 
+import dev.cascade.run.Emulation;
 import dev.cascade.run.Jvms;
 import dev.cascade.run.Pace;
 import dev.cascade.run.RunOptions;
 import dev.cascade.run.folder.RunFolderWriter;
-import dev.cascade.run.folder.RunFolder;
 import dev.cascade.run.remote.RunPool;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.ScenarioFile;
 import dev.cascade.schedule.Schedule;
+import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
@@ -114,8 +115,13 @@ final class RunningOptions {
   }
 
   /** Creates the folder for a run. */
-  RunFolderWriter begin(Scenario scenario) {
-    return RunFolderWriter.begin(runs.folder(), scenario).withTables(!noMetricFiles);
+  RunFolderWriter begin(Scenario scenario, Instant start) {
+    return RunFolderWriter.begin(runs.folder(), scenario, start).withTables(!noMetricFiles);
+  }
+
+  /** An emulation of a file with these options, as one of many runs. */
+  Emulation emulation(ScenarioFile file, List<String> active) {
+    return Emulation.of(file, active, file.scenario().timing().seed(), schedule).options(options());
   }
 
   /** Which page each run gets. */

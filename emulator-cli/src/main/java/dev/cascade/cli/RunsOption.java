@@ -1,5 +1,6 @@
 package dev.cascade.cli;
 
+import dev.cascade.scenario.Scenario;
 import java.nio.file.Path;
 import picocli.CommandLine.Option;
 
@@ -11,6 +12,11 @@ final class RunsOption {
       paramLabel = "DIR",
       description = "Where runs are kept: ${DEFAULT-VALUE}.")
   private Path out = Path.of("runs");
+
+  /** The folder of a scenario's runs. */
+  Path folder(Scenario scenario) {
+    return folder().resolve(scenario.metadata().name());
+  }
 
   Path folder() {
     if (out.toString().isBlank()) {

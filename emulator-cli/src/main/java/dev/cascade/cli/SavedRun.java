@@ -3,7 +3,6 @@ package dev.cascade.cli;
 import dev.cascade.cli.report.RunPage;
 import dev.cascade.cli.report.TraceFile;
 import dev.cascade.metrics.SeriesFile;
-import dev.cascade.run.result.Answer;
 import dev.cascade.run.JournalEntry;
 import dev.cascade.run.Progress;
 import dev.cascade.run.RunListener;
@@ -13,6 +12,7 @@ import dev.cascade.run.folder.RunFolder;
 import dev.cascade.run.folder.RunFolderException;
 import dev.cascade.run.folder.RunFolderWriter;
 import dev.cascade.run.folder.SideBySide;
+import dev.cascade.run.result.Answer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -111,28 +111,16 @@ record SavedRun(
     };
   }
 
-  /** Returns a copy without the bulk data that is saved in the folder. */
-  SavedRun brief() {
-    return new SavedRun(result.brief(), answer, folder, problem);
-  }
-
-  /** The run's cost under the name of a variant, to be ranked. */
-  Answer.Remedy remedy(String variant) {
-    return new Answer.Remedy(variant, answer.toll(), answer.lasted());
-  }
-
   /** Where its page is; null if there is none. */
   @Nullable String report() {
     Path page = folder == null ? null : Path.of(folder, RunPage.FILE);
     return page != null && Files.exists(page) ? page.toString() : null;
   }
 
-  /** Throws the first write error; call it after printing all results. */
-  static void complain(List<SavedRun> runs) {
-    for (SavedRun kept : runs) {
-      if (kept.problem != null) {
-        throw kept.problem;
-      }
+  /** Throws the write error, if there was one; call it after printing all results. */
+  void requireSaved() {
+    if (problem != null) {
+      throw problem;
     }
   }
 

@@ -1,12 +1,13 @@
 package dev.cascade.cli;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.cascade.cli.explore.Look;
-import dev.cascade.cli.explore.Tally;
 import dev.cascade.property.ClopperPearson;
 import dev.cascade.run.result.RunJson;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.schedule.Schedule;
+import dev.cascade.study.explore.Look;
+import dev.cascade.study.explore.Search;
+import dev.cascade.study.explore.Tally;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -35,7 +36,7 @@ record SearchAnswer(
     Duration wall,
     String command,
     @Nullable SavedRun first,
-    Shrinking.@Nullable Shrunk shrunk,
+    @Nullable ShrunkFile shrunk,
     @Nullable Path messages) {
 
   void tell(SearchOptions asked, OutputOptions output) {
@@ -51,7 +52,7 @@ record SearchAnswer(
     json.put("scenario", scenario.metadata().name());
     json.put("strategy", asked.strategy.word());
     json.put("schedule", schedule.toString());
-    json.put("ended", end.word);
+    json.put("ended", end.word());
     json.put("runs", tally.runs());
     json.put("deviations", tally.hits().size());
     json.put("unjudged", tally.unjudged());
@@ -75,10 +76,10 @@ record SearchAnswer(
     }
     json.put("runFolder", first == null ? null : first.folder());
     if (messages != null) {
-      json.put("messages", messages.toString());
+      json.put("messagesDiagram", messages.toString());
     }
     if (shrunk != null) {
-      json.set("shrunk", ShrinkCommand.json(shrunk));
+      json.set("shrunk", shrunk.json());
     }
     return json;
   }
@@ -135,7 +136,7 @@ record SearchAnswer(
       out.println("    first seed   " + hit.seed());
       out.println("    repeat       " + command);
       if (shrunk != null) {
-        ShrinkCommand.print(shrunk, output);
+        shrunk.print(output);
       }
       out.println("  results  " + first.folder());
       if (messages != null) {

@@ -6,6 +6,8 @@ import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.TopologyEntry;
 import dev.cascade.schedule.Schedule;
 import dev.cascade.schedule.Strategy;
+import dev.cascade.study.explore.Search;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -142,27 +144,27 @@ final class SearchOptions {
   }
 
   /** Returns the scope of messages that may be reordered. */
-  Schedule.Scope scope() {
+  private Schedule.Scope scope() {
     return new Schedule.Scope(among, TypedTime.of(after), TypedTime.orNull(until));
   }
 
-  /** How long it may take on the wall clock. */
-  long limitNanos() {
+  /** How long it may take on the wall clock; null for no limit. */
+  @Nullable Duration limit() {
     if ("real".equalsIgnoreCase(time)) {
       throw new UsageException(
           "explore chooses the order of messages itself, in virtual time; its --time limits the search."
               + " Maybe --time 10m, or ./cascade run SCENARIO --time real?");
     }
-    return TypedTime.orNever(time).toNanos();
+    return TypedTime.orNull(time);
   }
 
-  /**
-   * Returns one run's scenario; {@code number} seeds the run, or only its schedule under {@code
-   * --seed}.
-   */
-  Scenario variant(Scenario scenario, Schedule schedule, long number) {
-    return seed == null
-        ? scenario.seed(number).schedule(schedule)
-        : scenario.seed(seed).schedule(schedule.seed(number));
+  /** Returns the search; without {@code --steps}, a pilot run counts the messages to reorder. */
+  Search search(Scenario scenario) {
+    if (strategy == Strategy.RANDOM) {
+      return new Search(scenario, Schedule.RANDOM.scope(scope()), properties, seed);
+    }
+    Schedule schedule = new Schedule(strategy, depth, steps == null ? 1 : steps, null, scope());
+    Search search = new Search(scenario, schedule, properties, seed);
+    return steps == null ? search.withMeasuredSteps(from) : search;
   }
 }

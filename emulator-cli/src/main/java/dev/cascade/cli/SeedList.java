@@ -1,5 +1,6 @@
 package dev.cascade.cli;
 
+import dev.cascade.run.batch.Runner;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -20,6 +21,14 @@ record SeedList(List<Long> all) {
 
   SeedList {
     all = all.stream().distinct().toList();
+  }
+
+  /** The seeds as they are typed: a range if they are consecutive, else a list. */
+  String typed() {
+    long first = all.get(0);
+    return all.size() > 2 && all.equals(Runner.seeds(first, all.size()))
+        ? first + ".." + all.get(all.size() - 1)
+        : String.join(",", all.stream().map(String::valueOf).toList());
   }
 
   /** Reads them from the command line. */

@@ -4,16 +4,14 @@ import static java.util.stream.Collectors.joining;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.cascade.cli.sweep.Effect;
-import dev.cascade.cli.sweep.Point;
-import dev.cascade.cli.sweep.RunOutcome;
-import dev.cascade.run.result.RunJson;
+import dev.cascade.run.Emulation;
 import dev.cascade.run.Shell;
 import dev.cascade.run.folder.RunFolderWriter;
+import dev.cascade.run.result.RunJson;
 import dev.cascade.scenario.GuessedValue;
 import dev.cascade.scenario.Scenario;
-import dev.cascade.scenario.ScenarioException;
-import dev.cascade.scenario.ScenarioProblem;
+import dev.cascade.study.sensitivity.Effect;
+import dev.cascade.study.sensitivity.Sensitivity;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -53,36 +51,40 @@ final class SensitivityCommand implements Callable<Integer> {
       description = "A value of your own to halve and double too: topology.shop.threads=4.")
   List<String> more = new ArrayList<>();
 
-  /** One change of one guess. */
-  private record Change(GuessedValue guess, String word, String value) {
-    String setting() {
-      return guess.path() + "=" + value;
-    }
-  }
-
   @Override
   public Integer call() {
-    Scenario scenario = which.read(output).scenario(how.mitigations());
-    List<GuessedValue> guesses = new ArrayList<>(scenario.guesses());
+    Emulation base = how.emulation(which.read(output));
+    Scenario scenario = base.scenario();
+    List<GuessedValue> values = new ArrayList<>(scenario.guesses());
     List<GuessedValue> own = more.stream().map(this::own).toList();
-    guesses.addAll(own);
-    if (guesses.isEmpty() && output.isText()) {
+    values.addAll(own);
+    if (values.isEmpty() && output.isText()) {
       output.screen().out().println(NO_GUESS);
       output.screen().out().flush();
       return ExitCode.AS_EXPECTED.code;
     }
-    List<Change> changes = new ArrayList<>();
-    guesses.forEach(
-        guess ->
-            guess
-                .alternatives()
-                .forEach((word, value) -> changes.add(new Change(guess, word, value))));
-    Crew crew = new Crew(how.options(), how.pool(output));
-    try (crew) {
-      LevelRuns runs = new LevelRuns(which, how, output, crew);
-      List<Effect> effects = effects(runs, changes);
-      return finish(scenario, effects, runs, tally(scenario.guesses(), own, effects)).code;
+
+    Sensitivity found;
+    CommandRunner runs = new CommandRunner(how.pool(output), output);
+    try (runs) {
+      runs.saveIn(how.runs.folder(scenario), command(), how.resume);
+      runs.reportFailures(run -> how.repeat(which, run));
+      runs.reportProgress(run -> "");
+      found = runs.run(runner -> Sensitivity.of(runner, base, values, how.seeds.all()));
     }
+
+    Path folder = save(scenario, found);
+    if (output.isText()) {
+      print(found, runs, tally(scenario.guesses(), own, found), folder);
+    } else {
+      output.print(json(scenario, found, folder));
+    }
+    return runs.gravest().code;
+  }
+
+  private String command() {
+    String varied = more.stream().map(each -> " --vary " + Shell.quoted(each)).collect(joining());
+    return "./cascade sensitivity " + which.typed() + how.typed() + varied;
   }
 
   /** Parses a {@code --vary} setting and validates it against the scenario. */
@@ -97,134 +99,47 @@ final class SensitivityCommand implements Callable<Integer> {
           "The --vary (%s) must be a path and its number. Maybe topology.shop.threads=4?"
               .formatted(setting));
     }
-    List<String> settings = new ArrayList<>(which.settings);
-    settings.add(setting);
-    which.with(settings).read(List.of()).scenario(how.mitigations());
+    how.emulation(which.read(List.of(setting)));
     return value;
   }
 
   /** Summarizes how many values change a verdict, counting guesses and user values separately. */
   private static String tally(
-      List<GuessedValue> guesses, List<GuessedValue> own, List<Effect> effects) {
+      List<GuessedValue> guesses, List<GuessedValue> own, Sensitivity found) {
     String said =
-        "%d of %s".formatted(turning(guesses, effects), Figures.count(guesses.size(), "guess"));
+        "%d of %s".formatted(found.turning(guesses), Figures.count(guesses.size(), "guess"));
     return own.isEmpty()
         ? said + " change a verdict"
         : "%s and %d of %s change a verdict"
             .formatted(
                 said,
-                turning(own, effects),
+                found.turning(own),
                 own.size() == 1 ? "1 value of your own" : own.size() + " values of your own");
   }
 
-  private static long turning(List<GuessedValue> values, List<Effect> effects) {
-    List<String> paths = values.stream().map(GuessedValue::path).toList();
-    return effects.stream()
-        .filter(effect -> !effect.turned().isEmpty())
-        .map(Effect::path)
-        .filter(paths::contains)
-        .distinct()
-        .count();
-  }
-
-  private List<Effect> effects(LevelRuns runs, List<Change> changes) {
-    List<List<String>> settings = new ArrayList<>(List.of(which.settings));
-    List<Change> possible = new ArrayList<>();
-    List<Effect> effects = new ArrayList<>();
-    for (Change change : changes) {
-      List<String> changed = new ArrayList<>(which.settings);
-      changed.add(change.setting());
-      String problem = problem(changed);
-      if (problem == null) {
-        settings.add(changed);
-        possible.add(change);
-      } else {
-        effects.add(impossible(change, problem));
-      }
-    }
-    if (possible.isEmpty()) {
-      return effects; // nothing to compare with the base
-    }
-    List<List<RunOutcome>> outcomes = runs.outcomes(settings, LevelRuns::outcome);
-    Point base = new Point(List.of(), outcomes.get(0));
-    for (int i = 0; i < possible.size(); i++) {
-      Change change = possible.get(i);
-      GuessedValue guess = change.guess();
-      Point changed = new Point(List.of(), outcomes.get(i + 1));
-      if (!changed.outcomes().isEmpty()) {
-        effects.add(
-            Effect.of(
-                guess.path(),
-                guess.value(),
-                change.word(),
-                change.value(),
-                guess.note(),
-                base,
-                changed));
-      }
-    }
-    effects.sort(Effect::compareByEffect);
-    return effects;
-  }
-
-  /** Returns the first validation error for these settings, or null if they are valid. */
-  private @Nullable String problem(List<String> settings) {
-    try {
-      which.with(settings).read(List.of()).scenario(how.mitigations());
+  /** Writes the results to a folder; returns null if there are none. */
+  private @Nullable Path save(Scenario scenario, Sensitivity found) {
+    if (found.effects().isEmpty()) {
       return null;
-    } catch (ScenarioException invalid) {
-      return invalid.problems().stream()
-          .findFirst()
-          .map(ScenarioProblem::message)
-          .orElse("It is not a scenario.");
     }
+    Path folder = RunFolderWriter.beside(how.runs.folder(), scenario, "sensitivity");
+    try {
+      Files.writeString(
+          folder.resolve("sensitivity.json"), RunJson.text(json(scenario, found, folder)));
+    } catch (IOException failed) {
+      throw new UsageException("The folder (%s) cannot be written.".formatted(folder));
+    }
+    return folder;
   }
 
-  private static Effect impossible(Change change, String problem) {
-    GuessedValue guess = change.guess();
-    return new Effect(
-        guess.path(),
-        guess.value(),
-        change.word(),
-        change.value(),
-        guess.note(),
-        problem,
-        Map.of(),
-        Map.of());
-  }
-
-  // ---- output
-
-  private ExitCode finish(Scenario scenario, List<Effect> effects, LevelRuns runs, String tally) {
-    Path folder = null;
-    if (!effects.isEmpty()) {
-      folder = RunFolderWriter.beside(how.runs.folder(), scenario, "sensitivity");
-      try {
-        Files.writeString(
-            folder.resolve("sensitivity.json"),
-            RunJson.text(json(scenario, effects, runs, folder)));
-      } catch (IOException failed) {
-        throw new UsageException("The folder (%s) cannot be written.".formatted(folder));
-      }
-    }
-    if (output.isText()) {
-      print(effects, runs, tally, folder);
-    } else {
-      output.print(json(scenario, effects, runs, folder));
-    }
-    return runs.gravest();
-  }
-
-  private ObjectNode json(
-      Scenario scenario, List<Effect> effects, LevelRuns runs, @Nullable Path folder) {
+  private ObjectNode json(Scenario scenario, Sensitivity found, @Nullable Path folder) {
     ObjectNode json = RunJson.MAPPER.createObjectNode();
     json.put("scenario", scenario.metadata().name());
-    String varied = more.stream().map(each -> " --vary " + Shell.quoted(each)).collect(joining());
-    json.put("command", "./cascade sensitivity " + which.typed() + how.typed() + varied);
+    json.put("command", command());
     how.seeds.all().forEach(json.putArray("seeds")::add);
-    json.put("runs", runs.done());
+    json.put("runs", found.runs());
     ArrayNode all = json.putArray("effects");
-    for (Effect effect : effects) {
+    for (Effect effect : found.effects()) {
       ObjectNode node = all.addObject();
       node.put("path", effect.path()).put("value", effect.before()).put("change", effect.change());
       node.put("changed", effect.after()).put("note", effect.note());
@@ -258,12 +173,14 @@ final class SensitivityCommand implements Callable<Integer> {
     return json;
   }
 
-  private void print(List<Effect> effects, LevelRuns runs, String tally, @Nullable Path folder) {
+  private void print(Sensitivity found, CommandRunner runs, String tally, @Nullable Path folder) {
     PrintWriter out = output.screen().out();
-    Paint paint = output.paint();
-    out.println(
-        "  %s  (%s each)"
-            .formatted(paint.bold("GUESSES"), Figures.count(how.seeds.all().size(), "seed")));
+    List<Effect> effects = found.effects();
+    String extent =
+        found.runs() < found.planned()
+            ? "%d of %d runs".formatted(found.runs(), found.planned())
+            : Figures.count(how.seeds.all().size(), "seed") + " each";
+    out.println("  %s  (%s)".formatted(output.paint().bold("GUESSES"), extent));
     Table table = new Table();
     table.row("", "", "value", "", "turns", "moves most");
     Set<String> idle = new LinkedHashSet<>(effects.stream().map(Effect::path).toList());
@@ -288,12 +205,12 @@ final class SensitivityCommand implements Callable<Integer> {
       idle.forEach(path -> out.println("      " + path));
       out.println();
     }
-    out.println("  %s; %s".formatted(tally, Figures.count(runs.done(), "run")));
+    out.println("  %s; %s".formatted(tally, Figures.count(found.runs(), "run")));
     if (runs.gravest() == ExitCode.INTERRUPTED) {
       out.println("  ended    early, by Ctrl-C");
     }
-    if (!runs.uncounted().isEmpty()) {
-      out.println("  left out " + runs.uncounted());
+    if (!runs.cutShort().isEmpty()) {
+      out.println("  left out " + runs.cutShort());
     }
     if (folder != null) {
       out.println("  results  " + folder);

@@ -4,8 +4,10 @@ import dev.cascade.cli.live.Drill;
 import dev.cascade.cli.live.LiveServer;
 import dev.cascade.cli.live.Session;
 import dev.cascade.run.result.Answer;
+import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.ScenarioFile;
 import dev.cascade.scenario.ScenarioReader;
+import dev.cascade.study.compare.Ranking;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -91,14 +93,14 @@ final class ServeCommand implements Callable<Integer> {
     Map<String, List<Answer.Remedy>> variants = new LinkedHashMap<>(runs);
     List<Answer.Remedy> base = variants.remove(Drill.NOBODY);
     if (base != null) {
-      variants.put(VariantRuns.BASE, base);
+      variants.put(Scenario.BASE, base);
     }
-    Ranking ranking = new Ranking(variants);
+    Ranking ranking = Ranking.of(variants);
     List<List<String>> table = new ArrayList<>();
-    table.add(List.of("run", ranking.heading(), "lasted"));
+    table.add(List.of("run", new RankingText(ranking).heading(), "lasted"));
     for (Ranking.Row row : ranking.rows()) {
-      String name = row.variant().equals(VariantRuns.BASE) ? Drill.NOBODY : row.variant();
-      table.add(List.of(name, Ranking.felt(row), Ranking.lasted(row)));
+      String name = row.variant().equals(Scenario.BASE) ? Drill.NOBODY : row.variant();
+      table.add(List.of(name, RankingText.harm(row), RankingText.lasted(row)));
     }
     return table;
   }

@@ -1,5 +1,7 @@
 package dev.cascade.cli;
 
+import dev.cascade.study.explore.Shrinking;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -32,6 +34,11 @@ final class ShrinkOptions {
           "The --shrink-runs (%d) and --shrink-attempts (%d) must be at least 1."
               .formatted(runs, attempts));
     }
-    return new Shrinking.Budget(runs, attempts, TypedTime.orNever(time).toNanos());
+    return new Shrinking.Budget(runs, attempts);
+  }
+
+  /** How long it may take on the wall clock; null for no limit. */
+  @Nullable Duration limit() {
+    return TypedTime.orNull(time);
   }
 }

@@ -24,7 +24,6 @@ import dev.cascade.run.ThresholdVerdict;
 import dev.cascade.run.Verdict;
 import dev.cascade.run.folder.RunFolder;
 import dev.cascade.run.result.Answer;
-import dev.cascade.run.result.RunJson;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -158,7 +157,7 @@ final class Summary {
 
   private String measured(PropertyVerdict property) {
     Double measured = property.result().measured();
-    if (measured == null || !Comparison.isTold(property.spec())) {
+    if (measured == null || !ComparisonText.isTold(property.spec())) {
       return "";
     }
     Claim claim = Claim.of(CompiledProperty.of(property.spec(), vocabulary));
@@ -209,7 +208,7 @@ final class Summary {
   }
 
   private void timeline() {
-    TimelineText timeline = TimelineText.of(List.of(result));
+    TimelineText timeline = TimelineText.of(List.of(result.findings()));
     if (!timeline.isEmpty()) {
       out.println("  " + timeline.heading(paint));
       out.println(timeline.table(paint).text("    "));

@@ -3,15 +3,15 @@ package dev.cascade.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.cascade.cli.sweep.Band;
-import dev.cascade.cli.sweep.Edge;
-import dev.cascade.cli.sweep.Knee;
-import dev.cascade.cli.sweep.Point;
-import dev.cascade.cli.sweep.RunOutcome;
-import dev.cascade.cli.sweep.Sweep;
-import dev.cascade.cli.sweep.Votes;
+import dev.cascade.property.MeanInterval;
 import dev.cascade.property.Result;
 import dev.cascade.run.result.RunJson;
+import dev.cascade.study.sweep.Edge;
+import dev.cascade.study.sweep.Knee;
+import dev.cascade.study.sweep.Point;
+import dev.cascade.study.sweep.RunOutcome;
+import dev.cascade.study.sweep.Sweep;
+import dev.cascade.study.sweep.Votes;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;
@@ -77,7 +77,7 @@ final class SweepFiles {
         .put("unknown", votes.unknown());
   }
 
-  static @Nullable JsonNode band(@Nullable Band band) {
+  static @Nullable JsonNode band(@Nullable MeanInterval band) {
     return band == null
         ? null
         : RunJson.MAPPER
@@ -118,8 +118,7 @@ final class SweepFiles {
     return rounded.signum() == 0 ? BigDecimal.ZERO : rounded.stripTrailingZeros();
   }
 
-  /** A line for each run, or for each level of each run that went up and down. */
-  static String csv(Sweep sweep) {
+  static String csvHeading(Sweep sweep) {
     StringBuilder text = new StringBuilder();
     List<String> heading = new ArrayList<>(sweep.asked().paths());
     if (sweep.isHysteresis()) {
@@ -130,6 +129,12 @@ final class SweepFiles {
     heading.addAll(sweep.asked().measures());
     heading.add("trace");
     line(text, heading);
+    return text.toString();
+  }
+
+  /** A line for each run, or for each level of each run that went up and down. */
+  static String csvLines(Sweep sweep) {
+    StringBuilder text = new StringBuilder();
     lines(text, sweep, sweep.points(), "up");
     lines(text, sweep, sweep.down(), "down");
     return text.toString();

@@ -1,14 +1,14 @@
 package dev.cascade.cli;
 
 import dev.cascade.cli.sweep.Answers;
-import dev.cascade.cli.sweep.Band;
-import dev.cascade.cli.sweep.Point;
-import dev.cascade.cli.sweep.Sweep;
-import dev.cascade.cli.sweep.SweptValue;
 import dev.cascade.cli.sweep.TextChart;
 import dev.cascade.cli.sweep.TextChart.Curve;
 import dev.cascade.cli.sweep.TextMap;
-import dev.cascade.cli.sweep.Votes;
+import dev.cascade.property.MeanInterval;
+import dev.cascade.study.sweep.Point;
+import dev.cascade.study.sweep.Sweep;
+import dev.cascade.study.sweep.SweptValue;
+import dev.cascade.study.sweep.Votes;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,8 +45,7 @@ final class SweepText {
   }
 
   private String about() {
-    int seeds = sweep.asked().seeds().size();
-    return "(%s, %s)".formatted(sweep.axis(), Figures.count(seeds, "seed") + " each");
+    return "(%s, %s)".formatted(sweep.axis(), Answers.seeds(sweep));
   }
 
   // ---- properties
@@ -147,13 +146,13 @@ final class SweepText {
     out.println();
   }
 
-  private static List<@Nullable Band> bands(List<Point> points, String measure) {
-    List<@Nullable Band> bands = new ArrayList<>();
+  private static List<@Nullable MeanInterval> bands(List<Point> points, String measure) {
+    List<@Nullable MeanInterval> bands = new ArrayList<>();
     points.forEach(point -> bands.add(point.band(measure)));
     return bands;
   }
 
-  private static void cells(List<String> row, @Nullable Band band, boolean banded) {
+  private static void cells(List<String> row, @Nullable MeanInterval band, boolean banded) {
     row.add(band == null ? "no data" : Figures.of(band.mean()));
     row.add(
         band == null || !banded ? "" : Figures.of(band.low()) + " to " + Figures.of(band.high()));
@@ -194,7 +193,7 @@ final class SweepText {
     double low = Double.POSITIVE_INFINITY;
     double high = Double.NEGATIVE_INFINITY;
     for (Point point : sweep.points()) {
-      Band band = point.band(measure);
+      MeanInterval band = point.band(measure);
       if (band != null) {
         low = Math.min(low, band.mean());
         high = Math.max(high, band.mean());
@@ -209,7 +208,7 @@ final class SweepText {
       List<@Nullable Double> line = new ArrayList<>();
       List<String> cells = new ArrayList<>(List.of(row.text()));
       for (SweptValue column : across) {
-        Band band = sweep.at(column, row).map(point -> point.band(measure)).orElse(null);
+        MeanInterval band = sweep.at(column, row).map(point -> point.band(measure)).orElse(null);
         double share = band == null || high == low ? 0 : (band.mean() - low) / (high - low);
         line.add(band == null ? null : (Double) share);
         cells.add(band == null ? "-" : Figures.of(band.mean()));
@@ -229,12 +228,12 @@ final class SweepText {
       List<List<@Nullable Double>> shares,
       String legend) {
     out.println(
-        "  %s  (across: %s, upwards: %s, %s each)"
+        "  %s  (across: %s, upwards: %s, %s)"
             .formatted(
                 paint.bold(title),
                 sweep.asked().paths().get(0),
                 sweep.asked().paths().get(1),
-                Figures.count(sweep.asked().seeds().size(), "seed")));
+                Answers.seeds(sweep)));
     TextMap.lines(across, up, shares, columns - 4).forEach(line -> out.println("    " + line));
     out.println(paint.dim("    " + legend));
     out.println();

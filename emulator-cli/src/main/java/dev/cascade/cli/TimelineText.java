@@ -7,11 +7,11 @@ import dev.cascade.property.TimelineFinding;
 import dev.cascade.random.DurationText;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.TimelineVerdict;
+import dev.cascade.study.compare.VariantResult;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,12 +29,8 @@ final class TimelineText {
   }
 
   /** Builds the timeline from runs of the same variant. */
-  static TimelineText of(List<RunResult> runs) {
-    int count = runs.stream().mapToInt(run -> run.findings().timeline().size()).min().orElse(0);
-    return new TimelineText(
-        IntStream.range(0, count)
-            .mapToObj(i -> runs.stream().map(run -> run.findings().timeline().get(i)).toList())
-            .toList());
+  static TimelineText of(List<RunResult.Findings> runs) {
+    return new TimelineText(VariantResult.timeline(runs));
   }
 
   boolean isEmpty() {
@@ -64,11 +60,6 @@ final class TimelineText {
           words(verdicts, runs.size() - verdicts.size()));
     }
     return table;
-  }
-
-  /** Returns the conclusion over all runs for each scored entry. */
-  List<Conclusion> conclusions() {
-    return entries.stream().flatMap(runs -> TimelineVerdict.conclusion(runs).stream()).toList();
   }
 
   /** A line for each entry that is not as expected. */

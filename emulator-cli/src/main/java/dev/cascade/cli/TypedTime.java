@@ -6,19 +6,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Parses and formats command-line durations: 10m, 1m30s. */
 final class TypedTime {
-  /** Effectively unlimited. */
-  private static final Duration NEVER = Duration.ofDays(3650);
-
   private TypedTime() {}
 
   /** Parses a duration; returns null for null. */
   static @Nullable Duration orNull(@Nullable String text) {
     return text == null ? null : of(text);
-  }
-
-  /** Parses a duration; returns ten years for null. */
-  static Duration orNever(@Nullable String text) {
-    return text == null ? NEVER : of(text);
   }
 
   /** A time as people type it. */

@@ -95,7 +95,7 @@ final class Rules {
               "dev.cascade.run.remote.Workers",
               "threads that stand for other JVMs; waits for idle ones"),
           Map.entry("dev.cascade.run.remote.RunPool", "one thread for each of many runs"),
-          Map.entry("dev.cascade.run.ControlRuns", "one thread for runs that others are told less"),
+          Map.entry("dev.cascade.run.batch.Runner", "ends a search after a time limit"),
           Map.entry("dev.cascade.run.remote.RunServer", "the same for runs of another JVM"),
           Map.entry("dev.cascade.cluster.Loan", "one thread for the work of a coordinator"),
           Map.entry(

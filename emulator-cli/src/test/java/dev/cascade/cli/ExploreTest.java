@@ -119,6 +119,17 @@ class ExploreTest {
     assertThat(json(alone).path("traceHash").asText()).isEqualTo(about.path("traceHash").asText());
   }
 
+  @Test
+  void jsonHasTheCountOfMessagesAndThePathOfTheirDiagram() throws IOException {
+    JsonNode found =
+        json(
+            explore(
+                "--strategy", "pct", "--depth", "2", "--among", "ledger,tellers", "-o", "json"));
+
+    assertThat(found.path("messages").asLong()).isEqualTo(12 * found.path("runs").asLong());
+    assertThat(Path.of(found.path("messagesDiagram").asText())).isRegularFile();
+  }
+
   /** However many cores there are, runs count in the order of their seeds. */
   @Test
   void rateIsThatOfTheFirstSeeds() throws IOException {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.cascade.run.result.Answer.Remedy;
 import dev.cascade.run.result.Answer.Toll;
+import dev.cascade.study.compare.Ranking;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,12 +33,12 @@ class RankingTest {
     variants.put("good", List.of(failed(100, Duration.ofMinutes(2))));
     variants.put("best", List.of(failed(0, Duration.ZERO)));
 
-    Ranking ranking = new Ranking(variants);
+    Ranking ranking = Ranking.of(variants);
 
     assertThat(ranking.rows())
         .extracting(Ranking.Row::variant)
         .containsExactly("best", "good", "useless", "base");
-    assertThat(ranking.sentence("What helps most"))
+    assertThat(new RankingText(ranking).sentence("What helps most"))
         .isEqualTo(
             "What helps most: best (0 % of the run's requests fail, without it 40 %), then good (10"
                 + " %).");
@@ -49,7 +50,7 @@ class RankingTest {
     variants.put("slow", List.of(failed(100, Duration.ofMinutes(5))));
     variants.put("quick", List.of(failed(100, Duration.ofMinutes(1))));
 
-    assertThat(new Ranking(variants).rows())
+    assertThat(Ranking.of(variants).rows())
         .extracting(Ranking.Row::variant)
         .containsExactly("quick", "slow", "base");
   }
@@ -59,7 +60,7 @@ class RankingTest {
     variants.put("base", List.of(violated(Duration.ofMinutes(30))));
     variants.put("fix", List.of(violated(Duration.ofMinutes(3))));
 
-    assertThat(new Ranking(variants).sentence("What helps most"))
+    assertThat(new RankingText(Ranking.of(variants)).sentence("What helps most"))
         .isEqualTo("What helps most: fix (5 % of the time has a violation, without it 50 %).");
   }
 
@@ -68,7 +69,7 @@ class RankingTest {
     variants.put("base", List.of(failed(400, null)));
     variants.put("useless", List.of(failed(390, null)));
 
-    assertThat(new Ranking(variants).sentence("What would have helped"))
+    assertThat(new RankingText(Ranking.of(variants)).sentence("What would have helped"))
         .isEqualTo("What would have helped: none of the scenario's mitigations.");
   }
 
@@ -78,7 +79,7 @@ class RankingTest {
     variants.put("base", List.of(new Remedy("", new Toll(1000, 0, HOUR, HOUR), null)));
     variants.put("give-up", List.of(new Remedy("", new Toll(1000, 990, HOUR, HOUR), HOUR)));
 
-    assertThat(new Ranking(variants).sentence("What would have helped"))
+    assertThat(new RankingText(Ranking.of(variants)).sentence("What would have helped"))
         .isEqualTo("What would have helped: none of the scenario's mitigations.");
   }
 
@@ -87,6 +88,7 @@ class RankingTest {
   void severalSeedsHaveAnInterval() {
     variants.put("base", List.of(failed(100, null), failed(200, null), failed(300, null)));
 
-    assertThat(Ranking.felt(new Ranking(variants).rows().get(0))).isEqualTo("20 % (0 % to 45 %)");
+    assertThat(RankingText.harm(Ranking.of(variants).rows().get(0)))
+        .isEqualTo("20 % (0 % to 45 %)");
   }
 }

@@ -1,96 +1,91 @@
 package dev.cascade.run;
 
+import dev.cascade.run.batch.Batch;
+import dev.cascade.run.batch.Evaluation;
+import dev.cascade.run.batch.Finished;
+import dev.cascade.run.batch.Runner;
+import dev.cascade.run.batch.Variant;
 import dev.cascade.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.concurrent.CancellationException;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
-import java.util.function.BooleanSupplier;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Control runs, whose measurements are subtracted from those of the main run. Identical controls
- * run once, optionally on a background thread during the main run.
+ * run once.
  */
 final class ControlRuns implements AutoCloseable {
-  /** Runs a scenario as a control. */
-  interface Runner {
-    /**
-     * Runs it to its end.
-     *
-     * @param unwanted whether the run has been cancelled
-     * @param shown whether its progress is displayed
-     */
-    RunResult run(Scenario scenario, BooleanSupplier unwanted, BooleanSupplier shown);
-  }
-
-  /** Measurements of a control run; null if it did not come to its end. */
-  private record Outcome(@Nullable Map<String, @Nullable Double> measurements) {}
-
-  private final Map<String, Scenario> controls;
-  private final Map<String, FutureTask<Outcome>> runs = new LinkedHashMap<>(); // by hash
-  private final Thread owner = Thread.currentThread();
-  private volatile boolean isOwnerWaiting;
-  private volatile boolean unwanted;
+  private final Map<String, Integer> variantOf = new LinkedHashMap<>(); // by measurement
+  private final Runner runner;
+  private final Batch<Verdict> batch;
+  private volatile boolean isMainOver;
 
   /**
-   * Controls that have not run yet.
+   * Prepares the runs.
    *
    * @param controls by the name of the measurement
+   * @param control makes the emulation of a control, which reports to the given listener
+   * @param listener receives the controls' progress once the main run is over
+   * @param isBeside whether they begin now, on other threads, or when they are asked for
    */
-  ControlRuns(Map<String, Scenario> controls, Runner runner) {
-    this.controls = controls;
-    for (Scenario control : controls.values()) {
-      runs.computeIfAbsent(
-          control.hash(), hash -> new FutureTask<>(() -> outcome(control, runner)));
-    }
-  }
-
-  private Outcome outcome(Scenario control, Runner runner) {
-    RunResult result = runner.run(control, () -> unwanted, this::isShown);
-    return new Outcome(
-        result.end().ending() == Ending.COMPLETED ? result.findings().measurements() : null);
-  }
-
-  private boolean isShown() {
-    return isOwnerWaiting || Thread.currentThread().equals(owner);
-  }
-
-  /** Starts the control runs on a background thread. */
-  void startBeside() {
-    if (!runs.isEmpty()) {
-      Thread thread = new Thread(this::runAll, "cascade-controls");
-      thread.setDaemon(true);
-      thread.start();
-    }
-  }
-
-  private void runAll() {
-    runs.values().forEach(FutureTask::run); // skips tasks that another thread has started
-  }
-
-  /** The measurements of a finished run minus those of their controls. */
-  Map<String, @Nullable Double> less(RunResult result) {
-    Map<String, @Nullable Double> numbers = new LinkedHashMap<>(result.findings().measurements());
-    if (result.end().ending() != Ending.COMPLETED) { // without its control a difference is unknown
-      controls.keySet().forEach(name -> numbers.put(name, null));
-      return numbers;
-    }
-    List<FutureTask<Outcome>> left = new ArrayList<>(runs.values());
-    for (int i = left.size() - 1; i >= 0; i--) {
-      left.get(i).run();
-    }
-    isOwnerWaiting = true;
+  ControlRuns(
+      Map<String, Scenario> controls,
+      BiFunction<Scenario, RunListener, Emulation> control,
+      RunListener listener,
+      boolean isBeside) {
+    RunListener progress =
+        new RunListener() {
+          @Override
+          public synchronized void onProgress(Progress now) {
+            if (isMainOver) {
+              listener.onProgress(now);
+            }
+          }
+        };
+    List<String> hashes = new ArrayList<>();
+    List<Variant> variants = new ArrayList<>();
     controls.forEach(
-        (name, control) -> {
-          Map<String, @Nullable Double> there = get(runs.get(control.hash())).measurements();
+        (measurement, scenario) -> {
+          String hash = scenario.hash();
+          if (!hashes.contains(hash)) {
+            hashes.add(hash);
+            variants.add(new Variant(measurement, seed -> control.apply(scenario, progress)));
+          }
+          variantOf.put(measurement, hashes.indexOf(hash));
+        });
+    this.runner = isBeside ? Runner.onAllCores() : Runner.inCallingThread();
+    this.batch = runner.start(variants, List.of(0L), Evaluation.VERDICT); // each has its own seed
+  }
+
+  /** Stops the control runs; any thread may call it. */
+  void stop() {
+    runner.stop();
+  }
+
+  /**
+   * The measurements of a finished run minus those of their controls; unknown without a control.
+   */
+  Map<String, @Nullable Double> less(RunResult main) {
+    isMainOver = true;
+    Map<Integer, RunResult> completed = new TreeMap<>();
+    if (main.end().ending() == Ending.COMPLETED) {
+      for (Finished<Verdict> run : batch) {
+        if (run.result().end().ending() == Ending.COMPLETED) {
+          completed.put(run.index(), run.result());
+        }
+      }
+    }
+    Map<String, @Nullable Double> numbers = new LinkedHashMap<>(main.findings().measurements());
+    variantOf.forEach(
+        (name, variant) -> {
+          RunResult control = completed.get(variant);
           Double here = numbers.get(name);
-          Double other = there == null ? null : there.get(name);
-          numbers.put(name, here == null || other == null ? null : (Double) (here - other));
+          Double there = control == null ? null : control.findings().measurements().get(name);
+          numbers.put(name, here == null || there == null ? null : (Double) (here - there));
         });
     return numbers;
   }
@@ -98,20 +93,6 @@ final class ControlRuns implements AutoCloseable {
   /** Cancels unfinished control runs, however the main run ended. */
   @Override
   public void close() {
-    unwanted = true;
-  }
-
-  private static Outcome get(@Nullable FutureTask<Outcome> run) {
-    try {
-      return Objects.requireNonNull(run).get();
-    } catch (ExecutionException failed) {
-      if (failed.getCause() instanceof RuntimeException cause) {
-        throw cause;
-      }
-      throw new IllegalStateException(failed.getCause());
-    } catch (InterruptedException interrupted) {
-      Thread.currentThread().interrupt();
-      throw new CancellationException("The thread was interrupted while a control run went on.");
-    }
+    runner.close();
   }
 }

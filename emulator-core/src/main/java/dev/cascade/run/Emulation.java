@@ -1,27 +1,26 @@
 package dev.cascade.run;
 
-import dev.cascade.scenario.Timing;
-import dev.cascade.scenario.Latest;
-import java.util.function.Supplier;
-import dev.cascade.scenario.patch.ScenarioPatch;
 import dev.cascade.engine.WorkCounts;
 import dev.cascade.metrics.Readings;
 import dev.cascade.metrics.SeriesStore;
 import dev.cascade.node.Suggestion;
 import dev.cascade.property.Expression;
 import dev.cascade.random.DurationText;
+import dev.cascade.scenario.Latest;
 import dev.cascade.scenario.MethodStep;
 import dev.cascade.scenario.ModelCatalog;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.ScenarioBuilder;
 import dev.cascade.scenario.ScenarioFile;
+import dev.cascade.scenario.Timing;
+import dev.cascade.scenario.patch.ScenarioPatch;
 import dev.cascade.schedule.Schedule;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.awaitility.core.ConditionFactory;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +45,7 @@ public final class Emulation implements AutoCloseable {
   private @Nullable Jvms jvms;
   private int ownJvms = 1;
   private boolean isBrief;
+  private boolean isControl;
   private @Nullable Run run;
   private @Nullable Finished finished;
   private volatile boolean stopped;
@@ -196,6 +196,16 @@ public final class Emulation implements AutoCloseable {
     return this;
   }
 
+  /** The run options. */
+  public RunOptions options() {
+    return options;
+  }
+
+  /** Whether its hosts are spread over several JVMs. */
+  public boolean hasJvms() {
+    return ownJvms > 1 || jvms != null;
+  }
+
   /** Sets the run options. */
   public Emulation options(RunOptions newOptions) {
     options = newOptions;
@@ -265,7 +275,7 @@ public final class Emulation implements AutoCloseable {
       jvms = Jvms.start(ownJvms);
     }
     variants.started(this); // first, so that its JVMs are ended even if it fails to start
-    run = run(jvms == null ? scenario : sendable(), listener, () -> stopped, false);
+    run = run(jvms == null ? scenario : sendable());
     run.start();
     return this;
   }
@@ -275,15 +285,19 @@ public final class Emulation implements AutoCloseable {
     return !controls.isEmpty() && jvms == null && options.shardsMax() > options.shards();
   }
 
-  private Run run(Scenario what, RunListener who, BooleanSupplier end, boolean control) {
-    RunOptions how = isBesideControls() ? options.shards(1) : options;
+  private RunOptions usedOptions() {
+    return isBesideControls() ? options.shards(1) : options;
+  }
+
+  private Run run(Scenario what) {
+    RunOptions how = usedOptions();
     return new Run(
         what,
         how,
-        who,
-        end,
+        listener,
+        () -> stopped,
         Run.Witness.NONE,
-        control,
+        isControl,
         new WallClock(),
         jvms == null ? null : jvms.workers().share(what, how));
   }
@@ -295,7 +309,9 @@ public final class Emulation implements AutoCloseable {
 
   /** Virtual time since the start. */
   public Duration now() {
-    return finished != null ? finished.result().end().virtualTime() : Duration.ofNanos(running().nowNanos());
+    return finished != null
+        ? finished.result().end().virtualTime()
+        : Duration.ofNanos(running().nowNanos());
   }
 
   /** Whether the run has ended, for any reason. */
@@ -425,16 +441,17 @@ public final class Emulation implements AutoCloseable {
     if (finished == null) {
       Run going = running();
       RunResult result;
-      try (ControlRuns others = new ControlRuns(controls, this::control)) {
-        if (isBesideControls() && !going.isOver()) {
-          others.startBeside();
-        }
+      boolean isBeside = isBesideControls() && !going.isOver();
+      try (ControlRuns others = new ControlRuns(controls, this::control, listener, isBeside)) {
+        onStop(others::stop);
         while (!going.isOver()) {
           going.advanceTo(Long.MAX_VALUE);
         }
         RunResult own = going.result();
         going.close(); // other JVMs are free for the control runs
         result = controls.isEmpty() ? own : own.measured(others.less(own));
+      } finally {
+        onStop = () -> {};
       }
       finished =
           new Finished(result, going.readings(), steps().stream().filter(going::hasDone).toList());
@@ -477,22 +494,9 @@ public final class Emulation implements AutoCloseable {
     }
   }
 
-  private RunResult control(Scenario what, BooleanSupplier unwanted, BooleanSupplier shown) {
-    BooleanSupplier end = () -> stopped || unwanted.getAsBoolean();
-    try (Run control = run(what, progressOf(listener, shown), end, true)) {
-      return control.execute();
-    }
-  }
-
-  /** Forwards only a control run's progress, and only once the main run has finished. */
-  private static RunListener progressOf(RunListener listener, BooleanSupplier shown) {
-    return new RunListener() {
-      @Override
-      public void onProgress(Progress progress) {
-        if (shown.getAsBoolean()) {
-          listener.onProgress(progress);
-        }
-      }
-    };
+  private Emulation control(Scenario what, RunListener progress) {
+    Emulation control = of(what).options(usedOptions()).jvms(jvms).listener(progress);
+    control.isControl = true;
+    return control;
   }
 }

@@ -1,25 +1,23 @@
 package dev.cascade.cli.live;
 
-import dev.cascade.analysis.AnswerSearch;
-import dev.cascade.run.result.Answer;
 import dev.cascade.run.Emulation;
-import dev.cascade.run.RunOptions;
-import dev.cascade.run.RunResult;
-import dev.cascade.run.remote.RunPool;
-import dev.cascade.scenario.Mitigation;
+import dev.cascade.run.batch.Finished;
+import dev.cascade.run.batch.Runner;
+import dev.cascade.run.batch.Variant;
+import dev.cascade.run.result.Answer;
 import dev.cascade.scenario.Remedy;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.ScenarioException;
 import dev.cascade.scenario.ScenarioFile;
+import dev.cascade.study.compare.Comparison;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
-import java.util.function.Consumer;
+import java.util.Optional;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An on-call drill. The scenario's cause and steps are hidden until the run ends. The player is
@@ -41,7 +39,6 @@ public final class Drill implements AutoCloseable {
 
   private final Ranking ranking;
   private final Map<String, List<Answer.Remedy>> runs = new LinkedHashMap<>();
-  private final List<Emulation> underWay = new ArrayList<>();
   private long pagedNanos = -1;
   private String violated = "";
   private double success = 1;
@@ -49,7 +46,7 @@ public final class Drill implements AutoCloseable {
   private int done;
   private long comparingSince;
   private boolean isOver;
-  private boolean isClosed;
+  private @Nullable Runner runner;
 
   /** A drill that has not begun. */
   public Drill(Ranking ranking) {
@@ -119,53 +116,20 @@ public final class Drill implements AutoCloseable {
       ScenarioFile original = file.get();
       left = original.mitigations().size() + 1;
       comparingSince = System.nanoTime();
-      Thread thread =
-          new Thread(() -> compare(original, branch.scenario().timing().seed(), changed), "drill");
+      Runner cores = Runner.onAllCores();
+      runner = cores;
+      long seed = branch.scenario().timing().seed();
+      Thread thread = new Thread(() -> compare(cores, original, seed, changed), "drill");
       thread.setDaemon(true);
       thread.start();
     }
   }
 
-  private void compare(ScenarioFile file, long seed, Runnable changed) {
-    try (RunPool pool = RunPool.of(RunOptions.DEFAULT, null, RunPool.Listener.NONE)) {
-      List<Future<Boolean>> all = new ArrayList<>();
-      all.add(submit(pool, changed, turn -> compare(turn, NOBODY, file.scenario(), seed)));
-      for (Mitigation mitigation : file.mitigations()) {
-        all.add(submit(pool, changed, turn -> compare(turn, file, mitigation.name(), seed)));
-      }
-      for (Future<Boolean> one : all) {
-        one.get();
-      }
-    } catch (ExecutionException failed) {
-      throw new IllegalStateException(failed);
-    } catch (InterruptedException stopped) {
-      Thread.currentThread().interrupt();
-    }
-  }
-
-  /** Queues a comparison run; a failed run also counts as done. */
-  private Future<Boolean> submit(
-      RunPool pool, Runnable changed, Consumer<RunPool.Turn> comparison) {
-    return pool.submit(
-        turn -> {
-          try {
-            comparison.accept(turn);
-          } finally {
-            synchronized (this) {
-              left--;
-              done++;
-            }
-            changed.run();
-          }
-          return true;
-        });
-  }
-
   /**
    * Applies a mitigation at the time of the alert, or from the start if it cannot be applied
-   * mid-run.
+   * mid-run; empty if its run would not be comparable.
    */
-  private void compare(RunPool.Turn turn, ScenarioFile file, String mitigation, long seed) {
+  private Optional<Variant> variant(ScenarioFile file, String mitigation) {
     Duration end = file.scenario().timing().duration();
     try {
       Remedy remedy = file.remedy(mitigation);
@@ -174,38 +138,54 @@ public final class Drill implements AutoCloseable {
           isPossible
               ? file.applied(remedy, Duration.ofNanos(pagedNanos()), end)
               : file.scenario(mitigation);
-      if (scenario.timing().duration().equals(end)) { // other lengths are not comparable
-        String name = mitigation + (isPossible ? ", once you were paged" : ", from the start");
-        compare(turn, name, scenario, seed);
-      }
+      String name = mitigation + (isPossible ? ", once you were paged" : ", from the start");
+      return Optional.of(variant(name, scenario))
+          .filter(any -> scenario.timing().duration().equals(end));
     } catch (ScenarioException cannotBeCombined) {
-      // A mitigation that cannot be applied is left out of the ranking.
+      return Optional.empty();
     }
   }
 
-  private void compare(RunPool.Turn turn, String name, Scenario scenario, long seed) {
-    Emulation emulation = Emulation.of(scenario.seed(seed));
-    synchronized (this) {
-      if (isClosed) {
-        return;
-      }
-      underWay.add(emulation);
-    }
-    RunResult result = turn.run(emulation);
-    synchronized (this) {
-      underWay.remove(emulation);
-    }
-    if (result.end().ending().isWhole()) {
-      Answer answer = AnswerSearch.of(result);
+  private static Variant variant(String name, Scenario scenario) {
+    return Variant.of(name, Emulation.of(scenario));
+  }
+
+  private void compare(Runner on, ScenarioFile file, long seed, Runnable changed) {
+    Runner.Listener listener =
+        new Runner.Listener() {
+          @Override
+          public void onFinished(Finished<?> run) {
+            add(run);
+            changed.run();
+          }
+        };
+    try (on) {
+      List<Variant> variants = new ArrayList<>(List.of(variant(NOBODY, file.scenario())));
+      file.mitigations().forEach(one -> variant(file, one.name()).ifPresent(variants::add));
       synchronized (this) {
-        runs.put(name, List.of(new Answer.Remedy(name, answer.toll(), answer.lasted())));
+        left = variants.size();
       }
+      Comparison.of(on.listener(listener), variants, List.of(seed));
+    } finally {
+      synchronized (this) {
+        left = 0;
+      }
+      changed.run();
+    }
+  }
+
+  private synchronized void add(Finished<?> run) {
+    left--;
+    done++;
+    if (run.result().end().ending().isWhole() && run.value() instanceof Answer.Remedy cost) {
+      runs.put(run.variant().name(), List.of(cost));
     }
   }
 
   @Override
   public synchronized void close() {
-    isClosed = true;
-    underWay.forEach(Emulation::stop);
+    if (runner != null) {
+      runner.stop();
+    }
   }
 }

@@ -4,15 +4,15 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.cascade.cli.report.Chart.Line;
 import dev.cascade.cli.sweep.Answers;
-import dev.cascade.cli.sweep.Band;
-import dev.cascade.cli.sweep.Edge;
-import dev.cascade.cli.sweep.Knee;
-import dev.cascade.cli.sweep.Point;
-import dev.cascade.cli.sweep.Sweep;
-import dev.cascade.cli.sweep.SweptValue;
 import dev.cascade.cli.sweep.TextMap;
-import dev.cascade.cli.sweep.Votes;
+import dev.cascade.property.MeanInterval;
 import dev.cascade.run.result.RunJson;
+import dev.cascade.study.sweep.Edge;
+import dev.cascade.study.sweep.Knee;
+import dev.cascade.study.sweep.Point;
+import dev.cascade.study.sweep.Sweep;
+import dev.cascade.study.sweep.SweptValue;
+import dev.cascade.study.sweep.Votes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,11 +62,9 @@ public final class SweepPage {
 
   private void header() {
     html.open("header").open("p", "class", "verdict");
-    int seeds = sweep.asked().seeds().size();
     html.element(
         "span",
-        "%s varied, %d runs, %s"
-            .formatted(sweep.axis(), sweep.runs(), seeds == 1 ? "1 seed" : seeds + " seeds each"),
+        "%s varied, %d runs, %s".formatted(sweep.axis(), sweep.runs(), Answers.seeds(sweep)),
         "class",
         "reason");
     html.close("p").element("h1", sweep.asked().title());
@@ -193,7 +191,7 @@ public final class SweepPage {
     double[] lows = new double[points.size()];
     double[] highs = new double[points.size()];
     for (int i = 0; i < means.length; i++) {
-      Band band = points.get(i).band(measure);
+      MeanInterval band = points.get(i).band(measure);
       means[i] = band == null ? Double.NaN : band.mean();
       lows[i] = band == null ? Double.NaN : band.low();
       highs[i] = band == null ? Double.NaN : band.high();
@@ -261,7 +259,7 @@ public final class SweepPage {
     return "violated in %d of %d".formatted(votes.violated(), votes.runs());
   }
 
-  private static String words(String measure, @Nullable Band band) {
+  private static String words(String measure, @Nullable MeanInterval band) {
     if (band == null) {
       return "no data";
     }
@@ -289,7 +287,7 @@ public final class SweepPage {
     double low = Double.POSITIVE_INFINITY;
     double high = Double.NEGATIVE_INFINITY;
     for (Point point : sweep.points()) {
-      Band band = point.band(measure);
+      MeanInterval band = point.band(measure);
       low = band == null ? low : Math.min(low, band.mean());
       high = band == null ? high : Math.max(high, band.mean());
     }
@@ -297,7 +295,7 @@ public final class SweepPage {
         measure,
         "Means over the seeds; darker is more.",
         point -> {
-          Band band = point.band(measure);
+          MeanInterval band = point.band(measure);
           return band == null ? Double.NaN : band.mean();
         },
         mean -> Amounts.of(mean, MetricUnits.ofMeasurement(measure)),

@@ -1,7 +1,12 @@
 package dev.cascade.cli.sweep;
 
 import dev.cascade.property.Result;
+import dev.cascade.study.sweep.Edge;
+import dev.cascade.study.sweep.Knee;
+import dev.cascade.study.sweep.Sweep;
+import dev.cascade.study.sweep.Votes;
 import java.util.ArrayList;
+import java.util.IntSummaryStatistics;
 import java.util.List;
 
 /** Summarizes a sweep in sentences: property edges, knees and the number of runs. */
@@ -28,6 +33,20 @@ public final class Answers {
       answers.tell();
     }
     return answers.answers;
+  }
+
+  /** The number of runs at each level, for headings: only finished runs count. */
+  public static String seeds(Sweep sweep) {
+    int asked = sweep.asked().seeds().size();
+    IntSummaryStatistics runs =
+        sweep.points().stream().mapToInt(point -> point.outcomes().size()).summaryStatistics();
+    String all = asked == 1 ? "1 seed each" : asked + " seeds each";
+    if (runs.getCount() == 0 || runs.getMin() == asked) {
+      return all;
+    }
+    return runs.getMin() == runs.getMax()
+        ? "%d of %s".formatted(runs.getMin(), all)
+        : "%d to %d of %s".formatted(runs.getMin(), runs.getMax(), all);
   }
 
   private void tell() {

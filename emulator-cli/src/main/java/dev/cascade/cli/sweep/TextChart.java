@@ -1,5 +1,7 @@
 package dev.cascade.cli.sweep;
 
+import dev.cascade.property.MeanInterval;
+import dev.cascade.study.sweep.SweptValue;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -20,7 +22,7 @@ public final class TextChart {
    * @param dot the character that marks its means
    * @param bands one for each level, null where nothing was measured
    */
-  public record Curve(char dot, List<@Nullable Band> bands) {}
+  public record Curve(char dot, List<@Nullable MeanInterval> bands) {}
 
   /**
    * A chart.
@@ -35,7 +37,7 @@ public final class TextChart {
 
   /** The lines of curves over levels in their order; none if there is nothing to draw. */
   public List<String> lines(List<SweptValue> levels, List<Curve> curves) {
-    List<Band> known =
+    List<MeanInterval> known =
         curves.stream()
             .flatMap(curve -> curve.bands().stream())
             .filter(Objects::nonNull)
@@ -46,8 +48,8 @@ public final class TextChart {
     }
     // A band may reach below zero where no number does.
     boolean negative = known.stream().anyMatch(band -> band.mean() < 0);
-    double bottom = negative ? known.stream().mapToDouble(Band::low).min().orElse(0) : 0;
-    double high = known.stream().mapToDouble(Band::high).max().orElse(1);
+    double bottom = negative ? known.stream().mapToDouble(MeanInterval::low).min().orElse(0) : 0;
+    double high = known.stream().mapToDouble(MeanInterval::high).max().orElse(1);
     Canvas canvas = new Canvas(levels, bottom, high > bottom ? high : bottom + 1);
     curves.forEach(curve -> canvas.join(curve.bands()));
     for (int i = curves.size() - 1; i >= 0; i--) { // the first lies on top
@@ -104,10 +106,10 @@ public final class TextChart {
     }
 
     /** Connects the means with dots. */
-    void join(List<@Nullable Band> bands) {
+    void join(List<@Nullable MeanInterval> bands) {
       for (int i = 1; i < places.length; i++) {
-        Band left = bands.get(i - 1);
-        Band right = bands.get(i);
+        MeanInterval left = bands.get(i - 1);
+        MeanInterval right = bands.get(i);
         for (int column = places[i - 1] + 1;
             left != null && right != null && column < places[i];
             column++) {
@@ -119,7 +121,7 @@ public final class TextChart {
 
     void draw(Curve curve) {
       for (int i = 0; i < places.length; i++) {
-        Band band = curve.bands().get(i);
+        MeanInterval band = curve.bands().get(i);
         if (band != null) {
           for (int row = row(band.high()); row <= row(band.low()); row++) {
             grid[row][places[i]] = '│';

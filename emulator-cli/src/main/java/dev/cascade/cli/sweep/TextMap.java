@@ -1,5 +1,6 @@
 package dev.cascade.cli.sweep;
 
+import dev.cascade.study.sweep.SweptValue;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

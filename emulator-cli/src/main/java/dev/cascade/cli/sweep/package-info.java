@@ -1,6 +1,4 @@
-/**
- * Analysis of many runs of one scenario: curves, knees and edges. This package executes no runs.
- */
+/** A sweep as sentences, and as charts for a terminal. */
 @NullMarked
 package dev.cascade.cli.sweep;
 

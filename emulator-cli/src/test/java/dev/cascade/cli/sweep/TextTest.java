@@ -2,9 +2,12 @@ package dev.cascade.cli.sweep;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.cascade.property.MeanInterval;
+import dev.cascade.study.sweep.SweptValue;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -12,15 +15,19 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Text charts fit the terminal and show their data. */
 class TextTest {
-  private static List<String> chart(int columns, @Nullable Band... bands) {
+  private static List<String> chart(int columns, @Nullable MeanInterval... bands) {
     return new TextChart(columns, number -> String.format("%.0f", number))
         .lines(
-            Synthetic.levels(bands.length),
+            levels(bands.length),
             List.of(new TextChart.Curve('●', new ArrayList<>(Arrays.asList(bands)))));
   }
 
-  private static Band band(double mean, double half) {
-    return new Band(mean, mean - half, mean + half, 5);
+  private static List<SweptValue> levels(int count) {
+    return IntStream.range(0, count).mapToObj(i -> new SweptValue("" + i, i)).toList();
+  }
+
+  private static MeanInterval band(double mean, double half) {
+    return new MeanInterval(mean, mean - half, mean + half, 5);
   }
 
   @ParameterizedTest
@@ -51,7 +58,7 @@ class TextTest {
 
   @Test
   void mapIsDarkWhereThereIsMuch() {
-    List<SweptValue> two = Synthetic.levels(2);
+    List<SweptValue> two = levels(2);
 
     List<String> lines =
         TextMap.lines(two, two, List.of(List.of(0.0, 0.5), List.of(0.99, 1.0)), 60);

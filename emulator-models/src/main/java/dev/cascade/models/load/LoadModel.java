@@ -11,14 +11,19 @@ import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Model;
 import dev.cascade.node.Offer;
 import dev.cascade.node.Placement;
+import dev.cascade.node.Rate;
 import dev.cascade.node.Reference;
+import dev.cascade.node.SteppedLoad;
 import dev.cascade.node.Surroundings;
 import dev.cascade.random.DurationText;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 
 /** Load generators on dedicated hosts. */
-public final class LoadModel implements Model<LoadConfig> {
+public final class LoadModel implements Model<LoadConfig>, SteppedLoad<LoadConfig> {
   /** The process of each host. */
   public static final String PROCESS = "users";
 
@@ -43,6 +48,23 @@ public final class LoadModel implements Model<LoadConfig> {
   @Override
   public Class<LoadConfig> configType() {
     return LoadConfig.class;
+  }
+
+  @Override
+  public LoadConfig inSteps(String entry, List<LoadConfig> steps, Duration hold) {
+    List<Stage> stages = new ArrayList<>();
+    for (LoadConfig step : steps) {
+      Rate rate = step.rate();
+      if (rate == null) {
+        throw new IllegalArgumentException("(" + entry + ")");
+      }
+      if (!LoadConfigCopy.of(steps.get(0)).rate(rate).build().equals(step)) {
+        throw new IllegalArgumentException("more of (" + entry + ") than its rate");
+      }
+      stages.add(new Stage(rate, Duration.ZERO));
+      stages.add(new Stage(rate, hold));
+    }
+    return steps.get(0).inStages(Objects.requireNonNull(steps.get(0).rate()), stages);
   }
 
   @Override

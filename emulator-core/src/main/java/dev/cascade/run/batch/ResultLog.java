@@ -1,0 +1,209 @@
+package dev.cascade.run.batch;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.cascade.mesh.ValueMapper;
+import dev.cascade.run.Emulation;
+import dev.cascade.run.Ending;
+import dev.cascade.run.RunOptions;
+import dev.cascade.run.RunResult;
+import dev.cascade.run.remote.ResultFormat;
+import dev.cascade.scenario.Scenario;
+import java.io.BufferedReader;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A file with a line for each finished run, from which an interrupted or killed batch continues.
+ *
+ * <p>A run is found by a digest of all that its result depends on: build, scenario, seed and
+ * options. So an edited scenario or another build finds nothing and runs again, as does a line that
+ * was cut off or damaged.
+ */
+public final class ResultLog implements AutoCloseable {
+  private static final ObjectMapper MAPPER = ValueMapper.builder().build();
+
+  private final Path path;
+  private final String build;
+  private final FileOutputStream out;
+  private final RandomAccessFile in;
+  private final Map<String, Line> lines = new TreeMap<>();
+
+  private int reused;
+  private int saved;
+  private @Nullable IOException problem;
+
+  /** The part of a run that is saved: its brief result and its evaluation. */
+  record Entry<T>(RunResult result, T value) {}
+
+  private record Line(long offset, int length) {}
+
+  private record Content(ByteBuffer result, ByteBuffer value) {}
+
+  private ResultLog(Path path, String build) throws IOException {
+    this.path = path;
+    this.build = build;
+    this.out = new FileOutputStream(path.toFile(), true);
+    this.in = new RandomAccessFile(path.toFile(), "r");
+  }
+
+  /**
+   * Opens or creates a log. Lines that it has are kept in either case.
+   *
+   * @param build identifies the code that does the runs, users' models included
+   * @param resume whether the runs that it has are used
+   */
+  public static ResultLog open(Path path, String build, boolean resume) throws IOException {
+    ResultLog log = new ResultLog(path, build);
+    if (resume) {
+      log.index();
+    }
+    return log;
+  }
+
+  private void index() throws IOException {
+    try (BufferedReader reader = Files.newBufferedReader(path, StandardCharsets.ISO_8859_1)) {
+      long offset = 0;
+      for (String line = reader.readLine(); line != null; line = reader.readLine()) {
+        int space = line.indexOf(' ');
+        if (space > 0) {
+          lines.put(line.substring(0, space), new Line(offset, line.length()));
+        }
+        offset += line.length() + 1;
+      }
+    }
+  }
+
+  /** The number of runs that it had when it was opened to resume. */
+  public int earlier() {
+    return lines.size();
+  }
+
+  /** The number of runs that were taken from it. */
+  public synchronized int reused() {
+    return reused;
+  }
+
+  /** The number of runs that were added to it. */
+  public synchronized int saved() {
+    return saved;
+  }
+
+  /** The first failure to write, after which runs go on without being saved; null if none. */
+  public synchronized @Nullable IOException problem() {
+    return problem;
+  }
+
+  <T> @Nullable Entry<T> find(Variant variant, Emulation emulation, Evaluation<T> evaluation) {
+    Line line = lines.isEmpty() ? null : lines.get(key(variant, emulation));
+    if (line == null) {
+      return null;
+    }
+    try {
+      List<String> words = List.of(read(line).split(" ", -1));
+      if (words.size() != 3 || !words.get(1).equals(digest(words.get(2)))) {
+        return null;
+      }
+      Content content = MAPPER.readValue(Base64.getDecoder().decode(words.get(2)), Content.class);
+      Entry<T> entry =
+          new Entry<>(
+              ResultFormat.read(bytes(content.result()), emulation.scenario(), emulation.options()),
+              MAPPER.readValue(bytes(content.value()), evaluation.type()));
+      synchronized (this) {
+        reused++;
+      }
+      return entry;
+    } catch (IOException unreadable) {
+      return null;
+    }
+  }
+
+  private synchronized String read(Line line) throws IOException {
+    byte[] bytes = new byte[line.length()];
+    in.seek(line.offset());
+    in.readFully(bytes);
+    return new String(bytes, StandardCharsets.ISO_8859_1);
+  }
+
+  private static byte[] bytes(ByteBuffer buffer) {
+    byte[] bytes = new byte[buffer.remaining()];
+    buffer.get(bytes);
+    return bytes;
+  }
+
+  /** Appends a run, unless it failed or met its time limit: another attempt may go further. */
+  void save(Variant variant, Emulation emulation, Entry<?> entry) {
+    Ending ending = entry.result().end().ending();
+    if (ending == Ending.FAILED || ending == Ending.TIME_LIMIT) {
+      return;
+    }
+    try {
+      Content content =
+          new Content(
+              ByteBuffer.wrap(ResultFormat.write(entry.result())),
+              ByteBuffer.wrap(MAPPER.writeValueAsBytes(entry.value())));
+      String text = Base64.getEncoder().encodeToString(MAPPER.writeValueAsBytes(content));
+      // The line break comes first, so that a line that was cut off does not spoil the next.
+      append("\n" + key(variant, emulation) + " " + digest(text) + " " + text);
+    } catch (JsonProcessingException defect) {
+      throw new IllegalStateException("The evaluation of a run cannot be saved.", defect);
+    }
+  }
+
+  private synchronized void append(String line) {
+    try {
+      if (problem == null) {
+        out.write(line.getBytes(StandardCharsets.ISO_8859_1));
+        saved++;
+      }
+    } catch (IOException failed) {
+      problem = failed;
+    }
+  }
+
+  private String key(Variant variant, Emulation emulation) {
+    Scenario scenario = emulation.scenario();
+    RunOptions options = emulation.options();
+    return digest(
+        build,
+        variant.name(),
+        scenario.merged(),
+        String.join("+", scenario.active()),
+        scenario.timing().toString(),
+        List.of(options.clock(), options.checked(), options.failFast()).toString());
+  }
+
+  /** A digest of some texts, as 32 hexadecimal digits. */
+  public static String digest(String... texts) {
+    try {
+      MessageDigest digest = MessageDigest.getInstance("SHA-256");
+      for (String text : texts) {
+        digest.update(text.getBytes(StandardCharsets.UTF_8));
+        digest.update((byte) 0);
+      }
+      return HexFormat.of().formatHex(digest.digest(), 0, 16);
+    } catch (NoSuchAlgorithmException impossible) {
+      throw new IllegalStateException(impossible);
+    }
+  }
+
+  @Override
+  public synchronized void close() throws IOException {
+    try (in) {
+      out.close();
+    }
+  }
+}

@@ -1,0 +1,80 @@
+package dev.cascade.study.explore;
+
+import dev.cascade.property.Conclusion.Match;
+import dev.cascade.property.Result;
+import dev.cascade.run.Ending;
+import dev.cascade.run.PropertyVerdict;
+import dev.cascade.run.RunResult;
+import dev.cascade.run.Verdict;
+import dev.cascade.schedule.ScheduleCounts;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Summary of one run of a search.
+ *
+ * @param seed seed of the run or its schedule
+ * @param hits properties that matched the search, in scenario order
+ * @param judged whether the run was conclusive
+ * @param wallSeconds how long it took on the wall clock
+ * @param counts scheduling statistics
+ * @param failed the result if the run failed from a model or engine bug; otherwise null
+ */
+public record Look(
+    long seed,
+    List<String> hits,
+    boolean judged,
+    double wallSeconds,
+    ScheduleCounts counts,
+    @Nullable RunResult failed) {
+  public Look {
+    hits = List.copyOf(hits);
+  }
+
+  /**
+   * Summarizes a run.
+   *
+   * @param seed seed of the run or its schedule
+   * @param sought properties to find violations of; empty to match any deviation
+   */
+  public static Look of(RunResult result, long seed, List<String> sought) {
+    ScheduleCounts counts = result.recording().schedule();
+    boolean failed = result.end().ending() == Ending.FAILED;
+    return new Look(
+        seed,
+        failed ? List.of() : hits(result, sought),
+        !failed && isJudged(result, sought),
+        result.end().wallTime().toNanos() / 1e9,
+        counts == null ? new ScheduleCounts(0, 0, 0) : counts,
+        failed ? result : null);
+  }
+
+  /** Other properties may stay undecided, as most do in a short run of a long scenario. */
+  private static boolean isJudged(RunResult result, List<String> sought) {
+    return sought.isEmpty()
+        ? result.verdict() != Verdict.INCONCLUSIVE
+        : result.end().ending().isWhole()
+            && result.findings().properties().stream()
+                .filter(verdict -> sought.contains(verdict.name()))
+                .noneMatch(verdict -> verdict.result().result() == Result.UNKNOWN);
+  }
+
+  /** Returns the run's properties that match the search. */
+  public static List<String> hits(RunResult result, List<String> sought) {
+    return result.findings().properties().stream()
+        .filter(verdict -> isHit(verdict, sought))
+        .map(PropertyVerdict::name)
+        .toList();
+  }
+
+  private static boolean isHit(PropertyVerdict verdict, List<String> sought) {
+    return sought.isEmpty()
+        ? verdict.counts() && verdict.conclusion().match() == Match.DEVIATED
+        : sought.contains(verdict.name()) && verdict.result().result() == Result.VIOLATED;
+  }
+
+  /** Whether the run matches the search. */
+  public boolean isHit() {
+    return !hits.isEmpty();
+  }
+}

@@ -1,0 +1,148 @@
+package dev.cascade.study.explore;
+
+import dev.cascade.run.Emulation;
+import dev.cascade.run.RunResult;
+import dev.cascade.run.UnsupportedScenarioException;
+import dev.cascade.run.Verdict;
+import dev.cascade.run.batch.Batch;
+import dev.cascade.run.batch.Evaluation;
+import dev.cascade.run.batch.Finished;
+import dev.cascade.run.batch.Runner;
+import dev.cascade.run.batch.Variant;
+import dev.cascade.scenario.ModelCatalog;
+import dev.cascade.scenario.Overrides;
+import dev.cascade.scenario.Scenario;
+import dev.cascade.scenario.ScenarioException;
+import dev.cascade.scenario.ScenarioReader;
+import dev.cascade.scenario.ScenarioSource;
+import dev.cascade.scenario.Timing;
+import dev.cascade.scenario.edit.ReducibleScenario;
+import dev.cascade.schedule.Schedule;
+import dev.cascade.schedule.ScheduleCounts;
+import dev.cascade.schedule.Strategy;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.IntConsumer;
+import org.jspecify.annotations.Nullable;
+
+/** Shrinks a failing scenario: runs the candidates of a {@link Shrinker} within a budget. */
+public final class Shrinking implements Shrinker.Trial {
+  private final Runner runner;
+  private final ModelCatalog models;
+  private final String property;
+  private final Budget budget;
+
+  private Schedule schedule = Schedule.RANDOM;
+  private IntConsumer progress = runs -> {};
+  private int runs;
+
+  /**
+   * Limits for shrinking, besides the runner's time limit.
+   *
+   * @param runs maximum number of runs
+   * @param attempts seeds with which a candidate is tried until it fails
+   */
+  public record Budget(int runs, int attempts) {}
+
+  /**
+   * The smallest scenario that was found.
+   *
+   * @param text its file
+   * @param gone descriptions of the removed or reduced parts
+   * @param violation when its property is violated
+   * @param runs number of runs used
+   */
+  public record Shrunk(String text, List<String> gone, Duration violation, int runs) {}
+
+  /**
+   * Prepares the search.
+   *
+   * @param property the property that must stay violated
+   */
+  public Shrinking(Runner runner, ModelCatalog models, String property, Budget budget) {
+    this.runner = runner;
+    this.models = models;
+    this.property = property;
+    this.budget = budget;
+  }
+
+  /** Sets a listener that receives the number of runs so far, after each run. */
+  public Shrinking onProgress(IntConsumer listener) {
+    progress = listener;
+    return this;
+  }
+
+  /**
+   * Shrinks a run.
+   *
+   * @param text the run's self-contained scenario file
+   * @param violation when its property was violated
+   */
+  public Shrunk shrink(String text, Duration violation) {
+    ReducibleScenario before = ReducibleScenario.of(text);
+    schedule = Objects.requireNonNullElse(read(before).timing().schedule(), Schedule.RANDOM);
+    Shrinker.Failing smallest =
+        new Shrinker(property, new Shrinker.Failing(before, violation), this).shrink();
+    ReducibleScenario after = smallest.scenario();
+    return new Shrunk(after.text(), after.lessThan(before), smallest.violation(), runs);
+  }
+
+  private Scenario read(ReducibleScenario candidate) {
+    return new ScenarioReader(models)
+        .read(new ScenarioSource("the shrunk scenario", candidate.text()), Overrides.NONE)
+        .scenario();
+  }
+
+  @Override
+  public boolean isOver() {
+    return runs >= budget.runs() || runner.isStopped() || runner.isOutOfTime();
+  }
+
+  @Override
+  public Shrinker.@Nullable Failing of(ReducibleScenario candidate) {
+    RunResult failing;
+    try {
+      failing = firstFailing(read(candidate));
+    } catch (ScenarioException | UnsupportedScenarioException invalid) {
+      return null; // the candidate refers to a removed part
+    }
+    Duration violation =
+        failing == null ? null : failing.property(property).result().firstViolation();
+    if (failing == null || violation == null) {
+      return null;
+    }
+    ScheduleCounts counts = failing.recording().schedule();
+    if (counts != null && schedule.strategy() != Strategy.RANDOM) {
+      schedule = schedule.steps((int) Math.max(1, counts.messages()));
+    }
+    Timing timing = failing.scenario().timing();
+    Schedule used = timing.schedule();
+    boolean isPlain = used == null || used.strategy() == Strategy.RANDOM;
+    return new Shrinker.Failing(candidate.chosen(timing.seed(), isPlain ? null : used), violation);
+  }
+
+  /** Tries the candidate with its own seed and schedule, then with the seeds 1, 2 and so on. */
+  private @Nullable RunResult firstFailing(Scenario candidate) {
+    Schedule own = Objects.requireNonNullElse(candidate.timing().schedule(), Schedule.RANDOM);
+    Schedule others = schedule.strategy() == Strategy.RANDOM ? schedule : schedule.seed(null);
+    Variant variant =
+        new Variant(
+            "a smaller scenario",
+            attempt ->
+                Emulation.of(
+                    attempt == 0
+                        ? candidate.schedule(own)
+                        : candidate.seed(attempt).schedule(others)));
+    List<Long> attempts = Runner.seeds(0, Math.min(budget.attempts(), budget.runs() - runs));
+    try (Batch<Verdict> batch = runner.start(List.of(variant), attempts, Evaluation.VERDICT)) {
+      for (Finished<Verdict> run : batch) {
+        progress.accept(++runs);
+        if (!Look.hits(run.result(), List.of(property)).isEmpty()) {
+          return run.result();
+        }
+      }
+    }
+    return null;
+  }
+}

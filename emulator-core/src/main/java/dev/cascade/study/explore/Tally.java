@@ -1,0 +1,115 @@
+package dev.cascade.study.explore;
+
+import dev.cascade.property.ClopperPearson;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Statistics over the runs of a search, in seed order. A search that stops at a number of hits
+ * always ends with a hit; the confidence interval corrects for that.
+ */
+public final class Tally {
+  private static final double MISS = 0.025; // on either side: 95 %
+
+  private final int enough;
+  private final List<Look> hits = new ArrayList<>();
+  private final TreeSet<Long> orders = new TreeSet<>();
+  private int runs;
+  private int unjudged;
+  private long choices;
+  private long messages;
+  private double wallSeconds;
+  private @Nullable Look failed;
+
+  /**
+   * A tally without runs.
+   *
+   * @param enough number of hits that ends the search; 0 for no limit
+   */
+  public Tally(int enough) {
+    this.enough = enough;
+  }
+
+  /** Counts a run; whether the search should go on. */
+  public boolean add(Look look) {
+    runs++;
+    unjudged += look.judged() || look.isHit() ? 0 : 1;
+    choices += look.counts().choices();
+    messages += look.counts().messages();
+    wallSeconds += look.wallSeconds();
+    orders.add(look.counts().order());
+    if (look.isHit()) {
+      hits.add(look);
+    }
+    failed = look.failed() != null && failed == null ? look : failed;
+    return failed == null && !hasEnough();
+  }
+
+  /** Whether as many hits were found as were asked for. */
+  public boolean hasEnough() {
+    return enough > 0 && hits.size() >= enough;
+  }
+
+  /** Returns the confidence interval of the hit rate, with at least 95 % coverage. */
+  public ClopperPearson interval() {
+    if (runs == 0) {
+      return new ClopperPearson(0, 1);
+    }
+    double low = ClopperPearson.of(hits.size(), runs, MISS, MISS).low();
+    if (!hasEnough()) {
+      return new ClopperPearson(low, ClopperPearson.of(hits.size(), runs, MISS, MISS).high());
+    }
+    // The stopping rule makes the last run a hit, so the upper bound excludes it.
+    double high = runs == 1 ? 1 : ClopperPearson.of(hits.size() - 1, runs - 1, MISS, MISS).high();
+    return new ClopperPearson(low, high);
+  }
+
+  /**
+   * Whether the scheduler had choices and, over several runs, produced different message orders.
+   */
+  public boolean controlledSomething() {
+    return choices > 0 && (runs < 2 || orders.size() > 1);
+  }
+
+  /** Returns the runs that matched the search. */
+  public List<Look> hits() {
+    return List.copyOf(hits);
+  }
+
+  /** Returns the number of runs. */
+  public int runs() {
+    return runs;
+  }
+
+  /** Runs that could not be judged. */
+  public int unjudged() {
+    return unjudged;
+  }
+
+  /** Returns the number of distinct schedules. */
+  public int schedules() {
+    return orders.size();
+  }
+
+  /** Returns the total number of scheduling choices. */
+  public long choices() {
+    return choices;
+  }
+
+  /** Returns the total number of scheduled messages. */
+  public long messages() {
+    return messages;
+  }
+
+  /** Time on the wall clock that a run took on average, in seconds. */
+  public double secondsPerRun() {
+    return runs == 0 ? 0 : wallSeconds / runs;
+  }
+
+  /** Returns the first run that failed from a model or engine bug, or null. */
+  public @Nullable Look failed() {
+    return failed;
+  }
+}

@@ -1,0 +1,5 @@
+/** Searches seeds and schedules for a failing run, and shrinks its scenario. */
+@NullMarked
+package dev.cascade.study.explore;
+
+import org.jspecify.annotations.NullMarked;
