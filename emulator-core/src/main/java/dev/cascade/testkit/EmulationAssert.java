@@ -7,9 +7,15 @@ import dev.cascade.run.Replay;
 import dev.cascade.run.RunListener;
 import dev.cascade.run.RunOptions;
 import dev.cascade.run.RunResult;
+import dev.cascade.run.batch.Batch;
+import dev.cascade.run.batch.Evaluation;
+import dev.cascade.run.batch.Finished;
+import dev.cascade.run.batch.Runner;
+import dev.cascade.run.batch.Variant;
 import dev.cascade.scenario.Scenario;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.assertj.core.api.AbstractAssert;
@@ -23,7 +29,12 @@ import org.opentest4j.TestAbortedException;
 public final class EmulationAssert extends AbstractAssert<EmulationAssert, Emulation> {
   private static final int RUNS_MAX = 1000;
 
+  /** Seeds of each variant in a sweep or comparison, as on the command line. */
+  private static final int SEEDS = 5;
+
   private int runsMax = RUNS_MAX;
+  private int seeds = SEEDS;
+  private @Nullable Runner runner;
 
   EmulationAssert(Emulation actual) {
     super(actual, EmulationAssert.class);
@@ -35,8 +46,52 @@ public final class EmulationAssert extends AbstractAssert<EmulationAssert, Emula
     return this;
   }
 
+  /** Sets the number of seeds for {@link #tipsOver} and {@link #mitigation}; 5 by default. */
+  public EmulationAssert withSeeds(int count) {
+    if (count < 1) {
+      throw new IllegalArgumentException("At least one seed is needed, not " + count + ".");
+    }
+    seeds = count;
+    return this;
+  }
+
+  /**
+   * Does the runs on a runner that the caller closes, such as one with other JVMs. Without it they
+   * use all cores, but follow each other in the test's thread if they involve the test's own code.
+   */
+  public EmulationAssert on(Runner newRunner) {
+    runner = newRunner;
+    return this;
+  }
+
+  /**
+   * Finds the level of a setting at which a property stops holding in most runs.
+   *
+   * @param range the setting and its levels, as for {@code sweep --set}: {@code
+   *     load.users.rate=50/s..150/s} is searched, a list or a range with a step is tried whole
+   */
+  public TippingPointAssert tipsOver(String property, String range) {
+    requireTelling(property);
+    return new TippingPointAssert(studies(), property, range);
+  }
+
+  /** Starts a comparison of a mitigation with another, or with {@code base}. */
+  public MitigationAssert mitigation(String name) {
+    return new MitigationAssert(studies(), name);
+  }
+
+  private Studies studies() {
+    return new Studies(actual, Runner.seeds(actual.scenario().timing().seed(), seeds), runner);
+  }
+
   /** Starts a rate assertion on a property, which must not be trivial. */
   public Rate property(String name) {
+    requireTelling(name);
+    return new Rate(
+        "the property (%s)".formatted(name), run -> run.property(name).result().result(), false);
+  }
+
+  private void requireTelling(String name) {
     actual.scenario().properties().stream()
         .filter(property -> property.name().equals(name))
         .map(property -> Telling.triviality(actual.scenario(), property))
@@ -46,8 +101,6 @@ public final class EmulationAssert extends AbstractAssert<EmulationAssert, Emula
               throw new AssertionError(
                   trivial.sentence(name) + " Its rate is the same for any system.");
             });
-    return new Rate(
-        "the property (%s)".formatted(name), run -> run.property(name).result().result());
   }
 
   /**
@@ -58,7 +111,8 @@ public final class EmulationAssert extends AbstractAssert<EmulationAssert, Emula
   public Rate claim(String claim, Predicate<RunResult> isTrue) {
     return new Rate(
         "the claim (%s)".formatted(claim),
-        run -> isTrue.test(run) ? Result.HOLDS : Result.VIOLATED);
+        run -> isTrue.test(run) ? Result.HOLDS : Result.VIOLATED,
+        true);
   }
 
   /**
@@ -83,20 +137,16 @@ public final class EmulationAssert extends AbstractAssert<EmulationAssert, Emula
     return this;
   }
 
-  private RunResult runWith(long seed) {
-    try (Emulation emulation = actual.withSeed(seed)) {
-      return emulation.run();
-    }
-  }
-
   /** An assertion on the fraction of runs in which a property or claim holds. */
   public final class Rate {
     private final String what;
     private final Function<RunResult, Result> judge;
+    private final boolean isOwnCode;
     private double rate;
     private boolean atLeast;
 
-    private Rate(String what, Function<RunResult, Result> judge) {
+    private Rate(String what, Function<RunResult, Result> judge, boolean isOwnCode) {
+      this.isOwnCode = isOwnCode;
       this.what = what;
       this.judge = judge;
     }
@@ -123,31 +173,51 @@ public final class EmulationAssert extends AbstractAssert<EmulationAssert, Emula
      */
     public EmulationAssert withConfidence(double confidence) {
       SequentialTest test = new SequentialTest(rate, confidence);
-      long first = actual.scenario().timing().seed();
-      RunResult lastAgainst = null;
-      while (test.runs() < runsMax) {
-        RunResult result = runWith(first + test.runs());
-        Result found = judge.apply(result);
-        if (found == Result.UNKNOWN) {
-          throw new TestAbortedException(
-              "With seed %d %s is unknown.".formatted(result.scenario().timing().seed(), what));
-        }
-        boolean holds = found == Result.HOLDS;
-        lastAgainst = holds == atLeast ? lastAgainst : result;
-        test.add(holds);
-        SequentialTest.Side side = test.side();
-        if (side != SequentialTest.Side.UNDECIDED) {
-          return decided(
-              test, (side == SequentialTest.Side.AT_LEAST) == atLeast, confidence, lastAgainst);
-        }
+      Optional<Long> against = studies().run(isOwnCode, on -> decide(on, test));
+      SequentialTest.Side side = test.side();
+      if (side != SequentialTest.Side.UNDECIDED) {
+        return decided(
+            test,
+            (side == SequentialTest.Side.AT_LEAST) == atLeast,
+            confidence,
+            against.orElse(null));
       }
       throw new TestAbortedException(
           "Inconclusive: %s held in %d of %d runs, which does not decide on %s with a confidence of %s. Maybe more runs?"
               .formatted(what, test.hits(), test.runs(), rate, confidence));
     }
 
+    /**
+     * Adds runs to the test, in the order of their seeds, until it has decided.
+     *
+     * @return the seed of the last run against the assertion
+     */
+    private Optional<Long> decide(Runner on, SequentialTest test) {
+      Optional<Long> against = Optional.empty();
+      Evaluation<Result> evaluation =
+          Evaluation.of(Result.class, (variant, run) -> judge.apply(run));
+      List<Long> all = Runner.seeds(actual.scenario().timing().seed(), runsMax);
+      try (Batch<Result> batch = on.start(List.of(Variant.of(what, actual)), all, evaluation)) {
+        for (Finished<Result> run : batch) {
+          if (run.value() == Result.UNKNOWN) {
+            throw new TestAbortedException(
+                "With seed %d %s is unknown.".formatted(run.seed(), what));
+          }
+          boolean holds = run.value() == Result.HOLDS;
+          if (holds != atLeast) {
+            against = Optional.of(run.seed());
+          }
+          test.add(holds);
+          if (test.side() != SequentialTest.Side.UNDECIDED) {
+            break;
+          }
+        }
+      }
+      return against;
+    }
+
     private EmulationAssert decided(
-        SequentialTest test, boolean asExpected, double confidence, @Nullable RunResult against) {
+        SequentialTest test, boolean asExpected, double confidence, @Nullable Long against) {
       if (asExpected) {
         return EmulationAssert.this;
       }
@@ -163,7 +233,7 @@ public final class EmulationAssert extends AbstractAssert<EmulationAssert, Emula
       if (against == null) {
         throw new AssertionError(message);
       }
-      throw new FailedRun(against).failure(message + " One counterexample:");
+      throw Studies.failure(actual.withSeed(against), message + " One counterexample:");
     }
   }
 }

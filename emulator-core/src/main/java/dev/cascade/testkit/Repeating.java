@@ -61,7 +61,7 @@ final class Repeating {
     }
   }
 
-  private static boolean isOwn(Model<?> model) {
+  static boolean isOwn(Model<?> model) {
     return model.getClass().getName().startsWith(OWN_MODELS);
   }
 }

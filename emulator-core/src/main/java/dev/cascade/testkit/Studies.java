@@ -1,0 +1,47 @@
+package dev.cascade.testkit;
+
+import dev.cascade.run.Emulation;
+import dev.cascade.run.batch.Runner;
+import dev.cascade.scenario.TopologyEntry;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How the assertions on one emulation do their runs.
+ *
+ * @param emulation the emulation that they vary
+ * @param seeds the seeds of each variant
+ * @param runner the test's own runner; null to have one made for each assertion
+ */
+record Studies(Emulation emulation, List<Long> seeds, @Nullable Runner runner) {
+
+  /**
+   * Runs a study. Behaviors and predicates of a test may share its fields, so unless the test has
+   * chosen a runner, they run in its thread; so do runs that use all cores themselves.
+   *
+   * @param callsTest whether the study calls code of the test
+   */
+  <T> T run(boolean callsTest, Function<Runner, T> study) {
+    if (runner != null) {
+      return study.apply(runner);
+    }
+    boolean isSerial =
+        callsTest
+            || emulation.options().isRealTime()
+            || emulation.hasJvms()
+            || !emulation.scenario().topology().stream()
+                .map(TopologyEntry::model)
+                .allMatch(Repeating::isOwn);
+    try (Runner own = isSerial ? Runner.inCallingThread() : Runner.onAllCores()) {
+      return study.apply(own);
+    }
+  }
+
+  /** A failure that shows one run, which is repeated for it: a batch keeps no recordings. */
+  static AssertionError failure(Emulation example, String message) {
+    try (example) {
+      return new FailedRun(example.run()).failure(message);
+    }
+  }
+}
