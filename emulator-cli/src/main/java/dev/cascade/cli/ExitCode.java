@@ -5,7 +5,7 @@ import dev.cascade.run.RunResult;
 import dev.cascade.run.Verdict;
 
 /** How a command ended, as the shell sees it. */
-enum ExitCode {
+public enum ExitCode {
   /** All was as expected. */
   AS_EXPECTED(0),
   /** The result was inconclusive. */
@@ -21,13 +21,13 @@ enum ExitCode {
   /** A defect of a model or of Cascade: BSD's EX_SOFTWARE. */
   INTERNAL(70);
 
-  final int code;
+  public final int code;
 
   ExitCode(int code) {
     this.code = code;
   }
 
-  static ExitCode of(RunResult result) {
+  public static ExitCode of(RunResult result) {
     Ending ending = result.end().ending();
     return switch (ending) {
       case FAILED -> INTERNAL;
@@ -37,7 +37,7 @@ enum ExitCode {
     };
   }
 
-  static ExitCode of(Verdict verdict) {
+  public static ExitCode of(Verdict verdict) {
     return switch (verdict) {
       case PASS -> AS_EXPECTED;
       case FAIL -> DEVIATED;
@@ -46,14 +46,14 @@ enum ExitCode {
   }
 
   /** The verdict that this code stands for; inconclusive if it is about something else. */
-  Verdict verdict() {
+  public Verdict verdict() {
     return this == AS_EXPECTED
         ? Verdict.PASS
         : this == DEVIATED ? Verdict.FAIL : Verdict.INCONCLUSIVE;
   }
 
   /** The more severe of two exit codes. */
-  ExitCode or(ExitCode other) {
+  public ExitCode or(ExitCode other) {
     return other.compareTo(this) > 0 ? other : this;
   }
 }

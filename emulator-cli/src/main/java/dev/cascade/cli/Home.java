@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Locates Cascade's installation folder and bundled scenarios. */
-final class Home {
+public final class Home {
   private static final String YAML = ".yaml";
 
   private Home() {}
@@ -23,12 +23,12 @@ final class Home {
   }
 
   /** The schema of scenario files. */
-  static Path schema() {
+  public static Path schema() {
     return config().resolve("schema").resolve("scenario-v1alpha1.schema.json");
   }
 
   /** The scenarios that come with Cascade, by the names that commands take. */
-  static List<String> scenarioNames() {
+  public static List<String> scenarioNames() {
     if (!Files.isDirectory(scenarios())) {
       return List.of();
     }
@@ -44,12 +44,12 @@ final class Home {
     }
   }
 
-  static Path scenario(String name) {
+  public static Path scenario(String name) {
     return scenarios().resolve(name + YAML);
   }
 
   /** Resolves a path or the name of a bundled scenario to a file. */
-  static Path find(String scenario) {
+  public static Path find(String scenario) {
     Path path = Path.of(scenario);
     Path known = scenario(scenario);
     boolean isName = scenario.indexOf('/') < 0 && !scenario.isEmpty() && Files.exists(known);

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * command gracefully, the second halts the JVM. Uses the JDK's signal API by reflection to avoid
  * compiler warnings; if that API is missing, the first signal ends the process.
  */
-final class Interrupts {
+public final class Interrupts {
   private static final String CTRL_C = "INT";
   private static final String TERMINATION = "TERM";
 
@@ -24,12 +24,12 @@ final class Interrupts {
   private Interrupts() {}
 
   /** Runs this at the first Ctrl-C or SIGTERM, until {@link #close}. */
-  static Interrupts onFirst(Runnable stop) {
+  public static Interrupts onFirst(Runnable stop) {
     return of(stop, CTRL_C, TERMINATION);
   }
 
   /** Ignores the first Ctrl-C, until {@link #close}. */
-  static Interrupts ignoreFirstCtrlC() {
+  public static Interrupts ignoreFirstCtrlC() {
     return of(() -> {}, CTRL_C);
   }
 
@@ -83,7 +83,7 @@ final class Interrupts {
   }
 
   /** Restores the previous signal handlers. */
-  void close() {
+  public void close() {
     try {
       for (Handled each : handled) {
         handle(each.signal(), each.handlerBefore());

@@ -15,13 +15,13 @@ import java.util.ServiceConfigurationError;
 import java.util.stream.Stream;
 
 /** Loads the models on the class path and in the user's jars, plus the engine's own metrics. */
-final class Models {
+public final class Models {
   /** The user's jars, as they were given. */
   private static final List<Path> JARS = new ArrayList<>();
 
   private Models() {}
 
-  static ModelCatalog catalog() {
+  public static ModelCatalog catalog() {
     try {
       return ModelCatalog.load().withBuiltIns(MetricVocabulary.ENGINE_METRICS, List.of());
     } catch (ServiceConfigurationError | IllegalArgumentException broken) {
@@ -63,12 +63,12 @@ final class Models {
   }
 
   /** The option that finds the same models again; empty if there was none. */
-  static List<String> arguments() {
+  public static List<String> arguments() {
     return JARS.isEmpty() ? List.of() : List.of("--models", typed());
   }
 
   /** A text that changes whenever one of the user's jars or classes does. */
-  static String fingerprint() throws IOException {
+  public static String fingerprint() throws IOException {
     StringBuilder text = new StringBuilder();
     for (Path jar : JARS) {
       try (Stream<Path> files = Files.walk(jar)) {

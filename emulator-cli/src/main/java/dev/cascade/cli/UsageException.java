@@ -1,8 +1,8 @@
 package dev.cascade.cli;
 
 /** A usage error; exit code 2. */
-final class UsageException extends RuntimeException {
-  UsageException(String message) {
+public final class UsageException extends RuntimeException {
+  public UsageException(String message) {
     super(message);
   }
 }

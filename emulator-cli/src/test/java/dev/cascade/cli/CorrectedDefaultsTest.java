@@ -3,7 +3,8 @@ package dev.cascade.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.cascade.cli.CorrectedDefaults.Correction;
+import dev.cascade.cli.text.CorrectedDefaults;
+import dev.cascade.cli.text.CorrectedDefaults.Correction;
 import dev.cascade.run.result.RunJson;
 import dev.cascade.scenario.Overrides;
 import dev.cascade.scenario.Scenario;

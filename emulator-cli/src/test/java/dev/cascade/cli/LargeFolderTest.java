@@ -2,6 +2,7 @@ package dev.cascade.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.cascade.cli.text.Summary;
 import dev.cascade.run.folder.RunFolder;
 import java.io.IOException;
 import java.io.PrintWriter;

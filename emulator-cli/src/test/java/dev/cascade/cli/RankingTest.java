@@ -2,6 +2,7 @@ package dev.cascade.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.cascade.cli.text.RankingText;
 import dev.cascade.run.result.Answer.Remedy;
 import dev.cascade.run.result.Answer.Toll;
 import dev.cascade.study.compare.Ranking;

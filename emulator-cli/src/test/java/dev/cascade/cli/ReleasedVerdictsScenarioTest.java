@@ -2,6 +2,7 @@ package dev.cascade.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.cascade.cli.text.CorrectedDefaults;
 import dev.cascade.property.Result;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.RunResult;

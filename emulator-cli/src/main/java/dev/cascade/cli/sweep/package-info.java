@@ -1,4 +1,4 @@
-/** A sweep as sentences, and as charts for a terminal. */
+/** A sweep as text, charts and files. */
 @NullMarked
 package dev.cascade.cli.sweep;
 

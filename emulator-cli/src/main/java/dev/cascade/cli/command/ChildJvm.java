@@ -1,0 +1,58 @@
+package dev.cascade.cli.command;
+
+import dev.cascade.cli.CascadeMain;
+import dev.cascade.cli.Models;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Starts Cascade in a child JVM. */
+public final class ChildJvm {
+  /** JVM options that change identity hashes, so a run that depends on their order diverges. */
+  static final List<String> OTHER_IDENTITY_HASHES =
+      List.of(
+          "-XX:+IgnoreUnrecognizedVMOptions", "-XX:+UnlockExperimentalVMOptions", "-XX:hashCode=0");
+
+  private ChildJvm() {}
+
+  /** Runs a child JVM and returns its standard output; throws on a non-zero exit code. */
+  static String run(List<String> jvmOptions, List<String> arguments)
+      throws IOException, InterruptedException {
+    Process process = start(jvmOptions, arguments);
+    String text;
+    try (InputStream out = process.getInputStream()) {
+      text = new String(out.readAllBytes(), StandardCharsets.UTF_8);
+    }
+    int code = process.waitFor();
+    if (code != 0) {
+      throw new IllegalStateException(
+          "The JVM that repeats the run ended with " + code + ". Its output is above.");
+    }
+    return text;
+  }
+
+  public static Process start(List<String> jvmOptions, List<String> arguments) throws IOException {
+    List<String> command = new ArrayList<>();
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.addAll(jvmOptions);
+    String more = System.getenv("CASCADE_JAVA_OPTS");
+    if (more != null && !more.isBlank()) {
+      command.addAll(List.of(more.strip().split("\\s+")));
+    }
+    if (Runtime.version().feature() >= 24) {
+      command.add("--sun-misc-unsafe-memory-access=allow"); // as the launcher does
+    }
+    command.add("-Dfile.encoding=UTF-8");
+    command.add("-Dcascade.home=" + System.getProperty("cascade.home", "."));
+    command.add(
+        "-Dcascade.stderr.terminal=" + System.getProperty("cascade.stderr.terminal", "false"));
+    command.addAll(List.of("-cp", System.getProperty("java.class.path")));
+    command.add(CascadeMain.class.getName());
+    command.addAll(Models.arguments());
+    command.addAll(arguments);
+    return new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
+  }
+}

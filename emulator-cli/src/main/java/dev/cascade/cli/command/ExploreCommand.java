@@ -1,0 +1,228 @@
+package dev.cascade.cli.command;
+
+import dev.cascade.analysis.AnswerSearch;
+import dev.cascade.cli.ExitCode;
+import dev.cascade.cli.Models;
+import dev.cascade.cli.UsageException;
+import dev.cascade.cli.option.JvmsOption;
+import dev.cascade.cli.option.MitigationsOption;
+import dev.cascade.cli.option.OutputOptions;
+import dev.cascade.cli.option.ResumeOption;
+import dev.cascade.cli.option.RunsOption;
+import dev.cascade.cli.option.ScenarioOptions;
+import dev.cascade.cli.option.SearchOptions;
+import dev.cascade.cli.option.ShrinkOptions;
+import dev.cascade.cli.runs.CommandRunner;
+import dev.cascade.cli.runs.SavedRun;
+import dev.cascade.cli.runs.SearchAnswer;
+import dev.cascade.cli.runs.ShrunkFile;
+import dev.cascade.cli.text.FailureReport;
+import dev.cascade.cli.text.Figures;
+import dev.cascade.cli.text.SlowProgress;
+import dev.cascade.run.Emulation;
+import dev.cascade.run.RunOptions;
+import dev.cascade.run.RunResult;
+import dev.cascade.run.Shell;
+import dev.cascade.run.batch.Runner;
+import dev.cascade.run.folder.RunFolder;
+import dev.cascade.run.folder.RunFolderWriter;
+import dev.cascade.scenario.Scenario;
+import dev.cascade.scenario.ScenarioFile;
+import dev.cascade.schedule.Schedule;
+import dev.cascade.schedule.Strategy;
+import dev.cascade.study.explore.Look;
+import dev.cascade.study.explore.Search;
+import dev.cascade.study.explore.Tally;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Searches for a run in which a property deviates. */
+@Command(
+    name = "explore",
+    description = {
+      "Runs a scenario over many seeds or schedules, on all cores, until a property deviates.",
+      "Reports how often it deviates, and the command that repeats the first such run."
+    },
+    mixinStandardHelpOptions = true,
+    sortOptions = false)
+public final class ExploreCommand implements Callable<Integer> {
+  @Mixin ScenarioOptions which = new ScenarioOptions();
+
+  @Mixin SearchOptions asked = new SearchOptions();
+
+  @Mixin MitigationsOption mitigations = new MitigationsOption();
+
+  @Option(
+      names = "--shrink",
+      paramLabel = "FILE",
+      description =
+          "Also shrinks the failing scenario and writes it here; never overwrites a file.")
+  @Nullable Path shrink;
+
+  @Mixin ShrinkOptions shrinking = new ShrinkOptions();
+
+  @Option(names = "--no-report", description = "Writes no HTML report for the run that was found.")
+  boolean noReport;
+
+  @Mixin JvmsOption jvms = new JvmsOption();
+  @Mixin ResumeOption resume = new ResumeOption();
+  @Mixin RunsOption runs = new RunsOption();
+  @Mixin OutputOptions output = new OutputOptions();
+
+  @Override
+  public Integer call() {
+    if (shrink != null) {
+      ShrunkFile.check(shrink, shrinking);
+    }
+    asked.check();
+    ScenarioFile file = which.read(output);
+    Scenario scenario = file.scenario(mitigations.names);
+    asked.check(scenario);
+    long began = System.nanoTime();
+    Duration limit = asked.limit();
+    Search search = asked.search(scenario);
+    Schedule schedule = search.schedule();
+    Search.Outcome outcome = run(search, limit, began);
+    Tally tally = outcome.tally();
+    Search.End end = outcome.end();
+    Duration wall = Duration.ofNanos(System.nanoTime() - began);
+    Look failed = tally.failed();
+    if (failed != null) {
+      tellFailure(failed, schedule);
+    }
+    Look hit = tally.hits().isEmpty() ? null : tally.hits().get(0);
+    SavedRun first = hit == null ? null : keep(file, search, hit);
+    String command = hit == null ? "" : command(schedule, hit);
+    Path messages = messages(tally, first);
+    new SearchAnswer(
+            scenario, schedule, tally, end, wall, command, first, shrunk(tally, first), messages)
+        .tell(asked, output);
+    if (first != null) {
+      first.requireSaved();
+    }
+    return code(tally, end).code;
+  }
+
+  private Search.Outcome run(Search search, @Nullable Duration limit, long beganNanos) {
+    try (CommandRunner batch = new CommandRunner(jvms.pool(RunOptions.DEFAULT, output), output)) {
+      String question =
+          List.of(which.typed(), mitigations.names, search.schedule(), asked.from).toString();
+      batch.saveIfPossibleIn(
+          runs.folder(search.scenario()), "./cascade explore " + question, resume);
+      SlowProgress progress = new SlowProgress(output);
+      return batch.run(
+          runner ->
+              search.run(
+                  runner.timeLimit(limit),
+                  Runner.seeds(asked.from, asked.runsMax),
+                  asked.deviations,
+                  tally -> progress.print(() -> progress(tally, beganNanos))));
+    }
+  }
+
+  private String progress(Tally tally, long beganNanos) {
+    return "%d of %d runs done, %d deviate, %d schedules, %s runs/s"
+        .formatted(
+            tally.runs(),
+            asked.runsMax,
+            tally.hits().size(),
+            tally.schedules(),
+            Figures.of(tally.runs() / ((System.nanoTime() - beganNanos) / 1e9)));
+  }
+
+  /**
+   * Draws the messages around the violation; returns null if no run was found or saved, or reports
+   * are off.
+   */
+  private @Nullable Path messages(Tally tally, @Nullable SavedRun first) {
+    String folder = first == null ? null : first.folder();
+    if (folder == null || noReport) {
+      return null;
+    }
+    try {
+      return ReportCommand.draw(
+          RunFolder.at(Path.of(folder)), tally.hits().get(0).hits().get(0), true);
+    } catch (IOException failed) {
+      throw new UsageException("The folder (%s) cannot be written.".formatted(folder));
+    }
+  }
+
+  private @Nullable ShrunkFile shrunk(Tally tally, @Nullable SavedRun first) {
+    Path file = shrink;
+    String folder = first == null ? null : first.folder();
+    if (file == null || folder == null) {
+      return null;
+    }
+    String property = tally.hits().get(0).hits().get(0);
+    return ShrunkFile.of(
+        RunFolder.at(Path.of(folder)), property, file, shrinking, jvms, new ResumeOption(), output);
+  }
+
+  /** Reruns the first deviating run to its end and saves it. */
+  private SavedRun keep(ScenarioFile file, Search search, Look hit) {
+    Schedule schedule = search.schedule();
+    Schedule repeated =
+        schedule.strategy() == Strategy.RANDOM
+            ? null
+            : search.variant(hit.seed()).timing().schedule();
+    try (Emulation emulation = Emulation.of(file, mitigations.names, seed(hit), repeated)) {
+      RunFolderWriter begun = RunFolderWriter.begin(runs.folder(), emulation.scenario());
+      RunResult result = SavedRun.orDiscard(begun, emulation::run);
+      return SavedRun.of(
+          begun,
+          result,
+          AnswerSearch.of(result),
+          command(schedule, hit),
+          noReport ? SavedRun.Page.NONE : SavedRun.Page.PLAIN);
+    }
+  }
+
+  private long seed(Look look) {
+    return asked.seed == null ? look.seed() : asked.seed;
+  }
+
+  private String command(Schedule schedule, Look look) {
+    StringBuilder command = new StringBuilder("./cascade run ").append(which.typed());
+    command.append(" --seed ").append(seed(look));
+    command.append(mitigations.typed());
+    if (schedule.strategy() != Strategy.RANDOM) {
+      Schedule own = asked.seed == null ? schedule : schedule.seed(look.seed());
+      command.append(" --schedule ").append(Shell.quoted(own.toString()));
+    }
+    Models.arguments().forEach(word -> command.append(' ').append(Shell.quoted(word)));
+    return command.toString();
+  }
+
+  private void tellFailure(Look look, Schedule schedule) {
+    RunResult result = look.failed();
+    if (result != null && result.end().failure() != null) {
+      FailureReport.print(
+          result,
+          result.end().failure(),
+          command(schedule, look),
+          output.verbose,
+          output.screen().err());
+    }
+  }
+
+  private static ExitCode code(Tally tally, Search.End end) {
+    if (end == Search.End.FAILED) {
+      return ExitCode.INTERNAL;
+    }
+    if (!tally.hits().isEmpty()) {
+      return ExitCode.DEVIATED;
+    }
+    if (end == Search.End.INTERRUPTED) {
+      return ExitCode.INTERRUPTED;
+    }
+    boolean judged = tally.runs() > tally.unjudged();
+    return judged && tally.controlledSomething() ? ExitCode.AS_EXPECTED : ExitCode.INCONCLUSIVE;
+  }
+}

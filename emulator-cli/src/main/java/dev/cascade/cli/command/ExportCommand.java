@@ -1,0 +1,50 @@
+package dev.cascade.cli.command;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.cascade.cli.ExitCode;
+import dev.cascade.cli.option.OutputOptions;
+import dev.cascade.cli.option.RunArgument;
+import dev.cascade.run.folder.RunFolder;
+import dev.cascade.run.result.RunJson;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Exports a run's series in formats that other tools read. */
+@Command(
+    name = "export",
+    description =
+        "Writes a run's metrics.csv (spreadsheets, data frames) and metrics.om (Prometheus) into its"
+            + " folder, where --no-metric-files left them out.",
+    mixinStandardHelpOptions = true,
+    sortOptions = false)
+public final class ExportCommand implements Callable<Integer> {
+  @Mixin RunArgument run = new RunArgument();
+
+  @Option(
+      names = "--dated",
+      description =
+          "Dates metrics.om from when the run was made, not from 1970: a Prometheus that has other"
+              + " data deletes what is older than its retention.")
+  boolean dated;
+
+  @Mixin OutputOptions output = new OutputOptions();
+
+  @Override
+  public Integer call() {
+    RunFolder folder = run.folder();
+    List<Path> files = dated ? folder.export(folder.start()) : folder.export();
+    if (output.isText()) {
+      files.forEach(output.screen().out()::println);
+      output.screen().out().flush();
+    } else {
+      ObjectNode json = RunJson.MAPPER.createObjectNode();
+      files.forEach(file -> json.withArray("files").add(file.toString()));
+      output.print(json);
+    }
+    return ExitCode.AS_EXPECTED.code;
+  }
+}

@@ -1,0 +1,186 @@
+package dev.cascade.cli.command;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.cascade.cli.ExitCode;
+import dev.cascade.cli.UsageException;
+import dev.cascade.cli.option.OutputOptions;
+import dev.cascade.cli.report.GrafanaDashboard;
+import dev.cascade.cli.report.MessagesSvg;
+import dev.cascade.cli.report.RunPage;
+import dev.cascade.cli.runs.SavedRun;
+import dev.cascade.cli.runs.Violations;
+import dev.cascade.cli.text.WhyText;
+import dev.cascade.metrics.SeriesFile;
+import dev.cascade.node.MetricInfo;
+import dev.cascade.run.folder.HistoryCheck;
+import dev.cascade.run.folder.OtherHistoryException;
+import dev.cascade.run.folder.RunFolder;
+import dev.cascade.run.folder.RunFolders;
+import dev.cascade.run.result.PropertyReport;
+import dev.cascade.run.result.Results;
+import dev.cascade.run.result.RunJson;
+import dev.cascade.run.why.SpaceTime;
+import dev.cascade.scenario.Scenario;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Makes the page of a finished run again, from its folder alone. */
+@Command(
+    name = "report",
+    description = "Regenerates a run's HTML report from its folder.",
+    mixinStandardHelpOptions = true,
+    sortOptions = false)
+public final class ReportCommand implements Callable<Integer> {
+  @Parameters(
+      paramLabel = "RUN",
+      description = "A run's folder, or a scenario's name for its latest.")
+  String run = "";
+
+  @Option(
+      names = "--out",
+      paramLabel = "FILE",
+      description = "Where to write it; report.html in the run's folder if absent.")
+  @Nullable Path file;
+
+  @Option(
+      names = "--runs",
+      defaultValue = "runs",
+      paramLabel = "DIR",
+      description = "Where runs are kept: ${DEFAULT-VALUE}.")
+  Path runs = Path.of("runs");
+
+  @Mixin OutputOptions output = new OutputOptions();
+
+  @Option(
+      names = "--why",
+      description =
+          "Repeats the run for each property that was violated, and explains what led to it.")
+  boolean why;
+
+  @Option(
+      names = "--no-why",
+      description = "Doesn't repeat the run to explain what led to a violation.")
+  boolean noWhy;
+
+  @Option(
+      names = "--messages",
+      description =
+          "Repeats the run up to the first violation, and draws the messages around it:"
+              + " messages.svg, and in the page.")
+  boolean messages;
+
+  @Option(
+      names = "--property",
+      paramLabel = "NAME",
+      description =
+          "The property whose violation --messages draws; the first that has one if absent.")
+  @Nullable String property;
+
+  @Option(
+      names = "--grafana",
+      paramLabel = "FILE",
+      description = "Writes a Grafana dashboard too, with a panel for each metric of the run.")
+  @Nullable Path dashboard;
+
+  @Override
+  public Integer call() {
+    RunFolder folder = RunFolders.find(runs, run);
+    Path svg = null;
+    Path page = file == null ? folder.path().resolve(RunPage.FILE) : file;
+    try {
+      SeriesFile.Content series = folder.series();
+      SpaceTime around = messages ? around(folder, property) : null;
+      if (around != null) {
+        svg = folder.path().resolve(MessagesSvg.FILE);
+        Files.writeString(svg, MessagesSvg.file(around));
+      }
+      RunPage.write(folder, series, page, whys(folder), around);
+      if (dashboard != null) {
+        Files.writeString(dashboard, RunJson.text(dashboard(folder, series)));
+      }
+    } catch (IOException failed) {
+      throw new UsageException(
+          "The page (%s) cannot be written. Maybe choose another place with --out?"
+              .formatted(page));
+    }
+    if (output.isText()) {
+      if (svg != null) {
+        output.screen().out().println(svg);
+      }
+      output.screen().out().println(page);
+      output.screen().out().flush();
+    } else {
+      ObjectNode json = RunJson.MAPPER.createObjectNode().put("report", page.toString());
+      if (svg != null) {
+        json.put("messages", svg.toString());
+      }
+      output.print(json);
+    }
+    return ExitCode.AS_EXPECTED.code;
+  }
+
+  private Map<String, List<String>> whys(RunFolder folder) {
+    SavedRun.Page page =
+        why ? SavedRun.Page.EXPLAINED : noWhy ? SavedRun.Page.PLAIN : SavedRun.Page.FITTING;
+    Violations violations = Violations.of(folder);
+    if (violations.first().isEmpty() || !page.explains(violations)) {
+      return Map.of();
+    }
+    try {
+      return WhyText.lines(WhyCommand.explain(folder, violations.first()));
+    } catch (OtherHistoryException other) {
+      if (why) {
+        throw other;
+      }
+      // Nobody asked for explanations, and the rest of the page comes from the folder alone.
+      output.screen().err().println("cascade: " + other.getMessage());
+      output.screen().err().println("  The page explains no violation.");
+      output.screen().err().flush();
+      return Map.of();
+    }
+  }
+
+  /** The messages around the first violation of a property of a run. */
+  private static SpaceTime around(RunFolder folder, @Nullable String property) {
+    PropertyReport violated = Violations.first(folder, property);
+
+    Scenario scenario = ReplayCommand.scenario(folder);
+    return SpaceTime.of(
+        scenario,
+        violated.name(),
+        Objects.requireNonNull(violated.firstViolation()),
+        HistoryCheck.of(folder, scenario));
+  }
+
+  /**
+   * Writes the message diagram to the run folder and, optionally, its page; returns the SVG's path.
+   */
+  static Path draw(RunFolder folder, String property, boolean page) throws IOException {
+    SpaceTime around = around(folder, property);
+    Path svg = folder.path().resolve(MessagesSvg.FILE);
+    Files.writeString(svg, MessagesSvg.file(around));
+    if (page) {
+      RunPage.write(folder, folder.series(), folder.path().resolve(RunPage.FILE), Map.of(), around);
+    }
+    return svg;
+  }
+
+  private static ObjectNode dashboard(RunFolder folder, SeriesFile.Content series) {
+    List<MetricInfo> kept =
+        series.infos().stream()
+            .filter(info -> series.store().names().contains(info.name()))
+            .toList();
+    Results results = folder.results();
+    return GrafanaDashboard.of(results.heading(), kept, results.virtualTime().toNanos() / 1e9);
+  }
+}

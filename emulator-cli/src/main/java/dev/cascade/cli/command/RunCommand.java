@@ -1,0 +1,139 @@
+package dev.cascade.cli.command;
+
+import dev.cascade.analysis.AnswerSearch;
+import dev.cascade.cli.ExitCode;
+import dev.cascade.cli.Interrupts;
+import dev.cascade.cli.UsageException;
+import dev.cascade.cli.option.BatchOptions;
+import dev.cascade.cli.option.OutputOptions;
+import dev.cascade.cli.option.Repeat;
+import dev.cascade.cli.option.RunningOptions;
+import dev.cascade.cli.option.ScenarioOptions;
+import dev.cascade.cli.runs.ExperimentRuns;
+import dev.cascade.cli.runs.SavedRun;
+import dev.cascade.cli.runs.VariantRuns;
+import dev.cascade.cli.runs.WhatHelpsText;
+import dev.cascade.cli.text.FailureReport;
+import dev.cascade.cli.text.ProgressView;
+import dev.cascade.cli.text.Summary;
+import dev.cascade.engine.RunFailure;
+import dev.cascade.run.Emulation;
+import dev.cascade.run.Jvms;
+import dev.cascade.run.RunListener;
+import dev.cascade.run.RunOptions;
+import dev.cascade.run.RunResult;
+import dev.cascade.run.folder.RunFolderWriter;
+import dev.cascade.run.result.Answer;
+import dev.cascade.scenario.Scenario;
+import dev.cascade.scenario.ScenarioFile;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Runs a scenario, evaluates its properties and saves the results. */
+@Command(
+    name = "run",
+    description = "Runs a scenario, checks its properties and saves the run in a folder.",
+    mixinStandardHelpOptions = true,
+    sortOptions = false)
+public final class RunCommand implements Callable<Integer> {
+  @Mixin ScenarioOptions which = new ScenarioOptions();
+  @Mixin RunningOptions how = new RunningOptions();
+  @Mixin BatchOptions many = new BatchOptions();
+  @Mixin OutputOptions output = new OutputOptions();
+
+  @Option(
+      names = "--what-helps",
+      description =
+          "Repeats the run with each mitigation of the scenario, and says which would have helped.")
+  private boolean whatHelps;
+
+  @Override
+  public Integer call() {
+    if (whatHelps && how.time == RunningOptions.Time.real) {
+      throw new UsageException(
+          "--what-helps repeats the run, and a run in real time cannot be repeated exactly. Maybe"
+              + " leave out --time real?");
+    }
+    ScenarioFile file = which.readToRun(output);
+    if (!file.experiments().isEmpty()) {
+      if (whatHelps) {
+        throw new UsageException(
+            "--what-helps is about one run, and this file has several experiments. Maybe choose one with --experiment?");
+      }
+      return new ExperimentRuns(which, how, many, output).run(file).code;
+    }
+    Scenario scenario = how.variant(file);
+    List<Long> seeds = how.seedsOf(scenario);
+    if (seeds.size() > 1) {
+      if (whatHelps) {
+        throw new UsageException(
+            "--what-helps is about one run. Maybe compare over all seeds: ./cascade compare %s --seeds %d..%d"
+                .formatted(which.typed(), seeds.get(0), seeds.get(seeds.size() - 1)));
+      }
+      return new VariantRuns(which, how, many, output)
+          .run("run", file, List.of(how.mitigations()), seeds)
+          .code;
+    }
+    if (many.noRunFolders || (many.resume.isGiven && !whatHelps)) {
+      throw new UsageException(
+          "%s is about several runs, and this is one. Maybe add --seeds 1..10, or leave it out?"
+              .formatted(many.noRunFolders ? "--no-run-folders" : "--resume"));
+    }
+    return one(file, Emulation.of(file, how.mitigations(), seeds.get(0), how.schedule)).code;
+  }
+
+  private ExitCode one(ScenarioFile file, Emulation emulation) {
+    Scenario scenario = emulation.scenario();
+    RunOptions options = how.optionsOfOne();
+    emulation.options(options);
+    SavedRun.Page page = how.pageOfOne();
+    String command = Repeat.command(which, how, scenario);
+    ProgressView view =
+        new ProgressView(output, scenario.metadata().name() + "  seed " + scenario.timing().seed());
+    RunListener listener = output.quiet ? RunListener.NONE : view;
+    SavedRun kept;
+    try (Jvms jvms = how.jvms(output)) {
+      Interrupts interrupts = Interrupts.onFirst(emulation::stop);
+      try {
+        RunFolderWriter begun = how.begin(scenario, Instant.now());
+        emulation.jvms(jvms).listener(SavedRun.keeping(begun, command, listener));
+        RunResult result = SavedRun.orDiscard(begun, emulation::run);
+        view.done();
+        Answer answer = answer(file, result, command);
+        tell(result, answer, command); // before the files: writing them takes a while
+        kept = SavedRun.of(begun, result, answer, command, page);
+      } finally {
+        interrupts.close();
+      }
+    }
+    if (output.isText()) {
+      Summary.printPlaces(kept, output.screen().out());
+    } else {
+      output.print(SavedRun.json(kept.result(), kept.answer(), kept.folder()));
+    }
+    kept.requireSaved();
+    return ExitCode.of(kept.result());
+  }
+
+  private Answer answer(ScenarioFile file, RunResult result, String command) {
+    Answer answer = AnswerSearch.of(result);
+    return whatHelps && result.end().ending().isWhole()
+        ? new WhatHelpsText(how, many.resume, output).addTo(answer, file, result, command)
+        : answer;
+  }
+
+  private void tell(RunResult result, Answer answer, String command) {
+    RunFailure failure = result.end().failure();
+    if (failure != null) {
+      FailureReport.print(result, failure, command, output.verbose, output.screen().err());
+    }
+    if (output.isText()) {
+      Summary.print(
+          result, answer, command + " --what-helps", output.paint(), output.screen().out());
+    }
+  }
+}

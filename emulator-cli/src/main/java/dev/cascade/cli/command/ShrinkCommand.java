@@ -1,0 +1,65 @@
+package dev.cascade.cli.command;
+
+import dev.cascade.cli.ExitCode;
+import dev.cascade.cli.option.JvmsOption;
+import dev.cascade.cli.option.OutputOptions;
+import dev.cascade.cli.option.ResumeOption;
+import dev.cascade.cli.option.RunArgument;
+import dev.cascade.cli.option.ShrinkOptions;
+import dev.cascade.cli.runs.ShrunkFile;
+import dev.cascade.cli.runs.Violations;
+import dev.cascade.run.folder.HistoryCheck;
+import dev.cascade.run.folder.RunFolder;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Shrinks the scenario of a run that violated a property. */
+@Command(
+    name = "shrink",
+    description = {
+      "Looks for a smaller scenario in which the property of a run is violated, too:",
+      "fewer faults, weaker, earlier; fewer entries and replicas; shorter."
+    },
+    mixinStandardHelpOptions = true,
+    sortOptions = false)
+public final class ShrinkCommand implements Callable<Integer> {
+  @Mixin RunArgument run = new RunArgument();
+
+  @Parameters(
+      index = "1",
+      paramLabel = "FILE",
+      description = "Output file for the smaller scenario; never overwrites a file.")
+  Path file = Path.of("");
+
+  @Option(
+      names = "--property",
+      paramLabel = "NAME",
+      description = "The property that must stay violated; the first that was violated if absent.")
+  @Nullable String property;
+
+  @Mixin ShrinkOptions how = new ShrinkOptions();
+  @Mixin JvmsOption jvms = new JvmsOption();
+  @Mixin ResumeOption resume = new ResumeOption();
+  @Mixin OutputOptions output = new OutputOptions();
+
+  @Override
+  public Integer call() {
+    ShrunkFile.check(file, how);
+    RunFolder folder = run.folder();
+    folder.requireRepeatable();
+    Violations.first(folder, property);
+    HistoryCheck.require(folder, ReplayCommand.scenario(folder));
+    ShrunkFile shrunk = ShrunkFile.of(folder, property, file, how, jvms, resume, output);
+    if (output.isText()) {
+      shrunk.print(output);
+    } else {
+      output.print(shrunk.json());
+    }
+    return ExitCode.AS_EXPECTED.code;
+  }
+}

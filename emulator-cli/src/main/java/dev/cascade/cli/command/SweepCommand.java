@@ -1,0 +1,152 @@
+package dev.cascade.cli.command;
+
+import dev.cascade.cli.ExitCode;
+import dev.cascade.cli.UsageException;
+import dev.cascade.cli.option.ManyRuns;
+import dev.cascade.cli.option.OutputOptions;
+import dev.cascade.cli.option.ScenarioOptions;
+import dev.cascade.cli.option.TypedTime;
+import dev.cascade.cli.runs.CommandRunner;
+import dev.cascade.cli.sweep.SweepFiles;
+import dev.cascade.cli.sweep.SweepFolder;
+import dev.cascade.cli.sweep.SweepText;
+import dev.cascade.cli.text.Figures;
+import dev.cascade.cli.text.Screen;
+import dev.cascade.run.Emulation;
+import dev.cascade.run.Shell;
+import dev.cascade.study.sweep.Levels;
+import dev.cascade.study.sweep.Sweep;
+import dev.cascade.study.sweep.SweepPlan;
+import dev.cascade.study.sweep.Sweeper;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/**
+ * Runs a scenario over a range of values and reports curves, their knees, and where property
+ * results change.
+ */
+@Command(
+    name = "sweep",
+    description = {
+      "Tries many values of a setting: a curve, its knee, and where property results change.",
+      "A --set may give a range (4..40:4, 2/s..10/s:1/s, 100ms..1s:100ms, 25..400:x2) or a list",
+      "(fifo,lifo); one makes a curve, two make a map."
+    },
+    mixinStandardHelpOptions = true,
+    sortOptions = false)
+public final class SweepCommand implements Callable<Integer> {
+  @Mixin ScenarioOptions which = new ScenarioOptions();
+  @Mixin ManyRuns how = new ManyRuns();
+  @Mixin OutputOptions output = new OutputOptions();
+
+  @Option(
+      names = "--measure",
+      split = ",",
+      paramLabel = "NAME",
+      description = "A measurement of the scenario to draw; may be repeated.")
+  List<String> measures = new ArrayList<>();
+
+  @Option(
+      names = "--property",
+      split = ",",
+      paramLabel = "NAME",
+      description = "A property whose edge (where its result changes) to find; all by default.")
+  List<String> chosen = new ArrayList<>();
+
+  @Option(names = "--no-report", description = "Writes no HTML report.")
+  boolean noReport;
+
+  @Option(
+      names = "--until",
+      paramLabel = "NEAR",
+      description = "Bisects each edge down to this precision: 1%%, 0.1/s.")
+  @Nullable String until;
+
+  @Option(
+      names = "--down",
+      description = "Steps a load up and down again within each run, to show hysteresis.")
+  boolean down;
+
+  @Option(
+      names = "--hold",
+      paramLabel = "TIME",
+      description = "With --down: how long a level lasts; a quarter of the duration by default.")
+  @Nullable String hold;
+
+  @Override
+  public Integer call() {
+    SweepPlan plan = plan();
+    ScenarioOptions fixed =
+        which.with(which.settings.stream().filter(one -> Levels.of(one).isEmpty()).toList());
+    // The file may need a value for what is varied.
+    Emulation base = how.emulation(fixed.read(output, plan.settings(plan.first())));
+    SweepFolder folder = new SweepFolder(how.runs.folder(), base.scenario());
+    Sweeper sweeper = new Sweeper(base, plan, command()).onRun(folder::append);
+
+    Sweep sweep;
+    CommandRunner runs = new CommandRunner(how.pool(output), output);
+    try (runs) {
+      runs.saveIn(how.runs.folder(base.scenario()), command(), how.resume);
+      runs.reportFailures(run -> down ? command() : how.repeat(fixed, run));
+      runs.reportProgress(run -> "");
+      sweep = runs.run(sweeper::run);
+    }
+
+    Path page = folder.finish(sweep, !noReport);
+    if (output.isText()) {
+      print(sweep, folder.path(), page, runs);
+    } else {
+      output.print(SweepFiles.json(sweep, Objects.toString(folder.path(), null)));
+    }
+    return runs.gravest().or(sweep.hasAnswer() ? ExitCode.AS_EXPECTED : ExitCode.INCONCLUSIVE).code;
+  }
+
+  private SweepPlan plan() {
+    List<Levels> varied = which.settings.stream().flatMap(one -> Levels.of(one).stream()).toList();
+    if (down && which.duration != null) {
+      throw new UsageException(
+          "With --down a run lasts as long as its levels. Maybe --hold in place of --duration?");
+    }
+    return new SweepPlan(
+        varied, how.seeds.all(), measures, chosen, until, down, TypedTime.orNull(hold));
+  }
+
+  private String command() {
+    StringBuilder text = new StringBuilder("./cascade sweep ").append(which.typed());
+    measures.forEach(measure -> text.append(" --measure ").append(Shell.quoted(measure)));
+    chosen.forEach(property -> text.append(" --property ").append(Shell.quoted(property)));
+    if (until != null) {
+      text.append(" --until ").append(Shell.quoted(until));
+    }
+    text.append(down ? " --down" : "").append(hold == null ? "" : " --hold " + hold);
+    return text.append(how.typed()).toString();
+  }
+
+  private void print(Sweep sweep, @Nullable Path folder, @Nullable Path page, CommandRunner runs) {
+    Screen screen = output.screen();
+    int columns = screen.outIsTerminal() ? screen.errColumns() : 80;
+    new SweepText(sweep, output.paint(), columns, screen.out()).print();
+    if (!sweep.isComplete()) {
+      boolean byUser = runs.gravest() == ExitCode.INTERRUPTED;
+      String done = Figures.count(sweep.runs(), "run") + " done";
+      screen.out().println("  ended    early" + (byUser ? ", by Ctrl-C: " : ": ") + done);
+    }
+    if (!runs.cutShort().isEmpty()) {
+      screen.out().println("  left out " + runs.cutShort());
+    }
+    if (folder != null) {
+      screen.out().println("  results  " + folder);
+    }
+    if (page != null) {
+      screen.out().println("  report   " + page);
+    }
+    screen.out().flush();
+  }
+}

@@ -1,0 +1,81 @@
+package dev.cascade.cli.command;
+
+import dev.cascade.cli.ExitCode;
+import dev.cascade.cli.UsageException;
+import dev.cascade.cli.option.OutputOptions;
+import dev.cascade.cli.option.RunArgument;
+import dev.cascade.cli.text.WhyText;
+import dev.cascade.run.folder.HistoryCheck;
+import dev.cascade.run.folder.RunFolder;
+import dev.cascade.run.result.PropertyReport;
+import dev.cascade.run.why.Why;
+import dev.cascade.run.why.WhyJson;
+import dev.cascade.scenario.Scenario;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** Explains the causes of a property's first violation. */
+@Command(
+    name = "why",
+    description =
+        "Repeats a run up to the first violation of a property, and explains what led to it.",
+    mixinStandardHelpOptions = true,
+    sortOptions = false)
+public final class WhyCommand implements Callable<Integer> {
+
+  @Mixin RunArgument run = new RunArgument();
+
+  @Parameters(index = "1", paramLabel = "PROPERTY", description = "A property that was violated.")
+  String property = "";
+
+  @Mixin OutputOptions output = new OutputOptions();
+
+  @Override
+  public Integer call() {
+    RunFolder folder = run.folder();
+    Why why = of(folder, property);
+    if (output.isText()) {
+      PrintWriter out = output.screen().out();
+      WhyText.lines(why, output.paint()).forEach(out::println);
+      out.flush();
+    } else {
+      output.print(WhyJson.of(why));
+    }
+    return ExitCode.AS_EXPECTED.code;
+  }
+
+  /** Why a property of a run was violated. */
+  static Why of(RunFolder folder, String property) {
+    Duration first = folder.firstViolations().get(property);
+    if (first != null) {
+      return Objects.requireNonNull(explain(folder, Map.of(property, first)).get(property));
+    }
+    for (PropertyReport one : folder.results().properties()) {
+      if (one.name().equals(property)) {
+        throw new UsageException(
+            "The property (%s) %s; there is no violation to explain."
+                .formatted(property, one.result().word()));
+      }
+    }
+    throw new UsageException(
+        "The run has no property (%s). It has: %s."
+            .formatted(property, String.join(", ", names(folder))));
+  }
+
+  /** Explains violations of a saved run, unless its repeat has another history. */
+  static Map<String, Why> explain(RunFolder folder, Map<String, Duration> firstViolations) {
+    Scenario scenario = ReplayCommand.scenario(folder);
+    return Why.ofAll(scenario, firstViolations, HistoryCheck.of(folder, scenario));
+  }
+
+  private static List<String> names(RunFolder folder) {
+    return folder.results().properties().stream().map(PropertyReport::name).toList();
+  }
+}

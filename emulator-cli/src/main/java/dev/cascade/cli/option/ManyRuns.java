@@ -1,0 +1,84 @@
+package dev.cascade.cli.option;
+
+import dev.cascade.run.Emulation;
+import dev.cascade.run.Pace;
+import dev.cascade.run.RunOptions;
+import dev.cascade.run.batch.Finished;
+import dev.cascade.run.remote.RunPool;
+import dev.cascade.scenario.ScenarioFile;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.LongStream;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Options shared by commands that need many runs. */
+public final class ManyRuns {
+  @Option(
+      names = "--seeds",
+      paramLabel = "SEEDS",
+      converter = Counted.class,
+      description = "How many runs of each kind: 10 is 1..10; also 3..8 or 3,5,8. Default: 5.")
+  public SeedList seeds = Counted.upTo(5);
+
+  @Mixin private MitigationsOption mitigations = new MitigationsOption();
+
+  @Mixin private EachRun each = new EachRun();
+
+  @Mixin public ResumeOption resume = new ResumeOption();
+
+  @Mixin public RunsOption runs = new RunsOption();
+
+  /** An emulation of a file with these mitigations and options. */
+  public Emulation emulation(ScenarioFile file) {
+    return Emulation.of(file, mitigations.names, file.scenario().timing().seed())
+        .options(options());
+  }
+
+  private RunOptions options() {
+    return each.options(Pace.MAX, false, false);
+  }
+
+  /** Returns a run pool that includes any requested JVMs. The caller must close it. */
+  public RunPool pool(OutputOptions output) {
+    return each.jvms().pool(options(), output);
+  }
+
+  /** Returns the options as command-line text, for the repeat command. */
+  public String typed() {
+    return mitigations.typed() + " --seeds " + words(seeds.all());
+  }
+
+  /** The command that repeats one run of a variant. */
+  public String repeat(ScenarioOptions which, Finished<?> run) {
+    List<String> settings = new ArrayList<>(which.settings);
+    settings.addAll(run.variant().settings());
+    return "./cascade run %s%s --seed %d"
+        .formatted(which.with(settings).typed(), mitigations.typed(), run.seed());
+  }
+
+  private static String words(List<Long> all) {
+    boolean counts =
+        LongStream.rangeClosed(1, all.size()).boxed().toList().equals(all) && all.size() > 1;
+    return counts
+        ? Integer.toString(all.size())
+        : String.join(",", all.stream().map(String::valueOf).toList())
+            + (all.size() == 1 ? "," : "");
+  }
+
+  /** Parses seeds; a single number is a count, not a seed. */
+  public static final class Counted implements ITypeConverter<SeedList> {
+    @Override
+    public SeedList convert(String text) {
+      if (!text.matches("[0-9]{1,18}")) {
+        return new SeedList.Converter().convert(text.replaceFirst(",$", ""));
+      }
+      return new SeedList.Converter().convert("1.." + (text.matches("0+") ? "0" : text));
+    }
+
+    public static SeedList upTo(int count) {
+      return new SeedList(LongStream.rangeClosed(1, count).boxed().toList());
+    }
+  }
+}

@@ -1,0 +1,17 @@
+package dev.cascade.cli.option;
+
+import dev.cascade.cli.Home;
+import dev.cascade.scenario.ScenarioReader;
+import java.util.Iterator;
+
+/** Shell completion candidates: the mitigation names of the bundled scenarios. */
+final class MitigationNames implements Iterable<String> {
+  @Override
+  public Iterator<String> iterator() {
+    return Home.scenarioNames().stream()
+        .flatMap(name -> ScenarioReader.mitigationNames(Home.scenario(name)).stream())
+        .distinct()
+        .sorted()
+        .iterator();
+  }
+}

@@ -1,0 +1,44 @@
+package dev.cascade.cli.option;
+
+import dev.cascade.cli.UsageException;
+import dev.cascade.cluster.ClusterSettings;
+
+/** Reads the addresses of nodes that users type. */
+public final class NodeAddress {
+  private static final int PORT_MAX = 65_535;
+
+  private NodeAddress() {}
+
+  /** A {@code HOST:PORT}, checked. */
+  public static String required(String option, String address) {
+    if (port(option, address) == 0) {
+      throw new UsageException(
+          "The address (%s) of %s must name a port, such as 7400.".formatted(address, option));
+    }
+    return address;
+  }
+
+  /** Listens at {@code HOST} or {@code HOST:PORT}. */
+  public static ClusterSettings bind(ClusterSettings settings, String bind) {
+    int colon = bind.lastIndexOf(':');
+    if (bind.isBlank() || colon == 0) {
+      throw new UsageException(
+          "The address (%s) of --bind must name a host, such as 127.0.0.1.".formatted(bind));
+    }
+    return colon < 0
+        ? settings.withBind(bind, 0)
+        : settings.withBind(bind.substring(0, colon), port("--bind", bind));
+  }
+
+  private static int port(String option, String address) {
+    String digits = address.substring(address.lastIndexOf(':') + 1);
+    if (address.indexOf(':') > 0
+        && digits.matches("\\d{1,5}")
+        && Integer.parseInt(digits) <= PORT_MAX) {
+      return Integer.parseInt(digits);
+    }
+    throw new UsageException(
+        "The address (%s) of %s is not HOST:PORT, such as 127.0.0.1:7400."
+            .formatted(address, option));
+  }
+}

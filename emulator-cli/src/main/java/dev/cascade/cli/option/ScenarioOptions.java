@@ -1,0 +1,136 @@
+package dev.cascade.cli.option;
+
+import dev.cascade.cli.Home;
+import dev.cascade.cli.Models;
+import dev.cascade.cli.text.Wrapping;
+import dev.cascade.run.Shell;
+import dev.cascade.scenario.Overrides;
+import dev.cascade.scenario.ScenarioFile;
+import dev.cascade.scenario.ScenarioProblem;
+import dev.cascade.scenario.ScenarioReader;
+import dev.cascade.scenario.ScenarioSource;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Options that select a scenario and override its values. */
+public final class ScenarioOptions {
+  @Parameters(
+      paramLabel = "SCENARIO",
+      completionCandidates = ScenarioNames.class,
+      description = "A file, or the name of a scenario in config/scenarios.")
+  String scenario = "";
+
+  @Option(
+      names = "--set",
+      paramLabel = "PATH=VALUE",
+      description = "Replaces a value: configuration.rate=200/s, topology.edge.replicas=3.")
+  public List<String> settings = new ArrayList<>();
+
+  @Option(
+      names = "--values",
+      paramLabel = "FILE",
+      description = "Merges a file of values into the scenario's spec.")
+  List<Path> values = new ArrayList<>();
+
+  @Option(
+      names = "--duration",
+      paramLabel = "TIME",
+      description = "How long the run lasts in emulated time: 6m.")
+  public @Nullable String duration;
+
+  @Option(
+      names = "--experiment",
+      paramLabel = "NAME",
+      completionCandidates = ExperimentNames.class,
+      description = "One of the scenario's experiments; without it, run does all of them.")
+  public @Nullable String experiment;
+
+  /** The file with the user's changes, checked. */
+  public ScenarioFile read(OutputOptions output) {
+    return read(output, List.of());
+  }
+
+  /** The file with the user's changes and some more. */
+  public ScenarioFile read(OutputOptions output, List<String> moreSettings) {
+    return warned(read(moreSettings), output);
+  }
+
+  /** The file with the user's changes; a mitigation is checked when it is switched on. */
+  public ScenarioFile readToRun(OutputOptions output) {
+    ScenarioReader reader = new ScenarioReader(Models.catalog());
+    return chosen(warned(reader.readToRun(source(), overrides(List.of())), output));
+  }
+
+  private static ScenarioFile warned(ScenarioFile file, OutputOptions output) {
+    if (output.verbose) {
+      for (ScenarioProblem warning : file.warnings()) {
+        output.screen().err().println(warning);
+      }
+    } else {
+      for (ScenarioProblem notice : file.notices()) {
+        Wrapping.of(notice.toString(), 2, 80).forEach(output.screen().err()::println);
+      }
+    }
+    return file;
+  }
+
+  /** Reads the file with overrides, without printing warnings. */
+  public ScenarioFile read(List<String> moreSettings) {
+    return chosen(new ScenarioReader(Models.catalog()).read(source(), overrides(moreSettings)));
+  }
+
+  /** The experiment that was asked for; the file itself if none was. */
+  private ScenarioFile chosen(ScenarioFile file) {
+    return experiment == null ? file : file.experiment(experiment);
+  }
+
+  private ScenarioSource source() {
+    return ScenarioSource.file(Home.find(scenario));
+  }
+
+  private Overrides overrides(List<String> moreSettings) {
+    List<String> all = new ArrayList<>(settings);
+    if (duration != null) {
+      all.add("duration=" + duration);
+    }
+    all.addAll(moreSettings);
+    List<ScenarioSource> sources = values.stream().map(ScenarioSource::file).toList();
+    return new Overrides(sources, all);
+  }
+
+  /** The same scenario with other settings than were typed. */
+  public ScenarioOptions with(List<String> otherSettings) {
+    ScenarioOptions other = new ScenarioOptions();
+    other.scenario = scenario;
+    other.settings = List.copyOf(otherSettings);
+    other.values = values;
+    other.duration = duration;
+    other.experiment = experiment;
+    return other;
+  }
+
+  /** The same options for one experiment of the scenario. */
+  public ScenarioOptions experiment(String name) {
+    ScenarioOptions other = with(settings);
+    other.experiment = name;
+    return other;
+  }
+
+  /** The options as they were typed, for the command that repeats a run. */
+  public String typed() {
+    StringBuilder text = new StringBuilder(Shell.quoted(scenario));
+    settings.forEach(setting -> text.append(" --set ").append(Shell.quoted(setting)));
+    values.forEach(file -> text.append(" --values ").append(Shell.quoted(file.toString())));
+    if (duration != null) {
+      text.append(" --duration ").append(Shell.quoted(duration));
+    }
+    if (experiment != null) {
+      text.append(" --experiment ").append(Shell.quoted(experiment));
+    }
+    return text.toString();
+  }
+}

@@ -1,0 +1,45 @@
+package dev.cascade.cli.option;
+
+import dev.cascade.cli.UsageException;
+import dev.cascade.study.explore.Shrinking;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** Budget options for shrinking. */
+public final class ShrinkOptions {
+  @Option(
+      names = "--shrink-runs",
+      defaultValue = "500",
+      paramLabel = "N",
+      description = "Shrinking ends after this number of runs. Default: ${DEFAULT-VALUE}.")
+  int runs = 500;
+
+  @Option(
+      names = "--shrink-attempts",
+      defaultValue = "8",
+      paramLabel = "N",
+      description =
+          "Seeds with which a smaller scenario is tried until it fails. Default: ${DEFAULT-VALUE}.")
+  int attempts = 8;
+
+  @Option(
+      names = "--shrink-time",
+      paramLabel = "TIME",
+      description = "Shrinking ends after this much wall-clock time: 10m.")
+  @Nullable String time;
+
+  public Shrinking.Budget budget() {
+    if (runs < 1 || attempts < 1) {
+      throw new UsageException(
+          "The --shrink-runs (%d) and --shrink-attempts (%d) must be at least 1."
+              .formatted(runs, attempts));
+    }
+    return new Shrinking.Budget(runs, attempts);
+  }
+
+  /** How long it may take on the wall clock; null for no limit. */
+  public @Nullable Duration limit() {
+    return TypedTime.orNull(time);
+  }
+}

@@ -1,0 +1,148 @@
+package dev.cascade.cli.runs;
+
+import dev.cascade.cli.ExitCode;
+import dev.cascade.cli.Interrupts;
+import dev.cascade.cli.UsageException;
+import dev.cascade.cli.option.OutputOptions;
+import dev.cascade.cli.option.ResumeOption;
+import dev.cascade.cli.text.FailureReport;
+import dev.cascade.cli.text.Figures;
+import dev.cascade.engine.RunFailure;
+import dev.cascade.run.RunResult;
+import dev.cascade.run.batch.Finished;
+import dev.cascade.run.batch.Runner;
+import dev.cascade.run.remote.RunPool;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The {@link Runner} of a command. It stops at Ctrl-C, saves results for {@code --resume}, prints
+ * progress and failures, and knows the exit code that its runs demand.
+ */
+public final class CommandRunner implements Runner.Listener, AutoCloseable {
+  private static final long PROGRESS_EVERY_NANOS = 1_000_000_000L;
+
+  private final Runner runner;
+  private final OutputOptions output;
+  private final Interrupts interrupts;
+  private final Map<String, Integer> cutShort = new TreeMap<>();
+
+  private @Nullable ResumeFile resumeFile;
+  private @Nullable Function<Finished<?>, String> repeat;
+  private @Nullable Function<Finished<?>, String> remark;
+  private long planned;
+  private int done;
+  private long printedNanos;
+  private ExitCode gravest = ExitCode.AS_EXPECTED;
+  private boolean hasReturned;
+
+  /** Runs in a pool, which is closed with it. */
+  public CommandRunner(RunPool pool, OutputOptions output) {
+    this.runner = Runner.on(pool).listener(this);
+    this.output = output;
+    this.interrupts = Interrupts.onFirst(runner::stop);
+  }
+
+  /**
+   * Saves each finished run in the folder that will hold the command's results.
+   *
+   * @param command the command as it is repeated, without options that change no result
+   * @throws UsageException if the folder cannot be written
+   */
+  public void saveIn(Path folder, String command, ResumeOption resume) {
+    try {
+      resumeFile = new ResumeFile(folder, command, resume, output);
+      runner.log(resumeFile.log());
+    } catch (IOException failed) {
+      throw new UsageException(
+          "The folder (%s) cannot be written. Maybe choose another with --out?".formatted(folder));
+    }
+  }
+
+  /** As {@link #saveIn}, for a command that can answer without writing there. */
+  public void saveIfPossibleIn(Path folder, String command, ResumeOption resume) {
+    try {
+      saveIn(folder, command, resume);
+    } catch (UsageException unwritable) {
+      if (resume.isGiven) {
+        throw unwritable;
+      }
+    }
+  }
+
+  /** Prints the first run that fails from a defect, with the command that repeats it. */
+  public void reportFailures(Function<Finished<?>, String> repeatCommand) {
+    repeat = repeatCommand;
+  }
+
+  /** Prints progress, once a second or with {@code -v} for each run, with a remark on the run. */
+  public void reportProgress(Function<Finished<?>, String> remarkOnRun) {
+    remark = remarkOnRun;
+  }
+
+  /** Runs a study. */
+  public <T> T run(Function<Runner, T> study) {
+    T result = study.apply(runner);
+    hasReturned = true;
+    return result;
+  }
+
+  @Override
+  public synchronized void onPlanned(long runs) {
+    planned += runs;
+  }
+
+  @Override
+  public synchronized void onFinished(Finished<?> run) {
+    done++;
+    RunResult result = run.result();
+    RunFailure failure = result.end().failure();
+    PrintWriter err = output.screen().err();
+    if (failure != null && repeat != null && gravest != ExitCode.INTERNAL) {
+      FailureReport.print(result, failure, repeat.apply(run), output.verbose, err);
+    }
+    if (!result.end().ending().isWhole()) {
+      cutShort.merge(result.end().ending().word(), 1, Integer::sum);
+    }
+    ExitCode code = ExitCode.of(result);
+    if (code == ExitCode.INTERNAL || code == ExitCode.TIME_LIMIT) {
+      gravest = gravest.or(code);
+    }
+    long now = System.nanoTime();
+    boolean isDue = done == 1 || done == planned || now - printedNanos > PROGRESS_EVERY_NANOS;
+    if (remark != null && !output.quiet && (isDue || output.verbose)) {
+      printedNanos = now;
+      err.println(
+          "%d of %d runs done: %s, seed %d%s"
+              .formatted(done, planned, run.variant().name(), run.seed(), remark.apply(run)));
+      err.flush();
+    }
+  }
+
+  /** The gravest exit code of failed runs, time limits and Ctrl-C; verdicts do not count. */
+  public synchronized ExitCode gravest() {
+    return runner.isStopped() ? gravest.or(ExitCode.INTERRUPTED) : gravest;
+  }
+
+  /** Describes the runs that were cut short, and so left out of results; empty if none was. */
+  public synchronized String cutShort() {
+    return cutShort.entrySet().stream()
+        .map(ending -> Figures.count(ending.getValue(), "run") + " ended by " + ending.getKey())
+        .collect(Collectors.joining(", "));
+  }
+
+  @Override
+  public void close() {
+    runner.close();
+    interrupts.close();
+    if (resumeFile != null) {
+      resumeFile.close(hasReturned && gravest() == ExitCode.AS_EXPECTED);
+    }
+  }
+}

@@ -1,0 +1,240 @@
+package dev.cascade.cli.runs;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.cascade.analysis.AnswerSearch;
+import dev.cascade.analysis.UserImpact;
+import dev.cascade.cli.ExitCode;
+import dev.cascade.cli.UsageException;
+import dev.cascade.cli.option.BatchOptions;
+import dev.cascade.cli.option.OutputOptions;
+import dev.cascade.cli.option.RunningOptions;
+import dev.cascade.cli.report.ComparePage;
+import dev.cascade.cli.text.ComparisonText;
+import dev.cascade.cli.text.RankingText;
+import dev.cascade.run.RunResult;
+import dev.cascade.run.batch.Evaluation;
+import dev.cascade.run.batch.Finished;
+import dev.cascade.run.batch.Variant;
+import dev.cascade.run.folder.RunFolder;
+import dev.cascade.run.folder.RunFolderException;
+import dev.cascade.run.result.Answer;
+import dev.cascade.run.result.RunJson;
+import dev.cascade.scenario.Scenario;
+import dev.cascade.study.compare.Comparison;
+import dev.cascade.study.compare.VariantResult;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+
+/** Variants that are run with the same seeds, each run saved in its folder as it ends. */
+final class SavedBatch {
+  private final RunningOptions how;
+  private final BatchOptions batch;
+  private final OutputOptions output;
+  private final Map<String, List<Saved>> saved = new LinkedHashMap<>();
+  private volatile @Nullable RunFolderException problem;
+
+  private Comparison comparison = new Comparison(List.of(), 0);
+  private List<Long> seeds = List.of();
+  private ExitCode code = ExitCode.AS_EXPECTED;
+
+  /**
+   * The part of a run that the output needs besides the comparison.
+   *
+   * @param cost its harm
+   * @param users its impact on users
+   * @param folder its folder; null if there is none
+   * @param json its summary for {@code -o json}, as text, which takes a tenth of a tree's memory
+   */
+  record Saved(Answer.Remedy cost, UserImpact users, @Nullable String folder, String json) {
+    String variant() {
+      return cost.mitigation();
+    }
+  }
+
+  SavedBatch(RunningOptions how, BatchOptions batch, OutputOptions output) {
+    if (batch.noRunFolders && how.why) {
+      throw new UsageException("--why adds to a run's report, and --no-run-folders writes none.");
+    }
+    this.how = how;
+    this.batch = batch;
+    this.output = output;
+  }
+
+  /**
+   * Does the runs.
+   *
+   * @param command the command that repeats the batch
+   * @param repeat the command that repeats one run
+   */
+  void run(
+      Scenario scenario,
+      List<Variant> variants,
+      List<Long> allSeeds,
+      String command,
+      BiFunction<Variant, Scenario, String> repeat) {
+    seeds = allSeeds;
+    SavedRun.Page page = how.page();
+    Evaluation<Saved> saving =
+        Evaluation.of(
+            Saved.class,
+            (variant, result) ->
+                save(variant, result, repeat.apply(variant, result.scenario()), page));
+    try (CommandRunner runs = new CommandRunner(how.pool(output), output)) {
+      Path folder = how.runs.folder(scenario);
+      if (batch.noRunFolders) {
+        runs.saveIfPossibleIn(folder, command, batch.resume);
+      } else {
+        runs.saveIn(folder, command, batch.resume);
+      }
+      runs.reportFailures(run -> repeat.apply(run.variant(), run.result().scenario()));
+      runs.reportProgress(run -> ", " + run.result().verdict().word());
+      comparison = runs.run(runner -> Comparison.of(runner, variants, seeds, saving, this::keep));
+      code = runs.gravest().or(ExitCode.of(comparison.verdict()));
+    }
+  }
+
+  private Saved save(Variant variant, RunResult result, String command, SavedRun.Page page) {
+    Answer answer = AnswerSearch.of(result);
+    String folder = null;
+    if (!batch.noRunFolders) {
+      Instant start = Instant.now().minus(result.end().wallTime());
+      try {
+        SavedRun run =
+            SavedRun.of(how.begin(result.scenario(), start), result, answer, command, page);
+        folder = run.folder();
+        run.requireSaved();
+      } catch (RunFolderException unwritten) {
+        problem = unwritten;
+      }
+    }
+    return new Saved(
+        Comparison.cost(variant.name(), answer),
+        UserImpact.of(result),
+        folder,
+        RunJson.line(SavedRun.json(result, answer, folder)));
+  }
+
+  private Answer.Remedy keep(Finished<Saved> run) {
+    Saved value = run.value();
+    saved
+        .computeIfAbsent(run.variant().name(), name -> new ArrayList<>())
+        .add(output.isText() ? new Saved(value.cost(), value.users(), value.folder(), "") : value);
+    return value.cost();
+  }
+
+  Comparison comparison() {
+    return comparison;
+  }
+
+  ExitCode code() {
+    return code;
+  }
+
+  /** The saved runs of a variant. */
+  List<Saved> runsOf(VariantResult variant) {
+    return saved.getOrDefault(variant.name(), List.of());
+  }
+
+  /** Prints each run's summary, to which the caller adds fields; one is in memory at a time. */
+  void printJson(BiConsumer<Saved, ObjectNode> addFields) {
+    output.printAll(
+        comparison.variants().stream().flatMap(variant -> runsOf(variant).stream()).toList(),
+        run -> {
+          ObjectNode json = OutputOptions.parse(run.json());
+          addFields.accept(run, json);
+          return json;
+        });
+  }
+
+  /** The seeds for headings; if runs are missing, it counts those that finished. */
+  String seedWords() {
+    List<Long> done = comparison.seeds();
+    if (comparison.finished() == comparison.planned()) {
+      return seeds.size() == 1
+          ? "seed " + seeds.get(0)
+          : "%d seeds, %d to %d".formatted(seeds.size(), seeds.get(0), seeds.get(seeds.size() - 1));
+    }
+    String runs = "%d of %d runs".formatted(comparison.finished(), comparison.planned());
+    return switch (done.size()) {
+      case 0 -> runs;
+      case 1 -> runs + ", seed " + done.get(0);
+      default -> "%s, seeds %d to %d".formatted(runs, done.get(0), done.get(done.size() - 1));
+    };
+  }
+
+  /**
+   * Writes a page with the first run of each variant, next to their folders.
+   *
+   * @return null if no page is wanted, or a run that it needs has no folder
+   */
+  @Nullable Path page(String suffix, @Nullable String title, String sentence, String command) {
+    if (!how.report() || comparison.variants().isEmpty()) {
+      return null;
+    }
+    List<ComparePage.Shown> shown = new ArrayList<>();
+    for (VariantResult variant : comparison.variants()) {
+      String first = runsOf(variant).get(0).folder();
+      if (first == null || !Files.isDirectory(Path.of(first))) {
+        return null;
+      }
+      RunFolder folder = RunFolder.at(Path.of(first));
+      shown.add(new ComparePage.Shown(variant.name(), folder, folder.series()));
+    }
+    ComparisonText text = new ComparisonText(comparison);
+    ComparePage.Findings findings =
+        new ComparePage.Findings(
+            code.verdict(),
+            title,
+            sentence,
+            command,
+            seedWords(),
+            comparison.seeds().get(0),
+            new RankingText(comparison.ranking()).block(),
+            text.propertyBlocks(),
+            text.measurementBlocks());
+    // Named after the first run, whose folder name is unique.
+    Path folder = shown.get(0).folder().path();
+    Path page = folder.resolveSibling(folder.getFileName() + "-" + suffix);
+    try {
+      ComparePage.write(findings, shown, page);
+    } catch (IOException failed) {
+      throw new UsageException("The page (%s) cannot be written.".formatted(page));
+    }
+    return page;
+  }
+
+  /** Prints where the folders and the page are. */
+  void printPlaces(@Nullable Path page, PrintWriter out) {
+    saved.values().stream()
+        .flatMap(List::stream)
+        .map(Saved::folder)
+        .filter(Objects::nonNull)
+        .findFirst()
+        .ifPresentOrElse(
+            folder -> out.println("  results  " + Path.of(folder).getParent()),
+            () -> out.print(problem == null ? "" : "  results  could not be kept\n"));
+    if (page != null) {
+      out.println("  report   " + page);
+    }
+    out.flush();
+  }
+
+  /** Throws an error of writing a folder; call it after printing all results. */
+  void requireSaved() {
+    RunFolderException unwritten = problem;
+    if (unwritten != null) {
+      throw unwritten;
+    }
+  }
+}

@@ -1,0 +1,112 @@
+package dev.cascade.cli.runs;
+
+import dev.cascade.cli.ExitCode;
+import dev.cascade.cli.option.BatchOptions;
+import dev.cascade.cli.option.OutputOptions;
+import dev.cascade.cli.option.Repeat;
+import dev.cascade.cli.option.RunningOptions;
+import dev.cascade.cli.option.ScenarioOptions;
+import dev.cascade.cli.report.ComparePage;
+import dev.cascade.cli.report.RealTimeWords;
+import dev.cascade.cli.text.ComparisonText;
+import dev.cascade.cli.text.Paint;
+import dev.cascade.cli.text.RankingText;
+import dev.cascade.cli.text.Wrapping;
+import dev.cascade.property.Conclusion.Match;
+import dev.cascade.run.batch.Variant;
+import dev.cascade.scenario.Scenario;
+import dev.cascade.scenario.ScenarioFile;
+import dev.cascade.study.compare.Comparison;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Runs a scenario with choices of mitigations over the same seeds, and prints the comparison. */
+public final class VariantRuns {
+  private static final String HELPS = "What helps most";
+
+  private final ScenarioOptions which;
+  private final RunningOptions how;
+  private final OutputOptions output;
+  private final SavedBatch batch;
+
+  public VariantRuns(
+      ScenarioOptions which, RunningOptions how, BatchOptions many, OutputOptions output) {
+    this.which = which;
+    this.how = how;
+    this.output = output;
+    this.batch = new SavedBatch(how, many, output);
+  }
+
+  /**
+   * Runs and saves all variants, and prints the comparison.
+   *
+   * @param name the command's name
+   */
+  public ExitCode run(
+      String name, ScenarioFile file, List<List<String>> choices, List<Long> seeds) {
+    List<Variant> variants = new ArrayList<>();
+    for (List<String> choice : new LinkedHashSet<>(choices)) {
+      String variant = choice.isEmpty() ? Scenario.BASE : String.join("+", choice);
+      variants.add(Variant.of(variant, how.emulation(file, choice)));
+    }
+    String command = Repeat.batch(name, which, how, seeds);
+    batch.run(
+        file.scenario(),
+        variants,
+        seeds,
+        command,
+        (variant, scenario) -> Repeat.command(which, how, scenario));
+
+    RankingText ranking =
+        variants.size() > 1 ? new RankingText(batch.comparison().ranking()) : null;
+    Path page =
+        ranking == null
+            ? null
+            : batch.page(ComparePage.FILE, null, ranking.sentence(HELPS), command);
+    if (output.isText()) {
+      print(ranking, page);
+    } else {
+      batch.printJson(
+          (run, json) -> {
+            if (ranking != null) {
+              ranking.addTo(json, run.variant());
+            }
+          });
+    }
+    batch.requireSaved();
+    return batch.code();
+  }
+
+  private void print(@Nullable RankingText ranking, @Nullable Path page) {
+    PrintWriter out = output.screen().out();
+    Paint paint = output.paint();
+    if (ranking != null && batch.comparison().finished() > 0) {
+      ranking.print(HELPS, paint, batch.seedWords(), out);
+    }
+    new ComparisonText(batch.comparison()).print(paint, batch.seedWords(), out);
+    out.println("  verdict  " + verdict(paint));
+    if (how.time == RunningOptions.Time.real) {
+      Wrapping.of("  time     " + RealTimeWords.NOTE_OF_MANY, 11, 80).forEach(out::println);
+    }
+    batch.printPlaces(page, out);
+  }
+
+  private String verdict(Paint paint) {
+    Comparison comparison = batch.comparison();
+    return switch (batch.code()) {
+      case AS_EXPECTED -> paint.of(Match.MET, "pass") + " (as expected)";
+      case DEVIATED -> paint.of(Match.DEVIATED, "fail") + " (not as expected)";
+      case INCONCLUSIVE -> paint.of(Match.INCONCLUSIVE, "inconclusive");
+      case TIME_LIMIT -> paint.of(Match.INCONCLUSIVE, "inconclusive") + " (time limit)";
+      case INTERRUPTED ->
+          paint.of(Match.INCONCLUSIVE, "inconclusive")
+              + " (interrupted, %d of %d runs done)"
+                  .formatted(comparison.finished(), comparison.planned());
+      case USAGE, INTERNAL -> paint.of(Match.DEVIATED, "failed");
+    };
+  }
+}

@@ -1,0 +1,95 @@
+package dev.cascade.cli.runs;
+
+import dev.cascade.cli.UsageException;
+import dev.cascade.run.Ending;
+import dev.cascade.run.PropertyVerdict;
+import dev.cascade.run.RunResult;
+import dev.cascade.run.folder.RunFolder;
+import dev.cascade.run.result.PropertyReport;
+import dev.cascade.run.result.RunInfo;
+import dev.cascade.run.why.Why;
+import dev.cascade.scenario.Scenario;
+import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The first violations of a run, which a repetition can explain.
+ *
+ * @param first when each property was violated first
+ * @param isRepeatable whether the run is complete and can be repeated exactly
+ * @param eventsPerSecond mean number of events per second of virtual time
+ */
+public record Violations(
+    Map<String, Duration> first, boolean isRepeatable, double eventsPerSecond) {
+  /** Number of events that one core handles in a few seconds. */
+  private static final double CHEAP_EVENTS = 1_000_000;
+
+  /** Returns the violations of a run that has just ended. */
+  public static Violations of(RunResult result) {
+    Map<String, Duration> first = new TreeMap<>();
+    for (PropertyVerdict property : result.findings().properties()) {
+      Duration at = property.result().firstViolation();
+      if (at != null) {
+        first.put(property.name(), at);
+      }
+    }
+    boolean isRepeatable =
+        result.end().ending().isWhole()
+            && result.scenario().timing().schedule() == null
+            && !result.options().isRealTime();
+    return new Violations(
+        first,
+        isRepeatable,
+        perSecond(
+            (double) result.recording().events(), result.end().virtualTime().toMillis() / 1e3));
+  }
+
+  /** Returns the violations of a saved run. */
+  public static Violations of(RunFolder folder) {
+    RunInfo about = folder.about();
+    boolean isRepeatable =
+        Ending.isWhole(about.ending()) && about.schedule() == null && !about.isRealTime();
+    return new Violations(
+        folder.firstViolations(),
+        isRepeatable,
+        perSecond((double) about.events(), about.virtualTime().toMillis() / 1e3));
+  }
+
+  private static double perSecond(double events, double seconds) {
+    return seconds <= 0 ? 0 : events / seconds;
+  }
+
+  /**
+   * Whether repeating the run up to the last violation takes only seconds, so the page explains
+   * them by default. Uses event counts rather than wall time, so identical runs get identical
+   * pages.
+   */
+  boolean areCheap() {
+    double last = first.values().stream().mapToDouble(Duration::toMillis).max().orElse(0) / 1e3;
+    return isRepeatable && eventsPerSecond * last <= CHEAP_EVENTS;
+  }
+
+  /** Repeats the run up to the last violation and returns the explanations by property. */
+  Map<String, Why> explain(Scenario scenario) {
+    return first.isEmpty() ? Map.of() : Why.ofAll(scenario, first);
+  }
+
+  /**
+   * Returns the result of the named violated property, or of the first violated one if none is
+   * named.
+   */
+  public static PropertyReport first(RunFolder folder, @Nullable String property) {
+    for (PropertyReport one : folder.results().properties()) {
+      boolean isMeant = property == null || property.equals(one.name());
+      if (isMeant && one.firstViolation() != null) {
+        return one;
+      }
+    }
+    throw new UsageException(
+        property == null
+            ? "The run violated no property."
+            : "The run has no violation of the property (%s).".formatted(property));
+  }
+}

@@ -1,0 +1,113 @@
+package dev.cascade.cli.runs;
+
+import dev.cascade.cli.option.OutputOptions;
+import dev.cascade.cli.option.ResumeOption;
+import dev.cascade.cli.option.RunningOptions;
+import dev.cascade.cli.text.Figures;
+import dev.cascade.cli.text.RankingText;
+import dev.cascade.random.DurationText;
+import dev.cascade.run.Emulation;
+import dev.cascade.run.RunResult;
+import dev.cascade.run.remote.RunPool;
+import dev.cascade.run.result.Answer;
+import dev.cascade.scenario.Mitigation;
+import dev.cascade.scenario.Scenario;
+import dev.cascade.scenario.ScenarioFile;
+import dev.cascade.study.compare.WhatHelps;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Adds to a run's answer which mitigations would have helped. */
+public final class WhatHelpsText {
+  private static final String OPENING = "What would have helped";
+
+  /** Minimum wait for which a time estimate is printed. */
+  private static final Duration LONG = Duration.ofSeconds(20);
+
+  private final RunningOptions how;
+  private final ResumeOption resume;
+  private final OutputOptions output;
+
+  public WhatHelpsText(RunningOptions how, ResumeOption resume, OutputOptions output) {
+    this.how = how;
+    this.resume = resume;
+    this.output = output;
+  }
+
+  /**
+   * Tries the mitigations that a run lacks.
+   *
+   * @param command the command that repeats the run
+   */
+  public Answer addTo(Answer answer, ScenarioFile file, RunResult result, String command) {
+    if (answer.harm() == null && answer.violated() == null) {
+      return answer;
+    }
+    if (answer.untried().isEmpty()) {
+      return answer.and("The scenario has no mitigation to try.", List.of());
+    }
+    Scenario scenario = result.scenario();
+    Emulation original = how.emulation(file, scenario.active()).withSeed(scenario.timing().seed());
+    WhatHelps question = new WhatHelps(original, answer);
+    if (question.planned().isEmpty()) {
+      return answer.and(
+          OPENING + ": unknown, as each mitigation changes the length of the run.", List.of());
+    }
+    List<WhatHelps.Trial> trials;
+    RunPool pool = how.pool(output);
+    try (CommandRunner runs = new CommandRunner(pool, output)) {
+      runs.saveIfPossibleIn(how.runs.folder(scenario), command + " --what-helps", resume);
+      printEstimate(question.planned(), pool.size(), result);
+      trials = runs.run(question::run);
+    }
+    if (trials.isEmpty()) {
+      return answer.and(
+          OPENING + ": unknown, as no run with a mitigation came to its end.", List.of());
+    }
+    return answer.and(
+        trials.stream().map(trial -> sentence(trial, file)).collect(Collectors.joining(" ")),
+        trials.stream().flatMap(trial -> trial.remedies().stream()).toList());
+  }
+
+  private void printEstimate(List<Duration> planned, int threads, RunResult result) {
+    if (output.quiet) {
+      return;
+    }
+    double runs =
+        planned.stream().mapToLong(Duration::toSeconds).sum()
+            / (double) Math.max(1, result.scenario().timing().duration().toSeconds());
+    long seconds =
+        Math.round(result.end().wallTime().toSeconds() * runs / Math.min(planned.size(), threads));
+    String estimate =
+        seconds < LONG.toSeconds()
+            ? "."
+            : ", which takes some %s. Ctrl-C ends it earlier."
+                .formatted(DurationText.format(Duration.ofSeconds(seconds / 10 * 10)));
+    PrintWriter err = output.screen().err();
+    err.println("Trying " + Figures.count(planned.size(), "mitigation") + estimate);
+    err.flush();
+  }
+
+  private static String sentence(WhatHelps.Trial trial, ScenarioFile file) {
+    String where = trial.combined().isEmpty() ? "" : " with " + String.join(", ", trial.combined());
+    String meaning =
+        trial.ranking().helpful().stream()
+            .findFirst()
+            .map(best -> meaning(best.variant(), file))
+            .orElse("");
+    return new RankingText(trial.ranking()).sentence(OPENING + where) + meaning;
+  }
+
+  /** Description of a mitigation by its author; empty if there is none. */
+  private static String meaning(String mitigation, ScenarioFile file) {
+    return file.mitigations().stream()
+        .filter(one -> one.name().equals(mitigation))
+        .findFirst()
+        .map(Mitigation::description)
+        .map(words -> words.strip().replaceAll("\\s+", " ").replaceAll("\\.$", ""))
+        .map(words -> " %s: %s.".formatted(mitigation, words))
+        .orElse("");
+  }
+}

@@ -1,0 +1,47 @@
+package dev.cascade.cli.text;
+
+import dev.cascade.engine.RunFailure;
+import dev.cascade.random.DurationText;
+import dev.cascade.run.RunResult;
+import java.io.PrintWriter;
+import java.time.Duration;
+
+/** Prints a run failure as one block with the details needed to debug it. */
+public final class FailureReport {
+  private FailureReport() {}
+
+  public static void print(
+      RunResult result, RunFailure failure, String command, boolean verbose, PrintWriter err) {
+    err.println("cascade: the run failed (" + kind(failure) + ").");
+    err.println("  what      " + failure.message());
+    err.println("  scenario  " + result.scenario().metadata().name());
+    err.println("  seed      " + result.scenario().timing().seed());
+    err.println("  time      " + DurationText.format(Duration.ofNanos(failure.timeNanos())));
+    err.println("  actor     " + failure.actor());
+    if (!failure.lastEvents().isEmpty()) {
+      err.println("  before that it handled");
+      failure.lastEvents().forEach(line -> err.println("    " + line));
+    }
+    Throwable cause = failure.cause();
+    if (cause != null && verbose) {
+      cause.printStackTrace(err);
+    } else if (cause != null) {
+      err.println("  stack trace: repeat it with -v");
+    }
+    err.println((result.options().isRealTime() ? "  try again " : "  repeat    ") + command);
+    err.flush();
+  }
+
+  private static String kind(RunFailure failure) {
+    return switch (failure.kind()) {
+      case MODEL -> "an unsupervised exception";
+      case CONTACT -> "hosts interacted outside the emulated network";
+      case LIVELOCK -> "too many turns in one instant";
+      case FOREIGN_THREAD -> "a foreign thread";
+      case STUCK -> "a turn does not end";
+      case MEMORY -> "out of memory";
+      case CONSERVATION -> "the accounts of messages do not balance";
+      case INTERNAL -> "a defect of the engine";
+    };
+  }
+}

@@ -1,0 +1,72 @@
+package dev.cascade.cli.text;
+
+import dev.cascade.analysis.UserImpact;
+import dev.cascade.random.DurationText;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
+import java.time.Duration;
+import java.util.Locale;
+
+/** Formats numbers for display. */
+public final class Figures {
+  private static final MathContext DIGITS = new MathContext(4);
+  private static final double EXACT = 1e15;
+
+  private Figures() {}
+
+  /** Formats a number with four significant digits; integers keep all digits. */
+  public static String of(double value) {
+    if (!Double.isFinite(value)) {
+      return Double.toString(value);
+    }
+    if (value == Math.rint(value) && Math.abs(value) < EXACT) {
+      return Long.toString((long) value);
+    }
+    return new BigDecimal(value).round(DIGITS).stripTrailingZeros().toPlainString();
+  }
+
+  /** A share with three digits after the point at most. */
+  static String brief(double share) {
+    return new BigDecimal(share)
+        .setScale(3, RoundingMode.HALF_EVEN)
+        .stripTrailingZeros()
+        .toPlainString();
+  }
+
+  /** Formats a number with twelve significant digits. */
+  public static String exact(double value) {
+    return new BigDecimal(value).round(new MathContext(12)).stripTrailingZeros().toPlainString();
+  }
+
+  /** Formats a count with its noun: {@code 1 host}, {@code 2 properties}. */
+  public static String count(long count, String thing) {
+    String several =
+        thing.endsWith("y")
+            ? thing.replaceFirst("y$", "ies")
+            : thing + (thing.endsWith("s") ? "es" : "s");
+    return count + " " + (count == 1 ? thing : several);
+  }
+
+  /** The share of users' requests that failed; empty without requests. */
+  public static String failed(UserImpact impact) {
+    double percent = 100 * impact.failedRatio();
+    if (percent == 0) {
+      return impact.requests() == 0 ? "" : "0 %";
+    }
+    return percent < 0.1
+        ? "< 0.1 %"
+        : String.format(Locale.ROOT, percent < 10 ? "%.1f %%" : "%.0f %%", percent);
+  }
+
+  /** The 95th percentile of users' requests; empty without one. */
+  public static String p95(UserImpact impact) {
+    Double seconds = impact.p95Seconds();
+    return seconds == null ? "" : seconds(seconds);
+  }
+
+  /** Seconds in the unit that reads best. */
+  public static String seconds(double seconds) {
+    return DurationText.brief(Duration.ofNanos(Math.round(seconds * 1e9)));
+  }
+}

@@ -1,0 +1,470 @@
+package dev.cascade.cli.text;
+
+import dev.cascade.cli.report.RealTimeWords;
+import dev.cascade.cli.report.Reasons;
+import dev.cascade.cli.report.TeamworkWords;
+import dev.cascade.cli.runs.SavedRun;
+import dev.cascade.engine.MessageCounts;
+import dev.cascade.engine.RunFailure;
+import dev.cascade.metrics.Readings;
+import dev.cascade.node.MetricInfo;
+import dev.cascade.property.CompiledProperty;
+import dev.cascade.property.Conclusion.Match;
+import dev.cascade.property.Expression;
+import dev.cascade.property.ProbeResult;
+import dev.cascade.property.PropertyResult;
+import dev.cascade.property.Result;
+import dev.cascade.property.Vocabulary;
+import dev.cascade.property.analysis.Claim;
+import dev.cascade.random.DurationText;
+import dev.cascade.run.MetricVocabulary;
+import dev.cascade.run.PropertyVerdict;
+import dev.cascade.run.RunResult;
+import dev.cascade.run.Shell;
+import dev.cascade.run.ThresholdVerdict;
+import dev.cascade.run.Verdict;
+import dev.cascade.run.folder.RunFolder;
+import dev.cascade.run.result.Answer;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Prints a run summary in the style of k6. */
+public final class Summary {
+  /** Sentences are wrapped for a terminal of the usual width. */
+  private static final int TERMINAL_COLUMNS = 80;
+
+  /** Size of a run's metric files from which the summary says how to do without them. */
+  private static final long LARGE_METRIC_FILES_BYTES = 20_000_000;
+
+  private final RunResult result;
+  private final List<CorrectedDefaults.Correction> corrections;
+  private final Paint paint;
+  private final PrintWriter out;
+  private final Vocabulary vocabulary;
+
+  private Summary(RunResult result, Paint paint, PrintWriter out) {
+    this.result = result;
+    this.corrections = CorrectedDefaults.of(result);
+    this.paint = paint;
+    this.out = out;
+    this.vocabulary = MetricVocabulary.vocabulary(result.scenario());
+  }
+
+  /**
+   * Prints everything but the last lines, which need the run's files.
+   *
+   * @param whatHelps the command that finds helpful mitigations
+   */
+  public static void print(
+      RunResult result, Answer answer, String whatHelps, Paint paint, PrintWriter out) {
+    Summary summary = new Summary(result, paint, out);
+    summary.answer(answer, whatHelps);
+    summary.properties();
+    summary.thresholds();
+    summary.timeline();
+    summary.steadyState();
+    summary.measurements();
+    summary.totals();
+    summary.work();
+    summary.corrections();
+    summary.verdict(answer);
+    out.flush();
+  }
+
+  /** Prints the last lines: where the run and its page are kept. */
+  public static void printPlaces(SavedRun kept, PrintWriter out) {
+    if (kept.folder() != null) {
+      printSize(RunFolder.at(Path.of(kept.folder())), out);
+      out.println("  results  " + kept.folder());
+    }
+    String report = kept.report();
+    if (report != null) {
+      out.println("  report   " + report);
+    }
+    out.flush();
+  }
+
+  /** Says how to do without the metric files, if they are large. */
+  public static void printSize(RunFolder folder, PrintWriter out) {
+    long bytes = folder.metricFilesBytes();
+    if (bytes >= LARGE_METRIC_FILES_BYTES) {
+      out.println(
+          "  size     metrics.csv and metrics.om take %d MB; --no-metric-files omits them"
+              .formatted(bytes / 1_000_000));
+    }
+  }
+
+  private void answer(Answer answer, String whatHelps) {
+    Wrapping.of("  " + String.join(" ", answer.sentences()), 2, TERMINAL_COLUMNS)
+        .forEach(out::println);
+    boolean isHurt = answer.harm() != null || answer.violated() != null;
+    if (isHurt && !answer.untried().isEmpty() && answer.remedies().isEmpty()) {
+      out.println("  What would have helped: " + whatHelps);
+    }
+    out.println();
+  }
+
+  private void properties() {
+    List<PropertyVerdict> properties =
+        result.findings().properties().stream().filter(p -> p.thresholds().isEmpty()).toList();
+    if (properties.isEmpty()) {
+      return;
+    }
+    heading("PROPERTIES");
+    int width = width(properties.stream().map(PropertyVerdict::name).toList());
+    int resultWidth = width(properties.stream().map(Summary::said).toList());
+    for (PropertyVerdict property : properties) {
+      Match match = property.conclusion().match();
+      println(
+          "    %s %s  %s  expected: %s%s%s"
+              .formatted(
+                  paint.mark(match),
+                  pad(property.name(), width),
+                  pad(said(property), resultWidth),
+                  property.expected(),
+                  measured(property),
+                  property.result().reason() == null
+                      ? ""
+                      : paint.dim("  (" + property.result().reason() + ")")),
+          8);
+      for (String note : property.result().notes()) {
+        // A corrected default is a likelier cause than the note's guess.
+        String shown = corrections.isEmpty() ? note : note.replaceFirst(" Maybe a label.*", "");
+        Wrapping.of("        " + shown, 8, TERMINAL_COLUMNS)
+            .forEach(line -> out.println(paint.dim(line)));
+      }
+    }
+    out.println();
+  }
+
+  private static String said(PropertyVerdict property) {
+    PropertyResult result = property.result();
+    Duration first = result.firstViolation();
+    Duration slowest = result.slowestResponse();
+    if (result.result() == Result.VIOLATED && first != null) {
+      return "violated at " + DurationText.rounded(first);
+    }
+    return result.result() == Result.HOLDS && slowest != null
+        ? "holds, after " + DurationText.rounded(slowest)
+        : property.word();
+  }
+
+  private String measured(PropertyVerdict property) {
+    Double measured = property.result().measured();
+    if (measured == null || !ComparisonText.isTold(property.spec())) {
+      return "";
+    }
+    Claim claim = Claim.of(CompiledProperty.of(property.spec(), vocabulary));
+    return "  measured: " + (claim == null ? Figures.of(measured) : claim.unit().write(measured));
+  }
+
+  /** Prints thresholds as k6 does: by metric, each with its measured value. */
+  private void thresholds() {
+    List<PropertyVerdict> metrics =
+        result.findings().properties().stream().filter(p -> !p.thresholds().isEmpty()).toList();
+    if (metrics.isEmpty()) {
+      return;
+    }
+    heading("THRESHOLDS");
+    for (PropertyVerdict metric : metrics) {
+      out.println(
+          "    %s %s  %s  expected: %s"
+              .formatted(
+                  paint.mark(metric.conclusion().match()),
+                  metric.name(),
+                  metric.result().result().word(),
+                  metric.expected()));
+      int width =
+          width(metric.thresholds().stream().map(threshold -> threshold.limit().text()).toList());
+      for (ThresholdVerdict threshold : metric.thresholds()) {
+        out.println(
+            "        %s  %s"
+                .formatted(pad(threshold.limit().text(), width), measured(threshold))
+                .stripTrailing());
+      }
+    }
+    out.println();
+  }
+
+  private static String measured(ThresholdVerdict threshold) {
+    Double measured = threshold.measured();
+    if (measured == null) {
+      return "no data";
+    }
+    String number =
+        switch (threshold.limit().measure()) {
+          case SECONDS -> Figures.seconds(measured);
+          case SHARE -> Figures.of(100 * measured) + "%";
+          case NUMBER -> Figures.of(measured);
+        };
+    String verdict = threshold.result() == Result.VIOLATED ? "  violated" : "";
+    return "%s=%s%s".formatted(threshold.limit().aggregation(), number, verdict);
+  }
+
+  private void timeline() {
+    TimelineText timeline = TimelineText.of(List.of(result.findings()));
+    if (!timeline.isEmpty()) {
+      out.println("  " + timeline.heading(paint));
+      out.println(timeline.table(paint).text("    "));
+    }
+  }
+
+  private void steadyState() {
+    if (result.findings().steadyBefore().isEmpty() && result.findings().steadyAfter().isEmpty()) {
+      return;
+    }
+    heading("STEADY STATE");
+    probes("before", result.findings().steadyBefore());
+    probes("after", result.findings().steadyAfter());
+    out.println();
+  }
+
+  private void probes(String when, List<ProbeResult> probes) {
+    for (ProbeResult probe : probes) {
+      Match match =
+          switch (probe.result()) {
+            case HOLDS -> Match.MET;
+            case VIOLATED -> Match.DEVIATED;
+            case UNKNOWN -> Match.INCONCLUSIVE;
+          };
+      Double measured = probe.measured();
+      out.println(
+          "    %s %s  %s  %s%s"
+              .formatted(
+                  paint.mark(match),
+                  pad(when, 6),
+                  probe.name(),
+                  probe.result().word(),
+                  measured == null
+                      ? probe.reason() == null ? "" : "  " + probe.reason()
+                      : "  measured: " + Figures.of(measured)));
+    }
+  }
+
+  private void measurements() {
+    Map<String, @Nullable Double> numbers = result.findings().measurements();
+    if (numbers.isEmpty()) {
+      return;
+    }
+    heading("MEASUREMENTS");
+    int width = width(List.copyOf(numbers.keySet()));
+    numbers.forEach(
+        (name, value) ->
+            line(
+                name,
+                width,
+                value == null
+                    ? result.findings().unmeasured().getOrDefault(name, "no data")
+                    : Figures.of(value)));
+    out.println();
+  }
+
+  private void totals() {
+    heading("TOTAL RESULTS");
+    List<MetricInfo> seen = new ArrayList<>();
+    for (MetricInfo info : result.recording().metrics()) {
+      if (result.recording().series().names().contains(info.name())) {
+        seen.add(info);
+      }
+    }
+    List<String> names = new ArrayList<>(seen.stream().map(MetricInfo::name).toList());
+    names.add("messages_accounted");
+    int width = width(names);
+    for (MetricInfo info : seen) {
+      String text = total(info);
+      if (text != null) {
+        line(info.name(), width, text);
+      }
+    }
+    MessageCounts messages = result.recording().messages();
+    double seconds = result.end().virtualTime().toNanos() / 1e9;
+    line("messages_sent", width, count(messages.sent(), seconds));
+    line("messages_accounted", width, account(messages));
+    if (messages.droppedTotal() > 0) {
+      line("messages_dropped", width, count(messages.droppedTotal(), seconds) + mostDropped());
+    }
+    line("virtual_time", width, DurationText.format(result.end().virtualTime()));
+    line(
+        "wall_time",
+        width,
+        "%s (%s events)"
+            .formatted(
+                String.format(Locale.ROOT, "%.1fs", result.end().wallTime().toMillis() / 1e3),
+                result.recording().events()));
+    out.println();
+  }
+
+  private void work() {
+    List<WorkLines.Line> lines = WorkLines.of(result.recording().work());
+    heading("WORK");
+    int width = width(lines.stream().map(WorkLines.Line::name).toList());
+    lines.forEach(line -> line(line.name(), width, line.value()));
+    out.println();
+  }
+
+  private void corrections() {
+    if (corrections.isEmpty()) {
+      return;
+    }
+    heading("CORRECTED DEFAULTS");
+    println(
+        "    The file relies on these defaults, which changed after 0.1. If it was written for"
+            + " 0.1, they may be why it deviates; the options restore the old behavior.",
+        4);
+    for (CorrectedDefaults.Correction correction : corrections) {
+      boolean isFixed = correction.restoredBy().isEmpty();
+      println("    - " + correction.change() + (isFixed ? " No setting restores it." : ""), 6);
+      correction.restoredBy().forEach(one -> out.println("        --set " + Shell.quoted(one)));
+    }
+    out.println();
+  }
+
+  /** Formats the message balance; both sides are equal unless the run failed. */
+  private static String account(MessageCounts messages) {
+    return "%d sent + %d duplicated = %d handled + %d dropped + %d lost in crashes + %d queued + %d in flight"
+        .formatted(
+            messages.sent(),
+            messages.duplicated(),
+            messages.handled(),
+            messages.droppedTotal(),
+            messages.lostInCrashes(),
+            messages.queued(),
+            messages.inFlight());
+  }
+
+  private String mostDropped() {
+    return result.recording().messages().dropped().entrySet().stream()
+        .sorted(Map.Entry.<MessageCounts.Drop, Long>comparingByValue().reversed())
+        .limit(3)
+        .map(
+            drop ->
+                "%s %s %s at %s"
+                    .formatted(
+                        drop.getValue(),
+                        drop.getKey().type(),
+                        drop.getKey().reason(),
+                        drop.getKey().place()))
+        .collect(Collectors.joining(", ", "  (", ")"));
+  }
+
+  private static String count(long count, double seconds) {
+    return count + "  " + Figures.of(seconds > 0 ? count / seconds : 0) + "/s";
+  }
+
+  private @Nullable String total(MetricInfo info) {
+    String name = info.name();
+    return switch (info.kind()) {
+      case COUNTER -> {
+        Double total = number("sum(total('" + name + "'))");
+        Double rate = number("sum(rate('" + name + "'))");
+        yield total == null || rate == null
+            ? null
+            : Figures.of(total) + "  " + Figures.of(rate) + "/s";
+      }
+      case HISTOGRAM -> {
+        Double mean = number("mean('" + name + "')");
+        yield mean == null
+            ? null
+            : "avg=%s med=%s p(95)=%s p(99)=%s max=%s"
+                .formatted(
+                    Figures.seconds(mean),
+                    quantile(name, "0.5"),
+                    quantile(name, "0.95"),
+                    quantile(name, "0.99"),
+                    quantile(name, "1.0"));
+      }
+      case GAUGE -> null;
+    };
+  }
+
+  private String quantile(String name, String quantile) {
+    Double value = number("quantile(" + quantile + ", '" + name + "')");
+    return value == null ? "-" : Figures.seconds(value);
+  }
+
+  private @Nullable Double number(String expression) {
+    Readings readings =
+        new Readings(result.recording().series(), result.scenario().timing().warmup().toNanos());
+    return Expression.number(expression, vocabulary)
+        .measure(readings, result.recording().series().ticks() - 1);
+  }
+
+  private void verdict(Answer answer) {
+    RunFailure failure = result.end().failure();
+    if (failure != null) {
+      return; // reported on stderr
+    }
+    String why = Reasons.of(result.end().ending(), result.verdict(), variant());
+    Match match =
+        switch (result.verdict()) {
+          case PASS -> Match.MET;
+          case FAIL -> Match.DEVIATED;
+          case INCONCLUSIVE -> Match.INCONCLUSIVE;
+        };
+    boolean isReproduced =
+        result.verdict() == Verdict.PASS
+            && result.findings().properties().stream()
+                .anyMatch(property -> property.result().result() == Result.VIOLATED);
+    String verdict = paint.of(match, result.verdict().word());
+    out.println(
+        isReproduced
+            ? "  verdict  %s: %s reproduced, %s"
+                .formatted(
+                    verdict,
+                    answer.harm() == null ? "violation" : "outage",
+                    result.scenario().active().isEmpty() ? "as expected" : why)
+            : "  verdict  %s (%s)".formatted(verdict, why));
+    long seed = result.scenario().timing().seed();
+    List<String> jvms = TeamworkWords.of(result);
+    for (int i = 0; i < jvms.size(); i++) {
+      Wrapping.of((i == 0 ? "  jvms     " : "           ") + jvms.get(i), 13, TERMINAL_COLUMNS)
+          .forEach(out::println);
+    }
+    if (result.options().isRealTime()) {
+      out.println("  seed     %d".formatted(seed));
+      realTime(result, out);
+    } else {
+      out.println("  trace    %s, seed %d".formatted(result.recording().traceHash(), seed));
+    }
+  }
+
+  /** Prints that a run followed the wall clock, and whether it kept up. */
+  static void realTime(RunResult result, PrintWriter out) {
+    String lag = RealTimeWords.lag(result);
+    Wrapping.of("  time     " + RealTimeWords.NOTE, 11, TERMINAL_COLUMNS).forEach(out::println);
+    Wrapping.of("           " + lag, 11, TERMINAL_COLUMNS).forEach(out::println);
+  }
+
+  private String variant() {
+    List<String> active = result.scenario().active();
+    return active.isEmpty() ? "the base" : String.join("+", active);
+  }
+
+  private void heading(String text) {
+    out.println("  " + paint.bold(text));
+  }
+
+  private void line(String name, int width, String value) {
+    println("    %s: %s".formatted(name + ".".repeat(width - name.length() + 3), value), 8);
+  }
+
+  /** Prints a line that a terminal of 80 columns does not break within a word. */
+  private void println(String line, int hang) {
+    Wrapping.of(line, hang, TERMINAL_COLUMNS).forEach(out::println);
+  }
+
+  private static int width(List<String> texts) {
+    return texts.stream().mapToInt(String::length).max().orElse(0);
+  }
+
+  private static String pad(String text, int width) {
+    return text + " ".repeat(width - text.length());
+  }
+}

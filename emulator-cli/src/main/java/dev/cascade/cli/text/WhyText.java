@@ -1,0 +1,147 @@
+package dev.cascade.cli.text;
+
+import dev.cascade.engine.MessageCounts;
+import dev.cascade.random.DurationText;
+import dev.cascade.run.why.Why;
+import dev.cascade.run.why.WhyChain.Step;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** The explanation of a violation as lines of text. */
+public final class WhyText {
+  /** A longer chain is preceded by a summary. */
+  private static final int STEPS_AT_A_GLANCE = 10;
+
+  private static final int DROPS_SHOWN = 6;
+  private static final int EVENTS_SHOWN = 8;
+
+  private WhyText() {}
+
+  /** The explanations of several properties in lines of a page, by property. */
+  public static Map<String, List<String>> lines(Map<String, Why> whys) {
+    Map<String, List<String>> lines = new TreeMap<>();
+    whys.forEach((property, why) -> lines.put(property, lines(why, new Paint(false))));
+    return lines;
+  }
+
+  /** The whole explanation. */
+  public static List<String> lines(Why why, Paint paint) {
+    List<String> out = new ArrayList<>();
+    out.add(
+        "  %s was violated first at %s"
+            .formatted(paint.bold(why.property().name()), DurationText.instant(why.violation())));
+    wrap(out, "    %s  %s".formatted(mode(why), why.property().expression()), 6);
+    if (why.changes() > 0) {
+      Double before = why.perSecondBefore();
+      wrap(
+          out,
+          "    %s changed %s%s; its last %d changes are explained"
+              .formatted(
+                  why.seed(),
+                  before == null ? "" : WhyWords.rate(before) + " → ",
+                  WhyWords.rate(why.perSecondAfter()),
+                  why.changes()),
+          6);
+    }
+    out.add("");
+    if (!why.deeds().isEmpty()) {
+      out.add("  " + paint.bold("WHAT WAS DONE"));
+      for (Why.Deed deed : why.deeds()) {
+        wrap(
+            out,
+            "    %s  %s: %s  (%s)"
+                .formatted(
+                    WhyWords.time(deed.at()), deed.name(), deed.what(), WhyWords.relation(deed)),
+            8);
+      }
+      out.add("");
+    }
+    if (why.steps().size() > STEPS_AT_A_GLANCE && why.path().size() > 2) {
+      out.add(
+          "  " + paint.bold("IN SHORT") + "  " + paint.dim("(one path through the steps below)"));
+      for (int number : why.path()) {
+        wrap(out, "    → " + WhyWords.of(why.steps().get(number - 1).kind()), 8);
+      }
+      wrap(out, "    → " + why.property().name() + " is violated", 8);
+      out.add("");
+    }
+    out.add("  " + paint.bold("HOW IT CAME") + "  " + paint.dim("(before → since)"));
+    for (Step step : why.steps()) {
+      wrap(out, "   %2d  %s".formatted(step.number(), WhyWords.of(step.kind())), 9);
+      String numbers = WhyWords.numbers(step);
+      if (!numbers.isEmpty()) {
+        Wrapping.of("       " + numbers, 7).forEach(line -> out.add(paint.dim(line)));
+      }
+    }
+    wrap(out, "    " + WhyWords.beginning(why), 4);
+    if (why.forgotten() > 0) {
+      out.add(
+          "    The run is too long to keep all of it: its first %d turns are not looked at."
+              .formatted(why.forgotten()));
+    }
+    out.add("");
+    out.add("  " + paint.bold("ON THE WAY"));
+    String inHand = inHand(why);
+    if (!inHand.isEmpty()) {
+      wrap(out, "    in hand    " + inHand, 15);
+    }
+    if (!why.drops().isEmpty()) {
+      wrap(out, "    dropped    " + drops(why), 15);
+    }
+    if (!why.events().isEmpty()) {
+      wrap(out, "    events     " + events(why), 15);
+    }
+    WorkLines.of(why.work())
+        .forEach(
+            line -> wrap(out, "    work       %s: %s".formatted(line.name(), line.value()), 15));
+    return out;
+  }
+
+  private static void wrap(List<String> out, String line, int hang) {
+    out.addAll(Wrapping.of(line, hang));
+  }
+
+  private static String mode(Why why) {
+    return why.property().mode().name().toLowerCase(Locale.ROOT);
+  }
+
+  private static String inHand(Why why) {
+    Map<String, Long> before = new TreeMap<>(why.inHandBefore());
+    return why.inHand().entrySet().stream()
+        .filter(one -> one.getValue() > 0 || before.getOrDefault(one.getKey(), 0L) > 0)
+        .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
+        .limit(DROPS_SHOWN)
+        .map(
+            one ->
+                "%s %d → %d"
+                    .formatted(one.getKey(), before.getOrDefault(one.getKey(), 0L), one.getValue()))
+        .collect(Collectors.joining(", "));
+  }
+
+  private static String drops(Why why) {
+    return why.drops().entrySet().stream()
+        .sorted(Map.Entry.<MessageCounts.Drop, Long>comparingByValue().reversed())
+        .limit(DROPS_SHOWN)
+        .map(
+            drop ->
+                "%d %s %s at %s"
+                    .formatted(
+                        drop.getValue(),
+                        drop.getKey().type(),
+                        drop.getKey().reason(),
+                        drop.getKey().place()))
+        .collect(Collectors.joining(", "));
+  }
+
+  private static String events(Why why) {
+    return why.events().entrySet().stream()
+        .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
+        .limit(EVENTS_SHOWN)
+        .map(event -> event.getKey() + " ×" + event.getValue())
+        .collect(Collectors.joining(", "));
+  }
+}
