@@ -51,7 +51,8 @@ final class Assembly {
       List<String> candidates,
       int workersMax,
       SortedMap<String, String> identity,
-      Consumer<Answer> onRefusal, BiConsumer<String, String> onAbsence) {
+      Consumer<Answer> onRefusal,
+      BiConsumer<String, String> onAbsence) {
     ArrayDeque<String> notAsked = new ArrayDeque<>(candidates);
     TreeSet<String> asked = new TreeSet<>();
     List<Answer> accepted = new ArrayList<>();

@@ -109,7 +109,9 @@ public final class Cluster implements AutoCloseable {
     for (Mesh mesh : assembled) {
       ((ClusterMesh) mesh).addresses().forEach(absent::remove);
     }
-    return absent.entrySet().stream().map(one -> one.getKey() + " " + one.getValue() + ".").toList();
+    return absent.entrySet().stream()
+        .map(one -> one.getKey() + " " + one.getValue() + ".")
+        .toList();
   }
 
   private synchronized void absent(String worker, String why) {
@@ -173,7 +175,8 @@ public final class Cluster implements AutoCloseable {
       long id, Assembly assembly, int workersMax, Set<String> leftOut) {
     List<String> candidates = new ArrayList<>(candidates());
     candidates.removeAll(leftOut);
-    List<Answer> accepted = assembly.ask(candidates, workersMax, identity, this::refused, this::absent);
+    List<Answer> accepted =
+        assembly.ask(candidates, workersMax, identity, this::refused, this::absent);
     List<String> addresses = new ArrayList<>(List.of(address()));
     List<String> names = new ArrayList<>(List.of(name()));
     for (Answer answer : accepted) {

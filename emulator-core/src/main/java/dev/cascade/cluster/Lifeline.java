@@ -62,8 +62,8 @@ final class Lifeline extends AbstractActorWithTimers {
   }
 
   /**
-   * Decides by the class, as the system translates the message. Pekko's time-out, which comes before
-   * the kernel's, is a subclass; an unreachable host or network is another class.
+   * Decides by the class, as the system translates the message. Pekko's time-out, which comes
+   * before the kernel's, is a subclass; an unreachable host or network is another class.
    */
   static boolean isRefusal(Throwable cause) {
     return cause.getClass() == ConnectException.class;

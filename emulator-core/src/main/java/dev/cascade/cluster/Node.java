@@ -1,6 +1,5 @@
 package dev.cascade.cluster;
 
-import org.apache.pekko.remote.artery.tcp.SSLEngineProviderSetup;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.cascade.random.Hash64;
@@ -33,6 +32,7 @@ import org.apache.pekko.cluster.ClusterEvent.UnreachableMember;
 import org.apache.pekko.cluster.Member;
 import org.apache.pekko.cluster.MemberStatus;
 import org.apache.pekko.io.TcpMessage;
+import org.apache.pekko.remote.artery.tcp.SSLEngineProviderSetup;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -87,7 +87,8 @@ final class Node {
     return "cascade" + (settings.secret().isEmpty() ? "" : "-" + settings.secret());
   }
 
-  private static Config config(ClusterSettings settings, int port, boolean lends, @Nullable ClusterKey key) {
+  private static Config config(
+      ClusterSettings settings, int port, boolean lends, @Nullable ClusterKey key) {
     List<String> roles = new ArrayList<>();
     if (lends) {
       roles.add(WORKER);

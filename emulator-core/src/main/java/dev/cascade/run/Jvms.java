@@ -54,7 +54,8 @@ public final class Jvms implements AutoCloseable {
   /**
    * Joins a cluster of worker JVMs, see {@code ./cascade node}.
    *
-   * @param atLeast number of workers to wait for; if fewer take part in a run or a batch, the notices of the settings say which are missing and why
+   * @param atLeast number of workers to wait for; if fewer take part in a run or a batch, the
+   *     notices of the settings say which are missing and why
    * @throws ClusterException if too few join in time, or they differ from this JVM
    */
   public static Jvms join(ClusterSettings settings, int atLeast, Duration atMost) {

@@ -69,7 +69,8 @@ class RegionsScenarioTest {
 
   @Test
   void laysOutRunWithoutHosts() {
-    ShardLayout layout = Regions.layout(List.of(1, 2), new Latencies(network()), List.of(), Map.of());
+    ShardLayout layout =
+        Regions.layout(List.of(1, 2), new Latencies(network()), List.of(), Map.of());
 
     assertThat(layout.shards()).isEqualTo(3);
   }

@@ -84,7 +84,9 @@ class YamlParserTest {
 
       Tree.Mapping mapping = (Tree.Mapping) Objects.requireNonNull(tree, text);
       Tree read = Objects.requireNonNull(mapping.entries().get("key")).value();
-      assertThat(((Tree.Scalar) read).text()).as(text).isEqualTo(new Yaml().loadAs(text, Map.class).get("key"));
+      assertThat(((Tree.Scalar) read).text())
+          .as(text)
+          .isEqualTo(new Yaml().loadAs(text, Map.class).get("key"));
     }
   }
 }

@@ -1,6 +1,5 @@
 package dev.cascade.run.remote;
 
-import java.util.function.Predicate;
 import dev.cascade.cluster.Children;
 import dev.cascade.cluster.Cluster;
 import dev.cascade.cluster.ClusterException;
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
+import java.util.function.Predicate;
 
 /** The worker JVMs behind {@link Jvms}: starts or joins them, and gives them tasks. */
 public final class Workers implements AutoCloseable {
