@@ -34,14 +34,14 @@ public final class AnswerSearch {
   private final RunResult result;
   private final SeriesStore store;
   private final MetricIndex metrics;
-private final long warmupNanos;
+  private final long warmupNanos;
   private final UserHarm users;
 
   private AnswerSearch(RunResult result) {
     this.result = result;
     this.store = result.recording().series();
     this.metrics = new MetricIndex(result.recording().metrics());
-this.warmupNanos = result.scenario().timing().warmup().toNanos();
+    this.warmupNanos = result.scenario().timing().warmup().toNanos();
     this.users = new UserHarm(store, metrics, warmupNanos, firstStepNanos());
   }
 
@@ -59,7 +59,9 @@ this.warmupNanos = result.scenario().timing().warmup().toNanos();
     List<Saturation> saturated = List.of();
     if (from != null && to != null) {
       Duration since = trigger == null ? from.minusMinutes(1) : trigger.at();
-      saturated = new SaturationSearch(store, metrics, warmupNanos).find(since, from, SystemGraph.of(result.scenario()));
+      saturated =
+          new SaturationSearch(store, metrics, warmupNanos)
+              .find(since, from, SystemGraph.of(result.scenario()));
     }
     boolean lastsToEnd =
         harm != null ? harm.lastsToEnd() : violated != null && violated.lastsToEnd();
@@ -179,7 +181,12 @@ this.warmupNanos = result.scenario().timing().warmup().toNanos();
             || verdict.spec().eventually() != null
             || to.toNanos() + 2 * tickNanos() >= endNanos();
     Claim claim = claim(verdict);
-return new Violated(verdict.name(), claim == null ? null : claim.quantity(), claim == null ? null : claim.demand(), claim == null ? null : (Double) claim.bound(), claim == null ? null : claim.unit(),
+    return new Violated(
+        verdict.name(),
+        claim == null ? null : claim.quantity(),
+        claim == null ? null : claim.demand(),
+        claim == null ? null : (Double) claim.bound(),
+        claim == null ? null : claim.unit(),
         found.measured(),
         since(verdict),
         found.firstViolation(),
@@ -207,7 +214,9 @@ return new Violated(verdict.name(), claim == null ? null : claim.quantity(), cla
       counted = Math.max(counted, to);
     }
     UserImpact impact = UserImpact.of(result);
- return new Answer.Toll(impact.requests(), impact.failed(),
+    return new Answer.Toll(
+        impact.requests(),
+        impact.failed(),
         Duration.ofNanos(Math.max(0, end - warmupNanos)),
         Duration.ofNanos(violated));
   }

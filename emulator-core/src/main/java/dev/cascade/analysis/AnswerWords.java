@@ -62,7 +62,8 @@ final class AnswerWords {
       }
       if (facts.toll().requests() > 0) {
         sentences.add(
-            String.format(Locale.ROOT, "All %,d requests of users succeeded.", facts.toll().requests()));
+            String.format(
+                Locale.ROOT, "All %,d requests of users succeeded.", facts.toll().requests()));
       }
       if (violated == null && !result.findings().properties().isEmpty()) {
         sentences.add(undisturbed());

@@ -1,7 +1,5 @@
 package dev.cascade.analysis;
 
-
-
 import dev.cascade.node.Demand;
 import dev.cascade.node.Surroundings;
 import dev.cascade.node.Utilization;
@@ -56,10 +54,10 @@ public record LoadCheck(
   }
 
   private static <C> boolean generatesLoad(TopologyEntry<C> entry, Surroundings others) {
-return !entry.model().demands(entry.config(), entry.replicas(), others).isEmpty();
-}
+    return !entry.model().demands(entry.config(), entry.replicas(), others).isEmpty();
+  }
 
-private static <C> Optional<LoadCheck> of(
+  private static <C> Optional<LoadCheck> of(
       String name, TopologyEntry<C> entry, List<Demand> asked, Surroundings others) {
     if (asked.isEmpty()) {
       return Optional.empty();

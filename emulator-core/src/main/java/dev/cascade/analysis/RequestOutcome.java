@@ -18,7 +18,8 @@ public enum RequestOutcome {
 
   /** The outcome of the requests that a series counts. */
   public static RequestOutcome of(SeriesKey key) {
-    String word = LABELS.stream().map(key::label).filter(Objects::nonNull).findFirst().orElse("sent");
+    String word =
+        LABELS.stream().map(key::label).filter(Objects::nonNull).findFirst().orElse("sent");
     return switch (word) {
       case "sent" -> UNKNOWN;
       case "timeout" -> TIMED_OUT;

@@ -34,9 +34,10 @@ public final class SaturationSearch {
   /** Saturation later than this after the harm began is an effect, not a cause. */
   private static final Duration AFTER_MAX = Duration.ofSeconds(30);
 
-  private static final List<Role> SIGNS = List.of(Role.WORKER_QUEUE, Role.CONNECTION_QUEUE, Role.REJECTIONS, Role.RESTARTS);
+  private static final List<Role> SIGNS =
+      List.of(Role.WORKER_QUEUE, Role.CONNECTION_QUEUE, Role.REJECTIONS, Role.RESTARTS);
 
-private final SeriesStore store;
+  private final SeriesStore store;
   private final MetricIndex metrics;
   private final int first;
 
@@ -85,7 +86,9 @@ private final SeriesStore store;
       awaited.put(entry, node == null ? 0 : graph.calledBy(node.name()).size());
     }
     List<Saturation> found = new ArrayList<>(byEntry.values());
-    found.sort(Comparator.comparing(Saturation::at).thenComparing(one -> awaited.getOrDefault(one.entry(), 0)));
+    found.sort(
+        Comparator.comparing(Saturation::at)
+            .thenComparing(one -> awaited.getOrDefault(one.entry(), 0)));
     return found;
   }
 
@@ -93,7 +96,10 @@ private final SeriesStore store;
   private void add(Map<String, Saturation> byEntry, String entry, int tick, Role sign) {
     if (tick >= 0) {
       Duration at = Duration.ofNanos(store.timeNanos(tick));
-      byEntry.merge(entry, new Saturation(entry, at, AnswerWords.lack(sign)), (one, other) -> other.at().compareTo(one.at()) < 0 ? other : one);
+      byEntry.merge(
+          entry,
+          new Saturation(entry, at, AnswerWords.lack(sign)),
+          (one, other) -> other.at().compareTo(one.at()) < 0 ? other : one);
     }
   }
 
@@ -156,7 +162,8 @@ private final SeriesStore store;
   }
 
   private String processOf(Series series) {
-    return String.join("/", metrics.owner(series), series.key().label("host"), series.key().label("process"));
+    return String.join(
+        "/", metrics.owner(series), series.key().label("host"), series.key().label("process"));
   }
 
   /** First tick at which the series shows saturation; -1 if it never does. */

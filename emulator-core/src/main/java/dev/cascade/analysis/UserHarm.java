@@ -43,7 +43,7 @@ final class UserHarm {
   private static final int WINDOWS_MIN = 3;
 
   private final SeriesStore store;
-private final MetricIndex metrics;
+  private final MetricIndex metrics;
   private final Readings readings;
   private final int first;
   private final int quietUntil;
@@ -54,7 +54,8 @@ private final MetricIndex metrics;
     return expression.contains("http_client_request")
         || expression.contains("success(")
         || Stream.of(Role.USER_REQUESTS, Role.USER_DATA, Role.USER_LATENCY)
- .flatMap(role -> metrics.metrics(role).stream()).anyMatch(info -> expression.contains(info.name()));
+            .flatMap(role -> metrics.metrics(role).stream())
+            .anyMatch(info -> expression.contains(info.name()));
   }
 
   /**
@@ -65,7 +66,7 @@ private final MetricIndex metrics;
    */
   UserHarm(SeriesStore store, MetricIndex metrics, long warmupNanos, long disturbedNanos) {
     this.store = store;
-this.metrics = metrics;
+    this.metrics = metrics;
     this.readings = new Readings(store, warmupNanos);
     this.first = warmupNanos <= 0 ? -1 : store.tickAtOrBefore(warmupNanos - 1) + 1;
     this.quietUntil = Math.max(first, store.tickAtOrBefore(disturbedNanos));
@@ -199,7 +200,7 @@ this.metrics = metrics;
     Selector selector = UserRequests.durations(store, metrics, load);
     double[] seconds = new double[windows()];
     for (int i = 0; selector != null && i < seconds.length; i++) {
-long window = store.timeNanos(endOf(i)) - store.timeNanos(startOf(i));
+      long window = store.timeNanos(endOf(i)) - store.timeNanos(startOf(i));
       Double quantile = readings.quantileSeconds(asked, selector, endOf(i), window);
       seconds[i] = quantile == null ? 0 : quantile;
     }
@@ -289,7 +290,9 @@ long window = store.timeNanos(endOf(i)) - store.timeNanos(startOf(i));
       }
       long length = store.timeNanos(tick) - store.timeNanos(tick - 1);
       Double seconds =
-          usualSeconds == null || durations == null ? null : readings.quantileSeconds(QUANTILE, durations, tick, length);
+          usualSeconds == null || durations == null
+              ? null
+              : readings.quantileSeconds(QUANTILE, durations, tick, length);
       return seconds != null && usualSeconds != null && isSlower(seconds, usualSeconds);
     }
   }

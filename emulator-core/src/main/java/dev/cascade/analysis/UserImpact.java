@@ -38,7 +38,8 @@ public record UserImpact(long requests, long failed, @Nullable Double p95Seconds
 
   /** The impact from a time to the last sample, such as that of a saved run. */
   public static UserImpact of(SeriesStore store, List<MetricInfo> metrics, Duration from) {
-    int first = from.isNegative() || from.isZero() ? -1 : store.tickAtOrBefore(from.toNanos() - 1) + 1;
+    int first =
+        from.isNegative() || from.isZero() ? -1 : store.tickAtOrBefore(from.toNanos() - 1) + 1;
     int end = store.ticks() - 1;
     if (end <= first) {
       return new UserImpact(0, 0, null);
@@ -48,7 +49,10 @@ public record UserImpact(long requests, long failed, @Nullable Double p95Seconds
     Readings readings = new Readings(store, from.toNanos());
     Double p95 =
         index.metrics(Role.USER_LATENCY).stream()
-            .map(info -> readings.quantileSeconds(0.95, Selector.parse(info.name()), end, Readings.WHOLE_RUN))
+            .map(
+                info ->
+                    readings.quantileSeconds(
+                        0.95, Selector.parse(info.name()), end, Readings.WHOLE_RUN))
             .filter(Objects::nonNull)
             .max(Double::compare)
             .orElse(null);

@@ -28,7 +28,8 @@ public record UserRequests(
     List<CounterSeries> timeOuts) {
 
   /** The requests and data of the loads that have one of some names. */
-  public static UserRequests of(SeriesStore store, MetricIndex metrics, Predicate<String> isWanted) {
+  public static UserRequests of(
+      SeriesStore store, MetricIndex metrics, Predicate<String> isWanted) {
     List<Series> series = new ArrayList<>(metrics.series(store, Role.USER_REQUESTS));
     series.addAll(metrics.series(store, Role.USER_DATA));
     series.removeIf(one -> !isWanted.test(metrics.owner(one)));

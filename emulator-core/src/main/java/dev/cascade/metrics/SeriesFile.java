@@ -203,7 +203,7 @@ public final class SeriesFile {
       }
       List<MetricInfo> infos = new ArrayList<>();
       MetricIndex known = magic.equals(MAGIC) ? null : new MetricIndex(today.get());
-int infoCount = takeInt();
+      int infoCount = takeInt();
       for (int i = 0; i < infoCount; i++) {
         infos.add(info(known));
       }
@@ -225,13 +225,26 @@ int infoCount = takeInt();
       String help = in.readUTF();
       if (known != null) {
         MetricInfo today = known.of(name, kind);
-        return new MetricInfo(name, kind, List.copyOf(labels), help, today.unit(), today.role(), today.vital());
+        return new MetricInfo(
+            name, kind, List.copyOf(labels), help, today.unit(), today.role(), today.vital());
       }
-      return new MetricInfo(name, kind, List.copyOf(labels), help, MetricInfo.Unit.valueOf(in.readUTF()), MetricInfo.Role.valueOf(in.readUTF()), in.readBoolean() ? vital() : null);
+      return new MetricInfo(
+          name,
+          kind,
+          List.copyOf(labels),
+          help,
+          MetricInfo.Unit.valueOf(in.readUTF()),
+          MetricInfo.Role.valueOf(in.readUTF()),
+          in.readBoolean() ? vital() : null);
     }
 
     private Vital vital() throws IOException {
-      return new Vital(Vital.Way.valueOf(in.readUTF()), in.readUTF(), in.readUTF(), in.readInt(), in.readBoolean());
+      return new Vital(
+          Vital.Way.valueOf(in.readUTF()),
+          in.readUTF(),
+          in.readUTF(),
+          in.readInt(),
+          in.readBoolean());
     }
 
     private void series() throws IOException {

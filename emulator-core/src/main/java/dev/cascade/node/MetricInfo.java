@@ -15,7 +15,14 @@ import org.jspecify.annotations.Nullable;
  * @param role what it means to analyses and pages
  * @param vital how the system map shows it; null if it does not
  */
-public record MetricInfo(String name, Kind kind, List<String> labels, String help, Unit unit, Role role, @Nullable Vital vital) {
+public record MetricInfo(
+    String name,
+    Kind kind,
+    List<String> labels,
+    String help,
+    Unit unit,
+    Role role,
+    @Nullable Vital vital) {
   /** The metric type. */
   public enum Kind {
     COUNTER,
@@ -32,9 +39,14 @@ public record MetricInfo(String name, Kind kind, List<String> labels, String hel
     /** 0 to 1. */
     RATIO;
 
-    /** The unit that a name ends in, as Prometheus has it: {@code _seconds}, {@code _bytes}, {@code _ratio}. */
+    /**
+     * The unit that a name ends in, as Prometheus has it: {@code _seconds}, {@code _bytes}, {@code
+     * _ratio}.
+     */
     public static Unit ofName(String name) {
-      return name.endsWith("_seconds") ? SECONDS : name.endsWith("_bytes") ? BYTES : name.endsWith("_ratio") ? RATIO : NONE;
+      return name.endsWith("_seconds")
+          ? SECONDS
+          : name.endsWith("_bytes") ? BYTES : name.endsWith("_ratio") ? RATIO : NONE;
     }
   }
 
@@ -84,9 +96,17 @@ public record MetricInfo(String name, Kind kind, List<String> labels, String hel
 
   /** A metric with the unit and the role that are usual for the ending of its name. */
   public MetricInfo(String name, Kind kind, List<String> labels, String help) {
-    this(name, kind, labels, help,
-        kind == Kind.HISTOGRAM ? Unit.SECONDS : Unit.ofName(name.endsWith("_total") ? name.substring(0, name.lastIndexOf('_')) : name),
-        Role.ofName(name), null);
+    this(
+        name,
+        kind,
+        labels,
+        help,
+        kind == Kind.HISTOGRAM
+            ? Unit.SECONDS
+            : Unit.ofName(
+                name.endsWith("_total") ? name.substring(0, name.lastIndexOf('_')) : name),
+        Role.ofName(name),
+        null);
   }
 
   /** Returns a copy with another unit. */

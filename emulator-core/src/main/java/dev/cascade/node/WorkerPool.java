@@ -168,24 +168,28 @@ public record WorkerPool<R>(
       String[] process = with(labelKeys, "process");
       return List.of(
           MetricInfo.gauge(
-              prefix + "_threads",
-              "Number of workers: threads, or a database's connections.",
-              process).role(MetricInfo.Role.WORKERS),
+                  prefix + "_threads",
+                  "Number of workers: threads, or a database's connections.",
+                  process)
+              .role(MetricInfo.Role.WORKERS),
           MetricInfo.gauge(
-              prefix + "_threads_busy",
-              "Number of workers busy with this kind of work.",
-              with(process, kindLabel)).role(MetricInfo.Role.WORKERS_BUSY),
+                  prefix + "_threads_busy",
+                  "Number of workers busy with this kind of work.",
+                  with(process, kindLabel))
+              .role(MetricInfo.Role.WORKERS_BUSY),
           MetricInfo.gauge(
-              prefix + "_queue_length", "Number of requests that wait for a worker.", process).role(MetricInfo.Role.WORKER_QUEUE),
+                  prefix + "_queue_length", "Number of requests that wait for a worker.", process)
+              .role(MetricInfo.Role.WORKER_QUEUE),
           MetricInfo.histogram(
               prefix + "_queue_wait_seconds",
               "Time that requests waited for a worker, without rejected requests.",
               with(labelKeys, kindLabel)),
           MetricInfo.counter(
-              prefix + "_rejected_total",
-              "Requests not served, by reason: full (the queue), expired, deadline (passed) or"
-                  + " limit (reached). A lost SYN that is sent again counts again.",
-              with(labelKeys, "reason")).role(MetricInfo.Role.REJECTIONS));
+                  prefix + "_rejected_total",
+                  "Requests not served, by reason: full (the queue), expired, deadline (passed) or"
+                      + " limit (reached). A lost SYN that is sent again counts again.",
+                  with(labelKeys, "reason"))
+              .role(MetricInfo.Role.REJECTIONS));
     }
 
     private static String[] with(String[] keys, String another) {

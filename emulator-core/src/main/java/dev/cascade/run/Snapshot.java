@@ -40,7 +40,8 @@ public record Snapshot(
             out.write(RunJson.line(RunJson.journal(entry)).getBytes(StandardCharsets.UTF_8));
           }
         });
-    ObjectNode about = ResultMapper.tree(RunInfo.unfinished(scenario, Duration.ofNanos(timeNanos), command));
+    ObjectNode about =
+        ResultMapper.tree(RunInfo.unfinished(scenario, Duration.ofNanos(timeNanos), command));
     replace(
         folder, "run.json", out -> out.write(RunJson.text(about).getBytes(StandardCharsets.UTF_8)));
   }

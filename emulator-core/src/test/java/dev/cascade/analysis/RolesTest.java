@@ -1,5 +1,7 @@
 package dev.cascade.analysis;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.cascade.metrics.HostMetrics;
 import dev.cascade.metrics.MetricIndex;
 import dev.cascade.metrics.MetricRegistry;
@@ -10,8 +12,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** Harm and saturation follow the roles of metrics, whatever their names are. */
 class RolesTest {

@@ -17,7 +17,10 @@ class SeriesFileTest {
   private final List<MetricInfo> infos =
       List.of(
           MetricInfo.counter("requests_total", "Requests.", "outcome"),
-          MetricInfo.gauge("queue_length", "How many wait.").unit(MetricInfo.Unit.BYTES).role(MetricInfo.Role.WORKER_QUEUE).vital(Vital.of(Vital.Way.SUM, "# wait").part("a=b").rank(-1).harmful()));
+          MetricInfo.gauge("queue_length", "How many wait.")
+              .unit(MetricInfo.Unit.BYTES)
+              .role(MetricInfo.Role.WORKER_QUEUE)
+              .vital(Vital.of(Vital.Way.SUM, "# wait").part("a=b").rank(-1).harmful()));
 
   private byte[] written(SeriesStore store) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
@@ -43,22 +46,23 @@ class SeriesFileTest {
   }
 
   @Test
-void metricsOfTheEarlierFormatGetTodaysMeaning() throws IOException {
-ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-DataOutputStream out = new DataOutputStream(bytes);
-out.writeUTF("cascade series 1");
-out.write(new byte[] {0, 1}); // no ticks, one metric
-out.writeUTF("queue_length");
-out.writeUTF("GAUGE");
-out.writeByte(0); // no labels
-out.writeUTF("How many wait.");
-out.writeByte(0); // no series
+  void metricsOfTheEarlierFormatGetTodaysMeaning() throws IOException {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    DataOutputStream out = new DataOutputStream(bytes);
+    out.writeUTF("cascade series 1");
+    out.write(new byte[] {0, 1}); // no ticks, one metric
+    out.writeUTF("queue_length");
+    out.writeUTF("GAUGE");
+    out.writeByte(0); // no labels
+    out.writeUTF("How many wait.");
+    out.writeByte(0); // no series
 
-assertThat(SeriesFile.read(new ByteArrayInputStream(bytes.toByteArray()), () -> infos).infos()).containsExactly(infos.get(1));
-}
+    assertThat(SeriesFile.read(new ByteArrayInputStream(bytes.toByteArray()), () -> infos).infos())
+        .containsExactly(infos.get(1));
+  }
 
-@Test
-void gaugesKeepEveryBit() {
+  @Test
+  void gaugesKeepEveryBit() {
     double[] values = {
       0,
       -0.0,

@@ -128,7 +128,8 @@ class RunTaskScenarioTest {
                     result.options(),
                     timeless,
                     result.findings(),
-                    result.recording()), AnswerSearch.of(result),
+                    result.recording()),
+                AnswerSearch.of(result),
                 "the command");
     Map<String, String> files = new TreeMap<>();
     try (Stream<Path> all = Files.list(folder.path())) {

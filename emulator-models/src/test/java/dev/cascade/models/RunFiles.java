@@ -2,10 +2,10 @@ package dev.cascade.models;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.cascade.analysis.AnswerSearch;
-import dev.cascade.run.result.RunJson;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.folder.RunFolder;
 import dev.cascade.run.folder.RunFolderWriter;
+import dev.cascade.run.result.RunJson;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,5 +1,8 @@
 package dev.cascade.models;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
 import dev.cascade.analysis.LoadCheck;
 import dev.cascade.models.broker.BrokerConfig;
 import dev.cascade.models.broker.BrokerModel;
@@ -22,13 +25,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.within;
-
 /** The system's graph and the load check, from the models' declarations alone. */
 class SystemGraphTest {
 
-  private static final String SERVER = "{threads: 1, queue: {capacity: 9}, endpoints: [{path: /, cpu: 1ms, calls: [%s]}]}";
+  private static final String SERVER =
+      "{threads: 1, queue: {capacity: 9}, endpoints: [{path: /, cpu: 1ms, calls: [%s]}]}";
 
   @TempDir Path folder;
 
@@ -64,31 +65,39 @@ class SystemGraphTest {
   private Scenario read(String spec) throws IOException {
     List<Model<?>> models = new ArrayList<>(ModelCatalog.load().models().values());
     models.add(new Relay());
-    String head = "apiVersion: cascade/v1alpha1\nkind: Scenario\nmetadata: {name: graph}\nspec:\n  duration: 1m\n";
+    String head =
+        "apiVersion: cascade/v1alpha1\nkind: Scenario\nmetadata: {name: graph}\nspec:\n  duration: 1m\n";
     Path file = Files.writeString(folder.resolve("graph.yaml"), head + spec.indent(2));
     return new ScenarioReader(ModelCatalog.of(models)).read(file).scenario();
   }
 
   private static List<String> edges(SystemGraph graph) {
-    return graph.edges().stream().map(edge -> edge.from() + " " + edge.kind() + " " + edge.to()).toList();
+    return graph.edges().stream()
+        .map(edge -> edge.from() + " " + edge.kind() + " " + edge.to())
+        .toList();
   }
 
   @Test
   void ownModelCallsItsReferences() throws IOException {
-    SystemGraph graph = SystemGraph.of(read(
-        """
+    SystemGraph graph =
+        SystemGraph.of(
+            read(
+                """
         topology:
           - {name: front, model: relay, config: {target: shop}}
           - {name: shop, model: service, config: %s}
-        """.formatted(SERVER.formatted(""))));
+        """
+                    .formatted(SERVER.formatted(""))));
 
     assertThat(edges(graph)).containsExactly("front CALLS shop");
   }
 
   @Test
   void deploymentAndEntryOfOneNameStayApart() throws IOException {
-    SystemGraph graph = SystemGraph.of(read(
-        """
+    SystemGraph graph =
+        SystemGraph.of(
+            read(
+                """
         topology:
           - name: cluster
             model: kubernetes
@@ -99,9 +108,12 @@ class SystemGraphTest {
           - {name: carts, model: service, config: %2$s}
         load:
           - {name: users, executor: constant-arrival-rate, target: cluster/web, path: /, rate: 10/s}
-        """.formatted(SERVER.formatted("{target: carts, share: 50%}"), SERVER.formatted(""))));
+        """
+                    .formatted(
+                        SERVER.formatted("{target: carts, share: 50%}"), SERVER.formatted(""))));
 
-    assertThat(edges(graph)).containsExactly("cluster/web CALLS cluster/carts", "users CALLS cluster/web");
+    assertThat(edges(graph))
+        .containsExactly("cluster/web CALLS cluster/carts", "users CALLS cluster/web");
     assertThat(graph.calledBy("users")).containsExactly("cluster/carts", "cluster/web");
     assertThat(Demand.total(graph.demandsOn("cluster/carts"))).isEqualTo(5);
     assertThat(graph.demandsOn("carts")).isEmpty();
@@ -112,13 +124,18 @@ class SystemGraphTest {
   @Test
   void loadBalancerCallsThePodsBehindItsTargets() {
     Path file = Path.of("../config/scenarios/healthcheck-storm.yaml");
-    ModelCatalog catalog = ModelCatalog.load().withBuiltIns(MetricVocabulary.ENGINE_METRICS, List.of());
+    ModelCatalog catalog =
+        ModelCatalog.load().withBuiltIns(MetricVocabulary.ENGINE_METRICS, List.of());
     SystemGraph graph = SystemGraph.of(new ScenarioReader(catalog).read(file).scenario());
 
     assertThat(graph.nodes())
         .filteredOn(node -> node.model().equals("load-balancer"))
         .isNotEmpty()
-        .allSatisfy(node -> assertThat(graph.calledBy(node.name())).isNotEmpty().allMatch(name -> name.contains("/")));
+        .allSatisfy(
+            node ->
+                assertThat(graph.calledBy(node.name()))
+                    .isNotEmpty()
+                    .allMatch(name -> name.contains("/")));
   }
 
   @Test
@@ -135,9 +152,11 @@ class SystemGraphTest {
   /** 15 records of 100 kB a second, and disks of 1 MB/s: all partitions together need 150 %. */
   @ParameterizedTest
   @CsvSource({"9, 3, 3, 1.5, 10", "9, 9, 3, 0.5, 30", "3, 4, 1, 0.75, 20", "4, 2, 2, 1.5, 10"})
-  void loadCheckCountsTheCopiesOfTheBusiestBroker(int brokers, int partitions, int copies, double share, int capacity) throws IOException {
-    Scenario scenario = read(
-        """
+  void loadCheckCountsTheCopiesOfTheBusiestBroker(
+      int brokers, int partitions, int copies, double share, int capacity) throws IOException {
+    Scenario scenario =
+        read(
+            """
         topology:
           - name: kafka
             model: broker
@@ -146,10 +165,12 @@ class SystemGraphTest {
               diskBandwidth: 1MB/s
               topics: [{name: orders, partitions: %d, replicationFactor: %d, recordSize: 100kB}]
         load: [{name: shop, executor: constant-arrival-rate, target: kafka, path: /orders, rate: 15/s}]
-        """.formatted(brokers, partitions, copies));
+        """
+                .formatted(brokers, partitions, copies));
     BrokerConfig config = (BrokerConfig) scenario.entry("kafka").orElseThrow().config();
 
     assertThat(LoadCheck.of(scenario).checks().get(0).utilization()).isCloseTo(share, within(1e-9));
-    assertThat(new BrokerModel().estimates("kafka", config, brokers).get(0)).startsWith("kafka can write " + capacity + "/s");
+    assertThat(new BrokerModel().estimates("kafka", config, brokers).get(0))
+        .startsWith("kafka can write " + capacity + "/s");
   }
 }

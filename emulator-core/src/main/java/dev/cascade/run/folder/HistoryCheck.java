@@ -59,8 +59,7 @@ public final class HistoryCheck implements Run.Check {
     folder.requireRepeatable();
     HistoryCheck check = new HistoryCheck(folder);
     // An edited property changes no checkpoint. A new comment or mitigation changes no run.
-    if (folder.isEdited()
-        && !scenario.hash().equals(folder.about().scenarioHash())) {
+    if (folder.isEdited() && !scenario.hash().equals(folder.about().scenarioHash())) {
       throw check.refusal("Its scenario is no longer the one that was run.");
     }
     return check;

@@ -3,12 +3,12 @@ package dev.cascade.run.folder;
 import dev.cascade.engine.RunFailure;
 import dev.cascade.property.Conclusion;
 import dev.cascade.property.Conclusion.Match;
-import dev.cascade.run.result.JsonNumbers;
 import dev.cascade.run.PropertyVerdict;
-import dev.cascade.run.result.RunInfo;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.ThresholdVerdict;
 import dev.cascade.run.TimelineVerdict;
+import dev.cascade.run.result.JsonNumbers;
+import dev.cascade.run.result.RunInfo;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -95,7 +95,9 @@ final class JunitXml {
     String name = "timeline: " + entry.name();
     if (!entry.isScored()) {
       return new TestCase(
-          name, How.SKIPPED, "Not scored: the run has a mitigation, or by chance lacks the outage.");
+          name,
+          How.SKIPPED,
+          "Not scored: the run has a mitigation, or by chance lacks the outage.");
     }
     String reason = entry.finding().reason();
     String message = entry.conclusion().reasoning() + (reason == null ? "" : " " + reason);

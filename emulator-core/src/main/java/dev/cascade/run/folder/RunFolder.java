@@ -103,9 +103,7 @@ public final class RunFolder {
             The machine decided the order of its concurrent events, so it cannot be repeated exactly.
             Maybe run it in virtual time first: %s"""
               .formatted(
-                  argument(),
-                  about.command()
-                      .replaceFirst(" --time real( --shards \\d+)?", "")));
+                  argument(), about.command().replaceFirst(" --time real( --shards \\d+)?", "")));
     }
   }
 
@@ -232,10 +230,7 @@ public final class RunFolder {
 
   private String repeat(String broken) {
     try {
-      String command =
-          broken.equals("run.json")
-              ? ""
-              : about().command();
+      String command = broken.equals("run.json") ? "" : about().command();
       return command.isEmpty() ? "" : " Maybe repeat it with: " + command;
     } catch (RunFolderException alsoBroken) {
       return "";

@@ -4,15 +4,15 @@ import static dev.cascade.run.folder.RunFolderException.unwritable;
 
 import dev.cascade.metrics.LatencyLog;
 import dev.cascade.metrics.SeriesFile;
-import dev.cascade.run.result.Answer;
 import dev.cascade.run.JournalEntry;
+import dev.cascade.run.RunResult;
+import dev.cascade.run.Snapshot;
+import dev.cascade.run.WallClock;
+import dev.cascade.run.result.Answer;
 import dev.cascade.run.result.ResultMapper;
 import dev.cascade.run.result.Results;
 import dev.cascade.run.result.RunInfo;
 import dev.cascade.run.result.RunJson;
-import dev.cascade.run.RunResult;
-import dev.cascade.run.Snapshot;
-import dev.cascade.run.WallClock;
 import dev.cascade.scenario.Scenario;
 import java.io.BufferedOutputStream;
 import java.io.BufferedWriter;
@@ -53,7 +53,6 @@ public final class RunFolderWriter {
   private final Path whole;
   private final SideBySide others = new SideBySide();
   private boolean withTables = true;
-  
 
   private RunFolderWriter(Scenario scenario, Instant start, Path partial, Path whole) {
     this.scenario = scenario;
@@ -275,7 +274,15 @@ public final class RunFolderWriter {
     }
     text("cascade.log", RunLog.of(result));
     text("junit.xml", JunitXml.of(result));
-    text("run.json", RunJson.text(ResultMapper.tree(RunInfo.of(result, RunFolder.hash(scenario.merged().getBytes(StandardCharsets.UTF_8)), start, command))));
+    text(
+        "run.json",
+        RunJson.text(
+            ResultMapper.tree(
+                RunInfo.of(
+                    result,
+                    RunFolder.hash(scenario.merged().getBytes(StandardCharsets.UTF_8)),
+                    start,
+                    command))));
   }
 
   private void text(String name, String text) throws IOException {

@@ -62,7 +62,8 @@ public record Answer(
    */
   @JsonPropertyOrder({"loads", "from", "to", "requests", "failed", "unanswered", "failedShare"})
   @JsonIgnoreProperties(value = "failedShare", allowGetters = true)
-  public record Harm(List<String> loads,
+  public record Harm(
+      List<String> loads,
       Duration from,
       Duration to,
       long requests,
@@ -77,7 +78,7 @@ public record Answer(
     }
 
     /** Share of the requests that failed, 0 to 1. */
-@JsonProperty
+    @JsonProperty
     public double failedShare() {
       return requests == 0 ? 0 : (double) failed / requests;
     }
@@ -101,19 +102,22 @@ public record Answer(
   public record Violated(
       String property,
       @JsonInclude(Include.NON_NULL) @Nullable String quantity,
-@JsonInclude(Include.NON_NULL) @Nullable String demand,
-@JsonInclude(Include.NON_NULL) @Nullable Double bound,
-@JsonInclude(Include.NON_NULL) Claim.@Nullable Unit unit,
+      @JsonInclude(Include.NON_NULL) @Nullable String demand,
+      @JsonInclude(Include.NON_NULL) @Nullable Double bound,
+      @JsonInclude(Include.NON_NULL) Claim.@Nullable Unit unit,
       @Nullable Double worst,
       @Nullable Duration since,
       @Nullable Duration from,
-      @Nullable Duration to, boolean lastsToEnd) {
+      @Nullable Duration to,
+      boolean lastsToEnd) {
 
-/** The comparison as one value; null if there is none. */
-public @Nullable Claim claim() {
-return quantity == null || demand == null || bound == null || unit == null ? null : new Claim(quantity, demand, bound, unit);
-}
-}
+    /** The comparison as one value; null if there is none. */
+    public @Nullable Claim claim() {
+      return quantity == null || demand == null || bound == null || unit == null
+          ? null
+          : new Claim(quantity, demand, bound, unit);
+    }
+  }
 
   /**
    * A step of the method.
@@ -143,7 +147,11 @@ return quantity == null || demand == null || bound == null || unit == null ? nul
    * @param violated total time during which a property was violated; a missed deadline counts from
    *     the deadline on
    */
-  public record Toll(long requests, long failed, @JsonProperty("measuredSeconds") Duration measured, @JsonProperty("violatedSeconds") Duration violated) {
+  public record Toll(
+      long requests,
+      long failed,
+      @JsonProperty("measuredSeconds") Duration measured,
+      @JsonProperty("violatedSeconds") Duration violated) {
     /** Share of all requests that failed, 0 to 1; null if there were none. */
     public @Nullable Double failedShare() {
       return requests == 0 ? null : (Double) ((double) failed / requests);
@@ -162,7 +170,8 @@ return quantity == null || demand == null || bound == null || unit == null ? nul
    * @param toll total impact with the mitigation
    * @param lasted duration of the incident; null if it lasted to the end of the run
    */
-  public record Remedy(String mitigation, Toll toll, @JsonProperty("lastedSeconds") @Nullable Duration lasted) {}
+  public record Remedy(
+      String mitigation, Toll toll, @JsonProperty("lastedSeconds") @Nullable Duration lasted) {}
 
   /** This run as the result of a variant, for ranking it among others. */
   public Remedy asRemedy(String variant) {

@@ -49,10 +49,19 @@ public record PropertyReport(
     List<String> notes) {
 
   /** One limit of a threshold property. */
-  public record Threshold(String threshold, Result result, @Nullable Double measured, Limit.@Nullable Measure measure) {}
+  public record Threshold(
+      String threshold,
+      Result result,
+      @Nullable Double measured,
+      Limit.@Nullable Measure measure) {}
 
   /** The part that {@code run -o json} prints. */
-  public record Brief(String name, Result result, Expectation expected, @Nullable Double measured, @Nullable Duration firstViolation,
+  public record Brief(
+      String name,
+      Result result,
+      Expectation expected,
+      @Nullable Double measured,
+      @Nullable Duration firstViolation,
       @JsonInclude(Include.NON_EMPTY) List<Threshold> thresholds) {}
 
   static List<PropertyReport> of(RunResult result) {
@@ -67,7 +76,12 @@ public record PropertyReport(
         property.expected(),
         found.measured(),
         found.firstViolation(),
-        property.thresholds().stream().map(one -> new Threshold(one.limit().text(), one.result(), one.measured(), one.limit().measure())).toList(),
+        property.thresholds().stream()
+            .map(
+                one ->
+                    new Threshold(
+                        one.limit().text(), one.result(), one.measured(), one.limit().measure()))
+            .toList(),
         rule(property),
         property.spec().severity().name().toLowerCase(Locale.ROOT),
         property.conclusion().match(),
@@ -82,7 +96,11 @@ public record PropertyReport(
   private static Map<String, String> rule(PropertyVerdict property) {
     Map<String, String> rule = new LinkedHashMap<>();
     if (!property.thresholds().isEmpty()) {
-      rule.put("thresholds", property.thresholds().stream().map(one -> one.limit().text()).collect(Collectors.joining(", ")));
+      rule.put(
+          "thresholds",
+          property.thresholds().stream()
+              .map(one -> one.limit().text())
+              .collect(Collectors.joining(", ")));
       return rule;
     }
     PropertySpec spec = property.spec();

@@ -101,7 +101,8 @@ public final class ResultMapper {
   private static <T> JsonSerializer<T> number(Function<T, @Nullable BigDecimal> written) {
     return new JsonSerializer<>() {
       @Override
-      public void serialize(T value, JsonGenerator json, SerializerProvider all) throws IOException {
+      public void serialize(T value, JsonGenerator json, SerializerProvider all)
+          throws IOException {
         BigDecimal number = written.apply(value);
         if (number == null) {
           json.writeNull();

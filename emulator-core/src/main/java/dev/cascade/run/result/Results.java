@@ -56,9 +56,23 @@ public record Results(
     @Nullable SystemGraph graph) {
 
   /** Messages by outcome: those sent and duplicated are as many as all the others. */
-  public record Messages(long sent, long duplicated, long handled, long dropped, long lostInCrashes, long queued, long inFlight) {
+  public record Messages(
+      long sent,
+      long duplicated,
+      long handled,
+      long dropped,
+      long lostInCrashes,
+      long queued,
+      long inFlight) {
     static Messages of(MessageCounts counts) {
-      return new Messages(counts.sent(), counts.duplicated(), counts.handled(), counts.droppedTotal(), counts.lostInCrashes(), counts.queued(), counts.inFlight());
+      return new Messages(
+          counts.sent(),
+          counts.duplicated(),
+          counts.handled(),
+          counts.droppedTotal(),
+          counts.lostInCrashes(),
+          counts.queued(),
+          counts.inFlight());
     }
   }
 
@@ -71,14 +85,22 @@ public record Results(
   /** A probe of the steady state. */
   public record Probe(String name, Result result, @Nullable Double measured) {
     static List<Probe> of(List<ProbeResult> probes) {
-      return probes.stream().map(one -> new Probe(one.name(), one.result(), one.measured())).toList();
+      return probes.stream()
+          .map(one -> new Probe(one.name(), one.result(), one.measured()))
+          .toList();
     }
   }
 
   /** The defect that ended a run. */
-  public record Failure(String kind, Duration time, String actor, String message, List<String> lastEvents) {
+  public record Failure(
+      String kind, Duration time, String actor, String message, List<String> lastEvents) {
     static Failure of(RunFailure failure) {
-      return new Failure(failure.kind().name().toLowerCase(Locale.ROOT), Duration.ofNanos(failure.timeNanos()), failure.actor(), failure.message(), failure.lastEvents());
+      return new Failure(
+          failure.kind().name().toLowerCase(Locale.ROOT),
+          Duration.ofNanos(failure.timeNanos()),
+          failure.actor(),
+          failure.message(),
+          failure.lastEvents());
     }
   }
 
@@ -86,7 +108,12 @@ public record Results(
     Scenario scenario = result.scenario();
     RunResult.Findings findings = result.findings();
     List<Drop> drops = new ArrayList<>();
-    result.recording().messages().dropped().forEach((drop, count) -> drops.add(new Drop(drop.place(), drop.type(), drop.reason(), count)));
+    result
+        .recording()
+        .messages()
+        .dropped()
+        .forEach(
+            (drop, count) -> drops.add(new Drop(drop.place(), drop.type(), drop.reason(), count)));
     RunFailure failure = result.end().failure();
     return new Results(
         result.verdict(),

@@ -67,7 +67,9 @@ public record RunInfo(
     /** Null in virtual time. */
     public static @Nullable WallClockLag of(RunResult result) {
       Lag lag = result.recording().lag();
-      return lag == null ? null : new WallClockLag(lag.longest(), lag.paused(), lag.lateMessages(), lag.longestDelay());
+      return lag == null
+          ? null
+          : new WallClockLag(lag.longest(), lag.paused(), lag.lateMessages(), lag.longestDelay());
     }
   }
 
@@ -76,14 +78,30 @@ public record RunInfo(
    *
    * @param waitedSeconds how long it waited for each of the JVMs
    */
-  public record Jvm(String name, long hosts, long events, long windows, long messages, List<BigDecimal> waitedSeconds) {
+  public record Jvm(
+      String name,
+      long hosts,
+      long events,
+      long windows,
+      long messages,
+      List<BigDecimal> waitedSeconds) {
 
     /** Empty if one JVM ran all. */
     public static List<Jvm> of(RunResult result) {
       Teamwork teamwork = result.recording().teamwork();
-      return teamwork == null ? List.of() : teamwork.members().stream()
-          .map(one -> new Jvm(one.name(), one.hosts(), one.events(), one.windows(), one.messages(), one.waitedNanos().stream().map(RunInfo::seconds).toList()))
-          .toList();
+      return teamwork == null
+          ? List.of()
+          : teamwork.members().stream()
+              .map(
+                  one ->
+                      new Jvm(
+                          one.name(),
+                          one.hosts(),
+                          one.events(),
+                          one.windows(),
+                          one.messages(),
+                          one.waitedNanos().stream().map(RunInfo::seconds).toList()))
+              .toList();
     }
   }
 
@@ -92,18 +110,31 @@ public record RunInfo(
    *
    * @param repeatedSeconds how long the others took to repeat the run up to there
    */
-  public record LostJvm(@JsonProperty("atSeconds") Duration at, String reason, int jvmsLeft, BigDecimal repeatedSeconds) {
+  public record LostJvm(
+      @JsonProperty("atSeconds") Duration at,
+      String reason,
+      int jvmsLeft,
+      BigDecimal repeatedSeconds) {
 
     /** Null if one JVM ran all. */
     public static @Nullable List<LostJvm> of(RunResult result) {
       Teamwork teamwork = result.recording().teamwork();
-      return teamwork == null ? null : teamwork.losses().stream()
-          .map(one -> new LostJvm(Duration.ofNanos(one.timeNanos()), one.reason(), one.membersLeft(), seconds(one.repeatedNanos())))
-          .toList();
+      return teamwork == null
+          ? null
+          : teamwork.losses().stream()
+              .map(
+                  one ->
+                      new LostJvm(
+                          Duration.ofNanos(one.timeNanos()),
+                          one.reason(),
+                          one.membersLeft(),
+                          seconds(one.repeatedNanos())))
+              .toList();
     }
   }
 
-  public static RunInfo of(RunResult result, String scenarioFileHash, Instant start, String command) {
+  public static RunInfo of(
+      RunResult result, String scenarioFileHash, Instant start, String command) {
     Scenario scenario = result.scenario();
     Schedule schedule = scenario.timing().schedule();
     return new RunInfo(
@@ -135,8 +166,31 @@ public record RunInfo(
 
   /** What is known of a run that has reached a virtual time. */
   public static RunInfo unfinished(Scenario scenario, Duration reached, String command) {
-    return new RunInfo(Version.of(), null, scenario.metadata().name(), scenario.hash(), null, scenario.timing().seed(), scenario.active(), null, 0, false, null, null,
-        scenario.timing().warmup().toNanos(), null, "unfinished", null, null, reached, null, null, List.of(), null, 0, command);
+    return new RunInfo(
+        Version.of(),
+        null,
+        scenario.metadata().name(),
+        scenario.hash(),
+        null,
+        scenario.timing().seed(),
+        scenario.active(),
+        null,
+        0,
+        false,
+        null,
+        null,
+        scenario.timing().warmup().toNanos(),
+        null,
+        "unfinished",
+        null,
+        null,
+        reached,
+        null,
+        null,
+        List.of(),
+        null,
+        0,
+        command);
   }
 
   /** Whether the run followed the wall clock. */

@@ -55,14 +55,19 @@ public final class RunJson {
 
   /** Reads one line of {@code journal.jsonl}. */
   public static JournalEntry journalEntry(String line) throws IOException {
-    Map<String, String> fields = MAPPER.readValue(line, new TypeReference<LinkedHashMap<String, String>>() {});
+    Map<String, String> fields =
+        MAPPER.readValue(line, new TypeReference<LinkedHashMap<String, String>>() {});
     String time = fields.remove("time");
     String kind = fields.remove("kind");
     String name = fields.remove("name");
     if (time == null || kind == null || name == null) {
       throw new IOException("a line lacks its time, kind or name");
     }
-    return new JournalEntry(new BigDecimal(time).movePointRight(9).longValue(), JournalEntry.Kind.valueOf(kind.toUpperCase(Locale.ROOT).replace('-', '_')), name, fields);
+    return new JournalEntry(
+        new BigDecimal(time).movePointRight(9).longValue(),
+        JournalEntry.Kind.valueOf(kind.toUpperCase(Locale.ROOT).replace('-', '_')),
+        name,
+        fields);
   }
 
   /** Renames a model's field if it collides with a reserved key. */

@@ -8,8 +8,14 @@ import java.util.List;
 
 /** The work ledger as it is saved: sums by the outcome of requests, then each account. */
 public record Work(
-    Amount total, Amount answered, @JsonProperty("given-up") Amount givenUp, Amount shed, Amount lost,
-    Amount unfinished, Amount own, List<Account> accounts) {
+    Amount total,
+    Amount answered,
+    @JsonProperty("given-up") Amount givenUp,
+    Amount shed,
+    Amount lost,
+    Amount unfinished,
+    Amount own,
+    List<Account> accounts) {
 
   /** Requests, the messages that were handled for them, and CPU time. */
   public record Amount(long requests, long messages, @JsonProperty("cpuSeconds") Duration cpu) {
@@ -23,7 +29,13 @@ public record Work(
    *
    * @param from the entry that sent the first of these requests
    */
-  public record Account(String purpose, String from, String end, long requests, long messages, @JsonProperty("cpuSeconds") Duration cpu) {
+  public record Account(
+      String purpose,
+      String from,
+      String end,
+      long requests,
+      long messages,
+      @JsonProperty("cpuSeconds") Duration cpu) {
     public Amount amount() {
       return new Amount(requests, messages, cpu);
     }
@@ -31,7 +43,17 @@ public record Work(
 
   public static Work of(WorkCounts work) {
     List<Account> accounts = new ArrayList<>();
-    work.accounts().forEach((account, amount) -> accounts.add(new Account(account.cause().purpose().word(), account.cause().origin(), account.end().word(), amount.requests(), amount.messages(), Duration.ofNanos(amount.cpuNanos()))));
+    work.accounts()
+        .forEach(
+            (account, amount) ->
+                accounts.add(
+                    new Account(
+                        account.cause().purpose().word(),
+                        account.cause().origin(),
+                        account.end().word(),
+                        amount.requests(),
+                        amount.messages(),
+                        Duration.ofNanos(amount.cpuNanos()))));
     return new Work(
         Amount.of(work.total()),
         Amount.of(work.of(WorkCounts.End.ANSWERED)),

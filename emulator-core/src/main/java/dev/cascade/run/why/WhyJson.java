@@ -6,7 +6,6 @@ import dev.cascade.node.Purpose;
 import dev.cascade.run.result.JsonNumbers;
 import dev.cascade.run.result.ResultMapper;
 import dev.cascade.run.result.RunJson;
-
 import dev.cascade.run.result.Work;
 import java.util.List;
 import java.util.Locale;

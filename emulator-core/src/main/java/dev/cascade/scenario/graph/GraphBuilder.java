@@ -27,7 +27,8 @@ final class GraphBuilder {
   private final Map<String, TopologyEntry<?>> entries = new LinkedHashMap<>();
   private final Surroundings others;
   private final SystemGraph places;
-  private final Map<Ends, Dependency.Kind> kinds = new TreeMap<>(Comparator.comparing(Ends::from).thenComparing(Ends::to));
+  private final Map<Ends, Dependency.Kind> kinds =
+      new TreeMap<>(Comparator.comparing(Ends::from).thenComparing(Ends::to));
   private final Map<Ends, Map<String, Demand>> demands = new LinkedHashMap<>();
 
   GraphBuilder(Scenario scenario) {
@@ -63,7 +64,14 @@ final class GraphBuilder {
       round = next;
     }
     List<Edge> edges = new ArrayList<>();
-    kinds.forEach((ends, kind) -> edges.add(new Edge(ends.from(), ends.to(), kind, List.copyOf(demands.getOrDefault(ends, Map.of()).values()))));
+    kinds.forEach(
+        (ends, kind) ->
+            edges.add(
+                new Edge(
+                    ends.from(),
+                    ends.to(),
+                    kind,
+                    List.copyOf(demands.getOrDefault(ends, Map.of()).values()))));
     return new SystemGraph(places.nodes(), edges);
   }
 

@@ -57,7 +57,8 @@ public final class SystemGraph {
   private final List<Edge> edges;
 
   @JsonCreator
-  public SystemGraph(@JsonProperty("nodes") List<Node> nodes, @JsonProperty("edges") List<Edge> edges) {
+  public SystemGraph(
+      @JsonProperty("nodes") List<Node> nodes, @JsonProperty("edges") List<Edge> edges) {
     this.edges = List.copyOf(edges);
     for (Node node : nodes) {
       this.nodes.put(node.name(), node);
@@ -90,7 +91,9 @@ public final class SystemGraph {
     return edges;
   }
 
-  /** The node behind a name: that of {@code database/writer} is its entry. Null if there is none. */
+  /**
+   * The node behind a name: that of {@code database/writer} is its entry. Null if there is none.
+   */
   public @Nullable Node node(String name) {
     Node node = nodes.get(name);
     return node != null ? node : nodes.get(Reference.owner(name));
@@ -98,7 +101,10 @@ public final class SystemGraph {
 
   /** The node that a caller means by a name; workloads know each other by their labels. */
   public @Nullable Node callee(String caller, String target) {
-    Node sibling = Reference.service(caller) == null ? null : nodes.get(Reference.name(Reference.owner(caller), target));
+    Node sibling =
+        Reference.service(caller) == null
+            ? null
+            : nodes.get(Reference.name(Reference.owner(caller), target));
     return sibling != null ? sibling : node(target);
   }
 
@@ -110,7 +116,9 @@ public final class SystemGraph {
   public @Nullable Node labelled(String label, @Nullable String host) {
     Node entry = nodes.get(label);
     Node workload = workloads.get(label);
-    return workload == null || (entry != null && (host == null || entry.equals(ownerOf(host)))) ? entry : workload;
+    return workload == null || (entry != null && (host == null || entry.equals(ownerOf(host))))
+        ? entry
+        : workload;
   }
 
   /** The entry that a host is named after; null if there is none. */
@@ -143,7 +151,9 @@ public final class SystemGraph {
 
   @Override
   public boolean equals(@Nullable Object other) {
-    return other instanceof SystemGraph graph && nodes.equals(graph.nodes) && edges.equals(graph.edges);
+    return other instanceof SystemGraph graph
+        && nodes.equals(graph.nodes)
+        && edges.equals(graph.edges);
   }
 
   @Override

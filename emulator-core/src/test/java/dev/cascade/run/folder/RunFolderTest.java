@@ -46,27 +46,31 @@ class RunFolderTest {
   @TempDir private Path runs;
 
   private RunFolder keep(RunResult result) {
-    return RunFolderWriter.begin(runs, result.scenario(), START).finish(result, AnswerSearch.of(result), "the command");
+    return RunFolderWriter.begin(runs, result.scenario(), START)
+        .finish(result, AnswerSearch.of(result), "the command");
   }
 
   @Test
-void resultsAreReadAsTheyWereWritten() throws IOException {
-RunResult result = Emulation.of(FILE, List.of("longer"), 77).run();
-RunFolder folder = keep(result);
-Path file = folder.path().resolve("results.json");
+  void resultsAreReadAsTheyWereWritten() throws IOException {
+    RunResult result = Emulation.of(FILE, List.of("longer"), 77).run();
+    RunFolder folder = keep(result);
+    Path file = folder.path().resolve("results.json");
 
-assertThat(RunJson.text(ResultMapper.tree(folder.results()))).isEqualTo(Files.readString(file));
-assertThat(RunJson.text(ResultMapper.tree(folder.about()))).isEqualTo(Files.readString(folder.path().resolve("run.json")));
-assertThat(folder.results().answer()).isEqualTo(AnswerSearch.of(result));
-assertThat(folder.results().graph()).isEqualTo(SystemGraph.of(result.scenario()));
-assertThat(folder.journal()).isEqualTo(result.recording().journal());
+    assertThat(RunJson.text(ResultMapper.tree(folder.results()))).isEqualTo(Files.readString(file));
+    assertThat(RunJson.text(ResultMapper.tree(folder.about())))
+        .isEqualTo(Files.readString(folder.path().resolve("run.json")));
+    assertThat(folder.results().answer()).isEqualTo(AnswerSearch.of(result));
+    assertThat(folder.results().graph()).isEqualTo(SystemGraph.of(result.scenario()));
+    assertThat(folder.journal()).isEqualTo(result.recording().journal());
 
-Files.writeString(file, Files.readString(file).replace("\"longestViolation\"", "\"other\""));
-assertThatThrownBy(folder::results).isInstanceOf(RunFolderException.class).hasMessageContaining("(longestViolation) is missing");
-}
+    Files.writeString(file, Files.readString(file).replace("\"longestViolation\"", "\"other\""));
+    assertThatThrownBy(folder::results)
+        .isInstanceOf(RunFolderException.class)
+        .hasMessageContaining("(longestViolation) is missing");
+  }
 
-@Test
-void scenarioOfAFolderRunsByItselfToTheSame() throws IOException {
+  @Test
+  void scenarioOfAFolderRunsByItselfToTheSame() throws IOException {
     RunResult first = Emulation.of(FILE, List.of("longer"), 77).run();
     RunFolder folder = keep(first);
 
@@ -96,7 +100,11 @@ void scenarioOfAFolderRunsByItselfToTheSame() throws IOException {
     Path first = one.finish(result, AnswerSearch.of(result), "").path();
     RunFolderWriter three = RunFolderWriter.begin(runs, result.scenario(), START);
 
-    assertThat(List.of(first, two.finish(result, AnswerSearch.of(result), "").path(), three.finish(result, AnswerSearch.of(result), "").path()))
+    assertThat(
+            List.of(
+                first,
+                two.finish(result, AnswerSearch.of(result), "").path(),
+                three.finish(result, AnswerSearch.of(result), "").path()))
         .extracting(path -> path.getFileName().toString())
         .containsExactly("20250102T030405-s3", "20250102T030405-s3.2", "20250102T030405-s3.3");
     assertThat(RunFolders.list(runs)).hasSize(3);
@@ -123,7 +131,9 @@ void scenarioOfAFolderRunsByItselfToTheSame() throws IOException {
 
     assertThatThrownBy(
             () ->
-                begun.finish(result, AnswerSearch.of(result),
+                begun.finish(
+                    result,
+                    AnswerSearch.of(result),
                     "",
                     folder -> {
                       throw new IllegalStateException("the page");
@@ -193,7 +203,9 @@ void scenarioOfAFolderRunsByItselfToTheSame() throws IOException {
 
     assertThatThrownBy(
             () ->
-                begun.finish(result, AnswerSearch.of(result),
+                begun.finish(
+                    result,
+                    AnswerSearch.of(result),
                     "",
                     folder -> {
                       try {

@@ -61,7 +61,8 @@ public final class MonitorModel implements Model<MonitorConfig> {
   @Override
   public List<MetricInfo> metrics() {
     return List.of(
-        MetricInfo.gauge("alarms_firing", "Hosts whose alarm fires now.", "monitor").vital(Vital.of(Vital.Way.SUM, "alarms: #")),
+        MetricInfo.gauge("alarms_firing", "Hosts whose alarm fires now.", "monitor")
+            .vital(Vital.of(Vital.Way.SUM, "alarms: #")),
         MetricInfo.counter("alarms_fired_total", "Alarms that have fired.", "monitor"));
   }
 

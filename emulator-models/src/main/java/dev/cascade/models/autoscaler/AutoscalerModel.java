@@ -68,10 +68,9 @@ public final class AutoscalerModel implements Model<AutoscalerConfig> {
     return List.of(Reference.to(config.target(), "service"));
   }
 
-
   @Override
   public List<Dependency> dependencies(String entry, AutoscalerConfig config, Surroundings others) {
-return references(config).stream().map(to -> Dependency.controls(entry, to.entry())).toList();
+    return references(config).stream().map(to -> Dependency.controls(entry, to.entry())).toList();
   }
 
   @Override
@@ -108,10 +107,11 @@ return references(config).stream().map(to -> Dependency.controls(entry, to.entry
             "autoscaler",
             "service"),
         MetricInfo.gauge(
-            "autoscaler_ready_replicas",
-            "Number of replicas in discovery, which balancers and clients use.",
-            "autoscaler",
-            "service").vital(Vital.of(Vital.Way.SUM, "replicas ready: #")),
+                "autoscaler_ready_replicas",
+                "Number of replicas in discovery, which balancers and clients use.",
+                "autoscaler",
+                "service")
+            .vital(Vital.of(Vital.Way.SUM, "replicas ready: #")),
         MetricInfo.gauge(
             "autoscaler_utilization",
             "Average utilization of the replicas that answered, 1 for 100%. It keeps its value"

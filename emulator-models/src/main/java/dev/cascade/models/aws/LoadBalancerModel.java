@@ -94,22 +94,25 @@ public final class LoadBalancerModel implements Model<LoadBalancerConfig> {
             "load_balancer",
             "reason"),
         MetricInfo.counter(
-            "lb_requests_total",
-            "Requests answered, by status: 502 if the target refused or reset, 503 without targets,"
-                + " 504 if the target did not accept the connection within 10 s or answer within"
-                + " the idleTimeout.",
-            "load_balancer",
-            "status").role(MetricInfo.Role.FORWARDED),
+                "lb_requests_total",
+                "Requests answered, by status: 502 if the target refused or reset, 503 without targets,"
+                    + " 504 if the target did not accept the connection within 10 s or answer within"
+                    + " the idleTimeout.",
+                "load_balancer",
+                "status")
+            .role(MetricInfo.Role.FORWARDED),
         MetricInfo.gauge(
-            "lb_healthy_targets",
-            "Targets that a node considers healthy.",
-            "load_balancer",
-            "target_group").vital(Vital.of(Vital.Way.LEAST, "healthy targets: #")),
+                "lb_healthy_targets",
+                "Targets that a node considers healthy.",
+                "load_balancer",
+                "target_group")
+            .vital(Vital.of(Vital.Way.LEAST, "healthy targets: #")),
         MetricInfo.gauge("lb_targets", "Registered targets.", "load_balancer"),
         MetricInfo.counter(
-            "lb_registrations_rejected_total",
-            "Registrations rejected, as targetsMax was reached. The scaling group tries again.",
-            "load_balancer").role(MetricInfo.Role.NONE));
+                "lb_registrations_rejected_total",
+                "Registrations rejected, as targetsMax was reached. The scaling group tries again.",
+                "load_balancer")
+            .role(MetricInfo.Role.NONE));
   }
 
   @Override
@@ -151,16 +154,21 @@ public final class LoadBalancerModel implements Model<LoadBalancerConfig> {
   }
 
   @Override
-  public List<Dependency> dependencies(String entry, LoadBalancerConfig config, Surroundings others) {
-    return byName(entry, config, others).keySet().stream().map(to -> Dependency.calls(entry, to)).toList();
+  public List<Dependency> dependencies(
+      String entry, LoadBalancerConfig config, Surroundings others) {
+    return byName(entry, config, others).keySet().stream()
+        .map(to -> Dependency.calls(entry, to))
+        .toList();
   }
 
-  private static List<DeploymentConfig> behind(String entry, LoadBalancerConfig config, Surroundings others) {
+  private static List<DeploymentConfig> behind(
+      String entry, LoadBalancerConfig config, Surroundings others) {
     return List.copyOf(byName(entry, config, others).values());
   }
 
   /** Returns the deployments behind the targets, found through the attached scaling groups. */
-  private static Map<String, DeploymentConfig> byName(String entry, LoadBalancerConfig config, Surroundings others) {
+  private static Map<String, DeploymentConfig> byName(
+      String entry, LoadBalancerConfig config, Surroundings others) {
     SortedMap<String, ClusterConfig> clusters = others.configs(ClusterConfig.class);
     Map<String, DeploymentConfig> behind = new LinkedHashMap<>();
     for (ScalingGroupConfig group : others.configs(ScalingGroupConfig.class).values()) {

@@ -64,10 +64,10 @@ public final class ScalingGroupModel implements Model<ScalingGroupConfig> {
     return entries;
   }
 
-
   @Override
-  public List<Dependency> dependencies(String entry, ScalingGroupConfig config, Surroundings others) {
-return references(config).stream().map(to -> Dependency.controls(entry, to.entry())).toList();
+  public List<Dependency> dependencies(
+      String entry, ScalingGroupConfig config, Surroundings others) {
+    return references(config).stream().map(to -> Dependency.controls(entry, to.entry())).toList();
   }
 
   @Override
@@ -188,7 +188,8 @@ return references(config).stream().map(to -> Dependency.controls(entry, to.entry
   public List<MetricInfo> metrics() {
     return List.of(
         MetricInfo.gauge(
-            "scaling_group_desired", "Desired number of instances of a group.", "group").vital(Vital.of(Vital.Way.SUM, "machines: #")));
+                "scaling_group_desired", "Desired number of instances of a group.", "group")
+            .vital(Vital.of(Vital.Way.SUM, "machines: #")));
   }
 
   @Override

@@ -19,7 +19,8 @@ final class ProxyMeter {
   static final List<MetricInfo> DOCUMENTATION =
       List.of(
           MetricInfo.counter(
-              "balancer_requests_total", "Requests answered, by status.", "balancer", "status").role(MetricInfo.Role.FORWARDED),
+                  "balancer_requests_total", "Requests answered, by status.", "balancer", "status")
+              .role(MetricInfo.Role.FORWARDED),
           MetricInfo.histogram(
               "balancer_request_duration_seconds",
               "Time from when a proxy starts on a request until it responds.",
@@ -61,9 +62,10 @@ final class ProxyMeter {
               "balancer"),
           MetricInfo.gauge("balancer_hosts", "Hosts that a proxy knows of.", "balancer"),
           MetricInfo.gauge(
-              "balancer_healthy_hosts",
-              "Hosts that checks and outlier detection consider healthy.",
-              "balancer").vital(Vital.of(Vital.Way.LEAST, "healthy hosts: #")),
+                  "balancer_healthy_hosts",
+                  "Hosts that checks and outlier detection consider healthy.",
+                  "balancer")
+              .vital(Vital.of(Vital.Way.LEAST, "healthy hosts: #")),
           MetricInfo.gauge(
               "balancer_panic",
               "1 while a proxy uses all hosts, as too few are healthy, else 0.",

@@ -153,13 +153,14 @@ public final class BrokerModel implements Model<BrokerConfig> {
                     "topic",
                     "partition"),
                 MetricInfo.gauge(
-                    "broker_consumer_lag",
-                    "Records that a group has not committed, as an exporter sees it every 5 s (a"
-                        + " guess). Partitions without a commit are left out.",
-                    "broker",
-                    "topic",
-                    "partition",
-                    "group").vital(Vital.of(Vital.Way.SUM, "records behind: #")),
+                        "broker_consumer_lag",
+                        "Records that a group has not committed, as an exporter sees it every 5 s (a"
+                            + " guess). Partitions without a commit are left out.",
+                        "broker",
+                        "topic",
+                        "partition",
+                        "group")
+                    .vital(Vital.of(Vital.Way.SUM, "records behind: #")),
                 MetricInfo.counter(
                     "broker_group_rebalances_total",
                     "Rebalances that gave a group's members new partitions.",
@@ -199,7 +200,9 @@ public final class BrokerModel implements Model<BrokerConfig> {
   public List<String> estimates(String entry, BrokerConfig config, int replicas) {
     double disk = config.diskBandwidth().bytesPerSecond();
     ReplicaPlacement placement = new ReplicaPlacement(config, replicas);
-    return config.topics().stream().map(topic -> estimate(entry, topic, placement.copies(topic), disk)).toList();
+    return config.topics().stream()
+        .map(topic -> estimate(entry, topic, placement.copies(topic), disk))
+        .toList();
   }
 
   /** The broker with the most copies is the first to fill its disk's bandwidth. */

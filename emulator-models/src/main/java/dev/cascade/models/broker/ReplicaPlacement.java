@@ -46,19 +46,21 @@ final class ReplicaPlacement {
   }
 
   private List<Integer> replicas(Topic topic, int partition) {
-return IntStream.range(0, topic.replicationFactor()).mapToObj(replica -> (partition + replica) % brokers).toList();
-}
+    return IntStream.range(0, topic.replicationFactor())
+        .mapToObj(replica -> (partition + replica) % brokers)
+        .toList();
+  }
 
-/** How many of a topic's partitions each broker has a copy of. */
-int[] copies(Topic topic) {
-int[] copies = new int[brokers];
-for (int partition = 0; brokers > 0 && partition < topic.partitions(); partition++) {
-replicas(topic, partition).forEach(broker -> copies[broker]++);
-}
-return copies;
-}
+  /** How many of a topic's partitions each broker has a copy of. */
+  int[] copies(Topic topic) {
+    int[] copies = new int[brokers];
+    for (int partition = 0; brokers > 0 && partition < topic.partitions(); partition++) {
+      replicas(topic, partition).forEach(broker -> copies[broker]++);
+    }
+    return copies;
+  }
 
-List<String> uncleanTopics() {
+  List<String> uncleanTopics() {
     return config.topics().stream().filter(Topic::uncleanLeaderElection).map(Topic::name).toList();
   }
 }

@@ -14,11 +14,12 @@ final class CacheMeter {
               WorkerPool.Names.documentation("cache", "command", "cache").stream(),
               Stream.of(
                   MetricInfo.counter(
-                      "cache_gets_total",
-                      "Requests for items: hit or miss. A client that waits for a lease misses each"
-                          + " time.",
-                      "cache",
-                      "result").vital(Vital.of(Vital.Way.SHARE, "found: #").part("result=hit")),
+                          "cache_gets_total",
+                          "Requests for items: hit or miss. A client that waits for a lease misses each"
+                              + " time.",
+                          "cache",
+                          "result")
+                      .vital(Vital.of(Vital.Way.SHARE, "found: #").part("result=hit")),
                   MetricInfo.counter(
                       "cache_sets_total",
                       "Requests to store items: stored, or full if there was no room.",

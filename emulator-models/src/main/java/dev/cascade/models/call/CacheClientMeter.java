@@ -13,12 +13,13 @@ final class CacheClientMeter {
   static final List<MetricInfo> DOCUMENTATION =
       List.of(
           MetricInfo.counter(
-              "cache_client_gets_total",
-              "Answers of the cache: hit, miss, wait (somebody else has the lease) or error.",
-              "service",
-              "call",
-              "cache",
-              "outcome").role(MetricInfo.Role.CALLS),
+                  "cache_client_gets_total",
+                  "Answers of the cache: hit, miss, wait (somebody else has the lease) or error.",
+                  "service",
+                  "call",
+                  "cache",
+                  "outcome")
+              .role(MetricInfo.Role.CALLS),
           MetricInfo.counter(
               "cache_client_coalesced_total",
               "Calls that waited for another one of their process that missed the same item.",

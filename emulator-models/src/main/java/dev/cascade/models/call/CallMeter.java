@@ -18,10 +18,11 @@ final class CallMeter {
   static final List<MetricInfo> DOCUMENTATION =
       List.of(
           MetricInfo.counter(
-              "http_client_calls_total",
-              "Calls that have ended: success, error, timeout, refused, reset, overflow,"
-                  + " circuit-open or deadline.",
-              with("outcome")).role(MetricInfo.Role.CALLS),
+                  "http_client_calls_total",
+                  "Calls that have ended: success, error, timeout, refused, reset, overflow,"
+                      + " circuit-open or deadline.",
+                  with("outcome"))
+              .role(MetricInfo.Role.CALLS),
           MetricInfo.counter(
               "http_client_calls_failed", "Calls that ended in anything but success.", LABELS),
           MetricInfo.histogram(
@@ -51,9 +52,10 @@ final class CallMeter {
               "Number of open requests, without those of a shared pool.",
               with("process")),
           MetricInfo.gauge(
-              "http_client_connections_pending",
-              "Number of requests that wait for a connection, without those of a shared pool.",
-              with("process")).role(MetricInfo.Role.CONNECTION_QUEUE),
+                  "http_client_connections_pending",
+                  "Number of requests that wait for a connection, without those of a shared pool.",
+                  with("process"))
+              .role(MetricInfo.Role.CONNECTION_QUEUE),
           MetricInfo.gauge(
               "http_client_circuit_breaker_state",
               "0 is closed, 1 half-open, 2 open.",

@@ -39,11 +39,12 @@ public final class SharedPool {
             "pool",
             "process"),
         MetricInfo.gauge(
-            "connection_pool_pending",
-            "Calls and transactions that wait for a connection of a shared pool.",
-            "service",
-            "pool",
-            "process").role(MetricInfo.Role.CONNECTION_QUEUE),
+                "connection_pool_pending",
+                "Calls and transactions that wait for a connection of a shared pool.",
+                "service",
+                "pool",
+                "process")
+            .role(MetricInfo.Role.CONNECTION_QUEUE),
         MetricInfo.counter(
             "connection_pool_transactions_refused_total",
             "Requests answered with 503, as their transaction found no connection.",

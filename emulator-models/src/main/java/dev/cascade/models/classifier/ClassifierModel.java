@@ -69,10 +69,11 @@ public final class ClassifierModel implements Model<ClassifierHostConfig> {
     return references(config.file());
   }
 
-/** The file only lists the nodes. */
+  /** The file only lists the nodes. */
   @Override
-  public List<Dependency> dependencies(String entry, ClassifierHostConfig config, Surroundings others) {
-return List.of();
+  public List<Dependency> dependencies(
+      String entry, ClassifierHostConfig config, Surroundings others) {
+    return List.of();
   }
 
   @Override

@@ -53,7 +53,8 @@ public final class ConsulServer extends AbstractBehavior<WireMessage> {
       List.of(
           MetricInfo.gauge("consul_catalog_nodes", "Nodes in the catalog of a server.", "service"),
           MetricInfo.gauge(
-              "consul_catalog_critical_nodes", "Nodes whose serfHealth is critical.", "service").vital(Vital.of(Vital.Way.GREATEST, "nodes critical: #")),
+                  "consul_catalog_critical_nodes", "Nodes whose serfHealth is critical.", "service")
+              .vital(Vital.of(Vital.Way.GREATEST, "nodes critical: #")),
           MetricInfo.gauge(
               "consul_healthy_instances",
               "Healthy instances in a server's catalog, by the service (of) that they belong to."

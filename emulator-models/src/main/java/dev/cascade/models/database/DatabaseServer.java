@@ -164,7 +164,8 @@ final class DatabaseServer implements WorkerPool.Service<HttpRequest> {
                     "query",
                     "outcome"),
                 MetricInfo.gauge(
-                    "database_locks_waiting", "Queries that wait for a lock.", "database").vital(Vital.of(Vital.Way.SUM, "waiting for locks: #").rank(1)),
+                        "database_locks_waiting", "Queries that wait for a lock.", "database")
+                    .vital(Vital.of(Vital.Way.SUM, "waiting for locks: #").rank(1)),
                 MetricInfo.histogram(
                     "database_lock_wait_seconds",
                     "How long queries waited for the lock that they were granted.",
@@ -174,10 +175,11 @@ final class DatabaseServer implements WorkerPool.Service<HttpRequest> {
                     "Queries that gave up waiting for a lock.",
                     "database"),
                 MetricInfo.gauge(
-                    "database_replica_lag_seconds",
-                    "Age of the change that a replica applied last, by both hosts' clocks. It stays"
-                        + " the same while nothing is applied.",
-                    "database").vital(Vital.of(Vital.Way.GREATEST, "replica lags: #")),
+                        "database_replica_lag_seconds",
+                        "Age of the change that a replica applied last, by both hosts' clocks. It stays"
+                            + " the same while nothing is applied.",
+                        "database")
+                    .vital(Vital.of(Vital.Way.GREATEST, "replica lags: #")),
                 MetricInfo.counter(
                     "database_changes_applied_total",
                     "Changes that replicas applied.",

@@ -15,10 +15,11 @@ final class DeployerMeter {
           MetricInfo.counter(
               "deployments_succeeded_total", "Deployments with a healthy instance.", "entry"),
           MetricInfo.counter(
-              "deployments_failed_total",
-              "Failed deployments by the call that gave up, or queue if too many waited.",
-              "entry",
-              "reason").vital(Vital.of(Vital.Way.TOTAL, "failed deployments: #").harmful()),
+                  "deployments_failed_total",
+                  "Failed deployments by the call that gave up, or queue if too many waited.",
+                  "entry",
+                  "reason")
+              .vital(Vital.of(Vital.Way.TOTAL, "failed deployments: #").harmful()),
           MetricInfo.histogram(
               "deployment_duration_seconds",
               "Duration of successful deployments, from their first call to a healthy instance.",

@@ -13,7 +13,8 @@ public final class DockerLog {
   public static final List<MetricInfo> METRICS =
       List.of(
           MetricInfo.gauge(
-              "docker_containers", "Containers by state: created, running or exited.", "state").vital(Vital.of(Vital.Way.SUM, "containers: #").part("state=running")),
+                  "docker_containers", "Containers by state: created, running or exited.", "state")
+              .vital(Vital.of(Vital.Way.SUM, "containers: #").part("state=running")),
           MetricInfo.counter(
               "docker_api_calls_total",
               "Calls to the daemon by status of the response.",

@@ -34,7 +34,8 @@ final class FrontEnd extends AbstractBehavior<WireMessage> {
           MetricInfo.counter(
               "front_end_requests_total", "Requests by status of the response.", "status"),
           MetricInfo.gauge(
-              "front_end_backends", "Backends of all services that the front end knows.").vital(Vital.of(Vital.Way.LEAST, "backends known: #")));
+                  "front_end_backends", "Backends of all services that the front end knows.")
+              .vital(Vital.of(Vital.Way.LEAST, "backends known: #")));
 
   private record Answered(HttpRequest request, List<Address> left, Outcome outcome)
       implements WireMessage {}

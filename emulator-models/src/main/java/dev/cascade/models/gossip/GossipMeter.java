@@ -18,7 +18,8 @@ final class GossipMeter {
   static final List<MetricInfo> METRICS =
       List.of(
           MetricInfo.gauge(
-              "gossip_members", "Live members in an agent's view, itself included.", "entry").vital(Vital.of(Vital.Way.MEAN, "members known: #").rank(1)),
+                  "gossip_members", "Live members in an agent's view, itself included.", "entry")
+              .vital(Vital.of(Vital.Way.MEAN, "members known: #").rank(1)),
           MetricInfo.gauge(
               "gossip_members_known", "Live and failed members in an agent's view.", "entry"),
           MetricInfo.gauge(
@@ -26,7 +27,8 @@ final class GossipMeter {
               "Exchanges of member tables that an agent is reading or writing.",
               "entry"),
           MetricInfo.gauge(
-              "gossip_queue", "Members about which an agent has updates to gossip.", "entry").vital(Vital.of(Vital.Way.GREATEST, "news to spread: #").rank(1)),
+                  "gossip_queue", "Members about which an agent has updates to gossip.", "entry")
+              .vital(Vital.of(Vital.Way.GREATEST, "news to spread: #").rank(1)),
           MetricInfo.gauge(
               "gossip_health",
               "Lifeguard's local health score of an agent, from 0 (healthy) to 7 (slowest).",
@@ -37,7 +39,8 @@ final class GossipMeter {
               "entry",
               "kind"),
           MetricInfo.counter(
-              "gossip_bytes_sent_total", "Bytes of packets and tables sent.", "entry").unit(MetricInfo.Unit.BYTES),
+                  "gossip_bytes_sent_total", "Bytes of packets and tables sent.", "entry")
+              .unit(MetricInfo.Unit.BYTES),
           MetricInfo.counter(
               "gossip_packets_unreadable_total",
               "Packets rejected for an unknown key or missing encryption.",

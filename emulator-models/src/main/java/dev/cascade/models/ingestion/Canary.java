@@ -39,10 +39,11 @@ final class Canary extends AbstractBehavior<Canary.Command> implements SendBuffe
   static final List<MetricInfo> METRICS =
       List.of(
           MetricInfo.counter(
-              "canary_probes_total",
-              "Probes of an address: ok if it answered, else failed.",
-              "canary",
-              "result").vital(Vital.of(Vital.Way.SHARE, "failed probes: #").part("result=failed").harmful()),
+                  "canary_probes_total",
+                  "Probes of an address: ok if it answered, else failed.",
+                  "canary",
+                  "result")
+              .vital(Vital.of(Vital.Way.SHARE, "failed probes: #").part("result=failed").harmful()),
           MetricInfo.counter(
               "canary_results_dropped_total",
               "Results that became too old to be stored.",

@@ -27,10 +27,11 @@ final class Gateway extends AbstractBehavior<WireMessage> {
   static final List<MetricInfo> METRICS =
       List.of(
           MetricInfo.counter(
-              "gateway_batches_total",
-              "Batches that reached a node, by result: forwarded, or swallowed by its firewall.",
-              "gateway",
-              "result").vital(Vital.of(Vital.Way.SHARE, "swallowed: #").part("result=swallowed").harmful()),
+                  "gateway_batches_total",
+                  "Batches that reached a node, by result: forwarded, or swallowed by its firewall.",
+                  "gateway",
+                  "result")
+              .vital(Vital.of(Vital.Way.SHARE, "swallowed: #").part("result=swallowed").harmful()),
           MetricInfo.counter(
               "gateway_datagrams_lost_total",
               "Forwarded datagrams that no server accepted.",

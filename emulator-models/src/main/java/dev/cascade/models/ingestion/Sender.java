@@ -32,11 +32,12 @@ final class Sender extends AbstractBehavior<Sender.Command> implements SendBuffe
   static final List<MetricInfo> METRICS =
       List.of(
           MetricInfo.counter(
-              "sender_points_total",
-              "Measurements by result: ok (acknowledged at the first attempt), failed, or sent"
-                  + " (never acknowledged, as over UDP).",
-              "sender",
-              "result").role(MetricInfo.Role.USER_DATA),
+                  "sender_points_total",
+                  "Measurements by result: ok (acknowledged at the first attempt), failed, or sent"
+                      + " (never acknowledged, as over UDP).",
+                  "sender",
+                  "result")
+              .role(MetricInfo.Role.USER_DATA),
           MetricInfo.counter(
               "sender_points_caught_up_total",
               "Measurements that failed at first and were accepted later.",

@@ -25,10 +25,11 @@ final class StreamReaderMeter {
               "service",
               "kind"),
           MetricInfo.gauge(
-              "log_newest_visible_age_seconds",
-              "Age of the newest line that people can read, by the reader's clock. Each host has"
-                  + " its own value, so take the minimum.",
-              "consumer").vital(Vital.of(Vital.Way.LEAST, "newest log: #")));
+                  "log_newest_visible_age_seconds",
+                  "Age of the newest line that people can read, by the reader's clock. Each host has"
+                      + " its own value, so take the minimum.",
+                  "consumer")
+              .vital(Vital.of(Vital.Way.LEAST, "newest log: #")));
 
   private final Metrics metrics;
   private final String application;

@@ -81,9 +81,10 @@ final class StreamServer extends AbstractBehavior<WireMessage> {
           MetricInfo.counter(
               "kinesis_incoming_lines_total", "Lines in the accepted records.", "stream"),
           MetricInfo.counter(
-              "kinesis_write_throttled_total",
-              "Records throttled because their shard had no room.",
-              "stream").vital(Vital.of(Vital.Way.RATE, "throttled: #").rank(-1)),
+                  "kinesis_write_throttled_total",
+                  "Records throttled because their shard had no room.",
+                  "stream")
+              .vital(Vital.of(Vital.Way.RATE, "throttled: #").rank(-1)),
           MetricInfo.counter(
               "kinesis_read_bytes_total", "Bytes that an application read.", "stream", "consumer"),
           MetricInfo.counter(
@@ -107,10 +108,11 @@ final class StreamServer extends AbstractBehavior<WireMessage> {
               "stream",
               "consumer"),
           MetricInfo.gauge(
-              "kinesis_oldest_unread_seconds",
-              "Age of the oldest line that an application has not processed, measured every 5 s.",
-              "stream",
-              "consumer").vital(Vital.of(Vital.Way.GREATEST, "behind: #")));
+                  "kinesis_oldest_unread_seconds",
+                  "Age of the oldest line that an application has not processed, measured every 5 s.",
+                  "stream",
+                  "consumer")
+              .vital(Vital.of(Vital.Way.GREATEST, "behind: #")));
 
   private StreamServer(
       Env<WireMessage> env,

@@ -27,12 +27,14 @@ final class ClusterDocumentation {
 
   private static List<MetricInfo> ownMetrics() {
     return List.of(
-        MetricInfo.gauge("kubernetes_nodes_ready", "Nodes that report in time and can run pods.").vital(Vital.of(Vital.Way.SUM, "nodes ready: #")),
+        MetricInfo.gauge("kubernetes_nodes_ready", "Nodes that report in time and can run pods.")
+            .vital(Vital.of(Vital.Way.SUM, "nodes ready: #")),
         MetricInfo.gauge("kubernetes_pods_pending", "Pods that wait for a node."),
         MetricInfo.gauge(
-            "kubernetes_service_endpoints",
-            "Pods that receive requests of the service.",
-            "service").vital(Vital.of(Vital.Way.SUM, "pods ready: #")),
+                "kubernetes_service_endpoints",
+                "Pods that receive requests of the service.",
+                "service")
+            .vital(Vital.of(Vital.Way.SUM, "pods ready: #")),
         MetricInfo.gauge(
             "node_collector_unhealthy_nodes_in_zone",
             "Nodes of a zone that are not ready.",
@@ -55,11 +57,12 @@ final class ClusterDocumentation {
         MetricInfo.counter(
             "kubelet_probes_total", "Probes that ended: successful or failed.", "probe", "result"),
         MetricInfo.counter(
-            "kubelet_container_restarts_total",
-            "Containers restarted, as their program exited (exited) or failed its liveness or"
-                + " startup probe.",
-            "service",
-            "reason").role(MetricInfo.Role.RESTARTS),
+                "kubelet_container_restarts_total",
+                "Containers restarted, as their program exited (exited) or failed its liveness or"
+                    + " startup probe.",
+                "service",
+                "reason")
+            .role(MetricInfo.Role.RESTARTS),
         MetricInfo.counter(
             "kube_proxy_connections_total",
             "Connections to a service through a NodePort or from pods, by the client's host."

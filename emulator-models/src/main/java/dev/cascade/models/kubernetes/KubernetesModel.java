@@ -76,39 +76,43 @@ public final class KubernetesModel implements Model<ClusterConfig> {
     return references.stream().distinct().toList();
   }
 
-
   @Override
   public List<Dependency> dependencies(String entry, ClusterConfig config, Surroundings others) {
-List<Dependency> edges = new ArrayList<>();
-if (config.autoscaler() != null) {
-edges.add(Dependency.controls(entry, config.autoscaler().group()));
-}
-for (DeploymentConfig deployment : config.deployments()) {
-String pods = Reference.name(entry, deployment.name());
-List<String> called = new ArrayList<>();
-if (deployment.server() != null) {
-deployment.server().references().forEach(to -> called.add(target(entry, config, to.entry())));
-}
-if (deployment.ingress() != null) {
-deployment.ingress().routes().values().forEach(to -> called.add(target(entry, config, to)));
-}
-if (deployment.logs() != null) {
-called.add(deployment.logs().stream());
-}
-deployment.sidecars().forEach(sidecar -> called.add(reference(sidecar).entry()));
-called.forEach(to -> edges.add(Dependency.calls(pods, to)));
-}
-return edges;
-}
+    List<Dependency> edges = new ArrayList<>();
+    if (config.autoscaler() != null) {
+      edges.add(Dependency.controls(entry, config.autoscaler().group()));
+    }
+    for (DeploymentConfig deployment : config.deployments()) {
+      String pods = Reference.name(entry, deployment.name());
+      List<String> called = new ArrayList<>();
+      if (deployment.server() != null) {
+        deployment
+            .server()
+            .references()
+            .forEach(to -> called.add(target(entry, config, to.entry())));
+      }
+      if (deployment.ingress() != null) {
+        deployment.ingress().routes().values().forEach(to -> called.add(target(entry, config, to)));
+      }
+      if (deployment.logs() != null) {
+        called.add(deployment.logs().stream());
+      }
+      deployment.sidecars().forEach(sidecar -> called.add(reference(sidecar).entry()));
+      called.forEach(to -> edges.add(Dependency.calls(pods, to)));
+    }
+    return edges;
+  }
 
-@Override
-public List<String> workloads(ClusterConfig config) {
-return config.services();
-}
+  @Override
+  public List<String> workloads(ClusterConfig config) {
+    return config.services();
+  }
 
-private static Reference reference(SidecarConfig sidecar) {
-ShipperConfig shipper = sidecar.shipper();
-return shipper == null ? Reference.to(String.valueOf(sidecar.consul()), ConsulModel.NAME) : Reference.to(shipper.broker(), "broker");
+  private static Reference reference(SidecarConfig sidecar) {
+    ShipperConfig shipper = sidecar.shipper();
+    return shipper == null
+        ? Reference.to(String.valueOf(sidecar.consul()), ConsulModel.NAME)
+        : Reference.to(shipper.broker(), "broker");
   }
 
   /** The entries that pods call, log to, and cache in; services of the cluster come first. */

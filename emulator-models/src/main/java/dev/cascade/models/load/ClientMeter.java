@@ -15,12 +15,13 @@ final class ClientMeter {
   static final List<MetricInfo> DOCUMENTATION =
       List.of(
           MetricInfo.counter(
-              "http_client_requests_total",
-              "Requests that have ended: success (status 200 to 399), error (any other status),"
-                  + " timeout, refused or reset.",
-              "load",
-              "path",
-              "outcome").role(MetricInfo.Role.USER_REQUESTS),
+                  "http_client_requests_total",
+                  "Requests that have ended: success (status 200 to 399), error (any other status),"
+                      + " timeout, refused or reset.",
+                  "load",
+                  "path",
+                  "outcome")
+              .role(MetricInfo.Role.USER_REQUESTS),
           MetricInfo.counter(
               "http_client_requests_failed",
               "Requests that ended in anything but success.",
@@ -29,10 +30,11 @@ final class ClientMeter {
           MetricInfo.counter(
               "http_client_attempts_total", "Requests and retries sent.", "load", "path"),
           MetricInfo.histogram(
-              "http_client_request_duration_seconds",
-              "Time from the first attempt of a request to the end of the last, however it ended.",
-              "load",
-              "path").role(MetricInfo.Role.USER_LATENCY),
+                  "http_client_request_duration_seconds",
+                  "Time from the first attempt of a request to the end of the last, however it ended.",
+                  "load",
+                  "path")
+              .role(MetricInfo.Role.USER_LATENCY),
           MetricInfo.gauge(
               "http_client_goodput",
               "Requests of a host that succeeded in the last second.",

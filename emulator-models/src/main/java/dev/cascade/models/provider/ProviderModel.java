@@ -47,10 +47,9 @@ public final class ProviderModel implements Model<ProviderConfig> {
     return List.of(Reference.to(config.vips(), "virtual-ip"));
   }
 
-
   @Override
   public List<Dependency> dependencies(String entry, ProviderConfig config, Surroundings others) {
-return references(config).stream().map(to -> Dependency.controls(entry, to.entry())).toList();
+    return references(config).stream().map(to -> Dependency.controls(entry, to.entry())).toList();
   }
 
   @Override

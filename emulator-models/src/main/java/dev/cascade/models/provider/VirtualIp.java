@@ -22,14 +22,16 @@ final class VirtualIp extends AbstractBehavior<WireMessage> {
   static final List<MetricInfo> METRICS =
       List.of(
           MetricInfo.counter(
-              "vip_messages_total",
-              "Connections and datagrams: forwarded or swallowed.",
-              "vip",
-              "result").vital(Vital.of(Vital.Way.SHARE, "swallowed: #").part("result=swallowed").harmful()),
+                  "vip_messages_total",
+                  "Connections and datagrams: forwarded or swallowed.",
+                  "vip",
+                  "result")
+              .vital(Vital.of(Vital.Way.SHARE, "swallowed: #").part("result=swallowed").harmful()),
           MetricInfo.gauge(
-              "vip_away",
-              "1 while a virtual address leads to a host outside its target entry.",
-              "vip").vital(Vital.of(Vital.Way.SUM, "addresses moved: #")));
+                  "vip_away",
+                  "1 while a virtual address leads to a host outside its target entry.",
+                  "vip")
+              .vital(Vital.of(Vital.Way.SUM, "addresses moved: #")));
 
   private final Env<WireMessage> env;
   private final Set<String> first = new TreeSet<>();

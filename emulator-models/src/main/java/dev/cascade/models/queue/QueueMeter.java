@@ -13,7 +13,8 @@ final class QueueMeter {
       List.of(
           MetricInfo.counter("queue_messages_sent_total", "Messages taken from producers.", LABEL),
           MetricInfo.counter(
-              "queue_messages_rejected_total", "Messages that found the queue full.", LABEL).role(MetricInfo.Role.REJECTIONS),
+                  "queue_messages_rejected_total", "Messages that found the queue full.", LABEL)
+              .role(MetricInfo.Role.REJECTIONS),
           MetricInfo.counter(
               "queue_messages_received_total", "Deliveries to workers, repeated ones too.", LABEL),
           MetricInfo.counter(
@@ -36,7 +37,8 @@ final class QueueMeter {
               "queue_messages_dropped_total",
               "Messages deleted after maxReceives deliveries, without a dead-letter queue.",
               LABEL),
-          MetricInfo.gauge("queue_messages_visible", "Messages that a worker can receive.", LABEL).vital(Vital.of(Vital.Way.SUM, "messages waiting: #")),
+          MetricInfo.gauge("queue_messages_visible", "Messages that a worker can receive.", LABEL)
+              .vital(Vital.of(Vital.Way.SUM, "messages waiting: #")),
           MetricInfo.gauge(
               "queue_messages_in_flight",
               "Messages delivered and neither acknowledged nor visible again.",

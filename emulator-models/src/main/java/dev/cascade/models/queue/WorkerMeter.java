@@ -11,7 +11,8 @@ final class WorkerMeter {
 
   static final List<MetricInfo> DOCUMENTATION =
       List.of(
-          MetricInfo.counter("worker_jobs_done_total", "Jobs that succeeded.", LABEL).vital(Vital.of(Vital.Way.RATE, "jobs done: #")),
+          MetricInfo.counter("worker_jobs_done_total", "Jobs that succeeded.", LABEL)
+              .vital(Vital.of(Vital.Way.RATE, "jobs done: #")),
           MetricInfo.counter("worker_jobs_failed_total", "Jobs that failed.", LABEL),
           MetricInfo.counter(
               "worker_jobs_repeated_total",

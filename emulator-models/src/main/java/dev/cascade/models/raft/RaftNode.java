@@ -18,7 +18,8 @@ public final class RaftNode {
   /** Metrics of each member. */
   public static final List<MetricInfo> METRICS =
       List.of(
-          MetricInfo.gauge("raft_leader", "1 while this member leads.", "service").vital(Vital.of(Vital.Way.SUM, "leaders: #").rank(-1)),
+          MetricInfo.gauge("raft_leader", "1 while this member leads.", "service")
+              .vital(Vital.of(Vital.Way.SUM, "leaders: #").rank(-1)),
           MetricInfo.gauge("raft_leader_known", "1 while this member knows a leader.", "service"),
           MetricInfo.gauge("raft_term", "Latest term that this member knows.", "service"),
           MetricInfo.counter(

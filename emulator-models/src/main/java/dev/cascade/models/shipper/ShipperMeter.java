@@ -20,10 +20,11 @@ final class ShipperMeter {
               "Lines dropped because the buffer was full.",
               "shipper"),
           MetricInfo.gauge(
-              "shipper_lines_waiting",
-              "Lines that wait, as of the shipper's last activity.",
-              "shipper",
-              "process").vital(Vital.of(Vital.Way.SUM, "log lines waiting: #").rank(2)),
+                  "shipper_lines_waiting",
+                  "Lines that wait, as of the shipper's last activity.",
+                  "shipper",
+                  "process")
+              .vital(Vital.of(Vital.Way.SUM, "log lines waiting: #").rank(2)),
           MetricInfo.counter(
               "shipper_reconnects_total", "Connections made after an outage.", "shipper"),
           MetricInfo.counter(

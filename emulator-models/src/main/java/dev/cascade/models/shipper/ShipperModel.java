@@ -52,10 +52,10 @@ public final class ShipperModel implements Model<ShipperConfig> {
         .toList();
   }
 
-/** Shippers only share hosts with the entries that they run beside. */
+  /** Shippers only share hosts with the entries that they run beside. */
   @Override
   public List<Dependency> dependencies(String entry, ShipperConfig config, Surroundings others) {
-return List.of(Dependency.calls(entry, config.broker()));
+    return List.of(Dependency.calls(entry, config.broker()));
   }
 
   @Override

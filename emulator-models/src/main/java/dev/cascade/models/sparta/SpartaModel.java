@@ -84,10 +84,12 @@ public final class SpartaModel implements Model<SpartaConfig> {
     return references;
   }
 
-/** The services open their sessions themselves. */
+  /** The services open their sessions themselves. */
   @Override
   public List<Dependency> dependencies(String entry, SpartaConfig config, Surroundings others) {
-return Stream.ofNullable(config.log()).map(log -> Dependency.calls(entry, log.stream())).toList();
+    return Stream.ofNullable(config.log())
+        .map(log -> Dependency.calls(entry, log.stream()))
+        .toList();
   }
 
   @Override

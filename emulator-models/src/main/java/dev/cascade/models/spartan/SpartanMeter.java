@@ -14,9 +14,10 @@ final class SpartanMeter {
           MetricInfo.gauge(
               "spartan_in_ring", "Whether a service has not left the ring, 0 or 1.", "service"),
           MetricInfo.gauge(
-              "spartan_allocated",
-              "Whether a service is in the ring and has its buckets, as far as it knows.",
-              "service").vital(Vital.of(Vital.Way.FRACTION, "with their data: #")),
+                  "spartan_allocated",
+                  "Whether a service is in the ring and has its buckets, as far as it knows.",
+                  "service")
+              .vital(Vital.of(Vital.Way.FRACTION, "with their data: #")),
           MetricInfo.gauge("spartan_version", "The version that a client knows.", "service"),
           MetricInfo.counter(
               "spartan_older_versions_total",

@@ -145,11 +145,14 @@ public final class SpartanModel implements Model<SpartanConfig> {
     return references;
   }
 
-/** The other services are named only for their order. */
+  /** The other services are named only for their order. */
   @Override
   public List<Dependency> dependencies(String entry, SpartanConfig config, Surroundings others) {
-return Stream.of(config.sparta(), config.routesTo(), config.log() == null ? null : config.log().stream())
-.filter(Objects::nonNull).map(to -> Dependency.calls(entry, to)).toList();
+    return Stream.of(
+            config.sparta(), config.routesTo(), config.log() == null ? null : config.log().stream())
+        .filter(Objects::nonNull)
+        .map(to -> Dependency.calls(entry, to))
+        .toList();
   }
 
   @Override
@@ -168,11 +171,12 @@ return Stream.of(config.sparta(), config.routesTo(), config.log() == null ? null
                 MetricInfo.counter(
                     "spartan_requests_total", "Requests answered or passed on.", "service"),
                 MetricInfo.counter(
-                    "spartan_requests_dropped_total",
-                    "Requests dropped because the service left the ring or the bucket had no"
-                        + " owner.",
-                    "service",
-                    "reason").vital(Vital.of(Vital.Way.RATE, "dropped: #").harmful())))
+                        "spartan_requests_dropped_total",
+                        "Requests dropped because the service left the ring or the bucket had no"
+                            + " owner.",
+                        "service",
+                        "reason")
+                    .vital(Vital.of(Vital.Way.RATE, "dropped: #").harmful())))
         .flatMap(List::stream)
         .toList();
   }

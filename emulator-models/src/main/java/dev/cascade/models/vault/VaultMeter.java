@@ -11,8 +11,10 @@ import java.util.List;
 final class VaultMeter {
   static final List<MetricInfo> METRICS =
       List.of(
-          MetricInfo.gauge("vault_sealed", "1 while a server is sealed.", "entry").vital(Vital.of(Vital.Way.SUM, "sealed servers: #")),
-          MetricInfo.gauge("vault_active", "1 while a server is active.", "entry").vital(Vital.of(Vital.Way.SUM, "active servers: #")),
+          MetricInfo.gauge("vault_sealed", "1 while a server is sealed.", "entry")
+              .vital(Vital.of(Vital.Way.SUM, "sealed servers: #")),
+          MetricInfo.gauge("vault_active", "1 while a server is active.", "entry")
+              .vital(Vital.of(Vital.Way.SUM, "active servers: #")),
           MetricInfo.counter(
               "vault_leadership_changes_total",
               "Times a server became active (gained) or lost the lock (lost).",
