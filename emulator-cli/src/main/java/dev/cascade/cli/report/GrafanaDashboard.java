@@ -73,7 +73,7 @@ public final class GrafanaDashboard {
     return switch (metric.kind()) {
       case COUNTER -> "ops";
       case HISTOGRAM -> "s";
-      case GAUGE -> metric.name().endsWith("_seconds") ? "s" : "short";
+      case GAUGE -> metric.unit() == MetricInfo.Unit.SECONDS ? "s" : "short";
     };
   }
 

@@ -1,7 +1,7 @@
 package dev.cascade.cli.report;
 
+import dev.cascade.analysis.UserRequests;
 import dev.cascade.cli.report.MapNumbers.Line;
-import dev.cascade.cli.report.MapNumbers.Traffic;
 import dev.cascade.property.Stretch;
 import dev.cascade.run.result.PropertyReport;
 import java.util.Arrays;
@@ -26,12 +26,12 @@ record MapDamage(Line line, int worst) {
   /**
    * The damage of a run.
    *
-   * @param users traffic from boxes that have no callers
    * @param full how busy each box was; null for those without threads
    */
   static MapDamage of(
-      FinishedRun run, double[] times, List<Traffic> users, List<double @Nullable []> full) {
-    double[] felt = felt(times, run.warmup(), users);
+      FinishedRun run, Grid grid, List<double @Nullable []> full) {
+double[] times = grid.times();
+double[] felt = felt(run, grid);
     double[] violated = violated(times, run.properties());
     int worst = 0;
     double most = 0;
@@ -65,16 +65,15 @@ record MapDamage(Line line, int worst) {
     return busy;
   }
 
-  private static double[] felt(double[] times, double warmup, List<Traffic> users) {
+  private static double[] felt(FinishedRun run, Grid grid) {
+    UserRequests users = UserRequests.counted(run.series().store(), run.metrics());
+    double[] times = grid.times();
     double[] felt = new double[times.length];
     for (int at = 0; at < times.length; at++) {
-      double all = 0;
-      double failed = 0;
-      for (Traffic its : users) {
-        all += its.rate().value(at);
-        failed += its.rate().value(at) * its.failed().value(at);
+      long all = users.ended(grid.after(at), grid.until(at));
+      if (times[at] >= run.warmup() && all > 0) {
+        felt[at] = (double) users.failed(grid.after(at), grid.until(at)) / all;
       }
-      felt[at] = times[at] >= warmup && all > 0 ? failed / all : 0;
     }
     return felt;
   }

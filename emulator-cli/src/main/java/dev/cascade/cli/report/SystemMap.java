@@ -17,6 +17,9 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,7 +65,7 @@ final class SystemMap {
     for (Edge arrow : arrows) {
       traffic.add(numbers.traffic(arrow, callsOnly(arrow)));
     }
-    List<Traffic> users = new ArrayList<>();
+    
     for (Node box : boxes) {
       Traffic own = ofUser(box);
       marks.add(done.getOrDefault(box.name(), List.of()));
@@ -70,11 +73,11 @@ final class SystemMap {
       if (own == null) {
         lines.add(numbers.lines(box.name(), LINES_MAX, boxes.size() > ROOMY_MAX));
       } else {
-        users.add(own);
+        
         lines.add(numbers.ofUser(box.name(), own, run.warmup()));
       }
     }
-    this.damage = MapDamage.of(run, times, users, full);
+    this.damage = MapDamage.of(run, grid, full);
   }
 
   private boolean callsOnly(Edge arrow) {
@@ -105,7 +108,7 @@ return arrow.kind() == Dependency.Kind.CALLS;
    * busiest.
    */
   private void choose(SystemGraph graph, MapNumbers numbers, Map<String, List<MapMark>> done) {
-    List<Edge> edges = graph.edges().stream().filter(edge -> !edge.from().equals(edge.to())).toList();
+    List<Edge> edges = drawn(graph);
 Map<String, Integer> calls = new LinkedHashMap<>();
 edges.forEach(
             arrow -> {
@@ -140,6 +143,26 @@ edges.forEach(
     edges.stream()
         .filter(arrow -> place(arrow.from()) >= 0 && place(arrow.to()) >= 0)
         .forEach(arrows::add);
+  }
+
+  /**
+   * The edges between different nodes. A controller of several nodes gets no arrows to those that
+   * others call: they would cross the path of the requests.
+   */
+  private static List<Edge> drawn(SystemGraph graph) {
+    List<Edge> edges = new ArrayList<>(graph.edges());
+    edges.removeIf(edge -> edge.from().equals(edge.to()));
+    Map<String, Integer> controlled = new TreeMap<>();
+    Set<String> called = new TreeSet<>();
+    for (Edge edge : edges) {
+      if (isCall(edge)) {
+        called.add(edge.to());
+      } else {
+        controlled.merge(edge.from(), 1, Integer::sum);
+      }
+    }
+    edges.removeIf(edge -> !isCall(edge) && called.contains(edge.to()) && controlled.getOrDefault(edge.from(), 0) > 1);
+    return edges;
   }
 
   private int place(String box) {
