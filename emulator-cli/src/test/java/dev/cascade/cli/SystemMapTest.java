@@ -1,8 +1,9 @@
 package dev.cascade.cli;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.cascade.run.result.RunJson;
-import dev.cascade.scenario.Scenario;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,8 +11,6 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** The report's map shows the calls that the models declare. */
 class SystemMapTest {
@@ -65,10 +64,18 @@ class SystemMapTest {
     Files.writeString(run.resolve("scenario.yaml"), SCENARIO.replace("service", "unknown"));
     cli.call("report", run.toString());
 
-    assertThat(run.resolve("report.html")).content().contains("There is no map").doesNotContain("data-arrow=\"0\"");
+    assertThat(run.resolve("report.html"))
+        .content()
+        .contains("There is no map")
+        .doesNotContain("data-arrow=\"0\"");
   }
 
   private static List<String> arrows(String page) {
-    return Pattern.compile("data-arrow=\"\\d+\"><title>([^<]*)").matcher(page).results().map(found -> found.group(1)).distinct().toList();
+    return Pattern.compile("data-arrow=\"\\d+\"><title>([^<]*)")
+        .matcher(page)
+        .results()
+        .map(found -> found.group(1))
+        .distinct()
+        .toList();
   }
 }

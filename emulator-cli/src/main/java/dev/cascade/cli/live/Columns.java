@@ -33,7 +33,6 @@ final class Columns {
   static final int ROWS_MAX = 100;
 
   private static final double SLOW_SHARE = 0.95;
-  
 
   private final List<Column> all = new ArrayList<>();
   private final Set<String> rows = new LinkedHashSet<>();
@@ -113,7 +112,12 @@ final class Columns {
     boolean isLoad = info.name().startsWith("http_client_") && key.label("load") != null;
     if (isLoad || info.role() == Role.USER_REQUESTS || info.role() == Role.USER_DATA) {
       if (isNew(Group.TOTAL, "")) {
-        add(Group.TOTAL, "all users", "success", "ratio", success(store -> UserRequests.counted(store, metrics)));
+        add(
+            Group.TOTAL,
+            "all users",
+            "success",
+            "ratio",
+            success(store -> UserRequests.counted(store, metrics)));
       }
       if (isNew(Group.USERS, owner)) {
         users(owner, metrics);
@@ -146,36 +150,76 @@ final class Columns {
 
   /** Whether another table already shows the metric. */
   private static boolean isCovered(MetricInfo info) {
-    return info.name().startsWith("http_client_") || info.role() == Role.WORKERS || info.role() == Role.WORKER_QUEUE;
+    return info.name().startsWith("http_client_")
+        || info.role() == Role.WORKERS
+        || info.role() == Role.WORKER_QUEUE;
   }
 
   private void users(String load, MetricIndex metrics) {
-    Function<SeriesStore, UserRequests> requests = store -> UserRequests.of(store, metrics, load::equals);
+    Function<SeriesStore, UserRequests> requests =
+        store -> UserRequests.of(store, metrics, load::equals);
     add(Group.USERS, load, "success", "ratio", success(requests));
-    add(Group.USERS, load, "requests", "/s", at -> perSecond(at, requests.apply(at.readings().store()).all()));
-    add(Group.USERS, load, "p95", "s", at -> {
-      Selector durations = UserRequests.durations(at.readings().store(), metrics, load);
-      return durations == null ? null : slowest(durations).at(at);
-    });
-    add(Group.USERS, load, "attempts", "/s", rate("http_client_attempts_total" + labels("load", load)));
+    add(
+        Group.USERS,
+        load,
+        "requests",
+        "/s",
+        at -> perSecond(at, requests.apply(at.readings().store()).all()));
+    add(
+        Group.USERS,
+        load,
+        "p95",
+        "s",
+        at -> {
+          Selector durations = UserRequests.durations(at.readings().store(), metrics, load);
+          return durations == null ? null : slowest(durations).at(at);
+        });
+    add(
+        Group.USERS,
+        load,
+        "attempts",
+        "/s",
+        rate("http_client_attempts_total" + labels("load", load)));
   }
 
   private void server(String server, MetricIndex metrics) {
     add(Group.SERVICES, server, "busy", "", sum(metrics, Role.WORKERS_BUSY, server));
     add(Group.SERVICES, server, "threads", "", sum(metrics, Role.WORKERS, server));
     add(Group.SERVICES, server, "queue", "", sum(metrics, Role.WORKER_QUEUE, server));
-    add(Group.SERVICES, server, "rejected", "/s", at -> perSecond(at, of(at, metrics, Role.REJECTIONS, server)));
+    add(
+        Group.SERVICES,
+        server,
+        "rejected",
+        "/s",
+        at -> perSecond(at, of(at, metrics, Role.REJECTIONS, server)));
   }
 
   private void link(String service, String target, MetricIndex metrics) {
     String row = service + " → " + target;
-    Function<Column.Moment, List<Series>> calls = at -> of(at, metrics, Role.CALLS, service).stream().filter(series -> target.equals(series.key().label("target"))).toList();
+    Function<Column.Moment, List<Series>> calls =
+        at ->
+            of(at, metrics, Role.CALLS, service).stream()
+                .filter(series -> target.equals(series.key().label("target")))
+                .toList();
     add(Group.LINKS, row, "calls", "/s", at -> perSecond(at, calls.apply(at)));
-    add(Group.LINKS, row, "success", "ratio", at -> {
-      List<Series> all = calls.apply(at);
-      return success(at, all, all.stream().filter(series -> RequestOutcome.of(series.key()).isFailure()).toList());
-    });
-    add(Group.LINKS, row, "retries", "/s", rate("http_client_call_retries_total" + labels("service", service, "target", target)));
+    add(
+        Group.LINKS,
+        row,
+        "success",
+        "ratio",
+        at -> {
+          List<Series> all = calls.apply(at);
+          return success(
+              at,
+              all,
+              all.stream().filter(series -> RequestOutcome.of(series.key()).isFailure()).toList());
+        });
+    add(
+        Group.LINKS,
+        row,
+        "retries",
+        "/s",
+        rate("http_client_call_retries_total" + labels("service", service, "target", target)));
   }
 
   /** One number for all series of a metric: enough to see that something happens. */
@@ -185,7 +229,13 @@ final class Columns {
     String unit = info.unit() == MetricInfo.Unit.SECONDS ? "s" : "";
     switch (info.kind()) {
       case COUNTER -> add(Group.OTHERS, name, "", "/s", rate(name));
-      case GAUGE -> add(Group.OTHERS, name, "", unit, at -> at.readings().gaugeAtEnd(all, at.tick(), Aggregation.SUM));
+      case GAUGE ->
+          add(
+              Group.OTHERS,
+              name,
+              "",
+              unit,
+              at -> at.readings().gaugeAtEnd(all, at.tick(), Aggregation.SUM));
       case HISTOGRAM -> add(Group.OTHERS, name, "p95", unit, slowest(all));
     }
   }
@@ -204,15 +254,20 @@ final class Columns {
   }
 
   private static List<Series> of(Column.Moment at, MetricIndex metrics, Role role, String owner) {
-    return metrics.series(at.readings().store(), role).stream().filter(series -> metrics.owner(series).equals(owner)).toList();
+    return metrics.series(at.readings().store(), role).stream()
+        .filter(series -> metrics.owner(series).equals(owner))
+        .toList();
   }
 
   private static Reading sum(MetricIndex metrics, Role role, String owner) {
-    return at -> of(at, metrics, role, owner).stream()
-        .map(series -> series instanceof GaugeSeries gauge ? gauge.lastAt(at.tick()) : Double.NaN)
-        .filter(Double::isFinite)
-        .reduce(Double::sum)
-        .orElse(null);
+    return at ->
+        of(at, metrics, role, owner).stream()
+            .map(
+                series ->
+                    series instanceof GaugeSeries gauge ? gauge.lastAt(at.tick()) : Double.NaN)
+            .filter(Double::isFinite)
+            .reduce(Double::sum)
+            .orElse(null);
   }
 
   private static Reading success(Function<SeriesStore, UserRequests> users) {
@@ -222,7 +277,8 @@ final class Columns {
     };
   }
 
-  private static @Nullable Double success(Column.Moment at, List<? extends Series> all, List<? extends Series> failures) {
+  private static @Nullable Double success(
+      Column.Moment at, List<? extends Series> all, List<? extends Series> failures) {
     double ended = perSecond(at, all);
     return ended == 0 ? null : (Double) (1 - perSecond(at, failures) / ended);
   }
@@ -234,7 +290,10 @@ final class Columns {
     int start = at.windowNanos() >= end ? -1 : store.tickAtOrBefore(end - at.windowNanos());
     long count = 0;
     for (Series series : counters) {
-      count += series instanceof CounterSeries counter ? counter.totalAt(at.tick()) - counter.totalAt(start) : 0;
+      count +=
+          series instanceof CounterSeries counter
+              ? counter.totalAt(at.tick()) - counter.totalAt(start)
+              : 0;
     }
     return count * 1e9 / (end - store.timeNanos(start));
   }

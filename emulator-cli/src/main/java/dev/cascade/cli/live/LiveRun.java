@@ -21,7 +21,7 @@ final class LiveRun implements AutoCloseable {
   private final Emulation emulation;
   private final Readings readings;
   private final MetricIndex metrics;
-private final Ear ear;
+  private final Ear ear;
   private WorkCounts workBefore = WorkCounts.none();
 
   /** Collects the run's updates on the thread that advances it. */
@@ -41,7 +41,7 @@ private final Ear ear;
   }
 
   private LiveRun(Emulation emulation, MetricIndex metrics, Ear ear) {
-this.metrics = metrics;
+    this.metrics = metrics;
     this.emulation = emulation;
     this.readings = new Readings(emulation.series(), 0);
     this.ear = ear;
@@ -50,7 +50,10 @@ this.metrics = metrics;
   /** Creates the run, paused before its first event. */
   static LiveRun begin(Scenario scenario) {
     Ear ear = new Ear();
-    return new LiveRun(Emulation.of(scenario).listener(ear).start(), new MetricIndex(MetricVocabulary.metrics(scenario)), ear);
+    return new LiveRun(
+        Emulation.of(scenario).listener(ear).start(),
+        new MetricIndex(MetricVocabulary.metrics(scenario)),
+        ear);
   }
 
   /**
@@ -81,10 +84,10 @@ this.metrics = metrics;
   }
 
   MetricIndex metrics() {
-return metrics;
-}
+    return metrics;
+  }
 
-Readings readings() {
+  Readings readings() {
     return readings;
   }
 

@@ -212,8 +212,8 @@ final class ChartChoice {
 
   private Chart chart(Part part) {
     MetricInfo info = metrics.of(part.series().get(0));
-return new Chart(part.metric(), info.help(), MetricUnits.of(info),
-        lines(part.series(), part.subject()));
+    return new Chart(
+        part.metric(), info.help(), MetricUnits.of(info), lines(part.series(), part.subject()));
   }
 
   /** The lines of some series of one metric. */

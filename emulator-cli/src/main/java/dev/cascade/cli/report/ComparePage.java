@@ -7,11 +7,11 @@ import dev.cascade.metrics.MetricIndex;
 import dev.cascade.metrics.Series;
 import dev.cascade.metrics.SeriesFile;
 import dev.cascade.node.MetricInfo;
+import dev.cascade.run.Verdict;
+import dev.cascade.run.folder.RunFolder;
 import dev.cascade.run.result.PropertyReport;
 import dev.cascade.run.result.Results;
 import dev.cascade.run.result.RunJson;
-import dev.cascade.run.Verdict;
-import dev.cascade.run.folder.RunFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -341,14 +341,14 @@ public final class ComparePage {
   private Chart chart(Place place, Map<Shown, List<Series>> series, Tracks tracks) {
     List<Line> lines = new ArrayList<>();
     String unit = "";
-String help = "";
-boolean durations = false;
+    String help = "";
+    boolean durations = false;
     for (Map.Entry<Shown, List<Series>> one : series.entrySet()) {
       Sampler sampler = new Sampler(new Grid(one.getKey().series().store(), ticksEach));
       Map<String, double[]> columns = sampler.columns(one.getValue());
       MetricInfo info = new MetricIndex(one.getKey().series().infos()).of(one.getValue().get(0));
-unit = MetricUnits.of(info);
-help = info.help();
+      unit = MetricUnits.of(info);
+      help = info.help();
       durations = columns.containsKey("p95");
       Map<String, double[]> kept = new LinkedHashMap<>();
       kept.put(

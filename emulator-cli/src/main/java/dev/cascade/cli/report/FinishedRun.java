@@ -23,11 +23,23 @@ import java.util.Objects;
  * @param history the journal
  * @param argument how commands name the run
  */
-record FinishedRun(RunInfo about, Results results, SeriesFile.Content series, MetricIndex metrics, History history, String argument) {
+record FinishedRun(
+    RunInfo about,
+    Results results,
+    SeriesFile.Content series,
+    MetricIndex metrics,
+    History history,
+    String argument) {
 
   static FinishedRun of(RunFolder folder, SeriesFile.Content series) {
     Results results = folder.results();
-    return new FinishedRun(folder.about(), results, series, new MetricIndex(series.infos()), new History(folder.journal(), results.virtualTime()), Shell.quoted(folder.argument()));
+    return new FinishedRun(
+        folder.about(),
+        results,
+        series,
+        new MetricIndex(series.infos()),
+        new History(folder.journal(), results.virtualTime()),
+        Shell.quoted(folder.argument()));
   }
 
   /** When it ended, in seconds. */
@@ -46,7 +58,8 @@ record FinishedRun(RunInfo about, Results results, SeriesFile.Content series, Me
 
   /** Whether properties were violated, and were expected to be. */
   boolean isReproduced() {
-    return properties().stream().anyMatch(one -> one.result() == Result.VIOLATED && one.conclusion() == Match.MET);
+    return properties().stream()
+        .anyMatch(one -> one.result() == Result.VIOLATED && one.conclusion() == Match.MET);
   }
 
   /** The names of the mitigations that it had. */
@@ -62,6 +75,11 @@ record FinishedRun(RunInfo about, Results results, SeriesFile.Content series, Me
 
   /** The first violation of any property, in seconds; NaN if there was none. */
   double firstViolation() {
-    return properties().stream().map(PropertyReport::firstViolation).filter(Objects::nonNull).mapToDouble(Amounts::seconds).min().orElse(Double.NaN);
+    return properties().stream()
+        .map(PropertyReport::firstViolation)
+        .filter(Objects::nonNull)
+        .mapToDouble(Amounts::seconds)
+        .min()
+        .orElse(Double.NaN);
   }
 }

@@ -34,7 +34,7 @@ final class JudgedCharts {
 
   private final SeriesStore store;
   private final Vocabulary vocabulary;
-private final MetricIndex metrics;
+  private final MetricIndex metrics;
   private final Readings readings;
   private final Grid grid;
   private final Tracks tracks;
@@ -50,7 +50,7 @@ private final MetricIndex metrics;
     this.vocabulary = new Vocabulary(series.infos(), List.of());
     this.readings = new Readings(store, Math.round(warmupSeconds * 1e9));
     this.metrics = new MetricIndex(series.infos());
-this.grid = grid;
+    this.grid = grid;
     this.tracks = tracks;
     this.choice = choice;
   }

@@ -28,10 +28,9 @@ record MapDamage(Line line, int worst) {
    *
    * @param full how busy each box was; null for those without threads
    */
-  static MapDamage of(
-      FinishedRun run, Grid grid, List<double @Nullable []> full) {
-double[] times = grid.times();
-double[] felt = felt(run, grid);
+  static MapDamage of(FinishedRun run, Grid grid, List<double @Nullable []> full) {
+    double[] times = grid.times();
+    double[] felt = felt(run, grid);
     double[] violated = violated(times, run.properties());
     int worst = 0;
     double most = 0;
@@ -90,7 +89,8 @@ double[] felt = felt(run, grid);
         for (int at = 0; at < times.length; at++) {
           double before = at == 0 ? -1 : times[at - 1];
           boolean within =
-              times[at] >= Amounts.seconds(stretch.from()) && before < Amounts.seconds(stretch.to());
+              times[at] >= Amounts.seconds(stretch.from())
+                  && before < Amounts.seconds(stretch.to());
           its[at] |= within;
         }
       }

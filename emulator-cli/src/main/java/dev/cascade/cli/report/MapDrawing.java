@@ -40,9 +40,9 @@ final class MapDrawing {
       String markStyle) {}
 
   /** A line in a box, and whether it reports harm. */
-record Text(String words, boolean isHurt) {}
+  record Text(String words, boolean isHurt) {}
 
-/**
+  /**
    * An arrow as it is drawn.
    *
    * @param title the tooltip
@@ -103,7 +103,8 @@ record Text(String words, boolean isHurt) {}
     text("name", x + INSET, y + NAME, shortened(box.name(), width - 2 * INSET));
     for (int i = 0; i < box.lines().size(); i++) {
       Text line = box.lines().get(i);
-text(line.isHurt() ? "line hurt" : "line", x + INSET, y + NAME + (i + 1) * LINE, line.words());
+      text(
+          line.isHurt() ? "line hurt" : "line", x + INSET, y + NAME + (i + 1) * LINE, line.words());
     }
     text(("mark " + box.markStyle()).strip(), x + 2, y - 5, box.mark());
     html.close("g");
@@ -137,7 +138,8 @@ text(line.isHurt() ? "line hurt" : "line", x + INSET, y + NAME + (i + 1) * LINE,
     html.open(
         "g", "class", ("arrow " + arrow.style()).strip(), "data-arrow", Integer.toString(place));
     html.element("title", arrow.title());
-path("way",
+    path(
+        "way",
         "M%s %sC%s %s %s %s %s %s",
         start[0],
         start[1],

@@ -27,8 +27,11 @@ record MapMark(String words, String style, double from, double to, boolean isTri
     Map<String, List<MapMark>> marks = new LinkedHashMap<>();
     for (History.Step step : run.history().steps()) {
       SystemGraph.Node entry = graph.ownerOf(step.target().replaceFirst("[,/].*", ""));
-String workload = labels.workload(step.name());
-SystemGraph.Node target = entry == null || workload == null ? entry : graph.node(Reference.name(entry.name(), workload));
+      String workload = labels.workload(step.name());
+      SystemGraph.Node target =
+          entry == null || workload == null
+              ? entry
+              : graph.node(Reference.name(entry.name(), workload));
       if (target != null && step.from() >= run.warmup()) {
         marks
             .computeIfAbsent(target.name(), none -> new ArrayList<>())

@@ -27,7 +27,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The numbers that the boxes and arrows of the picture show, one for each of its moments. */
 final class MapNumbers {
-  
 
   private static final double MOST = 0.5;
 
@@ -37,7 +36,7 @@ final class MapNumbers {
           List.of("target", "upstream", "of", "about", "client", "call", "path", "place", "host"));
 
   private final SystemGraph graph;
-private final MetricIndex metrics;
+  private final MetricIndex metrics;
   private final Grid grid;
   private final Map<String, Map<String, List<Series>>> byBox = new TreeMap<>();
 
@@ -99,15 +98,19 @@ private final MetricIndex metrics;
   }
 
   private @Nullable Node owner(Series series) {
-SeriesKey key = series.key();
-String host = key.label("host");
-// A call belongs to its caller, also where another label names the callee.
-Node caller = metrics.of(series).role() == Role.CALLS ? graph.labelled(metrics.owner(series), host) : null;
-if (caller != null) {
-return caller;
-}
+    SeriesKey key = series.key();
+    String host = key.label("host");
+    // A call belongs to its caller, also where another label names the callee.
+    Node caller =
+        metrics.of(series).role() == Role.CALLS
+            ? graph.labelled(metrics.owner(series), host)
+            : null;
+    if (caller != null) {
+      return caller;
+    }
     for (int place = 0; place < key.labelCount(); place++) {
-      Node named = OTHERS.contains(key.labelKey(place)) ? null : graph.labelled(key.labelValue(place), host);
+      Node named =
+          OTHERS.contains(key.labelKey(place)) ? null : graph.labelled(key.labelValue(place), host);
       if (named != null) {
         return named;
       }
@@ -116,7 +119,10 @@ return caller;
   }
 
   private List<Series> of(String box, Role role) {
-    return of(box).values().stream().filter(family -> metrics.of(family.get(0)).role() == role).flatMap(List::stream).toList();
+    return of(box).values().stream()
+        .filter(family -> metrics.of(family.get(0)).role() == role)
+        .flatMap(List::stream)
+        .toList();
   }
 
   /** Whether a box stands for users. */
@@ -181,7 +187,14 @@ return caller;
       MetricInfo info = metrics.of(family.get(0));
       Vital vital = info.vital();
       if (vital != null) {
-        byRank.computeIfAbsent(vital.rank(), none -> new ArrayList<>()).add(new Line(vital.words(), MetricUnits.of(info, vital), List.of(column(family, vital)), vital.harm()));
+        byRank
+            .computeIfAbsent(vital.rank(), none -> new ArrayList<>())
+            .add(
+                new Line(
+                    vital.words(),
+                    MetricUnits.of(info, vital),
+                    List.of(column(family, vital)),
+                    vital.harm()));
       }
     }
     byRank.values().stream().flatMap(List::stream).limit(most - lines.size()).forEach(lines::add);
@@ -200,8 +213,7 @@ return caller;
         .anyMatch(at -> times[at] >= warmup && own.failed().value(at) > 0)) {
       lines.add(own.failed());
     }
-    List<Series> durations =
-        of(box, Role.USER_LATENCY);
+    List<Series> durations = of(box, Role.USER_LATENCY);
     if (!durations.isEmpty()) {
       double[] most = Objects.requireNonNull(new Sampler(grid).columns(durations).get("p95"));
       for (int at = 0; at < most.length; at++) {
@@ -260,7 +272,7 @@ return caller;
   private double[] rate(List<Series> counters) {
     double[] rate = new double[grid.points()];
     for (Series series : counters) {
-if (series instanceof CounterSeries counter ) {
+      if (series instanceof CounterSeries counter) {
         for (int point = 0; point < rate.length; point++) {
           int after = grid.after(point);
           int until = grid.until(point);
@@ -275,7 +287,7 @@ if (series instanceof CounterSeries counter ) {
   private double[] total(List<Series> counters) {
     double[] total = new double[grid.points()];
     for (Series series : counters) {
-if (series instanceof CounterSeries counter) {
+      if (series instanceof CounterSeries counter) {
         for (int point = 0; point < total.length; point++) {
           total[point] += counter.totalAt(grid.until(point));
         }
@@ -288,7 +300,7 @@ if (series instanceof CounterSeries counter) {
     double[] column = new double[grid.points()];
     int[] counts = new int[column.length];
     for (Series series : gauges) {
-      if (series instanceof GaugeSeries gauge ) {
+      if (series instanceof GaugeSeries gauge) {
         for (int point = 0; point < column.length; point++) {
           double value = gauge.lastAt(grid.until(point));
           if (!Double.isNaN(value)) {
@@ -301,7 +313,9 @@ if (series instanceof CounterSeries counter) {
       column[point] =
           counts[point] == 0
               ? Double.NaN
-              : way == Way.MEAN || way == Way.FRACTION ? column[point] / counts[point] : column[point];
+              : way == Way.MEAN || way == Way.FRACTION
+                  ? column[point] / counts[point]
+                  : column[point];
     }
     return column;
   }

@@ -39,13 +39,13 @@ final class Marks {
 
   /** Writes the mark that shows whether a property met its expectation. */
   static void of(Html html, Match match) {
-mark(html, ofMatch(match.word()), match.word());
+    mark(html, ofMatch(match.word()), match.word());
   }
 
   /** Writes the mark for a result: holds, violated or unknown. */
   static void ofResult(Html html, Result result) {
-String style = result == Result.HOLDS ? GOOD : result == Result.VIOLATED ? BAD : OPEN;
-mark(html, style, result.word());
+    String style = result == Result.HOLDS ? GOOD : result == Result.VIOLATED ? BAD : OPEN;
+    mark(html, style, result.word());
   }
 
   /** Writes a mark of the given CSS class, with text for screen readers. */

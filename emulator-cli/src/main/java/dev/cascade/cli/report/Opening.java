@@ -30,7 +30,7 @@ final class Opening {
   /** A violation counts as an outage only if users were affected. */
   private static String reproduced(FinishedRun run) {
     Answer answer = run.results().answer();
-boolean isHarmless = answer != null && answer.harm() == null;
+    boolean isHarmless = answer != null && answer.harm() == null;
     return isHarmless ? "violation reproduced" : "outage reproduced";
   }
 
@@ -42,24 +42,28 @@ boolean isHarmless = answer != null && answer.harm() == null;
     html.element("span", isPlain ? mitigated() : reason, "class", "reason").close("p");
     html.element("h1", run.results().heading());
     Answer answer = run.results().answer();
-if (answer != null && !answer.sentences().isEmpty()) {
+    if (answer != null && !answer.sentences().isEmpty()) {
       html.open("p", "class", "answer");
       answer.sentences().forEach(this::sentence);
-remedies(answer);
+      remedies(answer);
       html.close("p");
     }
     failure();
     html.close("header").open("main");
     if (map == null) {
-html.element("p", "There is no map: the run saved none, and its scenario.yaml cannot be read. Maybe name its models with --models?", "class", "notice");
-} else if (!map.isEmpty()) {
-map.write(html);
-}
+      html.element(
+          "p",
+          "There is no map: the run saved none, and its scenario.yaml cannot be read. Maybe name its models with --models?",
+          "class",
+          "notice");
+    } else if (!map.isEmpty()) {
+      map.write(html);
+    }
   }
 
   /** Suggests mitigations if something went wrong and none was tried yet. */
   private void remedies(Answer answer) {
-List<String> untried = answer.untried().stream().map(name -> "`" + name + "`").toList();
+    List<String> untried = answer.untried().stream().map(name -> "`" + name + "`").toList();
     boolean isHurt = answer.harm() != null || answer.violated() != null;
     if (!isHurt || untried.isEmpty() || !answer.remedies().isEmpty()) {
       return;
@@ -105,18 +109,14 @@ List<String> untried = answer.untried().stream().map(name -> "`" + name + "`").t
 
   private void failure() {
     Results.Failure failure = run.results().failure();
-if (failure == null) {
+    if (failure == null) {
       return;
     }
     html.open("section", "class", "failure").element("h2", "What failed");
     html.element("p", failure.message());
     html.element(
         "p",
-        "%s, at %s, %s"
-            .formatted(
-                failure.kind(),
-                Amounts.time(failure.time()),
-                failure.actor()),
+        "%s, at %s, %s".formatted(failure.kind(), Amounts.time(failure.time()), failure.actor()),
         "class",
         "quiet");
     html.open("pre");

@@ -32,7 +32,7 @@ final class PostMortemTable {
     }
     html.close("td").open("th", "scope", "row").text(entry.name());
     for (String note : Arrays.asList(entry.description(), given ? "" : entry.reason())) {
-if (note != null && !note.isBlank()) {
+      if (note != null && !note.isBlank()) {
         html.element("span", note, "class", "note");
       }
     }

@@ -65,9 +65,7 @@ final class PropertyTable {
   /** Writes the command that explains the first violation, if the run can be repeated. */
   private void askWhy(PropertyReport property) {
     String name = property.name();
-    if (!run.about().isRealTime()
-        && property.firstViolation() != null
-        && !whys.containsKey(name)) {
+    if (!run.about().isRealTime() && property.firstViolation() != null && !whys.containsKey(name)) {
       String command = "./cascade why %s %s".formatted(run.argument(), Shell.quoted(name));
       html.open("span", "class", "note").text("why: ").element("code", command).close("span");
     }
@@ -98,7 +96,7 @@ final class PropertyTable {
     }
     notes.addAll(property.notes());
     for (String note : notes) {
-      if (!note.isBlank() ) {
+      if (!note.isBlank()) {
         html.element("span", note, "class", "note");
       }
     }

@@ -45,6 +45,9 @@ public final class RealTimeWords {
     long late = lag.lateMessages();
     return late == 0
         ? "No message arrived late."
-        : "%s arrived up to %s late.".formatted(late == 1 ? "1 message" : late + " messages", DurationText.brief(lag.longestDelay()));
+        : "%s arrived up to %s late."
+            .formatted(
+                late == 1 ? "1 message" : late + " messages",
+                DurationText.brief(lag.longestDelay()));
   }
 }

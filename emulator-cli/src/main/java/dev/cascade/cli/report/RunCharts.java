@@ -32,7 +32,7 @@ final class RunCharts {
 
   private final Html html;
   private final FinishedRun run;
-  
+
   private final boolean hasTables;
   private final Grid grid;
   private final Tracks tracks;
@@ -43,10 +43,10 @@ final class RunCharts {
    *
    * @param hasTables whether all series are in the run's folder as text
    */
-  RunCharts(Html html, FinishedRun run,  boolean hasTables) {
+  RunCharts(Html html, FinishedRun run, boolean hasTables) {
     this.html = html;
     this.run = run;
-    
+
     this.hasTables = hasTables;
     this.grid = Grid.of(run.series().store(), POINTS_MAX);
     this.tracks = new Tracks(new Sampler(grid), run.metrics());
@@ -75,7 +75,7 @@ final class RunCharts {
       charts.grid(changed.stream().map(RunCharts::named).toList());
     }
     List<Placed> others = all.stream().filter(one -> !changed.contains(one)).toList();
-    
+
     if (!others.isEmpty()) {
       html.element("h3", "All others, by entry");
       groups(others).forEach(charts::group);
@@ -88,15 +88,26 @@ final class RunCharts {
 
   /** Groups charts by subject; first those that ran out of threads, in the order of that. */
   private List<Group> groups(List<Placed> charts) {
-    Map<String, Duration> full = new SaturationSearch(run.series().store(), run.metrics(), run.about().warmupNanos()).fullSince();
+    Map<String, Duration> full =
+        new SaturationSearch(run.series().store(), run.metrics(), run.about().warmupNanos())
+            .fullSince();
     Map<String, List<Chart>> byName = new LinkedHashMap<>();
-    charts.forEach(one -> byName.computeIfAbsent(one.name(), none -> new ArrayList<>()).add(one.chart()));
+    charts.forEach(
+        one -> byName.computeIfAbsent(one.name(), none -> new ArrayList<>()).add(one.chart()));
     List<Group> groups = new ArrayList<>();
-    byName.forEach((name, its) -> {
-      Duration since = full.get(name);
-      groups.add(new Group(name, false, its, since == null ? "" : "ran out of threads at " + Amounts.time(since)));
-    });
-    groups.sort(Comparator.comparing(group -> full.get(group.name()), Comparator.nullsLast(Comparator.naturalOrder())));
+    byName.forEach(
+        (name, its) -> {
+          Duration since = full.get(name);
+          groups.add(
+              new Group(
+                  name,
+                  false,
+                  its,
+                  since == null ? "" : "ran out of threads at " + Amounts.time(since)));
+        });
+    groups.sort(
+        Comparator.comparing(
+            group -> full.get(group.name()), Comparator.nullsLast(Comparator.naturalOrder())));
     return groups;
   }
 
@@ -142,7 +153,14 @@ final class RunCharts {
     ObjectNode violations = numbers.putObject("violations");
     for (PropertyReport property : run.properties()) {
       ArrayNode stretches = violations.putArray(property.name());
-property.violations().forEach(one -> stretches.addArray().add(JsonNumbers.seconds(one.from())).add(JsonNumbers.seconds(one.to())));
+      property
+          .violations()
+          .forEach(
+              one ->
+                  stretches
+                      .addArray()
+                      .add(JsonNumbers.seconds(one.from()))
+                      .add(JsonNumbers.seconds(one.to())));
     }
   }
 

@@ -37,7 +37,11 @@ final class RunFacts {
     }
     html.close("dl");
     if (about.wallClockLag() != null) {
-html.element("p", RealTimeWords.NOTE + " " + RealTimeWords.lag(about.wallClockLag(), about.virtualTime()), "class", "notice");
+      html.element(
+          "p",
+          RealTimeWords.NOTE + " " + RealTimeWords.lag(about.wallClockLag(), about.virtualTime()),
+          "class",
+          "notice");
     }
     for (String jvm : TeamworkWords.of(about)) {
       html.element("p", jvm, "class", "quiet");

@@ -3,9 +3,9 @@ package dev.cascade.cli.report;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.cascade.metrics.SeriesFile;
 import dev.cascade.run.MetricVocabulary;
+import dev.cascade.run.folder.RunFolder;
 import dev.cascade.run.result.Results;
 import dev.cascade.run.result.RunJson;
-import dev.cascade.run.folder.RunFolder;
 import dev.cascade.run.why.SpaceTime;
 import dev.cascade.scenario.ModelCatalog;
 import dev.cascade.scenario.ScenarioException;
@@ -49,7 +49,11 @@ public final class RunPage {
     this.around = around;
     this.run = FinishedRun.of(folder, series);
     SystemGraph graph = graph(run.results(), folder);
-this.map = graph == null ? null : new SystemMap(graph, MapMark.byBox(graph, StepLabels.of(folder.scenarioFile()), run), run);
+    this.map =
+        graph == null
+            ? null
+            : new SystemMap(
+                graph, MapMark.byBox(graph, StepLabels.of(folder.scenarioFile()), run), run);
     this.files = filesOf(folder.path());
     this.prefix = prefix(file, folder.path());
   }
@@ -60,7 +64,13 @@ this.map = graph == null ? null : new SystemMap(graph, MapMark.byBox(graph, Step
    */
   private static @Nullable SystemGraph graph(Results results, RunFolder folder) {
     try {
-      return results.graph() != null ? results.graph() : SystemGraph.of(new ScenarioReader(ModelCatalog.load().withBuiltIns(MetricVocabulary.ENGINE_METRICS, List.of())).read(folder.scenarioFile()).scenario());
+      return results.graph() != null
+          ? results.graph()
+          : SystemGraph.of(
+              new ScenarioReader(
+                      ModelCatalog.load().withBuiltIns(MetricVocabulary.ENGINE_METRICS, List.of()))
+                  .read(folder.scenarioFile())
+                  .scenario());
     } catch (ScenarioException unreadable) {
       return null;
     }
@@ -173,7 +183,8 @@ this.map = graph == null ? null : new SystemMap(graph, MapMark.byBox(graph, Step
                 run.about().cascade(),
                 run.about().java(),
                 run.about().start(),
-                Amounts.span(Objects.requireNonNullElse(run.about().wallSeconds(), BigDecimal.ZERO))));
+                Amounts.span(
+                    Objects.requireNonNullElse(run.about().wallSeconds(), BigDecimal.ZERO))));
     html.close("p").close("footer");
   }
 }

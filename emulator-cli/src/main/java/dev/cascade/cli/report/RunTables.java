@@ -19,13 +19,12 @@ final class RunTables {
   private static final int MILESTONES_MAX = 300;
 
   private final Html html;
-  
+
   private final Results results;
 
-  
-  RunTables(Html html,  Results results) {
+  RunTables(Html html, Results results) {
     this.html = html;
-    
+
     this.results = results;
   }
 
@@ -41,17 +40,17 @@ final class RunTables {
 
   private void numbers() {
     Map<String, @Nullable Double> measurements = results.measurements();
-Results.SteadyState steady = results.steadyState();
+    Results.SteadyState steady = results.steadyState();
     if (!measurements.isEmpty()) {
       html.section("measurements", "Measurements");
       html.open("div", "class", "wide").open("table");
       html.head("measurement", "=value");
-      measurements.forEach((name, value) -> {
-                html.open("tr").element("th", name, "scope", "row");
-                html.element(
-                    "td", Outcomes.measurement(name, value), "class", "number");
-                html.close("tr");
-              });
+      measurements.forEach(
+          (name, value) -> {
+            html.open("tr").element("th", name, "scope", "row");
+            html.element("td", Outcomes.measurement(name, value), "class", "number");
+            html.close("tr");
+          });
       html.close("tbody").close("table").close("div").close("section");
     }
     if (!steady.before().isEmpty() || !steady.after().isEmpty()) {
@@ -74,7 +73,7 @@ Results.SteadyState steady = results.steadyState();
 
   private void work() {
     Work work = results.work();
-if (work != null) { // runs of earlier versions have none
+    if (work != null) { // runs of earlier versions have none
       html.section("work", "Work: whom it served");
       new WorkTable(html, work).write();
       html.close("section");
@@ -84,8 +83,7 @@ if (work != null) { // runs of earlier versions have none
   private void drops() {
     html.section("drops", "Drops");
     List<Results.Drop> drops = new ArrayList<>(results.drops());
-    drops.sort(
-        (one, other) -> Long.compare(other.count(), one.count()));
+    drops.sort((one, other) -> Long.compare(other.count(), one.count()));
     if (drops.isEmpty()) {
       html.element("p", "No message was dropped.", "class", "quiet").close("section");
       return;
@@ -135,8 +133,15 @@ if (work != null) { // runs of earlier versions have none
     html.element("p", "Message counts by outcome.", "class", "quiet");
     html.open("div", "class", "accounts");
     Results.Messages all = results.messages();
-account("came", List.of("sent", "duplicated"), all.sent(), all.duplicated());
-    account("became", List.of("handled", "dropped", "lost in crashes", "queued", "in flight"), all.handled(), all.dropped(), all.lostInCrashes(), all.queued(), all.inFlight());
+    account("came", List.of("sent", "duplicated"), all.sent(), all.duplicated());
+    account(
+        "became",
+        List.of("handled", "dropped", "lost in crashes", "queued", "in flight"),
+        all.handled(),
+        all.dropped(),
+        all.lostInCrashes(),
+        all.queued(),
+        all.inFlight());
     html.close("div").close("section");
   }
 
@@ -147,7 +152,9 @@ account("came", List.of("sent", "duplicated"), all.sent(), all.duplicated());
       html.element("td", Amounts.number(counts[i]), "class", "number").close("tr");
     }
     html.close("tbody").open("tfoot").open("tr").element("th", "together", "scope", "row");
-    html.element("td", Amounts.number(Arrays.stream(counts).sum()), "class", "number").close("tr").close("tfoot");
+    html.element("td", Amounts.number(Arrays.stream(counts).sum()), "class", "number")
+        .close("tr")
+        .close("tfoot");
     html.close("table");
   }
 
@@ -161,7 +168,8 @@ account("came", List.of("sent", "duplicated"), all.sent(), all.duplicated());
     html.head("=time", "kind", "name", "");
     for (JournalEntry entry : milestones.subList(0, Math.min(MILESTONES_MAX, milestones.size()))) {
       html.open("tr");
-      html.element("td", DurationText.instant(Duration.ofNanos(entry.timeNanos())), "class", "number");
+      html.element(
+          "td", DurationText.instant(Duration.ofNanos(entry.timeNanos())), "class", "number");
       html.element("td", entry.kind().word());
       html.element("th", entry.name(), "scope", "row");
       html.element("td", fields(entry)).close("tr");

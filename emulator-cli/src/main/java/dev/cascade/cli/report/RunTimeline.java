@@ -65,7 +65,8 @@ final class RunTimeline {
             step.kind(), step.name(), step.what(), when, to == null ? "" : " until " + time(to));
   }
 
-  private static void bars(Timeline timeline, PropertyReport property, List<History.Stretch> pending) {
+  private static void bars(
+      Timeline timeline, PropertyReport property, List<History.Stretch> pending) {
     String name = property.name();
     timeline.row(
         Marks.sign(property), Marks.style(property), name, name + ": " + Outcomes.said(property));

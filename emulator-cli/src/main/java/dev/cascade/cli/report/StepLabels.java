@@ -21,7 +21,8 @@ import org.yaml.snakeyaml.LoaderOptions;
 final class StepLabels {
 
   private static final Pattern REFERENCE = Pattern.compile("\\$\\(([^()\\s]+)\\)");
-  private static final List<String> NO_DETAILS = List.of("name", "at", "when", "after", "target", "duration", "enabled", "gap");
+  private static final List<String> NO_DETAILS =
+      List.of("name", "at", "when", "after", "target", "duration", "enabled", "gap");
 
   /** Values of the configuration may refer to each other, but not without end. */
   private static final int DEPTH_MAX = 10;
@@ -60,15 +61,18 @@ final class StepLabels {
       return value;
     }
     Matcher whole = REFERENCE.matcher(value.asText());
-    return whole.matches() && configuration.has(whole.group(1)) ? resolved(configuration.get(whole.group(1)), configuration, depth + 1) : value;
+    return whole.matches() && configuration.has(whole.group(1))
+        ? resolved(configuration.get(whole.group(1)), configuration, depth + 1)
+        : value;
   }
 
   /** A step's action and settings: {@code cpu 80%}. */
   String deed(String step) {
-    String words = steps.getOrDefault(step, Map.of()).entrySet().stream()
-        .filter(value -> !NO_DETAILS.contains(value.getKey()))
-        .map(Map.Entry::getValue)
-        .collect(Collectors.joining(" "));
+    String words =
+        steps.getOrDefault(step, Map.of()).entrySet().stream()
+            .filter(value -> !NO_DETAILS.contains(value.getKey()))
+            .map(Map.Entry::getValue)
+            .collect(Collectors.joining(" "));
     return words.isBlank() ? step : words;
   }
 

@@ -55,7 +55,7 @@ final class SystemMap {
 
   SystemMap(SystemGraph graph, Map<String, List<MapMark>> done, FinishedRun run) {
     SeriesStore store = run.series().store();
-    
+
     choose(graph, new MapNumbers(graph, store, run.metrics(), Grid.of(store, MOMENTS_MIN)), done);
     this.left = graph.nodes().size() - boxes.size();
     int columns = Math.max(1, 3 * boxes.size() + 2 * arrows.size());
@@ -65,7 +65,7 @@ final class SystemMap {
     for (Edge arrow : arrows) {
       traffic.add(numbers.traffic(arrow, callsOnly(arrow)));
     }
-    
+
     for (Node box : boxes) {
       Traffic own = ofUser(box);
       marks.add(done.getOrDefault(box.name(), List.of()));
@@ -73,7 +73,7 @@ final class SystemMap {
       if (own == null) {
         lines.add(numbers.lines(box.name(), LINES_MAX, boxes.size() > ROOMY_MAX));
       } else {
-        
+
         lines.add(numbers.ofUser(box.name(), own, run.warmup()));
       }
     }
@@ -81,11 +81,13 @@ final class SystemMap {
   }
 
   private boolean callsOnly(Edge arrow) {
-    return isCall(arrow) && arrows.stream().filter(one -> isCall(one) && one.from().equals(arrow.from())).count() == 1;
-}
+    return isCall(arrow)
+        && arrows.stream().filter(one -> isCall(one) && one.from().equals(arrow.from())).count()
+            == 1;
+  }
 
-private static boolean isCall(Edge arrow) {
-return arrow.kind() == Dependency.Kind.CALLS;
+  private static boolean isCall(Edge arrow) {
+    return arrow.kind() == Dependency.Kind.CALLS;
   }
 
   /** Returns the traffic of a box with no callers and exactly one callee; null for other boxes. */
@@ -109,17 +111,17 @@ return arrow.kind() == Dependency.Kind.CALLS;
    */
   private void choose(SystemGraph graph, MapNumbers numbers, Map<String, List<MapMark>> done) {
     List<Edge> edges = drawn(graph);
-Map<String, Integer> calls = new LinkedHashMap<>();
-edges.forEach(
-            arrow -> {
-              calls.merge(arrow.from(), 1, Integer::sum);
-              calls.merge(arrow.to(), 1, Integer::sum);
-            });
+    Map<String, Integer> calls = new LinkedHashMap<>();
+    edges.forEach(
+        arrow -> {
+          calls.merge(arrow.from(), 1, Integer::sum);
+          calls.merge(arrow.to(), 1, Integer::sum);
+        });
     List<Node> seen =
         graph.nodes().stream()
             .filter(box -> numbers.isSeen(box.name()) || calls.containsKey(box.name()))
             .filter(box -> box.label().equals(box.name()) || numbers.isSeen(box.name()))
-.sorted(Comparator.comparing(box -> !numbers.isUser(box.name())))
+            .sorted(Comparator.comparing(box -> !numbers.isUser(box.name())))
             .toList();
     if (seen.size() <= BOXES_MAX) {
       boxes.addAll(seen);
@@ -130,7 +132,10 @@ edges.forEach(
         double rest = calls.getOrDefault(box.name(), 0) / 1e6;
         rank.put(
             box.name(),
-            (done.containsKey(box.name()) ? 4 : 0) + (numbers.isUser(box.name()) ? 2 : 0) + busiest + rest);
+            (done.containsKey(box.name()) ? 4 : 0)
+                + (numbers.isUser(box.name()) ? 2 : 0)
+                + busiest
+                + rest);
       }
       List<String> first =
           seen.stream()
@@ -161,7 +166,11 @@ edges.forEach(
         controlled.merge(edge.from(), 1, Integer::sum);
       }
     }
-    edges.removeIf(edge -> !isCall(edge) && called.contains(edge.to()) && controlled.getOrDefault(edge.from(), 0) > 1);
+    edges.removeIf(
+        edge ->
+            !isCall(edge)
+                && called.contains(edge.to())
+                && controlled.getOrDefault(edge.from(), 0) > 1);
     return edges;
   }
 
@@ -225,10 +234,13 @@ edges.forEach(
       double[] its = full.get(i);
       MapMark mark = MapMark.at(marks.get(i), times[at]);
       drawn.add(
-          new MapDrawing.Box(box.label(),
+          new MapDrawing.Box(
+              box.label(),
               "%s (%s)".formatted(box.name(), box.model()),
               ofUser(box) == null ? "" : "user",
-              lines.get(i).stream().map(line -> new MapDrawing.Text(line.at(at), line.harm() && line.value(at) > 0)).toList(),
+              lines.get(i).stream()
+                  .map(line -> new MapDrawing.Text(line.at(at), line.harm() && line.value(at) > 0))
+                  .toList(),
               its == null ? Double.NaN : Double.isNaN(its[at]) ? 0 : its[at],
               mark == null ? "" : mark.words(),
               mark == null ? "" : mark.style()));
@@ -247,7 +259,14 @@ edges.forEach(
       String rate = its == null || isSaid ? "" : its.rate().at(at);
       String failed = fails && !isSaid ? its.failed().at(at) : "";
       String style = fails ? "failing" : its != null && its.rate().value(at) == 0 ? "idle" : "";
-      drawn.add(new MapDrawing.Arrow(arrow.from() + (isCall(arrow) ? " → " : " controls ") + arrow.to(), place(arrow.from()), place(arrow.to()), rate, failed, isCall(arrow) ? style : "control"));
+      drawn.add(
+          new MapDrawing.Arrow(
+              arrow.from() + (isCall(arrow) ? " → " : " controls ") + arrow.to(),
+              place(arrow.from()),
+              place(arrow.to()),
+              rate,
+              failed,
+              isCall(arrow) ? style : "control"));
     }
     return drawn;
   }
@@ -317,7 +336,11 @@ edges.forEach(
       ObjectNode box = all.addObject();
       ArrayNode its = box.putArray("lines");
       for (Line line : lines.get(i)) {
-        ObjectNode one = its.addObject().put("words", line.words()).put("unit", line.unit()).put("harm", line.harm());
+        ObjectNode one =
+            its.addObject()
+                .put("words", line.words())
+                .put("unit", line.unit())
+                .put("harm", line.harm());
         ArrayNode columns = one.putArray("columns");
         line.columns().forEach(column -> columns.add(Packed.of(column)));
       }

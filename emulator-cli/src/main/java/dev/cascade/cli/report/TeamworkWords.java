@@ -26,15 +26,32 @@ public final class TeamworkWords {
     return of(about.jvms(), about.lostJvms(), about.wallSeconds());
   }
 
-  private static List<String> of(List<Jvm> jvms, @Nullable List<LostJvm> losses, @Nullable BigDecimal wallSeconds) {
+  private static List<String> of(
+      List<Jvm> jvms, @Nullable List<LostJvm> losses, @Nullable BigDecimal wallSeconds) {
     List<String> lines = new ArrayList<>();
     for (Jvm jvm : jvms) {
-      lines.add(String.format(Locale.ROOT, "%s: %,d %s, %,d events%s", jvm.name(), jvm.hosts(), jvm.hosts() == 1 ? "host" : "hosts", jvm.events(), waited(jvm, jvms)));
+      lines.add(
+          String.format(
+              Locale.ROOT,
+              "%s: %,d %s, %,d events%s",
+              jvm.name(),
+              jvm.hosts(),
+              jvm.hosts() == 1 ? "host" : "hosts",
+              jvm.events(),
+              waited(jvm, jvms)));
     }
     for (LostJvm loss : losses == null ? List.<LostJvm>of() : losses) {
-      lines.add("lost at %s: %s The run was repeated up to there in %s.".formatted(DurationText.brief(loss.at()), loss.reason(), Amounts.span(loss.repeatedSeconds())));
+      lines.add(
+          "lost at %s: %s The run was repeated up to there in %s."
+              .formatted(
+                  DurationText.brief(loss.at()),
+                  loss.reason(),
+                  Amounts.span(loss.repeatedSeconds())));
     }
-    if (jvms.size() > 1 && wallSeconds != null && jvms.stream().allMatch(jvm -> waitedSeconds(jvm).doubleValue() > wallSeconds.doubleValue() / 2)) {
+    if (jvms.size() > 1
+        && wallSeconds != null
+        && jvms.stream()
+            .allMatch(jvm -> waitedSeconds(jvm).doubleValue() > wallSeconds.doubleValue() / 2)) {
       lines.add("They mostly waited for each other. Maybe run it in one JVM, which is faster.");
     }
     return lines;
@@ -50,6 +67,9 @@ public final class TeamworkWords {
       return "";
     }
     int longest = jvm.waitedSeconds().indexOf(Collections.max(jvm.waitedSeconds()));
-    return ", waited %s, longest for %s".formatted(Amounts.span(waitedSeconds(jvm)), longest < jvms.size() ? jvms.get(longest).name() : "another");
+    return ", waited %s, longest for %s"
+        .formatted(
+            Amounts.span(waitedSeconds(jvm)),
+            longest < jvms.size() ? jvms.get(longest).name() : "another");
   }
 }

@@ -16,7 +16,7 @@ import java.util.Map;
 /** A page's chart data; each track is stored once, however many charts show it. */
 final class Tracks {
   private final Sampler sampler;
-private final MetricIndex metrics;
+  private final MetricIndex metrics;
   private final Map<List<SeriesKey>, Integer> known = new HashMap<>();
   private final List<Track> tracks = new ArrayList<>();
   private long packedLength;
@@ -33,7 +33,7 @@ private final MetricIndex metrics;
       String name, String unit, Map<String, double[]> columns, Map<String, String> packed) {}
 
   Tracks(Sampler sampler, MetricIndex metrics) {
-this.metrics = metrics;
+    this.metrics = metrics;
     this.sampler = sampler;
   }
 

@@ -33,8 +33,7 @@ final class WorkTable {
     html.element("th", byCpu ? "of CPU" : "of messages", "scope", "col");
     html.close("tr").close("thead").open("tbody");
     for (Work.Account account : work.accounts()) {
-      String cause =
-          "%s{from=%s}".formatted(account.purpose(), account.from());
+      String cause = "%s{from=%s}".formatted(account.purpose(), account.from());
       row(account.end(), cause, account.amount());
     }
     row(WorkCounts.UNFINISHED, "", work.unfinished());
@@ -69,7 +68,7 @@ final class WorkTable {
 
   private double share(Work.Amount amount) {
     double total = byCpu ? work.total().cpu().toNanos() : work.total().messages();
-return total == 0 ? 0 : (byCpu ? amount.cpu().toNanos() : amount.messages()) / total;
+    return total == 0 ? 0 : (byCpu ? amount.cpu().toNanos() : amount.messages()) / total;
   }
 
   private static String meaning(String end) {

@@ -32,7 +32,8 @@ class ChartChoiceTest {
     }
 
     ChartChoice choice =
-        new ChartChoice(store, List.of(), new Tracks(new Sampler(Grid.of(store, 480)), MetricIndex.NONE));
+        new ChartChoice(
+            store, List.of(), new Tracks(new Sampler(Grid.of(store, 480)), MetricIndex.NONE));
 
     assertThat(choice.placed())
         .extracting(placed -> placed.chart().title())
