@@ -230,7 +230,7 @@ class ScenarioPatchTest {
       textBlock =
           """
           remove | method.grwo            | no item is called (grwo). Maybe "grow"?
-          remove | topology.edge.timeout  | there is no timeout. It has: upstream.
+          remove | topology.edge.timeout  | there is no timeout. Maybe "upstream"?
           remove | spec                   | The key (spec) must hold a mapping.
           set    | metadata               | The key (metadata) must hold a mapping.
           add    | topology.cart.queue    | it is a mapping, and only lists take items.
