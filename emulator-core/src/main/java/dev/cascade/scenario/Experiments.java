@@ -1,21 +1,21 @@
 package dev.cascade.scenario;
 
-import dev.cascade.scenario.config.RecordWriter;
-import java.util.Objects;
-import dev.cascade.scenario.patch.ScenarioPatch;
-import dev.cascade.scenario.patch.PatchFormat;
-import dev.cascade.scenario.patch.ScenarioDocument;
 import dev.cascade.node.Suggestion;
 import dev.cascade.scenario.config.Problems;
+import dev.cascade.scenario.config.RecordWriter;
 import dev.cascade.scenario.config.Tree;
 import dev.cascade.scenario.config.Tree.Kind;
 import dev.cascade.scenario.config.Tree.Mapping;
 import dev.cascade.scenario.config.Tree.Scalar;
 import dev.cascade.scenario.config.Tree.Sequence;
+import dev.cascade.scenario.patch.PatchFormat;
+import dev.cascade.scenario.patch.ScenarioDocument;
+import dev.cascade.scenario.patch.ScenarioPatch;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 

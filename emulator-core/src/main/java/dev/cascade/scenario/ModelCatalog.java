@@ -1,12 +1,11 @@
 package dev.cascade.scenario;
 
-import java.util.stream.Stream;
-import java.lang.reflect.Modifier;
 import dev.cascade.node.EventInfo;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Model;
 import dev.cascade.node.Suggestion;
 import dev.cascade.property.Vocabulary;
+import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -18,6 +17,7 @@ import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** The models that scenarios can name. */
 public final class ModelCatalog {

@@ -1,14 +1,13 @@
 package dev.cascade.scenario;
 
-import dev.cascade.scenario.config.Substitution;
-import dev.cascade.scenario.patch.ScenarioPatch;
-import dev.cascade.random.DurationText;
 import dev.cascade.scenario.MethodStep.At;
 import dev.cascade.scenario.config.RecordWriter;
+import dev.cascade.scenario.config.Substitution;
 import dev.cascade.scenario.config.Tree;
 import dev.cascade.scenario.config.Tree.Kind;
 import dev.cascade.scenario.config.Tree.Mapping;
 import dev.cascade.scenario.config.Tree.Scalar;
+import dev.cascade.scenario.patch.ScenarioPatch;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,22 +1,16 @@
 package dev.cascade.scenario;
 
-import dev.cascade.scenario.config.TreeHash;
-import dev.cascade.scenario.config.Substitution;
-import dev.cascade.scenario.config.Problems;
-import dev.cascade.scenario.config.Tree;
-import java.util.stream.Stream;
-import java.util.EnumMap;
-import java.util.Collection;
-import java.util.ArrayList;
-import dev.cascade.scenario.patch.ScenarioDocument;
 import dev.cascade.property.SteadyState;
 import dev.cascade.scenario.MethodStep.At;
 import dev.cascade.scenario.MethodStep.Inject;
 import dev.cascade.scenario.MethodStep.Operate;
 import dev.cascade.scenario.MethodStep.When;
 import dev.cascade.scenario.config.RecordWriter;
+import dev.cascade.scenario.config.Substitution;
+import dev.cascade.scenario.config.Tree;
 import dev.cascade.scenario.config.Tree.Mapping;
 import dev.cascade.scenario.config.Tree.Sequence;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,16 +1,16 @@
 package dev.cascade.scenario;
 
-import java.util.ArrayList;
-import dev.cascade.scenario.patch.ScenarioDocument;
 import dev.cascade.node.Surroundings;
 import dev.cascade.property.Expectations;
 import dev.cascade.property.PropertySpec;
 import dev.cascade.property.SteadyState;
 import dev.cascade.property.TimelineSpec;
 import dev.cascade.scenario.config.TreeHash;
+import dev.cascade.scenario.patch.ScenarioDocument;
 import dev.cascade.schedule.Schedule;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -173,7 +173,10 @@ public record Scenario(
         .build();
   }
 
-  /** Returns a copy with other entries, duration and steps, also in its merged file, which loses its mitigations. */
+  /**
+   * Returns a copy with other entries, duration and steps, also in its merged file, which loses its
+   * mitigations.
+   */
   public Scenario staged(
       List<TopologyEntry<?>> newTopology,
       Duration newDuration,

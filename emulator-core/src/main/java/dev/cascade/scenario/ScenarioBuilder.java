@@ -1,9 +1,5 @@
 package dev.cascade.scenario;
 
-import dev.cascade.scenario.config.Tree;
-import dev.cascade.scenario.patch.ScenarioPatch;
-import dev.cascade.scenario.patch.PatchFormat;
-import dev.cascade.scenario.patch.ScenarioDocument;
 import dev.cascade.fault.Fault;
 import dev.cascade.fault.Target;
 import dev.cascade.node.Action;
@@ -21,7 +17,10 @@ import dev.cascade.scenario.MethodStep.Trigger;
 import dev.cascade.scenario.MethodStep.When;
 import dev.cascade.scenario.config.Problems;
 import dev.cascade.scenario.config.SourceLocations;
-import dev.cascade.scenario.config.YamlWriter;
+import dev.cascade.scenario.config.Tree;
+import dev.cascade.scenario.patch.PatchFormat;
+import dev.cascade.scenario.patch.ScenarioDocument;
+import dev.cascade.scenario.patch.ScenarioPatch;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -178,7 +177,8 @@ public final class ScenarioBuilder {
    * Builds and validates the scenario.
    *
    * @param catalog provides the engine's metrics; models are taken from the entries
-   * @throws ScenarioException if it has unresolved references or duplicates, also with one of its mitigations
+   * @throws ScenarioException if it has unresolved references or duplicates, also with one of its
+   *     mitigations
    */
   public Scenario build(ModelCatalog catalog) {
     Scenario scenario =

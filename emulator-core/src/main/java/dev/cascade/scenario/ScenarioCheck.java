@@ -277,7 +277,8 @@ final class ScenarioCheck {
     scenario
         .topology()
         .forEach(entry -> entries.add(entry.name().equals(later.name()) ? later : entry));
-    Scenario changed = ScenarioCopy.of(scenario).topology(entries).method(List.of()).rollbacks(List.of()).build();
+    Scenario changed =
+        ScenarioCopy.of(scenario).topology(entries).method(List.of()).rollbacks(List.of()).build();
     Problems own = new Problems();
     TopologyCheck check = new TopologyCheck(changed, unread, where, own);
     try {

@@ -1,16 +1,14 @@
 package dev.cascade.scenario;
 
-import dev.cascade.scenario.patch.ScenarioPatch;
-import dev.cascade.scenario.patch.PatchFormat;
-import dev.cascade.scenario.patch.ScenarioDocument;
 import dev.cascade.node.Suggestion;
-import dev.cascade.random.DurationText;
 import dev.cascade.scenario.config.Problems;
 import dev.cascade.scenario.config.SourceLocations;
 import dev.cascade.scenario.config.Substitution;
 import dev.cascade.scenario.config.Tree;
 import dev.cascade.scenario.config.Tree.Mapping;
-import dev.cascade.scenario.config.YamlWriter;
+import dev.cascade.scenario.patch.PatchFormat;
+import dev.cascade.scenario.patch.ScenarioDocument;
+import dev.cascade.scenario.patch.ScenarioPatch;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -19,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,7 +56,8 @@ public final class ScenarioFile {
    * @param checksAll whether to check each mitigation and the control runs now, not when they are
    *     asked for
    */
-  ScenarioFile(ScenarioDocument document, ModelCatalog catalog, Problems problems, boolean checksAll) {
+  ScenarioFile(
+      ScenarioDocument document, ModelCatalog catalog, Problems problems, boolean checksAll) {
     this(document, null, List.of(), catalog, problems, checksAll);
   }
 
@@ -121,7 +119,8 @@ public final class ScenarioFile {
     Problems problems = new Problems();
     ScenarioFile file = new ScenarioFile(written, null, scenario.active(), models, problems, false);
     Location at = Location.of("scenario " + scenario.metadata().name());
-    if (problems.errors().isEmpty() && !Rewriting.isSame(file.scenario(scenario.active()), scenario)) {
+    if (problems.errors().isEmpty()
+        && !Rewriting.isSame(file.scenario(scenario.active()), scenario)) {
       problems.error(at, "Its settings do not read back from YAML.");
     }
     for (TopologyEntry<?> entry : scenario.topology()) {
@@ -182,7 +181,8 @@ public final class ScenarioFile {
   }
 
   private ScenarioFile experiment(String name, Problems problems) {
-    return new ScenarioFile(experiments.file(name, problems), also, contained, catalog, problems, false);
+    return new ScenarioFile(
+        experiments.file(name, problems), also, contained, catalog, problems, false);
   }
 
   /** Caches a variant. Invalid ones are never served, because reading a file with errors fails. */
@@ -361,7 +361,8 @@ public final class ScenarioFile {
     for (String part : overlay.combine()) {
       if (opened.contains(part)) {
         problems.error(
-            SourceLocations.in(document.spec()).ofWord(part, Section.MITIGATIONS.key, name, "combine"),
+            SourceLocations.in(document.spec())
+                .ofWord(part, Section.MITIGATIONS.key, name, "combine"),
             "The mitigation (%s) includes itself through (%s).".formatted(part, name));
       } else {
         changed = mitigated(changed, part, opened, problems);

@@ -1,12 +1,12 @@
 package dev.cascade.scenario;
 
-import dev.cascade.scenario.patch.ScenarioDocument;
 import dev.cascade.property.PropertySpec;
 import dev.cascade.property.Vocabulary;
 import dev.cascade.scenario.config.Problems;
 import dev.cascade.scenario.config.SourceLocations;
 import dev.cascade.scenario.config.Tree.Mapping;
 import dev.cascade.scenario.config.Tree.Sequence;
+import dev.cascade.scenario.patch.ScenarioDocument;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

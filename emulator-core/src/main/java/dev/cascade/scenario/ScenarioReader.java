@@ -1,20 +1,17 @@
 package dev.cascade.scenario;
 
-import dev.cascade.scenario.patch.ScenarioPatch;
-import dev.cascade.scenario.patch.PatchFormat;
-import dev.cascade.scenario.patch.ScenarioDocument;
 import dev.cascade.scenario.config.HdrLogs;
 import dev.cascade.scenario.config.Problems;
 import dev.cascade.scenario.config.RecordBinder;
 import dev.cascade.scenario.config.RecordShape;
-import dev.cascade.scenario.config.Relocation;
 import dev.cascade.scenario.config.Respelling;
 import dev.cascade.scenario.config.Tree;
-import dev.cascade.scenario.config.Tree.Kind;
 import dev.cascade.scenario.config.Tree.Mapping;
-import dev.cascade.scenario.config.Tree.Scalar;
 import dev.cascade.scenario.config.Tree.Sequence;
 import dev.cascade.scenario.config.YamlParser;
+import dev.cascade.scenario.patch.PatchFormat;
+import dev.cascade.scenario.patch.ScenarioDocument;
+import dev.cascade.scenario.patch.ScenarioPatch;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,11 +1,11 @@
 package dev.cascade.scenario;
 
-import dev.cascade.scenario.patch.PatchFormat;
-import dev.cascade.scenario.patch.ScenarioDocument;
 import dev.cascade.node.Model;
 import dev.cascade.scenario.config.RecordShape;
 import dev.cascade.scenario.config.Tree;
 import dev.cascade.scenario.config.Tree.Mapping;
+import dev.cascade.scenario.patch.PatchFormat;
+import dev.cascade.scenario.patch.ScenarioDocument;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

@@ -5,13 +5,11 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
-import org.apache.pekko.actor.typed.Behavior;
-import dev.cascade.node.ProcessSpec;
 import dev.cascade.node.Env;
 import dev.cascade.node.HostSpec;
 import dev.cascade.node.Model;
 import dev.cascade.node.Placement;
+import dev.cascade.node.ProcessSpec;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.ScenarioBuilder;
 import dev.cascade.scenario.ScenarioCopy;
@@ -22,6 +20,8 @@ import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Test;
 
 /** Variants of an emulation: what they run, here and in another JVM, and what they keep alive. */
@@ -69,7 +69,10 @@ class EmulationVariantsScenarioTest {
 
     @Override
     public void place(Placement<Runnable> placement) {
-      placement.template("host", HostSpec.cores(1), boot -> boot.start("main", ProcessSpec.<String>of(this::process)));
+      placement.template(
+          "host",
+          HostSpec.cores(1),
+          boot -> boot.start("main", ProcessSpec.<String>of(this::process)));
       placement.replicas("host");
     }
 
@@ -179,18 +182,18 @@ class EmulationVariantsScenarioTest {
   void keepsOnlyVariantsThatAreRunning() {
     List<WeakReference<Emulation>> variants = new ArrayList<>();
     Emulation emulation = spied(boot -> {});
-      List<Consumer<Emulation>> fates =
-          List.of(variant -> {}, Emulation::run, variant -> variant.start().close());
-      for (int seed = 0; seed < 30; seed++) {
-        derive(emulation, fates.get(seed % fates.size()), variants);
-      }
-      assertThat(alive(variants)).isZero();
+    List<Consumer<Emulation>> fates =
+        List.of(variant -> {}, Emulation::run, variant -> variant.start().close());
+    for (int seed = 0; seed < 30; seed++) {
+      derive(emulation, fates.get(seed % fates.size()), variants);
+    }
+    assertThat(alive(variants)).isZero();
 
-      derive(emulation, Emulation::start, variants);
-      assertThat(alive(variants)).as("one that must be closed").isOne();
+    derive(emulation, Emulation::start, variants);
+    assertThat(alive(variants)).as("one that must be closed").isOne();
 
-      emulation.close();
-      assertThat(alive(variants)).isZero();
+    emulation.close();
+    assertThat(alive(variants)).isZero();
     Reference.reachabilityFence(emulation);
   }
 

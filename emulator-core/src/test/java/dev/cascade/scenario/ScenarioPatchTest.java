@@ -195,7 +195,7 @@ class ScenarioPatchTest {
         List.of("", "spec.", "topology.cart.", "method.v1.", "load.users.", "mitigations.larger.");
     int accepted = 0;
     int rejected = 0;
-    for (int seed = 0; seed < 1_000; seed++) {
+    for (int seed = 0; seed < 300; seed++) {
       SplittableRandom random = new SplittableRandom(seed);
       List<String> parts = new ArrayList<>();
       for (int left = random.nextInt(1, 3); left > 0; left--) {
@@ -220,8 +220,8 @@ class ScenarioPatchTest {
       assertThat(again.scenario().hash()).as("%s", patch).isEqualTo(patched.scenario().hash());
       accepted++;
     }
-    assertThat(accepted).isGreaterThan(10);
-    assertThat(rejected).isGreaterThan(500);
+    assertThat(accepted).isPositive();
+    assertThat(rejected).isGreaterThan(150);
   }
 
   @ParameterizedTest

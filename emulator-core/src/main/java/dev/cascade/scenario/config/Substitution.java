@@ -1,6 +1,5 @@
 package dev.cascade.scenario.config;
 
-import java.util.function.Function;
 import dev.cascade.node.Suggestion;
 import dev.cascade.scenario.Location;
 import dev.cascade.scenario.config.Tree.Kind;
@@ -14,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 

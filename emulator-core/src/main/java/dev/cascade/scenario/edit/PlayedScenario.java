@@ -1,23 +1,19 @@
 package dev.cascade.scenario.edit;
 
-import dev.cascade.scenario.config.RecordWriter;
-import java.util.function.Predicate;
-import dev.cascade.scenario.patch.ScenarioPatch;
-import dev.cascade.scenario.patch.ScenarioDocument;
 import dev.cascade.scenario.Location;
-import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.ScenarioSource;
 import dev.cascade.scenario.Section;
 import dev.cascade.scenario.config.Problems;
+import dev.cascade.scenario.config.RecordWriter;
 import dev.cascade.scenario.config.Tree;
 import dev.cascade.scenario.config.Tree.Mapping;
 import dev.cascade.scenario.config.Tree.Scalar;
-import dev.cascade.scenario.config.Tree.Sequence;
 import dev.cascade.scenario.config.YamlParser;
-import dev.cascade.scenario.config.YamlWriter;
-import java.util.ArrayList;
+import dev.cascade.scenario.patch.ScenarioDocument;
+import dev.cascade.scenario.patch.ScenarioPatch;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /**
  * A scenario file that grows during a live run: each interactive action is added as a method step,

@@ -1,9 +1,5 @@
 package dev.cascade.scenario.edit;
 
-import java.util.stream.IntStream;
-import java.util.function.Predicate;
-import dev.cascade.scenario.patch.ScenarioPatch;
-import dev.cascade.scenario.patch.ScenarioDocument;
 import dev.cascade.random.DurationText;
 import dev.cascade.scenario.GuessedValue;
 import dev.cascade.scenario.Location;
@@ -17,7 +13,8 @@ import dev.cascade.scenario.config.Tree.Mapping;
 import dev.cascade.scenario.config.Tree.Scalar;
 import dev.cascade.scenario.config.Tree.Sequence;
 import dev.cascade.scenario.config.YamlParser;
-import dev.cascade.scenario.config.YamlWriter;
+import dev.cascade.scenario.patch.ScenarioDocument;
+import dev.cascade.scenario.patch.ScenarioPatch;
 import dev.cascade.schedule.Schedule;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,8 +22,10 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**

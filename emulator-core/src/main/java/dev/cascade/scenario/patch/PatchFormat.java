@@ -93,7 +93,8 @@ public final class PatchFormat {
     Map<String, Object> mitigation = new LinkedHashMap<>();
     mitigation.put("name", name);
     mitigation.put("patch", RecordWriter.list(items));
-    return Relocation.of(RecordWriter.mapping(mitigation), any -> Location.of("mitigation " + name));
+    return Relocation.of(
+        RecordWriter.mapping(mitigation), any -> Location.of("mitigation " + name));
   }
 
   /** The values that a patch puts into a scenario. */
