@@ -78,7 +78,11 @@ class EmulationVariantsScenarioTest {
 
     private Behavior<String> process(Env<String> env) {
       booted.accept(env);
-      return Behaviors.receiveMessage(message -> Behaviors.same());
+      return Behaviors.receiveMessage(
+          message -> {
+            env.event(message); // keeps the Env for as long as the process lives
+            return Behaviors.same();
+          });
     }
   }
 
