@@ -17,14 +17,14 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Batches in a JVM of their own: with a small heap, terminated, killed and resumed. */
 class BatchIT {
-  /** Many hosts with little to do: a run has some 3 MB of actors, and is over quickly. */
+  /** Many hosts with little to do: sixty runs do not fit into the heap at once. */
   private static final String WIDE =
       """
       apiVersion: cascade/v1alpha1
       kind: Scenario
       metadata: {name: wide}
       spec:
-        duration: 3s
+        duration: 11s
         topology:
           - {name: shop, model: service, replicas: 300, config: {threads: 4, queue: {capacity: 100}, endpoints: [{path: /, cpu: 10ms}]}}
         load:
