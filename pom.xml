@@ -83,6 +83,8 @@
 
     <!-- Error Prone and NullAway: two thirds of the time that compiling takes; profile unchecked leaves them out. -->
     <checks>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:TreatGeneratedAsUnannotated=true -XepExcludedPaths:.*/generated-sources/.*</checks>
+    <!-- The same for tests; profile incidents sets it, so that it costs mvn verify no time. -->
+    <test.checks>-XDchecks=none</test.checks>
 
     <!-- The build formats for you; profile ci checks instead, profile quickly does neither. -->
     <spotless.apply.skip>false</spotless.apply.skip>
@@ -375,6 +377,18 @@
               <id>default-testCompile</id>
               <configuration>
                 <proc>none</proc>
+                <compilerArgs combine.children="append">
+                  <arg>-XDcompilePolicy=simple</arg>
+                  <arg>--should-stop=ifError=FLOW</arg>
+                  <arg>${test.checks}</arg>
+                </compilerArgs>
+                <annotationProcessorPaths>
+                  <path>
+                    <groupId>com.google.errorprone</groupId>
+                    <artifactId>error_prone_core</artifactId>
+                    <version>${error-prone.version}</version>
+                  </path>
+                </annotationProcessorPaths>
               </configuration>
             </execution>
           </executions>
@@ -517,6 +531,7 @@
       <id>incidents</id>
       <properties>
         <excludedGroups>long</excludedGroups>
+        <test.checks>-Xplugin:ErrorProne -XepDisableAllWarnings -XepCompilingTestOnlyCode</test.checks>
       </properties>
     </profile>
 
@@ -564,6 +579,7 @@
       </activation>
       <properties>
         <checks>-XDchecks=none</checks>
+        <test.checks>-XDchecks=none</test.checks>
         <!-- Despite its name: compiles the changed files, not their whole module. -->
         <maven.compiler.useIncrementalCompilation>false</maven.compiler.useIncrementalCompilation>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>

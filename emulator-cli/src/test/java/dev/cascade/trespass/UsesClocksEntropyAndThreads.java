@@ -68,8 +68,8 @@ final class UsesClocksEntropyAndThreads {
     new ThreadPoolExecutor(1, 1, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>()).shutdown();
     new Timer().cancel();
     LockSupport.parkNanos(1);
-    names.parallelStream().forEach(String::length);
-    names.stream().parallel().forEach(String::length);
+    names.parallelStream().forEach(name -> {});
+    names.stream().parallel().forEach(name -> {});
     Arrays.parallelSort(new int[] {2, 1});
   }
 }

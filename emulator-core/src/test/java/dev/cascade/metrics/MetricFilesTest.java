@@ -165,7 +165,9 @@ class MetricFilesTest {
       String tag = "request_duration_seconds{path=" + path + "}";
       Path plot = folder.resolve("plot");
       String[] arguments = {"-i", log.toString(), "-o", plot.toString(), "-tag", tag};
-      new HistogramLogProcessor(arguments).run();
+      Thread processor = new HistogramLogProcessor(arguments);
+      processor.start();
+      processor.join();
 
       assertThat(folder.resolve("plot.hgrm"))
           .content()
