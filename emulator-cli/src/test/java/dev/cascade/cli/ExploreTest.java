@@ -120,6 +120,14 @@ class ExploreTest {
   }
 
   @Test
+  void searchWithoutFinishedRunBlamesTheTime() {
+    Cli.Said said = explore("--time", "0s");
+
+    assertThat(said.code()).as(said.err()).isEqualTo(ExitCode.INCONCLUSIVE.code);
+    assertThat(said.out()).contains("No run came to its end").doesNotContain("jitter");
+  }
+
+  @Test
   void jsonHasTheCountOfMessagesAndThePathOfTheirDiagram() throws IOException {
     JsonNode found =
         json(

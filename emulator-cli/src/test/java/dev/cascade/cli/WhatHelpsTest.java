@@ -75,6 +75,21 @@ class WhatHelpsTest {
   }
 
   @Test
+  void saysThatSomeMitigationsAreNotRanked() {
+    Cli.Said said =
+        run(
+            """
+              method: [{name: rest, at: 50s, action: pause, target: shop, duration: 1s}]
+              steadyState: {probes: [{name: busy, expr: "rate('http_client_attempts_total', '10s') > 10"}]}
+              mitigations:
+                - {name: fast, set: {topology.shop.endpoints.buy.cpu: 1ms}}
+                - {name: idle, set: {configuration.rate: 1/s}}
+            """);
+
+    assertThat(words(said)).contains("helped: fast (", "Only 1 of 2 runs came to their end");
+  }
+
+  @Test
   void mitigationsThatOnlyChangeTheLengthAreNotTried() {
     Cli.Said said = run("  mitigations: [{name: half, set: {configuration.length: 30s}}]\n");
 

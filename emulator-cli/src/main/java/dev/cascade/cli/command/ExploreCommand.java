@@ -162,7 +162,7 @@ public final class ExploreCommand implements Callable<Integer> {
     }
     String property = tally.hits().get(0).hits().get(0);
     return ShrunkFile.of(
-        RunFolder.at(Path.of(folder)), property, file, shrinking, jvms, new ResumeOption(), output);
+        RunFolder.at(Path.of(folder)), property, file, shrinking, jvms, null, output);
   }
 
   /** Reruns the first deviating run to its end and saves it. */

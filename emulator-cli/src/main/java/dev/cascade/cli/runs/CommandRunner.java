@@ -130,6 +130,11 @@ public final class CommandRunner implements Runner.Listener, AutoCloseable {
     return runner.isStopped() ? gravest.or(ExitCode.INTERRUPTED) : gravest;
   }
 
+  /** The number of runs that came to their end. */
+  synchronized int whole() {
+    return done - cutShort.values().stream().mapToInt(Integer::intValue).sum();
+  }
+
   /** Describes the runs that were cut short, and so left out of results; empty if none was. */
   public synchronized String cutShort() {
     return cutShort.entrySet().stream()
@@ -142,7 +147,7 @@ public final class CommandRunner implements Runner.Listener, AutoCloseable {
     runner.close();
     interrupts.close();
     if (resumeFile != null) {
-      resumeFile.close(hasReturned && gravest() == ExitCode.AS_EXPECTED);
+      resumeFile.close(hasReturned && !runner.isOutOfTime() && gravest() == ExitCode.AS_EXPECTED);
     }
   }
 }

@@ -59,7 +59,8 @@ final class ResumeFile {
    */
   void close(boolean isFinished) {
     if (log.earlier() > 0 && log.reused() == 0 && log.saved() > 0) {
-      tell("No saved run was used: the scenario, its options or Cascade's build have changed.");
+      tell(
+          "No saved run was used: the scenario, its options or Cascade's build have changed, or the runs' folders are missing.");
     } else if (log.reused() > 0 && !output.quiet) {
       tell("Took %s from the earlier attempt.".formatted(Figures.count(log.reused(), "run")));
     }

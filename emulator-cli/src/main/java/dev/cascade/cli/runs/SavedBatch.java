@@ -57,6 +57,10 @@ final class SavedBatch {
    * @param json its summary for {@code -o json}, as text, which takes a tenth of a tree's memory
    */
   record Saved(Answer.Remedy cost, UserImpact users, @Nullable String folder, String json) {
+    boolean hasFolder() {
+      return folder != null && Files.isDirectory(Path.of(folder));
+    }
+
     String variant() {
       return cost.mitigation();
     }
@@ -87,9 +91,10 @@ final class SavedBatch {
     SavedRun.Page page = how.page();
     Evaluation<Saved> saving =
         Evaluation.of(
-            Saved.class,
-            (variant, result) ->
-                save(variant, result, repeat.apply(variant, result.scenario()), page));
+                Saved.class,
+                (variant, result) ->
+                    save(variant, result, repeat.apply(variant, result.scenario()), page))
+            .reusableIf(run -> batch.noRunFolders || run.hasFolder());
     try (CommandRunner runs = new CommandRunner(how.pool(output), output)) {
       Path folder = how.runs.folder(scenario);
       if (batch.noRunFolders) {
@@ -185,7 +190,7 @@ final class SavedBatch {
     List<ComparePage.Shown> shown = new ArrayList<>();
     for (VariantResult variant : comparison.variants()) {
       String first = runsOf(variant).get(0).folder();
-      if (first == null || !Files.isDirectory(Path.of(first))) {
+      if (first == null) {
         return null;
       }
       RunFolder folder = RunFolder.at(Path.of(first));

@@ -127,7 +127,9 @@ public record SearchAnswer(
     if (tally.unjudged() > 0) {
       out.println("    not judged   " + Figures.count(tally.unjudged(), "run"));
     }
-    if (!tally.controlledSomething() && tally.hits().isEmpty()) {
+    if (tally.runs() == 0) {
+      out.println("    inconclusive No run came to its end. Maybe allow more --time?");
+    } else if (!tally.controlledSomething() && tally.hits().isEmpty()) {
       out.println(
           "    inconclusive "
               + (tally.choices() == 0

@@ -55,6 +55,7 @@ public record ShrunkFile(Path file, Shrinking.Shrunk shrunk) {
    * Shrinks a saved run and writes the file.
    *
    * @param property the property that must stay violated; null for the first that was
+   * @param resume null if the command cannot come back to this run
    */
   public static ShrunkFile of(
       RunFolder folder,
@@ -62,7 +63,7 @@ public record ShrunkFile(Path file, Shrinking.Shrunk shrunk) {
       Path file,
       ShrinkOptions how,
       JvmsOption jvms,
-      ResumeOption resume,
+      @Nullable ResumeOption resume,
       OutputOptions output) {
     PropertyReport violated = Violations.first(folder, property);
     Duration violation = Objects.requireNonNull(violated.firstViolation());
@@ -73,7 +74,9 @@ public record ShrunkFile(Path file, Shrinking.Shrunk shrunk) {
     IntConsumer onRun =
         runs -> progress.print(() -> "shrinking: %d of %d runs".formatted(runs, budget.runs()));
     try (CommandRunner runs = new CommandRunner(jvms.pool(RunOptions.DEFAULT, output), output)) {
-      runs.saveIfPossibleIn(folder.path(), "./cascade shrink " + name, resume);
+      if (resume != null) {
+        runs.saveIfPossibleIn(folder.path(), "./cascade shrink " + name, resume);
+      }
       Shrinking.Shrunk shrunk =
           runs.run(
               runner ->

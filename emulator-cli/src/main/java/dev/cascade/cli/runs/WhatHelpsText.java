@@ -1,5 +1,6 @@
 package dev.cascade.cli.runs;
 
+import dev.cascade.cli.option.MitigationsOption;
 import dev.cascade.cli.option.OutputOptions;
 import dev.cascade.cli.option.ResumeOption;
 import dev.cascade.cli.option.RunningOptions;
@@ -56,19 +57,34 @@ public final class WhatHelpsText {
           OPENING + ": unknown, as each mitigation changes the length of the run.", List.of());
     }
     List<WhatHelps.Trial> trials;
+    int whole;
     RunPool pool = how.pool(output);
     try (CommandRunner runs = new CommandRunner(pool, output)) {
       runs.saveIfPossibleIn(how.runs.folder(scenario), command + " --what-helps", resume);
       printEstimate(question.planned(), pool.size(), result);
+      runs.reportFailures(
+          run -> command + MitigationsOption.typed(added(run.result().scenario(), scenario)));
       trials = runs.run(question::run);
+      whole = runs.whole();
     }
     if (trials.isEmpty()) {
       return answer.and(
           OPENING + ": unknown, as no run with a mitigation came to its end.", List.of());
     }
+    int planned = question.planned().size();
+    String missing =
+        whole == planned
+            ? ""
+            : " Only %d of %d runs came to their end; the others are not ranked."
+                .formatted(whole, planned);
     return answer.and(
-        trials.stream().map(trial -> sentence(trial, file)).collect(Collectors.joining(" ")),
+        trials.stream().map(trial -> sentence(trial, file)).collect(Collectors.joining(" "))
+            + missing,
         trials.stream().flatMap(trial -> trial.remedies().stream()).toList());
+  }
+
+  private static List<String> added(Scenario with, Scenario without) {
+    return with.active().subList(without.active().size(), with.active().size());
   }
 
   private void printEstimate(List<Duration> planned, int threads, RunResult result) {

@@ -117,8 +117,8 @@ public final class Batch<T> implements Iterable<Finished<T>>, AutoCloseable {
       ResultLog.Entry<T> entry = log == null ? null : log.find(variant, emulation, evaluation);
       if (entry == null) {
         RunResult result = run(evaluation.readsRecording() ? emulation : emulation.brief(), turn);
-        if (result.end().ending() == Ending.STOPPED || isClosed) {
-          return null;
+        if (result.end().ending() == Ending.STOPPED || isAbandoned()) {
+          return null; // a stop may also have cut its control runs short
         }
         entry = new ResultLog.Entry<>(result.brief(), evaluation.function().apply(variant, result));
         if (log != null) {

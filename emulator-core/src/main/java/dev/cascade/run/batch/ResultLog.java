@@ -122,6 +122,9 @@ public final class ResultLog implements AutoCloseable {
           new Entry<>(
               ResultFormat.read(bytes(content.result()), emulation.scenario(), emulation.options()),
               MAPPER.readValue(bytes(content.value()), evaluation.type()));
+      if (!evaluation.isReusable().test(entry.value())) {
+        return null;
+      }
       synchronized (this) {
         reused++;
       }
@@ -147,7 +150,11 @@ public final class ResultLog implements AutoCloseable {
   /** Appends a run, unless it failed or met its time limit: another attempt may go further. */
   void save(Variant variant, Emulation emulation, Entry<?> entry) {
     Ending ending = entry.result().end().ending();
-    if (ending == Ending.FAILED || ending == Ending.TIME_LIMIT) {
+    // A control run that met the limit shows only in a missing measurement.
+    boolean mayLackControl =
+        emulation.options().timeLimit() != null
+            && entry.result().findings().measurements().containsValue(null);
+    if (ending == Ending.FAILED || ending == Ending.TIME_LIMIT || mayLackControl) {
       return;
     }
     try {

@@ -22,6 +22,7 @@ class ResultLogTest {
   private static final int SEEDS = 6;
 
   @TempDir private Path folder;
+  private boolean isReusable = true;
   private final List<Long> ran = new ArrayList<>();
 
   private Path file() {
@@ -47,7 +48,7 @@ class ResultLogTest {
           .run(
               List.of(Variant.of("base", emulation)),
               Runner.seeds(1, SEEDS),
-              ticks,
+              ticks.reusableIf(saved -> isReusable),
               run -> run.result().recording().traceHash() + " " + run.value())
           .get(0);
     }
@@ -68,6 +69,16 @@ class ResultLogTest {
     run("b", true, "2s");
     assertThat(ran).hasSize(SEEDS);
     run("a", true, "3s");
+    assertThat(ran).hasSize(SEEDS);
+  }
+
+  @Test
+  void valueThatIsNoLongerGoodRunsAgain() throws IOException {
+    run("a", false, "2s");
+    isReusable = false;
+
+    run("a", true, "2s");
+
     assertThat(ran).hasSize(SEEDS);
   }
 

@@ -5,9 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import dev.cascade.run.Emulation;
 import dev.cascade.run.Jvms;
+import dev.cascade.run.Progress;
+import dev.cascade.run.RunListener;
+import dev.cascade.run.Stage;
 import dev.cascade.run.Verdict;
 import dev.cascade.run.remote.RunPool;
 import dev.cascade.scenario.Scenario;
+import dev.cascade.scenario.ScenarioFile;
 import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -97,6 +101,29 @@ class RunnerTest {
           names(runner.start(List.of(variant("a")), Runner.seeds(1, SEEDS), stopping));
 
       assertThat(names).hasSizeBetween(1, threads);
+    }
+  }
+
+  @Test
+  void runWhoseControlWasStoppedIsLeftOut() {
+    ScenarioFile file =
+        Stage.file(
+            "measurements: {more: {expr: \"total('pings_total')\", minus: {topology.a.replicas: 1}}}");
+    try (Runner runner = Runner.inCallingThread()) {
+      RunListener stopsInControl =
+          new RunListener() {
+            @Override
+            public void onProgress(Progress progress) {
+              if (progress.control()) {
+                runner.stop();
+              }
+            }
+          };
+      Variant variant =
+          new Variant("a", seed -> Emulation.of(file, List.of(), seed).listener(stopsInControl));
+
+      assertThat(names(runner.start(List.of(variant), List.of(1L), Evaluation.VERDICT))).isEmpty();
+      assertThat(runner.isStopped()).isTrue();
     }
   }
 
