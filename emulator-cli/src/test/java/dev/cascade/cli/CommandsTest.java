@@ -3,8 +3,8 @@ package dev.cascade.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.cascade.run.result.RunJson;
 import dev.cascade.run.folder.RunFolder;
+import dev.cascade.run.result.RunJson;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

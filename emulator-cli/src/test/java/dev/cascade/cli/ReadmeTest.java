@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.ArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -79,7 +79,8 @@ class ReadmeTest {
 
   @Test
   void linksLeadToFilesAndNameEveryPage() throws IOException {
-    List<Path> linked = LINK.matcher(readme()).results().map(to -> ROOT.resolve(to.group(1))).toList();
+    List<Path> linked =
+        LINK.matcher(readme()).results().map(to -> ROOT.resolve(to.group(1))).toList();
 
     assertThat(linked).allSatisfy(file -> assertThat(file).exists());
     try (Stream<Path> pages = Files.list(ROOT.resolve("docs"))) {

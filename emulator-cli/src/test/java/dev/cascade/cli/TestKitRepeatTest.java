@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.cascade.run.Emulation;
-import dev.cascade.run.result.RunJson;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.folder.RunFolder;
+import dev.cascade.run.result.RunJson;
 import dev.cascade.scenario.Overrides;
 import dev.cascade.scenario.ScenarioFile;
 import dev.cascade.scenario.ScenarioReader;
@@ -70,8 +70,7 @@ class TestKitRepeatTest {
     String command = after("repeat", said);
 
     assertThat(command).startsWith("./cascade run '" + folder);
-    assertThat(RunFolder.at(Path.of(after("run", said))).about().command())
-        .isEqualTo(command);
+    assertThat(RunFolder.at(Path.of(after("run", said))).about().command()).isEqualTo(command);
     // Split as a shell would, honoring quotes and escaped apostrophes.
     String[] words = command.replace("'\\''", "’").split(" (?=(?:[^']*'[^']*')*[^']*$)");
     String[] arguments =

@@ -105,7 +105,7 @@ public final class Cluster implements AutoCloseable {
 
   /** Returns a sentence for each known worker that is in none of these meshes, with the reason. */
   public synchronized List<String> absentFrom(List<Mesh> assembled) {
-    SortedMap<String, String> absent = new TreeMap<>(absences);
+    Map<String, String> absent = new TreeMap<>(absences);
     for (Mesh mesh : assembled) {
       ((ClusterMesh) mesh).addresses().forEach(absent::remove);
     }

@@ -91,7 +91,7 @@ final class ExpectCheck {
     if (!unscored.isEmpty()) {
       problems.warn(
           where.keyOf(variant, SECTION),
-          ("\"*\" also covers the timeline, so %d of its entries cannot fail. Maybe add %s: holds?")
+          "\"*\" also covers the timeline, so %d of its entries cannot fail. Maybe add %s: holds?"
               .formatted(unscored.size(), unscored.get(0)));
     }
   }

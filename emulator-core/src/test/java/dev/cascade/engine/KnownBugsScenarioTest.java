@@ -1,6 +1,5 @@
 package dev.cascade.engine;
 
-import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.cascade.property.ClopperPearson;
@@ -10,6 +9,7 @@ import dev.cascade.schedule.Programs;
 import dev.cascade.schedule.Schedule;
 import dev.cascade.schedule.Strategy;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;

@@ -2,9 +2,9 @@ package dev.cascade.cli.live;
 
 import dev.cascade.analysis.AnswerSearch;
 import dev.cascade.property.MonitorState;
-import dev.cascade.run.result.Answer;
 import dev.cascade.run.JournalEntry;
 import dev.cascade.run.RunResult;
+import dev.cascade.run.result.Answer;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.edit.PlayedScenario;
 import java.util.LinkedHashMap;
