@@ -77,7 +77,13 @@ class ReleasedFilesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"why, quick", "report, --why", "report, --messages", "shrink, SMALLER"})
+  @CsvSource({
+    "why, quick",
+    "report, --why",
+    "report, --messages",
+    "rescue, --quiet",
+    "shrink, SMALLER"
+  })
   void anotherHistoryIsNotExplained(String command, String argument) {
     Path run = Released.unpack(Released.FIRST, "other-history", folder);
     Path smaller = folder.resolve("smaller.yaml");
