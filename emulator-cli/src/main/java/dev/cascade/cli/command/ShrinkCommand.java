@@ -1,13 +1,13 @@
 package dev.cascade.cli.command;
 
 import dev.cascade.cli.ExitCode;
+import dev.cascade.cli.batch.ShrunkFile;
+import dev.cascade.cli.batch.Violations;
 import dev.cascade.cli.option.JvmsOption;
 import dev.cascade.cli.option.OutputOptions;
 import dev.cascade.cli.option.ResumeOption;
 import dev.cascade.cli.option.RunArgument;
 import dev.cascade.cli.option.ShrinkOptions;
-import dev.cascade.cli.runs.ShrunkFile;
-import dev.cascade.cli.runs.Violations;
 import dev.cascade.run.folder.HistoryCheck;
 import dev.cascade.run.folder.RunFolder;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.cascade.cli.option;
 
 import dev.cascade.cli.UsageException;
-import dev.cascade.cli.runs.SavedRun;
+import dev.cascade.cli.batch.SavedRun;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.Jvms;
 import dev.cascade.run.Pace;

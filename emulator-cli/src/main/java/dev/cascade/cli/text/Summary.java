@@ -1,9 +1,9 @@
 package dev.cascade.cli.text;
 
+import dev.cascade.cli.batch.SavedRun;
 import dev.cascade.cli.report.RealTimeWords;
 import dev.cascade.cli.report.Reasons;
 import dev.cascade.cli.report.TeamworkWords;
-import dev.cascade.cli.runs.SavedRun;
 import dev.cascade.engine.MessageCounts;
 import dev.cascade.engine.RunFailure;
 import dev.cascade.metrics.Readings;

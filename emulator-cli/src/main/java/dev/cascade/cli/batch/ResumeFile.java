@@ -1,4 +1,4 @@
-package dev.cascade.cli.runs;
+package dev.cascade.cli.batch;
 
 import dev.cascade.cli.Models;
 import dev.cascade.cli.option.OutputOptions;

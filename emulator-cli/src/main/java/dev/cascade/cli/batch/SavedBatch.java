@@ -1,4 +1,4 @@
-package dev.cascade.cli.runs;
+package dev.cascade.cli.batch;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.cascade.analysis.AnswerSearch;

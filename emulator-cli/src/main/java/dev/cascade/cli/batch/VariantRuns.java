@@ -1,4 +1,4 @@
-package dev.cascade.cli.runs;
+package dev.cascade.cli.batch;
 
 import dev.cascade.cli.ExitCode;
 import dev.cascade.cli.option.BatchOptions;

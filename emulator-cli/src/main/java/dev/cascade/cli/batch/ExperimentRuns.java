@@ -1,4 +1,4 @@
-package dev.cascade.cli.runs;
+package dev.cascade.cli.batch;
 
 import dev.cascade.analysis.UserImpact;
 import dev.cascade.cli.ExitCode;
