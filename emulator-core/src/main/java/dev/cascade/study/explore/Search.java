@@ -95,7 +95,10 @@ public record Search(
    */
   public Outcome run(Runner runner, List<Long> numbers, int enough, Consumer<Tally> progress) {
     Tally tally = new Tally(enough);
-    List<Variant> variants = List.of(new Variant(Scenario.BASE, this::emulation));
+    // Variants of one emulation share the text that other JVMs get.
+    Emulation base = Emulation.of(scenario.schedule(schedule)).options(OPTIONS);
+    List<Variant> variants =
+        List.of(new Variant(Scenario.BASE, seed == null ? base::withSeed : this::emulation));
     try (Batch<Verdict> batch = runner.start(variants, numbers, Evaluation.VERDICT)) {
       for (Finished<Verdict> run : batch) {
         if (!tally.add(Look.of(run.result(), run.seed(), properties))) {

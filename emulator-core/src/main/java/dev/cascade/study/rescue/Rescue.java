@@ -76,8 +76,7 @@ public record Rescue(List<Tried> tried, List<Remedy> notApplicable) {
       for (Duration at : one.moments().next()) {
         Scenario scenario = plan.applied(one.remedy(), at);
         String name = one.remedy().name() + " at " + DurationText.format(at);
-        attempts.put(
-            new Variant(name, seed -> Emulation.of(scenario.seed(seed))), new Attempt(one, at));
+        attempts.put(Variant.of(name, Emulation.of(scenario)), new Attempt(one, at));
       }
     }
     RecoveryCheck recovery = plan.recovery();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.cascade.mesh.LocalMesh;
 import dev.cascade.mesh.Mesh;
 import dev.cascade.mesh.MeshBrokenException;
+import dev.cascade.node.WireMessage;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.Ending;
 import dev.cascade.run.Jvms;
@@ -12,6 +13,7 @@ import dev.cascade.run.Pace;
 import dev.cascade.run.RunOptions;
 import dev.cascade.run.RunResult;
 import dev.cascade.scenario.Scenario;
+import dev.cascade.testkit.Processes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,6 +21,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Test;
 
 /** Remote runs give the same results as local runs; threads stand in for the other JVMs. */
@@ -26,6 +29,8 @@ class RunPoolTest {
   private static final RunOptions ENDLESS = RunOptions.DEFAULT.pace(Pace.parse("1x"));
 
   private final List<String> notices = new CopyOnWriteArrayList<>();
+
+  private final CountDownLatch returned = new CountDownLatch(1);
 
   private final RunPool.Listener listener =
       new RunPool.Listener() {
@@ -37,6 +42,7 @@ class RunPoolTest {
         @Override
         public void onReturned(String scenario, String reason) {
           notices.add("returned: " + scenario);
+          returned.countDown();
         }
       };
 
@@ -125,22 +131,30 @@ class RunPoolTest {
     lost.countDown();
   }
 
+  /** Other JVMs lack a test's own behavior. Local runs wait until one of them has said so. */
   @Test
   void aRunThatCannotBeSentIsDoneHere() throws Exception {
-    Scenario read = emulation(1).scenario();
-    Scenario changed =
-        read.staged(read.topology(), Duration.ofSeconds(30), read.method(), read.rollbacks());
-    CountDownLatch elsewhere = new CountDownLatch(1);
+    Emulation own =
+        Emulation.of(
+            Scenario.named("own")
+                .duration(Duration.ofSeconds(30))
+                .entry(Processes.<WireMessage>process("idle", env -> Behaviors.ignore())));
     try (RunPool pool = RunPool.of(RunOptions.DEFAULT, Jvms.threads(1), listener)) {
-      hashes(pool, 5, elsewhere); // the other JVM is ready
       List<Future<Duration>> ends = new ArrayList<>();
-      for (int i = 0; i < 10; i++) {
-        ends.add(pool.submit(turn -> turn.run(Emulation.of(changed)).end().virtualTime()));
+      for (int i = 0; i <= RunPool.threads(1, 1); i++) {
+        ends.add(
+            pool.submit(
+                turn -> {
+                  RunResult result = turn.run(own.withSeed(1));
+                  await(returned);
+                  return result.end().virtualTime();
+                }));
       }
       for (Future<Duration> end : ends) {
         assertThat(end.get()).isEqualTo(Duration.ofSeconds(30));
       }
     }
+    assertThat(notices).contains("returned: own");
   }
 
   @Test
