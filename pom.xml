@@ -36,8 +36,10 @@
     <!-- Seeds for each claim that depends on chance. -->
     <cascade.seeds>1</cascade.seeds>
 
-    <!-- Options of the JVMs that run tests: the launcher's collector, as emulations are slower with G1. -->
-    <test.jvm>-XX:+UseParallelGC</test.jvm>
+    <!-- Options of the JVMs that run tests: the launcher's collector, as emulations are slower with G1.
+         Tests of the first tier end before the optimizing compiler pays, and both cores are busy. -->
+    <test.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.jit>
+    <test.jvm>-XX:+UseParallelGC ${test.jit}</test.jvm>
     <!-- Two JVMs, each with the next class: most tests keep one core busy. -->
     <test.forks>2</test.forks>
 
@@ -531,6 +533,7 @@
       <id>incidents</id>
       <properties>
         <excludedGroups>long</excludedGroups>
+        <test.jit></test.jit>
         <test.checks>-Xplugin:ErrorProne -XepDisableAllWarnings -XepCompilingTestOnlyCode</test.checks>
       </properties>
     </profile>
@@ -540,6 +543,7 @@
       <id>full</id>
       <properties>
         <excludedGroups></excludedGroups>
+        <test.jit></test.jit>
         <cascade.full>true</cascade.full>
         <cascade.seeds>5</cascade.seeds>
       </properties>
