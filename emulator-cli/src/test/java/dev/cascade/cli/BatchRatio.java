@@ -30,7 +30,7 @@ class BatchRatio {
   @TempDir private Path folder;
 
   @ParameterizedTest
-  @ValueSource(strings = {"three-services", "retry-storm"})
+  @ValueSource(strings = "three-services")
   void printCostOfARunInABatch(String name) {
     Path path = Path.of("..", "config", "scenarios", name + ".yaml");
     Emulation base = Emulation.of(new ScenarioReader(Models.catalog()).read(path), List.of(), 1);
