@@ -68,7 +68,7 @@ final class ApiListing {
     return types;
   }
 
-  /** What programs may rely on in a type, a line each; nothing if the type is not public. */
+  /** Lists a type's signatures, a line each; empty if the type is not public. */
   static SortedSet<String> signatures(Class<?> type) {
     SortedSet<String> lines = new TreeSet<>();
     if (!Modifier.isPublic(type.getModifiers())) {

@@ -147,7 +147,7 @@ final class AnswerWords {
             .formatted(DurationText.rounded(trigger.at()), deed, rest);
   }
 
-  /** What a sign of saturation says about its entry. */
+  /** Describes a sign of saturation in words. */
   static String lack(Role sign) {
     return switch (sign) {
       case CONNECTION_QUEUE -> "ran out of connections";

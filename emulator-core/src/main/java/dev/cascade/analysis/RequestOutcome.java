@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
 
-/** What the outcome label of a counter of requests says. */
+/** The meaning of a request counter's outcome label. */
 public enum RequestOutcome {
   SUCCEEDED,
   FAILED,

@@ -36,7 +36,7 @@ public record UserRequests(
     return of(series, metrics);
   }
 
-  /** What totals count: users' requests or, if there are none, the data that they send. */
+  /** Selects the counters for totals: users' requests or, without any, the data that they send. */
   public static UserRequests counted(SeriesStore store, MetricIndex metrics) {
     List<Series> requests = metrics.series(store, Role.USER_REQUESTS);
     return of(requests.isEmpty() ? metrics.series(store, Role.USER_DATA) : requests, metrics);

@@ -1,4 +1,4 @@
-/** What a scenario or one run says about a system: harm to users, saturation, capacity. */
+/** Analyses of a scenario or one run: harm to users, saturation, capacity. */
 @NullMarked
 package dev.cascade.analysis;
 

@@ -38,7 +38,7 @@ public final class MetricIndex {
     return metrics(role).stream().flatMap(info -> store.family(info.name()).stream()).toList();
   }
 
-  /** What a series is about: the value of its metric's first label, or else its host. */
+  /** The subject of a series: the value of its metric's first label, or else its host. */
   public String owner(Series series) {
     List<String> labels = of(series).labels();
     String owner = labels.isEmpty() ? null : series.key().label(labels.get(0));

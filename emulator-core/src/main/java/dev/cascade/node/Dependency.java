@@ -9,7 +9,7 @@ package dev.cascade.node;
  */
 public record Dependency(String from, String to, Kind kind) {
 
-  /** What one part of a system does to another. */
+  /** The kind of relation between two parts of a system. */
   public enum Kind {
     /** Sends it requests or data. */
     CALLS,

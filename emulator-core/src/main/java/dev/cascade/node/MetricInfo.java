@@ -30,7 +30,7 @@ public record MetricInfo(
     HISTOGRAM
   }
 
-  /** What a metric's values measure. */
+  /** The unit of a metric's values. */
   public enum Unit {
     /** Things that are counted, or anything else. */
     NONE,

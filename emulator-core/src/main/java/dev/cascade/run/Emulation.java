@@ -51,7 +51,7 @@ public final class Emulation implements AutoCloseable {
   private volatile boolean stopped;
   private volatile Runnable onStop = () -> {};
 
-  /** What remains of a run that has ended and released its engine. */
+  /** The results of a run that has ended and released its engine. */
   private record Finished(RunResult result, Readings readings, List<String> stepsDone) {}
 
   private Emulation(

@@ -141,7 +141,7 @@ public final class Forms {
           Op op,
       @JsonPropertyDescription("Path of the value, list or item, as in --set.") String path,
       @JsonPropertyDescription("New value or item. A removal has none.") @Nullable Tree value) {
-    /** What a change does. */
+    /** The operation of a change. */
     public enum Op {
       SET,
       ADD,

@@ -67,7 +67,7 @@ class StudyAssertionsScenarioTest {
         .hasMessageContaining("1/s holds, 2/s holds");
   }
 
-  /** Of 25/s, one thread rejects 15, two reject 5, and three none. */
+  /** At 25/s, one thread rejects 15 a second, two reject 5, and three none. */
   @Test
   void moreThreadsBeatFewer(Emulation emulation) {
     EmulationAssert seeds = assertThat(emulation).withSeeds(3);

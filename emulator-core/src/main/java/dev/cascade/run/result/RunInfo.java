@@ -164,7 +164,7 @@ public record RunInfo(
         command);
   }
 
-  /** What is known of a run that has reached a virtual time. */
+  /** Describes a run that has reached a virtual time. */
   public static RunInfo unfinished(Scenario scenario, Duration reached, String command) {
     return new RunInfo(
         Version.of(),

@@ -30,7 +30,7 @@ record Change(Operation operation, String path, Tree value, Location at) {
   private static final String SPEC = "spec";
   private static final int MAX_DEPTH = 50;
 
-  /** What a change does at its path. */
+  /** The operation applied at a change's path. */
   enum Operation {
     SET,
     /** As a values file does: mappings key by key, list items by name. */
