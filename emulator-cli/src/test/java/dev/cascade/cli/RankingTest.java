@@ -3,8 +3,8 @@ package dev.cascade.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.cascade.cli.text.RankingText;
-import dev.cascade.run.result.Answer.Remedy;
-import dev.cascade.run.result.Answer.Toll;
+import dev.cascade.run.result.RemedyResult;
+import dev.cascade.run.result.Toll;
 import dev.cascade.study.compare.Ranking;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -17,14 +17,14 @@ import org.junit.jupiter.api.Test;
 class RankingTest {
   private static final Duration HOUR = Duration.ofHours(1);
 
-  private final Map<String, List<Remedy>> variants = new LinkedHashMap<>();
+  private final Map<String, List<RemedyResult>> variants = new LinkedHashMap<>();
 
-  private static Remedy failed(int ofAThousand, @Nullable Duration lasted) {
-    return new Remedy("", new Toll(1000, ofAThousand, HOUR, Duration.ZERO), lasted);
+  private static RemedyResult failed(int ofAThousand, @Nullable Duration lasted) {
+    return new RemedyResult("", new Toll(1000, ofAThousand, HOUR, Duration.ZERO), lasted);
   }
 
-  private static Remedy violated(Duration violated) {
-    return new Remedy("", new Toll(0, 0, HOUR, violated), violated);
+  private static RemedyResult violated(Duration violated) {
+    return new RemedyResult("", new Toll(0, 0, HOUR, violated), violated);
   }
 
   @Test
@@ -77,8 +77,8 @@ class RankingTest {
   /** The mitigation shortens the outage only by rejecting users that it cannot serve. */
   @Test
   void nothingIsRecommendedThatTurnsUsersAway() {
-    variants.put("base", List.of(new Remedy("", new Toll(1000, 0, HOUR, HOUR), null)));
-    variants.put("give-up", List.of(new Remedy("", new Toll(1000, 990, HOUR, HOUR), HOUR)));
+    variants.put("base", List.of(new RemedyResult("", new Toll(1000, 0, HOUR, HOUR), null)));
+    variants.put("give-up", List.of(new RemedyResult("", new Toll(1000, 990, HOUR, HOUR), HOUR)));
 
     assertThat(new RankingText(Ranking.of(variants)).sentence("What would have helped"))
         .isEqualTo("What would have helped: none of the scenario's mitigations.");

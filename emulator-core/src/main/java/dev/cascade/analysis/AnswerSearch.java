@@ -78,7 +78,7 @@ public final class AnswerSearch {
             trigger,
             saturated,
             lastsToEnd ? null : to,
-            toll(),
+            Tolls.of(result),
             untried,
             List.of());
     List<String> sentences = new AnswerWords(result, facts, users).sentences();
@@ -192,33 +192,6 @@ public final class AnswerSearch {
         found.firstViolation(),
         to,
         lastsToEnd);
-  }
-
-  private Answer.Toll toll() {
-    long end = endNanos();
-    TreeMap<Long, Long> stretches = new TreeMap<>();
-    for (PropertyVerdict verdict : result.findings().properties()) {
-      if (verdict.counts() && verdict.spec().sometimes() == null) {
-        for (Stretch stretch : verdict.result().violations()) {
-          long to = verdict.spec().eventually() != null ? end : stretch.to().toNanos();
-          stretches.merge(stretch.from().toNanos(), to, Math::max);
-        }
-      }
-    }
-    long violated = 0;
-    long counted = warmupNanos;
-    for (Map.Entry<Long, Long> stretch : stretches.entrySet()) {
-      long from = Math.max(counted, stretch.getKey());
-      long to = Math.min(end, stretch.getValue() + tickNanos());
-      violated += Math.max(0, to - from);
-      counted = Math.max(counted, to);
-    }
-    UserImpact impact = UserImpact.of(result);
-    return new Answer.Toll(
-        impact.requests(),
-        impact.failed(),
-        Duration.ofNanos(Math.max(0, end - warmupNanos)),
-        Duration.ofNanos(violated));
   }
 
   private long endNanos() {

@@ -18,6 +18,7 @@ import dev.cascade.run.batch.Variant;
 import dev.cascade.run.folder.RunFolder;
 import dev.cascade.run.folder.RunFolderException;
 import dev.cascade.run.result.Answer;
+import dev.cascade.run.result.RemedyResult;
 import dev.cascade.run.result.RunJson;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.study.compare.Comparison;
@@ -56,7 +57,7 @@ final class SavedBatch {
    * @param folder its folder; null if there is none
    * @param json its summary for {@code -o json}, as text, which takes a tenth of a tree's memory
    */
-  record Saved(Answer.Remedy cost, UserImpact users, @Nullable String folder, String json) {
+  record Saved(RemedyResult cost, UserImpact users, @Nullable String folder, String json) {
     boolean hasFolder() {
       return folder != null && Files.isDirectory(Path.of(folder));
     }
@@ -130,7 +131,7 @@ final class SavedBatch {
         RunJson.line(SavedRun.json(result, answer, folder)));
   }
 
-  private Answer.Remedy keep(Finished<Saved> run) {
+  private RemedyResult keep(Finished<Saved> run) {
     Saved value = run.value();
     saved
         .computeIfAbsent(run.variant().name(), name -> new ArrayList<>())

@@ -12,7 +12,7 @@ import dev.cascade.cli.option.OutputOptions;
 import dev.cascade.cli.option.ScenarioOptions;
 import dev.cascade.cli.text.RankingText;
 import dev.cascade.cli.text.StepText;
-import dev.cascade.run.result.Answer;
+import dev.cascade.run.result.RemedyResult;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.ScenarioFile;
 import dev.cascade.scenario.ScenarioReader;
@@ -98,9 +98,9 @@ public final class ServeCommand implements Callable<Integer> {
   }
 
   /** Runs of a drill as lines of a table, under their headings. */
-  private static List<List<String>> ranked(Map<String, List<Answer.Remedy>> runs) {
-    Map<String, List<Answer.Remedy>> variants = new LinkedHashMap<>(runs);
-    List<Answer.Remedy> base = variants.remove(Drill.NOBODY);
+  private static List<List<String>> ranked(Map<String, List<RemedyResult>> runs) {
+    Map<String, List<RemedyResult>> variants = new LinkedHashMap<>(runs);
+    List<RemedyResult> base = variants.remove(Drill.NOBODY);
     if (base != null) {
       variants.put(Scenario.BASE, base);
     }

@@ -5,6 +5,7 @@ import dev.cascade.run.batch.Finished;
 import dev.cascade.run.batch.Runner;
 import dev.cascade.run.batch.Variant;
 import dev.cascade.run.result.Answer;
+import dev.cascade.run.result.RemedyResult;
 import dev.cascade.scenario.Remedy;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.ScenarioException;
@@ -34,11 +35,11 @@ public final class Drill implements AutoCloseable {
   /** Ranks runs for display. */
   public interface Ranking {
     /** A line of headings, then one for each run, the best first. */
-    List<List<String>> table(Map<String, List<Answer.Remedy>> runs);
+    List<List<String>> table(Map<String, List<RemedyResult>> runs);
   }
 
   private final Ranking ranking;
-  private final Map<String, List<Answer.Remedy>> runs = new LinkedHashMap<>();
+  private final Map<String, List<RemedyResult>> runs = new LinkedHashMap<>();
   private long pagedNanos = -1;
   private String violated = "";
   private double success = 1;
@@ -112,7 +113,7 @@ public final class Drill implements AutoCloseable {
   private void end(Branch branch, Answer own, Supplier<ScenarioFile> file, Runnable changed) {
     isOver = true;
     if (pagedNanos >= 0) {
-      runs.put(BY_HAND, List.of(new Answer.Remedy(BY_HAND, own.toll(), own.lasted())));
+      runs.put(BY_HAND, List.of(new RemedyResult(BY_HAND, own.toll(), own.lasted())));
       ScenarioFile original = file.get();
       left = original.mitigations().size() + 1;
       comparingSince = System.nanoTime();
@@ -177,7 +178,7 @@ public final class Drill implements AutoCloseable {
   private synchronized void add(Finished<?> run) {
     left--;
     done++;
-    if (run.result().end().ending().isWhole() && run.value() instanceof Answer.Remedy cost) {
+    if (run.result().end().ending().isWhole() && run.value() instanceof RemedyResult cost) {
       runs.put(run.variant().name(), List.of(cost));
     }
   }

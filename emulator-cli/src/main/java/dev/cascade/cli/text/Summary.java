@@ -65,7 +65,7 @@ public final class Summary {
   public static void print(
       RunResult result, Answer answer, String whatHelps, Paint paint, PrintWriter out) {
     Summary summary = new Summary(result, paint, out);
-    summary.answer(answer, whatHelps);
+    AnswerText.print(answer, whatHelps, out);
     summary.properties();
     summary.thresholds();
     summary.timeline();
@@ -99,16 +99,6 @@ public final class Summary {
           "  size     metrics.csv and metrics.om take %d MB; --no-metric-files omits them"
               .formatted(bytes / 1_000_000));
     }
-  }
-
-  private void answer(Answer answer, String whatHelps) {
-    Wrapping.of("  " + String.join(" ", answer.sentences()), 2, TERMINAL_COLUMNS)
-        .forEach(out::println);
-    boolean isHurt = answer.harm() != null || answer.violated() != null;
-    if (isHurt && !answer.untried().isEmpty() && answer.remedies().isEmpty()) {
-      out.println("  What would have helped: " + whatHelps);
-    }
-    out.println();
   }
 
   private void properties() {

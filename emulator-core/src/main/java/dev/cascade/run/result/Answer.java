@@ -36,7 +36,7 @@ public record Answer(
     @Nullable Duration ended,
     Toll toll,
     List<String> untried,
-    List<Remedy> remedies) {
+    List<RemedyResult> remedies) {
   public Answer {
     sentences = List.copyOf(sentences);
     saturated = List.copyOf(saturated);
@@ -138,48 +138,18 @@ public record Answer(
    */
   public record Saturation(String entry, Duration at, String lack) {}
 
-  /**
-   * Total impact on a run after its warm-up.
-   *
-   * @param requests number of user requests that ended
-   * @param failed number of those requests that failed
-   * @param measured length of the run without its warm-up
-   * @param violated total time during which a property was violated; a missed deadline counts from
-   *     the deadline on
-   */
-  public record Toll(
-      long requests,
-      long failed,
-      @JsonProperty("measuredSeconds") Duration measured,
-      @JsonProperty("violatedSeconds") Duration violated) {
-    /** Share of all requests that failed, 0 to 1; null if there were none. */
-    public @Nullable Double failedShare() {
-      return requests == 0 ? null : (Double) ((double) failed / requests);
-    }
-
-    /** Share of the time in which a property was violated, 0 to 1. */
-    public double violatedShare() {
-      return measured.isZero() ? 0 : (double) violated.toNanos() / measured.toNanos();
-    }
+  /** This run as the result of a variant, for ranking it among others. */
+  public RemedyResult asRemedy(String variant) {
+    return new RemedyResult(variant, toll, lasted());
   }
 
-  /**
-   * The same run with a mitigation.
-   *
-   * @param mitigation its name
-   * @param toll total impact with the mitigation
-   * @param lasted duration of the incident; null if it lasted to the end of the run
-   */
-  public record Remedy(
-      String mitigation, Toll toll, @JsonProperty("lastedSeconds") @Nullable Duration lasted) {}
-
-  /** This run as the result of a variant, for ranking it among others. */
-  public Remedy asRemedy(String variant) {
-    return new Remedy(variant, toll, lasted());
+  /** The sentences, as paragraphs. */
+  public List<List<String>> paragraphs() {
+    return sentences.isEmpty() ? List.of() : List.of(sentences);
   }
 
   /** Returns a copy with the results of mitigated runs and a sentence about them. */
-  public Answer and(String sentence, List<Remedy> tried) {
+  public Answer and(String sentence, List<RemedyResult> tried) {
     List<String> more = new ArrayList<>(sentences);
     more.add(sentence);
     return AnswerCopy.of(this).sentences(more).remedies(tried).build();

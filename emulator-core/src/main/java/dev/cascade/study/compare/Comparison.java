@@ -10,6 +10,7 @@ import dev.cascade.run.batch.Finished;
 import dev.cascade.run.batch.Runner;
 import dev.cascade.run.batch.Variant;
 import dev.cascade.run.result.Answer;
+import dev.cascade.run.result.RemedyResult;
 import dev.cascade.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -28,9 +29,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record Comparison(List<VariantResult> variants, int planned) {
   /** Evaluates a run by its harm. */
-  static final Evaluation<Answer.Remedy> COST =
+  static final Evaluation<RemedyResult> COST =
       Evaluation.of(
-          Answer.Remedy.class, (variant, result) -> cost(variant.name(), AnswerSearch.of(result)));
+          RemedyResult.class, (variant, result) -> cost(variant.name(), AnswerSearch.of(result)));
 
   public Comparison {
     variants = List.copyOf(variants);
@@ -60,7 +61,7 @@ public record Comparison(List<VariantResult> variants, int planned) {
       List<Variant> variants,
       List<Long> seeds,
       Evaluation<T> evaluation,
-      Function<Finished<T>, Answer.Remedy> cost) {
+      Function<Finished<T>, RemedyResult> cost) {
     Map<Integer, Scenario> scenarios = new TreeMap<>();
     List<List<VariantResult.Run>> runs =
         runner.run(
@@ -81,8 +82,8 @@ public record Comparison(List<VariantResult> variants, int planned) {
   }
 
   /** A run's harm under the name of its variant. */
-  public static Answer.Remedy cost(String variant, Answer answer) {
-    return new Answer.Remedy(variant, answer.toll(), answer.lasted());
+  public static RemedyResult cost(String variant, Answer answer) {
+    return new RemedyResult(variant, answer.toll(), answer.lasted());
   }
 
   /** The variant of this name, if it has a run. */
@@ -113,7 +114,7 @@ public record Comparison(List<VariantResult> variants, int planned) {
 
   /** The variants that have a whole run, the least harmful first. */
   public Ranking ranking() {
-    Map<String, List<Answer.Remedy>> costs = new LinkedHashMap<>();
+    Map<String, List<RemedyResult>> costs = new LinkedHashMap<>();
     variants.stream()
         .filter(variant -> !variant.costs().isEmpty())
         .forEach(variant -> costs.put(variant.name(), variant.costs()));

@@ -1,7 +1,7 @@
 package dev.cascade.study.compare;
 
 import dev.cascade.property.MeanInterval;
-import dev.cascade.run.result.Answer;
+import dev.cascade.run.result.RemedyResult;
 import dev.cascade.scenario.Scenario;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,7 +36,7 @@ public record Ranking(Measure measure, List<Row> rows) {
     /** The share of time in which a property was violated; used where no request fails. */
     VIOLATED_TIME;
 
-    double of(Answer.Remedy run) {
+    double of(RemedyResult run) {
       Double share =
           this == FAILED_REQUESTS ? run.toll().failedShare() : (Double) run.toll().violatedShare();
       return share == null ? 0 : share;
@@ -62,8 +62,8 @@ public record Ranking(Measure measure, List<Row> rows) {
   }
 
   /** Ranks variants by their runs, at least one each; the one named base chooses the measure. */
-  public static Ranking of(Map<String, List<Answer.Remedy>> variants) {
-    List<Answer.Remedy> all = variants.values().stream().flatMap(List::stream).toList();
+  public static Ranking of(Map<String, List<RemedyResult>> variants) {
+    List<RemedyResult> all = variants.values().stream().flatMap(List::stream).toList();
     boolean hurtsUsers =
         variants.getOrDefault(Scenario.BASE, all).stream()
             .anyMatch(run -> Measure.FAILED_REQUESTS.of(run) >= TIE);
@@ -76,9 +76,9 @@ public record Ranking(Measure measure, List<Row> rows) {
     return new Ranking(measure, rows);
   }
 
-  private static Row row(String name, List<Answer.Remedy> runs, Measure measure) {
+  private static Row row(String name, List<RemedyResult> runs, Measure measure) {
     List<Duration> lasted =
-        runs.stream().map(Answer.Remedy::lasted).filter(Objects::nonNull).toList();
+        runs.stream().map(RemedyResult::lasted).filter(Objects::nonNull).toList();
     Duration mean =
         lasted.size() < runs.size()
             ? null

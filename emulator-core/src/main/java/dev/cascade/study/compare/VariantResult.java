@@ -7,7 +7,7 @@ import dev.cascade.run.PropertyVerdict;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.TimelineVerdict;
 import dev.cascade.run.Verdict;
-import dev.cascade.run.result.Answer;
+import dev.cascade.run.result.RemedyResult;
 import dev.cascade.scenario.Scenario;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -34,7 +34,7 @@ public record VariantResult(String name, Scenario scenario, List<Run> runs) {
    * @param findings its verdicts and measurements
    * @param cost its harm, by which variants are ranked
    */
-  public record Run(long seed, Ending ending, RunResult.Findings findings, Answer.Remedy cost) {}
+  public record Run(long seed, Ending ending, RunResult.Findings findings, RemedyResult cost) {}
 
   /** The findings of each run. */
   public List<RunResult.Findings> findings() {
@@ -66,7 +66,7 @@ public record VariantResult(String name, Scenario scenario, List<Run> runs) {
   }
 
   /** The harm of each whole run; one that was cut short may have ended before its outage. */
-  public List<Answer.Remedy> costs() {
+  public List<RemedyResult> costs() {
     return runs.stream().filter(run -> run.ending().isWhole()).map(Run::cost).toList();
   }
 

@@ -4,6 +4,7 @@ import dev.cascade.run.Emulation;
 import dev.cascade.run.batch.Runner;
 import dev.cascade.run.batch.Variant;
 import dev.cascade.run.result.Answer;
+import dev.cascade.run.result.RemedyResult;
 import dev.cascade.scenario.Mitigation;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.ScenarioException;
@@ -36,7 +37,7 @@ public final class WhatHelps {
    * @param remedies the harm with each mitigation
    * @param ranking these, and the run without one as {@code base}
    */
-  public record Trial(List<String> combined, List<Answer.Remedy> remedies, Ranking ranking) {}
+  public record Trial(List<String> combined, List<RemedyResult> remedies, Ranking ranking) {}
 
   /**
    * Plans the runs.
@@ -101,13 +102,13 @@ public final class WhatHelps {
     List<Trial> trials = new ArrayList<>();
     groups.forEach(
         (combined, names) -> {
-          Map<String, List<Answer.Remedy>> costs = new LinkedHashMap<>();
+          Map<String, List<RemedyResult>> costs = new LinkedHashMap<>();
           costs.put(
               Scenario.BASE,
               combined.isEmpty()
                   ? List.of(Comparison.cost(Scenario.BASE, answer))
                   : costs(all, name(combined)));
-          List<Answer.Remedy> remedies =
+          List<RemedyResult> remedies =
               names.stream().flatMap(name -> costs(all, name).stream()).toList();
           if (costs.values().stream().noneMatch(List::isEmpty) && !remedies.isEmpty()) {
             remedies.forEach(remedy -> costs.put(remedy.mitigation(), List.of(remedy)));
@@ -121,7 +122,7 @@ public final class WhatHelps {
     return String.join("+", mitigations);
   }
 
-  private static List<Answer.Remedy> costs(Comparison all, String variant) {
+  private static List<RemedyResult> costs(Comparison all, String variant) {
     return all.variant(variant).map(VariantResult::costs).orElse(List.of());
   }
 }
