@@ -33,7 +33,7 @@ class CommandsTest {
     Cli.Said said = cli.keeping("run", cli.queue(), "-q");
 
     assertThat(said.code()).as(said.err()).isZero();
-    assertThat(said.out()).contains("quick", "expected: violated", "verdict  pass");
+    assertThat(said.out()).contains("✗ quick", "as expected", "verdict  pass");
     Path page =
         Path.of(
             said.out().lines().reduce((a, b) -> b).orElseThrow().replaceFirst(".*report   ", ""));

@@ -44,7 +44,7 @@ class ExperimentsTest {
 
     assertThat(said.code()).as(said.err() + said.out()).isZero();
     assertThat(said.out())
-        .containsPattern("✓ +power-cut +0\\.\\d % +\\S+ +violated: quick")
+        .containsPattern("✗ +power-cut +0\\.\\d % +\\S+ +violated: quick; as expected")
         .containsPattern("✓ +ordinary day +0 % +\\S+ +all hold")
         .contains("verdict  all as expected");
     String page = said.out().replaceFirst("(?s).*report   ", "").strip();
@@ -59,7 +59,7 @@ class ExperimentsTest {
 
     assertThat(said.code()).isEqualTo(1);
     assertThat(said.out())
-        .containsPattern("✗ +power-cut .* violated: quick 2/2")
+        .containsPattern("✗ +power-cut .* violated: quick 2/2; not expected")
         .contains("✗ power-cut, quick: Violated in 2 of 2 runs; expected was holds.")
         .contains("./cascade run " + other + " --experiment power-cut --seed 1")
         .contains("verdict  not as expected");
@@ -70,7 +70,7 @@ class ExperimentsTest {
     Cli.Said said = cli.keeping("run", file, "--experiment", "power-cut", "-q");
 
     assertThat(said.code()).as(said.err()).isZero();
-    assertThat(said.out()).contains("quick", "expected: violated", "verdict  pass");
+    assertThat(said.out()).contains("✗ quick", "as expected", "verdict  pass");
     assertThat(cli.call("replay", "queue", "--runs", cli.runs().toString()).code()).isZero();
   }
 

@@ -241,7 +241,7 @@ class HandlingTest {
     assertThat(said.code()).as(said.out() + said.err()).isZero();
     assertThat(said.out())
         .contains("THRESHOLDS")
-        .contains("✓ http_client_request_duration_seconds  holds  expected: holds")
+        .contains("✓ http_client_request_duration_seconds  holds  as expected")
         .containsPattern("p\\(95\\)<500s  p\\(95\\)=[0-9.]+m?s\n")
         .containsPattern("rate<100%  rate=[0-9.]+%\n")
         .doesNotContain("seconds() <");

@@ -80,14 +80,14 @@ class TerminalTest {
   @Test
   void coloursAreForTerminalsAlone() {
     run("-q");
-    assertThat(out.toString()).contains("✓ quick").doesNotContain("\u001b");
+    assertThat(out.toString()).contains("✗ quick").doesNotContain("\u001b");
 
     System.setProperty("cascade.stdout.terminal", "true");
     run("-q", "--no-color");
     assertThat(out.toString()).doesNotContain("\u001b");
     if (System.getenv("NO_COLOR") == null) {
       run("-q");
-      assertThat(out.toString()).contains("\u001b[32m✓\u001b[0m quick");
+      assertThat(out.toString()).contains("✗ quick", "\u001b[32mpass\u001b[0m");
     }
   }
 }

@@ -7,6 +7,7 @@ import dev.cascade.cli.option.OutputOptions;
 import dev.cascade.cli.option.Repeat;
 import dev.cascade.cli.option.RunningOptions;
 import dev.cascade.cli.option.ScenarioOptions;
+import dev.cascade.cli.report.Marks;
 import dev.cascade.cli.text.Figures;
 import dev.cascade.cli.text.Paint;
 import dev.cascade.cli.text.Table;
@@ -89,17 +90,26 @@ public final class ExperimentRuns {
       UserImpact users =
           UserImpact.sum(batch.runsOf(experiment).stream().map(SavedBatch.Saved::users).toList());
       table.row(
-          paint.mark(match(experiment.verdict())),
+          paint.mark(worst(experiment), match(experiment.verdict())),
           experiment.name(),
           Figures.failed(users),
           Figures.p95(users),
-          found(experiment));
+          found(experiment) + "; " + Marks.words(match(experiment.verdict())));
     }
     int hang = 0;
     for (String line : table.text("    ").split("\n", -1)) {
       hang = hang == 0 ? line.indexOf("properties") : hang;
       Wrapping.of(line, hang, Math.max(TERMINAL_COLUMNS, hang + 30)).forEach(out::println);
     }
+  }
+
+  private static Result worst(VariantResult experiment) {
+    return Marks.worst(
+        experiment.findings().stream()
+            .flatMap(findings -> findings.properties().stream())
+            .filter(property -> !property.isSkipped())
+            .map(property -> property.result().result())
+            .toList());
   }
 
   /** Which properties were violated or could not be judged; over several seeds, how often. */
@@ -129,7 +139,10 @@ public final class ExperimentRuns {
     for (PropertyVerdict property : experiment.properties()) {
       Conclusion conclusion = experiment.conclusion(property.name());
       if (conclusion != null && conclusion.match() != Match.MET) {
-        String mark = output.paint().mark(conclusion.match());
+        String mark =
+            output
+                .paint()
+                .mark(Marks.worst(experiment.results(property.name())), conclusion.match());
         Wrapping.of(
                 "    %s %s, %s: %s".formatted(mark, name, property.name(), conclusion.reasoning()),
                 6,

@@ -12,7 +12,7 @@ import dev.cascade.cli.text.Paint;
 import dev.cascade.cli.text.StepText;
 import dev.cascade.cli.text.Table;
 import dev.cascade.node.HostInfo;
-import dev.cascade.property.Conclusion.Match;
+import dev.cascade.property.Result;
 import dev.cascade.random.DurationText;
 import dev.cascade.run.Blueprint;
 import dev.cascade.run.DryRun;
@@ -132,10 +132,10 @@ public final class PlanCommand implements Callable<Integer> {
   }
 
   private static String sentence(LoadCheck check, Paint paint) {
-    Match match =
+    Result fits =
         check.utilization() > 1
-            ? Match.DEVIATED
-            : check.shareAtWorst() > 1 ? Match.INCONCLUSIVE : Match.MET;
+            ? Result.VIOLATED
+            : check.shareAtWorst() > 1 ? Result.UNKNOWN : Result.HOLDS;
     String rate =
         check.demandPerSecond() == 0
             ? "up to %s/s".formatted(Figures.of(check.demandPerSecondAtWorst()))
@@ -147,7 +147,7 @@ public final class PlanCommand implements Callable<Integer> {
             : "";
     return "%s %s is asked %s of the %s/s that it can serve: %s of its %s%s"
         .formatted(
-            paint.mark(match),
+            paint.mark(fits),
             check.entry(),
             rate,
             Figures.of(check.capacityPerSecond()),

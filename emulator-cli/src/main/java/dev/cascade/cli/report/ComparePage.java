@@ -7,6 +7,8 @@ import dev.cascade.metrics.MetricIndex;
 import dev.cascade.metrics.Series;
 import dev.cascade.metrics.SeriesFile;
 import dev.cascade.node.MetricInfo;
+import dev.cascade.property.Conclusion.Match;
+import dev.cascade.property.Result;
 import dev.cascade.run.Verdict;
 import dev.cascade.run.folder.RunFolder;
 import dev.cascade.run.result.PropertyReport;
@@ -38,11 +40,16 @@ public final class ComparePage {
    * A variant over all seeds, as one row of a table.
    *
    * @param variant its name
-   * @param match whether the expectation was met, as written in {@code results.json}; empty without
-   *     an expectation
+   * @param result the worst result of its runs
+   * @param match whether the expectation was met; null for a row without a mark
    * @param cells in the order of the headings
    */
-  public record Row(String variant, String match, List<String> cells) {
+  public record Row(String variant, Result result, @Nullable Match match, List<String> cells) {
+    /** A row without a mark. */
+    public Row(String variant, List<String> cells) {
+      this(variant, Result.UNKNOWN, null, cells);
+    }
+
     public Row {
       cells = List.copyOf(cells);
     }
@@ -198,8 +205,8 @@ public final class ComparePage {
       html.close("tr").close("thead").open("tbody");
       for (Row row : block.rows()) {
         html.open("tr").open("td");
-        if (!row.match().isEmpty()) {
-          Marks.mark(html, Marks.ofMatch(row.match()), row.match());
+        if (row.match() != null) {
+          Marks.write(html, row.result(), row.match());
         }
         html.close("td").element("th", row.variant(), "scope", "row");
         row.cells().forEach(cell -> html.element("td", cell));

@@ -28,7 +28,7 @@ final class PostMortemTable {
     boolean given = entry.kind().equals("given");
     html.open("tr").open("td");
     if (entry.conclusion() != null) {
-      Marks.of(html, entry.conclusion());
+      Marks.write(html, entry.result(), entry.conclusion());
     }
     html.close("td").open("th", "scope", "row").text(entry.name());
     for (String note : Arrays.asList(entry.description(), given ? "" : entry.reason())) {

@@ -40,13 +40,16 @@ final class PropertyTable {
     html.head(HEADINGS.toArray(String[]::new));
     for (PropertyReport property : run.properties()) {
       html.open("tr").open("td");
-      Marks.of(html, property.conclusion());
+      Marks.write(html, property.result(), property.conclusion());
       html.close("td").open("th", "scope", "row").text(property.name());
       html.element("code", JudgedCharts.rule(property), "class", "rule");
       notes(property);
       askWhy(property);
       html.close("th");
-      cell("result", Outcomes.result(property), "");
+      html.open("td", "data-head", "result").text(Outcomes.result(property));
+      html.element(
+          "span", Marks.words(property.conclusion()), "class", "note " + Marks.style(property));
+      html.close("td");
       cell("expected", Outcomes.expected(property), "");
       cell("measured", Outcomes.measured(property, run.metrics()), "number");
       cell("first violation", Outcomes.time(property.firstViolation()), "number");

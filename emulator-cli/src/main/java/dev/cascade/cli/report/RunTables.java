@@ -60,7 +60,7 @@ final class RunTables {
       for (String when : List.of("before", "after")) {
         for (Results.Probe probe : when.equals("before") ? steady.before() : steady.after()) {
           html.open("tr").open("td");
-          Marks.ofResult(html, probe.result());
+          Marks.write(html, probe.result(), Marks.match(probe.result()));
           html.close("td").element("th", probe.name(), "scope", "row");
           html.element("td", when).element("td", probe.result().word());
           html.element("td", Outcomes.number(probe.measured()), "class", "number");

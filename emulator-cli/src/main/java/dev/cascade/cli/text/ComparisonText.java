@@ -2,6 +2,7 @@ package dev.cascade.cli.text;
 
 import dev.cascade.cli.report.Amounts;
 import dev.cascade.cli.report.ComparePage;
+import dev.cascade.cli.report.Marks;
 import dev.cascade.property.ClopperPearson;
 import dev.cascade.property.CompiledProperty;
 import dev.cascade.property.Conclusion;
@@ -163,7 +164,9 @@ public final class ComparisonText {
           Conclusion conclusion = results.conclusion(property);
           List<String> cells = cells(property, results, inUnit(property, results));
           table.row(
-              conclusion == null ? "-" : paint.mark(conclusion.match()),
+              conclusion == null
+                  ? "-"
+                  : paint.mark(Marks.worst(results.results(property)), conclusion.match()),
               variant,
               cells.get(0),
               cells.get(1),
@@ -204,10 +207,12 @@ public final class ComparisonText {
       runs.forEach(
           (variant, results) -> {
             Conclusion conclusion = results.conclusion(property);
-            String match = conclusion == null ? "" : conclusion.match().word();
             rows.add(
                 new ComparePage.Row(
-                    variant, match, cells(property, results, inUnit(property, results))));
+                    variant,
+                    Marks.worst(results.results(property)),
+                    conclusion == null ? null : conclusion.match(),
+                    cells(property, results, inUnit(property, results))));
           });
       blocks.add(new ComparePage.Block(property, asked(property), headings, rows));
     }
@@ -238,7 +243,6 @@ public final class ComparisonText {
               rows.add(
                   new ComparePage.Row(
                       variant,
-                      "",
                       numbers(
                           measurement,
                           results,
@@ -280,9 +284,11 @@ public final class ComparisonText {
   }
 
   private static String expected(String property, VariantResult results) {
+    Conclusion conclusion = results.conclusion(property);
+    boolean deviates = conclusion != null && conclusion.match() == Match.DEVIATED;
     return results.verdicts(property).stream()
         .findFirst()
-        .map(found -> found.expected().toString())
+        .map(found -> found.expected() + (deviates ? " (not met)" : ""))
         .orElse("");
   }
 
@@ -345,7 +351,7 @@ public final class ComparisonText {
               lines.add(
                   "    %s %s, %s: %s"
                       .formatted(
-                          paint.mark(conclusion.match()),
+                          paint.mark(Marks.worst(results.results(property)), conclusion.match()),
                           variant,
                           property,
                           conclusion.reasoning()));

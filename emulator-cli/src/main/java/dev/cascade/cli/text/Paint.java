@@ -1,6 +1,8 @@
 package dev.cascade.cli.text;
 
+import dev.cascade.cli.report.Marks;
 import dev.cascade.property.Conclusion.Match;
+import dev.cascade.property.Result;
 
 /** Colours, where a terminal shows them: green, yellow and red are for verdicts alone. */
 public record Paint(boolean colours) {
@@ -19,13 +21,18 @@ public record Paint(boolean colours) {
     return with(DIM, text);
   }
 
-  /** Returns the symbol printed before a result. */
-  public String mark(Match match) {
-    return switch (match) {
-      case MET -> with(GREEN, "✓");
-      case DEVIATED -> with(RED, "✗");
-      case INCONCLUSIVE -> with(YELLOW, "?");
-    };
+  /**
+   * Returns the sign of a result, coloured by whether it was expected. An expected violation has no
+   * colour.
+   */
+  public String mark(Result result, Match match) {
+    String sign = Marks.sign(result);
+    return match == Match.MET && result != Result.HOLDS ? sign : of(match, sign);
+  }
+
+  /** Returns the sign of a check that should hold. */
+  public String mark(Result result) {
+    return mark(result, Marks.match(result));
   }
 
   public String of(Match match, String text) {

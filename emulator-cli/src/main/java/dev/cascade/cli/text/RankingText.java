@@ -113,7 +113,7 @@ public final class RankingText {
   public ComparePage.Block block() {
     List<ComparePage.Row> cells = new ArrayList<>();
     for (Row row : rows) {
-      cells.add(new ComparePage.Row(row.variant(), "", List.of(harm(row), lasted(row))));
+      cells.add(new ComparePage.Row(row.variant(), List.of(harm(row), lasted(row))));
     }
     return new ComparePage.Block(
         ofUsers ? "What users felt" : "Violated properties",

@@ -1,6 +1,7 @@
 package dev.cascade.cli.text;
 
 import dev.cascade.cli.batch.SavedRun;
+import dev.cascade.cli.report.Marks;
 import dev.cascade.cli.report.RealTimeWords;
 import dev.cascade.cli.report.Reasons;
 import dev.cascade.cli.report.TeamworkWords;
@@ -113,12 +114,12 @@ public final class Summary {
     for (PropertyVerdict property : properties) {
       Match match = property.conclusion().match();
       println(
-          "    %s %s  %s  expected: %s%s%s"
+          "    %s %s  %s  %s%s%s"
               .formatted(
-                  paint.mark(match),
+                  paint.mark(property.result().result(), match),
                   pad(property.name(), width),
                   pad(said(property), resultWidth),
-                  property.expected(),
+                  Marks.words(property.result().result(), property.expected(), match),
                   measured(property),
                   property.result().reason() == null
                       ? ""
@@ -165,12 +166,13 @@ public final class Summary {
     heading("THRESHOLDS");
     for (PropertyVerdict metric : metrics) {
       out.println(
-          "    %s %s  %s  expected: %s"
+          "    %s %s  %s  %s"
               .formatted(
-                  paint.mark(metric.conclusion().match()),
+                  paint.mark(metric.result().result(), metric.conclusion().match()),
                   metric.name(),
                   metric.result().result().word(),
-                  metric.expected()));
+                  Marks.words(
+                      metric.result().result(), metric.expected(), metric.conclusion().match())));
       int width =
           width(metric.thresholds().stream().map(threshold -> threshold.limit().text()).toList());
       for (ThresholdVerdict threshold : metric.thresholds()) {
@@ -218,17 +220,11 @@ public final class Summary {
 
   private void probes(String when, List<ProbeResult> probes) {
     for (ProbeResult probe : probes) {
-      Match match =
-          switch (probe.result()) {
-            case HOLDS -> Match.MET;
-            case VIOLATED -> Match.DEVIATED;
-            case UNKNOWN -> Match.INCONCLUSIVE;
-          };
       Double measured = probe.measured();
       out.println(
           "    %s %s  %s  %s%s"
               .formatted(
-                  paint.mark(match),
+                  paint.mark(probe.result()),
                   pad(when, 6),
                   probe.name(),
                   probe.result().word(),

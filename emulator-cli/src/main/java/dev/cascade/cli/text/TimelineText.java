@@ -1,5 +1,6 @@
 package dev.cascade.cli.text;
 
+import dev.cascade.cli.report.Marks;
 import dev.cascade.property.Conclusion;
 import dev.cascade.property.Conclusion.Match;
 import dev.cascade.property.Result;
@@ -50,7 +51,9 @@ final class TimelineText {
       List<TimelineVerdict> verdicts = scored.isEmpty() ? runs : scored;
       TimelineFinding first = verdicts.get(0).finding();
       table.row(
-          TimelineVerdict.conclusion(runs).map(all -> paint.mark(all.match())).orElse("·"),
+          TimelineVerdict.conclusion(runs)
+              .map(all -> paint.mark(worst(verdicts), all.match()))
+              .orElse("·"),
           verdicts.get(0).name(),
           first.entry().clock().toString(),
           range(verdicts.stream().map(verdict -> verdict.finding().expected()).toList()),
@@ -71,13 +74,19 @@ final class TimelineText {
         lines.add(
             "%s %s, %s: %s"
                 .formatted(
-                    paint.mark(conclusion.match()),
+                    paint.mark(
+                        worst(verdicts.stream().filter(TimelineVerdict::isScored).toList()),
+                        conclusion.match()),
                     variant,
                     verdicts.get(0).name(),
                     conclusion.reasoning()));
       }
     }
     return lines;
+  }
+
+  private static Result worst(List<TimelineVerdict> verdicts) {
+    return Marks.worst(verdicts.stream().map(TimelineText::result).toList());
   }
 
   private static Result result(TimelineVerdict verdict) {
