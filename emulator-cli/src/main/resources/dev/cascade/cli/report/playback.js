@@ -1,4 +1,5 @@
 // Plays a run back in the picture of its system.
+/* global Numbers */
 (function () {
   'use strict';
 

@@ -1,4 +1,5 @@
 // Draws the charts of a report. Everything it needs is on the page; it asks nobody for anything.
+/* global Numbers */
 (function () {
   'use strict';
 
