@@ -3,6 +3,7 @@ package dev.cascade.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.cascade.cli.text.RankingText;
+import dev.cascade.property.Result;
 import dev.cascade.run.result.RemedyResult;
 import dev.cascade.run.result.Toll;
 import dev.cascade.study.compare.Ranking;
@@ -19,12 +20,33 @@ class RankingTest {
 
   private final Map<String, List<RemedyResult>> variants = new LinkedHashMap<>();
 
+  private static Toll.Load load(String name, long requests, long failed) {
+    return new Toll.Load(name, requests, failed, requests, 0, 0, 0, List.of());
+  }
+
+  private static RemedyResult run(Result works, @Nullable Duration lasted, Toll.Load... loads) {
+    List<Toll.Property> properties =
+        List.of(new Toll.Property("works", works, List.of(loads[0].name())));
+    return new RemedyResult(
+        "", new Toll(0, 0, HOUR, Duration.ZERO, List.of(loads), properties), lasted);
+  }
+
   private static RemedyResult failed(int ofAThousand, @Nullable Duration lasted) {
-    return new RemedyResult("", new Toll(1000, ofAThousand, HOUR, Duration.ZERO), lasted);
+    List<Toll.Load> loads = List.of(load("users", 1000, ofAThousand));
+    return new RemedyResult(
+        "", new Toll(1000, ofAThousand, HOUR, Duration.ZERO, loads, List.of()), lasted);
   }
 
   private static RemedyResult violated(Duration violated) {
-    return new RemedyResult("", new Toll(0, 0, HOUR, violated), violated);
+    return new RemedyResult("", new Toll(0, 0, HOUR, violated, List.of(), List.of()), violated);
+  }
+
+  private String sentence() {
+    return new RankingText(Ranking.of(variants)).sentence("Helps");
+  }
+
+  private List<String> order() {
+    return Ranking.of(variants).rows().stream().map(Ranking.Row::variant).toList();
   }
 
   @Test
@@ -34,15 +56,75 @@ class RankingTest {
     variants.put("good", List.of(failed(100, Duration.ofMinutes(2))));
     variants.put("best", List.of(failed(0, Duration.ZERO)));
 
-    Ranking ranking = Ranking.of(variants);
-
-    assertThat(ranking.rows())
-        .extracting(Ranking.Row::variant)
-        .containsExactly("best", "good", "useless", "base");
-    assertThat(new RankingText(ranking).sentence("What helps most"))
+    assertThat(order()).containsExactly("best", "good", "useless", "base");
+    assertThat(sentence())
         .isEqualTo(
-            "What helps most: best (0 % of the run's requests fail, without it 40 %), then good (10"
-                + " %).");
+            "Helps: best (0 % of requests not served, without it 40 %), then good (10 %). Only one"
+                + " seed was tried.");
+  }
+
+  @Test
+  void propertiesRankBeforeHarm() {
+    variants.put("base", List.of(run(Result.VIOLATED, null, load("users", 1000, 400))));
+    variants.put("brief", List.of(run(Result.VIOLATED, HOUR, load("users", 1000, 10))));
+    variants.put("steady", List.of(run(Result.HOLDS, HOUR, load("users", 1000, 30))));
+
+    assertThat(order()).containsExactly("steady", "brief", "base");
+    assertThat(sentence()).contains("steady (all properties hold;", "brief (1 %; violates works)");
+  }
+
+  @Test
+  void propertyThatHoldsWithoutUsersDoesNotCount() {
+    variants.put("base", List.of(run(Result.VIOLATED, null, load("users", 1000, 400))));
+    variants.put("closed", List.of(run(Result.HOLDS, Duration.ZERO, load("users", 300, 0))));
+    variants.put("better", List.of(run(Result.VIOLATED, HOUR, load("users", 1000, 200))));
+
+    Ranking.Row closed = Ranking.of(variants).row("closed").orElseThrow();
+    assertThat(order()).containsExactly("better", "base", "closed");
+    assertThat(closed.harm().mean()).isEqualTo(0.7);
+    assertThat(RankingText.holds(closed)).isEqualTo("? 0/1");
+    assertThat(RankingText.lasted(closed)).isEqualTo("no recovery");
+    assertThat(sentence()).doesNotContain("closed");
+  }
+
+  @Test
+  void throttlingARunawayClientProtectsTheOthers() {
+    variants.put(
+        "base",
+        List.of(run(Result.VIOLATED, null, load("buyers", 100, 80), load("bot", 9000, 7200))));
+    variants.put(
+        "throttle", List.of(run(Result.HOLDS, HOUR, load("buyers", 100, 0), load("bot", 900, 0))));
+
+    assertThat(sentence())
+        .startsWith("Helps: throttle (all properties hold; not served: bot 90 %, buyers 0 %;")
+        .contains("throttle turns down bot by 90 %. throttle shifts harm to bot.");
+  }
+
+  @Test
+  void laterRequestsDoNotMakeUpForThoseKeptOut() {
+    List<Long> even = List.of(500L, 500L);
+    List<Long> late = List.of(0L, 1000L);
+    variants.put(
+        "base",
+        List.of(
+            run(Result.VIOLATED, null, new Toll.Load("users", 1000, 400, 1000L, 0, 0, 0, even))));
+    variants.put(
+        "late",
+        List.of(run(Result.HOLDS, HOUR, new Toll.Load("users", 1000, 0, 1000L, 0, 2, 0, late))));
+
+    assertThat(order()).containsExactly("base", "late");
+  }
+
+  @Test
+  void saysWhatTheSeedsCannotTellApart() {
+    variants.put("base", List.of(failed(400, null), failed(410, null)));
+    variants.put("one", List.of(failed(100, null), failed(120, null)));
+    variants.put("other", List.of(failed(130, null), failed(110, null)));
+    variants.put("lucky", List.of(failed(0, null), failed(410, null)));
+
+    assertThat(sentence())
+        .endsWith(
+            "2 seeds cannot tell one from other and lucky. 2 seeds cannot tell lucky from the base.");
   }
 
   @Test
@@ -62,7 +144,8 @@ class RankingTest {
     variants.put("fix", List.of(violated(Duration.ofMinutes(3))));
 
     assertThat(new RankingText(Ranking.of(variants)).sentence("What helps most"))
-        .isEqualTo("What helps most: fix (5 % of the time has a violation, without it 50 %).");
+        .isEqualTo(
+            "What helps most: fix (5 % of the time has a violation, without it 50 %). Only one seed was tried.");
   }
 
   @Test
@@ -77,8 +160,8 @@ class RankingTest {
   /** The mitigation shortens the outage only by rejecting users that it cannot serve. */
   @Test
   void nothingIsRecommendedThatTurnsUsersAway() {
-    variants.put("base", List.of(new RemedyResult("", new Toll(1000, 0, HOUR, HOUR), null)));
-    variants.put("give-up", List.of(new RemedyResult("", new Toll(1000, 990, HOUR, HOUR), HOUR)));
+    variants.put("base", List.of(failed(0, null)));
+    variants.put("give-up", List.of(failed(990, HOUR)));
 
     assertThat(new RankingText(Ranking.of(variants)).sentence("What would have helped"))
         .isEqualTo("What would have helped: none of the scenario's mitigations.");

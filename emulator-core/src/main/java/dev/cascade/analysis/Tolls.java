@@ -1,11 +1,19 @@
 package dev.cascade.analysis;
 
+import dev.cascade.metrics.MetricIndex;
+import dev.cascade.metrics.Selector;
+import dev.cascade.metrics.Series;
 import dev.cascade.metrics.SeriesStore;
+import dev.cascade.property.CompiledProperty;
 import dev.cascade.property.Stretch;
+import dev.cascade.property.Vocabulary;
+import dev.cascade.run.MetricVocabulary;
 import dev.cascade.run.PropertyVerdict;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.result.Toll;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -20,7 +28,7 @@ public final class Tolls {
     long warmupNanos = result.scenario().timing().warmup().toNanos();
     TreeMap<Long, Long> stretches = new TreeMap<>();
     for (PropertyVerdict verdict : result.findings().properties()) {
-      if (verdict.counts() && verdict.spec().sometimes() == null) {
+      if (ranks(verdict)) {
         for (Stretch stretch : verdict.result().violations()) {
           long to = verdict.spec().eventually() != null ? end : stretch.to().toNanos();
           stretches.merge(stretch.from().toNanos(), to, Math::max);
@@ -36,10 +44,49 @@ public final class Tolls {
       counted = Math.max(counted, to);
     }
     UserImpact impact = UserImpact.of(result);
+    List<Toll.Load> loads = loads(result, result.scenario().timing().warmup());
     return new Toll(
         impact.requests(),
         impact.failed(),
         Duration.ofNanos(Math.max(0, end - warmupNanos)),
-        Duration.ofNanos(violated));
+        Duration.ofNanos(violated),
+        loads,
+        properties(result, loads));
+  }
+
+  /** What each load asked for and got, from a time to the end of the run. */
+  public static List<Toll.Load> loads(RunResult result, Duration from) {
+    return new LoadTolls(result, from).all();
+  }
+
+  /** A {@code sometimes} shows that a run tests something; it says nothing about harm. */
+  private static boolean ranks(PropertyVerdict verdict) {
+    return verdict.counts() && verdict.spec().sometimes() == null;
+  }
+
+  private static List<Toll.Property> properties(RunResult result, List<Toll.Load> loads) {
+    List<String> names = loads.stream().map(Toll.Load::name).toList();
+    Vocabulary vocabulary = MetricVocabulary.vocabulary(result.scenario());
+    MetricIndex metrics = new MetricIndex(result.recording().metrics());
+    List<Series> ofLoads =
+        result.recording().series().series().stream()
+            .filter(series -> names.contains(metrics.owner(series)))
+            .toList();
+    List<Toll.Property> properties = new ArrayList<>();
+    for (PropertyVerdict verdict : result.findings().properties()) {
+      if (ranks(verdict) && !verdict.isSkipped()) {
+        List<Selector> selectors =
+            CompiledProperty.of(verdict.spec(), vocabulary).expression().selectors();
+        List<String> read =
+            ofLoads.stream()
+                .filter(series -> selectors.stream().anyMatch(one -> one.matches(series.key())))
+                .map(metrics::owner)
+                .distinct()
+                .sorted()
+                .toList();
+        properties.add(new Toll.Property(verdict.name(), verdict.result().result(), read));
+      }
+    }
+    return properties;
   }
 }

@@ -63,8 +63,18 @@ public record MetricInfo(
     USER_DATA(null),
     /** The durations of users' requests. */
     USER_LATENCY("http_client_request_duration_seconds"),
+    /** Counts the requests of users that were due, but not sent. */
+    USER_REQUESTS_UNSENT("http_client_dropped_iterations_total"),
+    /** Counts the attempts of users: their requests and retries. */
+    USER_ATTEMPTS("http_client_attempts_total"),
+    /** The users of a closed load, who wait for each answer. */
+    VIRTUAL_USERS("http_client_vus"),
     /** Counts calls by outcome; a label {@code target} or {@code cache} names the callee. */
     CALLS("http_client_calls_total"),
+    /** The durations of calls, with the same labels. */
+    CALL_LATENCY("http_client_call_duration_seconds"),
+    /** Counts the retries of calls, with the same labels. */
+    CALL_RETRIES("http_client_call_retries_total"),
     /** Counts the requests that a proxy has passed on, by outcome. */
     FORWARDED(null),
     /** The size of a process's pool of workers. */

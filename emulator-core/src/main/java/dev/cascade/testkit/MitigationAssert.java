@@ -6,10 +6,14 @@ import dev.cascade.run.batch.Variant;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.study.StudyException;
 import dev.cascade.study.compare.Comparison;
+import dev.cascade.study.compare.Lead;
 import dev.cascade.study.compare.Ranking;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
+import java.util.Map;
+import java.util.Optional;
 
 /** Assertions that compare a mitigation with another over the same seeds. */
 public final class MitigationAssert {
@@ -22,9 +26,9 @@ public final class MitigationAssert {
   }
 
   /**
-   * Asserts that this mitigation does less harm than another, by the measure that {@code compare}
-   * ranks by. The difference between runs of the same seed must be more than a tie, and its 95 %
-   * interval must lie above 0.
+   * Asserts that this mitigation ranks above another, as in {@code compare}: it violates fewer
+   * properties or, with as many, serves more of the loads' original demand. The difference between
+   * runs of the same seed must be more than a tie, and its 95 % interval must lie above 0.
    *
    * @param other a mitigation, or {@code base} for the emulation as it is
    */
@@ -36,7 +40,15 @@ public final class MitigationAssert {
           "The runs of (%s) and (%s) differ in length, so their harm cannot be compared. Maybe combine both with the same shorter run?"
               .formatted(name, other));
     }
-    List<Variant> variants = List.of(Variant.of(name, own), Variant.of(other, rival));
+    Map<String, Emulation> emulations = new LinkedHashMap<>();
+    emulations.put(name, own);
+    emulations.put(other, rival);
+    Emulation base = emulation(Scenario.BASE);
+    if (base.scenario().timing().duration().equals(own.scenario().timing().duration())) {
+      emulations.putIfAbsent(Scenario.BASE, base); // it has the original demand
+    }
+    List<Variant> variants = new ArrayList<>();
+    emulations.forEach((variant, emulation) -> variants.add(Variant.of(variant, emulation)));
     Comparison comparison =
         studies.run(false, runner -> Comparison.of(runner, variants, studies.seeds()));
     if (comparison.variants().stream()
@@ -45,27 +57,44 @@ public final class MitigationAssert {
           own,
           "Expected (%s) to beat (%s), but not all runs came to their end:".formatted(name, other));
     }
-    MeanInterval advantage = Objects.requireNonNull(comparison.advantage(name, other));
-    if (advantage.mean() >= Ranking.TIE && advantage.low() > 0) {
+    Ranking ranking = comparison.ranking();
+    Ranking.Row ours = ranking.row(name).orElseThrow();
+    Ranking.Row theirs = ranking.row(other).orElseThrow();
+    Optional<Lead> lead = Lead.of(ours, theirs);
+    if (lead.filter(Lead::isShown).isPresent()) {
       return this;
     }
-    Ranking ranking = comparison.ranking();
+    Lead.Criterion criterion = lead.map(Lead::criterion).orElse(Lead.Criterion.UNSERVED);
     throw Studies.failure(
         own,
-        String.format(
-            Locale.ROOT,
-            "Expected (%s) to beat (%s), but %s is %.2f %% against %.2f %%; over %d seeds it is better by %.2f to %.2f points. One run with (%s):",
-            name,
-            other,
-            ranking.measure() == Ranking.Measure.FAILED_REQUESTS
-                ? "the share of failed requests"
-                : "the time with a violation",
-            100 * ranking.row(name).orElseThrow().harm().mean(),
-            100 * ranking.row(other).orElseThrow().harm().mean(),
-            advantage.runs(),
-            100 * advantage.low(),
-            100 * advantage.high(),
-            name));
+        "Expected (%s) to beat (%s), but %s is %s against %s%s. One run with (%s):"
+            .formatted(
+                name,
+                other,
+                switch (criterion) {
+                  case PROPERTIES -> "the number of violated properties";
+                  case UNSERVED -> "the share of requests that are not served";
+                  case VIOLATED_TIME -> "the time with a violation";
+                },
+                amount(criterion, ours.mean(criterion)),
+                amount(criterion, theirs.mean(criterion)),
+                lead.map(MitigationAssert::interval).orElse(", a tie"),
+                name));
+  }
+
+  private static String interval(Lead lead) {
+    MeanInterval difference = lead.difference();
+    return "; over %d seeds it is better by %s to %s"
+        .formatted(
+            difference.runs(),
+            amount(lead.criterion(), difference.low()),
+            amount(lead.criterion(), difference.high()));
+  }
+
+  private static String amount(Lead.Criterion criterion, double value) {
+    return criterion == Lead.Criterion.PROPERTIES
+        ? String.format(Locale.ROOT, "%.2f", value)
+        : String.format(Locale.ROOT, "%.2f %%", 100 * value);
   }
 
   private Emulation emulation(String mitigation) {

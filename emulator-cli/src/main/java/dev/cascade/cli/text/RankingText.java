@@ -1,8 +1,11 @@
 package dev.cascade.cli.text;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.cascade.cli.report.ComparePage;
+import dev.cascade.cli.report.Marks;
 import dev.cascade.property.MeanInterval;
+import dev.cascade.property.Result;
 import dev.cascade.random.DurationText;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.study.compare.Ranking;
@@ -11,11 +14,14 @@ import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Writes a {@link Ranking} as a sentence, a table, a block of a page, or JSON. */
 public final class RankingText {
-  private static final int NAMED_MAX = 3;
   private static final int COLUMNS = 80;
+  private static final int NOTE_INDENT = 10;
 
   private final Ranking ranking;
   private final List<Row> rows;
@@ -29,7 +35,7 @@ public final class RankingText {
 
   /** Heading of the column of numbers. */
   public String heading() {
-    return ofUsers ? "failed requests" : "time with a violation";
+    return ofUsers ? "not served" : "time with a violation";
   }
 
   /**
@@ -38,31 +44,64 @@ public final class RankingText {
    * @param opening start of the sentence, such as {@code What helps most}
    */
   public String sentence(String opening) {
-    Row without = ranking.row(Scenario.BASE).orElse(null);
-    List<Row> helpful = ranking.helpful();
-    if (without == null) {
-      return opening + ": unknown, as there is no run without mitigations.";
+    return opening
+        + ": "
+        + ranking
+            .row(Scenario.BASE)
+            .map(base -> new RankingSentence(ranking, base).text())
+            .orElse("unknown, as there is no run without mitigations.");
+  }
+
+  /** The sign of a variant's properties, and how many hold in every run; empty without any. */
+  public static String holds(Row row) {
+    if (row.properties() == 0) {
+      return "";
     }
-    if (without.harm().mean() < Ranking.TIE && Duration.ZERO.equals(without.lasted())) {
-      return opening + ": nothing is needed.";
+    long open =
+        Stream.of(row.violated(), row.evaded(), row.unknown())
+            .flatMap(List::stream)
+            .distinct()
+            .count();
+    Result result =
+        !row.violated().isEmpty() ? Result.VIOLATED : open > 0 ? Result.UNKNOWN : Result.HOLDS;
+    return "%s %d/%d"
+        .formatted(Marks.sign(result), Math.max(0, row.properties() - open), row.properties());
+  }
+
+  /** What the numbers of a variant hide: its harm by load, and load that it turns down. */
+  public String note(Row row) {
+    List<String> notes = new ArrayList<>();
+    if (!row.isComparable()) {
+      notes.add("not compared: its runs have another length");
     }
-    if (helpful.isEmpty()) {
-      return opening + ": none of the scenario's mitigations.";
+    List<String> harmed =
+        ranking.loads().stream().filter(load -> row.load(load).unserved() >= Ranking.TIE).toList();
+    if (!harmed.isEmpty() && (!ofUsers || ranking.loadsDiffer())) {
+      notes.add("not served: " + byLoad(row, ofUsers ? ranking.loads() : harmed));
     }
-    StringBuilder named = new StringBuilder(opening).append(": ");
-    for (int i = 0; i < Math.min(NAMED_MAX, helpful.size()); i++) {
-      Row row = helpful.get(i);
-      named.append(i == 0 ? "" : ", then ").append(row.variant()).append(" (");
-      named.append(percent(row.harm().mean()));
-      if (i == 0) {
-        named
-            .append(ofUsers ? " of the run's requests fail" : " of the time has a violation")
-            .append(", without it ")
-            .append(percent(without.harm().mean()));
-      }
-      named.append(')');
+    notes.add(turnedDown(row, ranking.loads()));
+    if (!row.evaded().isEmpty()) {
+      notes.add("not judged at the full load: " + String.join(", ", row.evaded()));
     }
-    return named.append('.').toString();
+    notes.removeIf(String::isEmpty);
+    return String.join("; ", notes);
+  }
+
+  static String byLoad(Row row, List<String> loads) {
+    return loads.stream()
+        .map(load -> load + " " + percent(row.load(load).unserved()))
+        .collect(Collectors.joining(", "));
+  }
+
+  /** Says which loads a variant turns down; empty if it turns down none. */
+  static String turnedDown(Row row, List<String> loads) {
+    String words =
+        loads.stream()
+            .map(row::load)
+            .filter(load -> load.turnedDown() > 0)
+            .map(load -> load.load() + " by " + percent(load.turnedDown()))
+            .collect(Collectors.joining(", "));
+    return words.isEmpty() ? "" : "turns down " + words;
   }
 
   /** Share of requests or time, with its interval where there are several seeds. */
@@ -77,18 +116,25 @@ public final class RankingText {
   /** Formats the duration of the incident. */
   public static String lasted(Row row) {
     Duration lasted = row.lasted();
+    if (row.locksOut()) {
+      return "no recovery";
+    }
     if (lasted != null) {
-      return lasted.isZero() ? "nothing happened" : DurationText.rounded(lasted);
+      return lasted.isZero() ? "no outage" : DurationText.rounded(lasted);
     }
     return row.runs() == 1 || row.ended() == 0
         ? "to the end"
         : "to the end in %d of %d".formatted(row.runs() - row.ended(), row.runs());
   }
 
-  private static String percent(double share) {
+  /** Formats a share from 0 to 1. */
+  public static String percent(double share) {
     double percent = 100 * share;
     if (percent > 0 && percent < 0.05) {
       return "under 0.1 %";
+    }
+    if (percent > 99.5 && percent < 99.95) {
+      return Figures.of(Math.rint(10 * percent) / 10) + " %";
     }
     return percent < 10
         ? Figures.of(Math.rint(10 * percent) / 10) + " %"
@@ -100,25 +146,52 @@ public final class RankingText {
     Wrapping.of("  " + sentence(opening), 2, COLUMNS).forEach(out::println);
     out.println();
     out.println("  " + paint.bold("RANKING") + "  (" + seeds + ")");
-    Table table = new Table();
-    table.row("", "", heading(), "lasted");
+    List<String> lines = lines(RankingText::harm);
+    boolean isTooWide = lines.stream().anyMatch(line -> line.length() > COLUMNS);
+    if (isTooWide) {
+      lines = lines(row -> percent(row.harm().mean()));
+    }
+    out.println(lines.get(0));
     for (int i = 0; i < rows.size(); i++) {
       Row row = rows.get(i);
-      table.row(i + 1 + ".", row.variant(), harm(row), lasted(row));
+      out.println(lines.get(i + 1));
+      String interval = isTooWide && row.runs() > 1 ? harm(row) : "";
+      for (String note : List.of(interval, note(row))) {
+        if (!note.isEmpty()) {
+          Wrapping.of(" ".repeat(NOTE_INDENT) + note, NOTE_INDENT, COLUMNS)
+              .forEach(line -> out.println(paint.dim(line)));
+        }
+      }
     }
-    out.println(table.text("    "));
+    out.println();
+  }
+
+  private List<String> lines(Function<Row, String> harm) {
+    Table table = new Table();
+    table.row("", "", holdsHeading(), heading(), "lasted");
+    for (int i = 0; i < rows.size(); i++) {
+      Row row = rows.get(i);
+      table.row(i + 1 + ".", row.variant(), holds(row), harm.apply(row), lasted(row));
+    }
+    return table.text("    ").lines().toList();
+  }
+
+  private String holdsHeading() {
+    return rows.stream().anyMatch(row -> row.properties() > 0) ? "hold" : "";
   }
 
   /** Returns the ranking as a block of the comparison page. */
   public ComparePage.Block block() {
     List<ComparePage.Row> cells = new ArrayList<>();
     for (Row row : rows) {
-      cells.add(new ComparePage.Row(row.variant(), List.of(harm(row), lasted(row))));
+      cells.add(
+          new ComparePage.Row(
+              row.variant(), List.of(holds(row), harm(row), lasted(row), note(row))));
     }
     return new ComparePage.Block(
         ofUsers ? "What users felt" : "Violated properties",
         "",
-        List.of(heading(), "lasted"),
+        List.of(holdsHeading(), heading(), "lasted", ""),
         cells);
   }
 
@@ -127,14 +200,27 @@ public final class RankingText {
     Row row = ranking.row(variant).orElse(null);
     if (row != null) {
       Duration lasted = row.lasted();
-      run.putObject("ranking")
-          .put("variant", variant)
+      ObjectNode json = run.putObject("ranking");
+      json.put("variant", variant)
           .put("place", rows.indexOf(row) + 1)
           .put("by", ofUsers ? "failedShare" : "violatedShare")
           .put("mean", row.harm().mean())
           .put("low", row.harm().low())
           .put("high", row.harm().high())
           .put("lastedSeconds", lasted == null ? null : (Double) (lasted.toMillis() / 1e3));
+      json.put("comparable", row.isComparable()).put("locksOut", row.locksOut());
+      row.violated().forEach(json.putArray("violated")::add);
+      row.evaded().forEach(json.putArray("evaded")::add);
+      ranking.harmedBy(row).forEach(json.putArray("shiftsHarmTo")::add);
+      ranking.closeTo(row).stream().map(Row::variant).forEach(json.putArray("closeTo")::add);
+      ArrayNode loads = json.putArray("loads");
+      for (String name : ranking.loads()) {
+        loads
+            .addObject()
+            .put("name", name)
+            .put("unserved", row.load(name).unserved())
+            .put("turnedDown", row.load(name).turnedDown());
+      }
     }
   }
 }

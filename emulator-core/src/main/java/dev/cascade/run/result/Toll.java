@@ -1,7 +1,9 @@
 package dev.cascade.run.result;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.cascade.property.Result;
 import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,12 +14,73 @@ import org.jspecify.annotations.Nullable;
  * @param measured length of the run without its warm-up
  * @param violated total time during which a property was violated; a missed deadline counts from
  *     the deadline on
+ * @param loads the requests of each load, by name
+ * @param properties the properties that rank a run: all but warnings and {@code sometimes}
  */
 public record Toll(
     long requests,
     long failed,
     @JsonProperty("measuredSeconds") Duration measured,
-    @JsonProperty("violatedSeconds") Duration violated) {
+    @JsonProperty("violatedSeconds") Duration violated,
+    List<Load> loads,
+    List<Property> properties) {
+
+  public Toll {
+    loads = List.copyOf(loads);
+    properties = List.copyOf(properties);
+  }
+
+  /**
+   * What one load asked for, and what it got.
+   *
+   * @param name the load's name
+   * @param requests number of its requests that ended
+   * @param failed number of those requests that failed
+   * @param demand number of requests that it would have sent to a healthy system; null for virtual
+   *     users who never saw a healthy one
+   * @param userSeconds the time for which its virtual users were active, summed; 0 for an open load
+   * @param steps number of operator actions on it
+   * @param reactions number of those actions that had waited for a condition
+   * @param requestsByTenth number of requests that ended in each tenth of the time
+   */
+  public record Load(
+      String name,
+      long requests,
+      long failed,
+      @Nullable Long demand,
+      long userSeconds,
+      int steps,
+      int reactions,
+      List<Long> requestsByTenth) {
+
+    public Load {
+      requestsByTenth = List.copyOf(requestsByTenth);
+    }
+
+    /** Number of requests that succeeded. */
+    public long served() {
+      return requests - failed;
+    }
+
+    /** The demand or, where that is unknown, the requests that ended. */
+    public long asked() {
+      return demand == null ? requests : demand;
+    }
+  }
+
+  /**
+   * The result of a property.
+   *
+   * @param name its name
+   * @param result whether it held
+   * @param loads the loads whose metrics it reads
+   */
+  public record Property(String name, Result result, List<String> loads) {
+    public Property {
+      loads = List.copyOf(loads);
+    }
+  }
+
   /** Share of all requests that failed, 0 to 1; null if there were none. */
   public @Nullable Double failedShare() {
     return requests == 0 ? null : (Double) ((double) failed / requests);

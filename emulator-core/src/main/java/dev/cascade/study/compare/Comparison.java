@@ -1,7 +1,6 @@
 package dev.cascade.study.compare;
 
 import dev.cascade.analysis.AnswerSearch;
-import dev.cascade.property.MeanInterval;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.Verdict;
@@ -19,7 +18,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Variants that were run with the same seeds.
@@ -114,38 +112,16 @@ public record Comparison(List<VariantResult> variants, int planned) {
 
   /** The variants that have a whole run, the least harmful first. */
   public Ranking ranking() {
-    Map<String, List<RemedyResult>> costs = new LinkedHashMap<>();
-    variants.stream()
-        .filter(variant -> !variant.costs().isEmpty())
-        .forEach(variant -> costs.put(variant.name(), variant.costs()));
-    return Ranking.of(costs);
-  }
-
-  /**
-   * How much less harm one variant does than another, in the measure of the ranking: the mean
-   * difference between whole runs of the same seed. Null if they have no such pair.
-   */
-  public @Nullable MeanInterval advantage(String better, String worse) {
-    Ranking.Measure measure = ranking().measure();
-    Map<Long, Double> others = harmBySeed(worse, measure);
-    List<Double> differences = new ArrayList<>();
-    harmBySeed(better, measure)
-        .forEach(
-            (seed, harm) -> {
-              Double other = others.get(seed);
-              if (other != null) {
-                differences.add(other - harm);
-              }
-            });
-    return differences.isEmpty() ? null : MeanInterval.of(differences);
-  }
-
-  private Map<Long, Double> harmBySeed(String variant, Ranking.Measure measure) {
-    Map<Long, Double> harm = new LinkedHashMap<>();
-    variant(variant).stream()
-        .flatMap(result -> result.runs().stream())
-        .filter(run -> run.ending().isWhole())
-        .forEach(run -> harm.put(run.seed(), measure.of(run.cost())));
-    return harm;
+    Map<String, Map<Long, RemedyResult>> costs = new LinkedHashMap<>();
+    for (VariantResult variant : variants) {
+      for (VariantResult.Run run : variant.runs()) {
+        if (run.ending().isWhole()) {
+          costs
+              .computeIfAbsent(variant.name(), any -> new LinkedHashMap<>())
+              .put(run.seed(), run.cost());
+        }
+      }
+    }
+    return Ranking.bySeed(costs);
   }
 }

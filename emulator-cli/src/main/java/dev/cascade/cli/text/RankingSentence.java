@@ -1,0 +1,150 @@
+package dev.cascade.cli.text;
+
+import dev.cascade.study.compare.Lead;
+import dev.cascade.study.compare.Ranking;
+import dev.cascade.study.compare.Ranking.Row;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Names the mitigations that help, with what they cost and what the seeds leave open. */
+final class RankingSentence {
+  private static final int NAMED_MAX = 3;
+
+  private final Ranking ranking;
+  private final Row base;
+
+  RankingSentence(Ranking ranking, Row base) {
+    this.ranking = ranking;
+    this.base = base;
+  }
+
+  /** The text after an opening such as {@code What helps most:}. */
+  String text() {
+    List<Row> others = ranking.rows().stream().filter(row -> !row.equals(base)).toList();
+    boolean isHealthy =
+        base.harm().mean() < Ranking.TIE
+            && base.violated().isEmpty()
+            && Duration.ZERO.equals(base.lasted());
+    if (isHealthy) {
+      return "nothing is needed.";
+    }
+    if (!others.isEmpty() && others.stream().noneMatch(Row::isComparable)) {
+      return "unknown, as each mitigation changes the length of the run.";
+    }
+    List<Row> named = ranking.helpful().stream().limit(NAMED_MAX).toList();
+    if (named.isEmpty()) {
+      return "none of the scenario's mitigations.";
+    }
+    List<String> sentences = new ArrayList<>();
+    sentences.add(
+        named.stream()
+                .map(
+                    row -> "%s (%s)".formatted(row.variant(), facts(row, row.equals(named.get(0)))))
+                .collect(Collectors.joining(", then "))
+            + ".");
+    named.forEach(row -> sentences.addAll(costs(row)));
+    sentences.addAll(doubts(named));
+    return String.join(" ", sentences);
+  }
+
+  private String facts(Row row, boolean isBest) {
+    List<String> facts = new ArrayList<>();
+    if (isBest && row.holds()) {
+      facts.add("all properties hold");
+    }
+    if (ranking.measure() == Ranking.Measure.FAILED_REQUESTS && ranking.loadsDiffer()) {
+      List<String> loads = mostChanged(row);
+      facts.add((isBest ? "not served: " : "") + RankingText.byLoad(row, loads));
+      if (isBest) {
+        facts.add("without it: " + RankingText.byLoad(base, loads));
+      }
+    } else if (isBest) {
+      facts.add(
+          "%s of %s, without it %s"
+              .formatted(
+                  RankingText.percent(row.harm().mean()),
+                  ranking.measure() == Ranking.Measure.FAILED_REQUESTS
+                      ? "requests not served"
+                      : "the time has a violation",
+                  RankingText.percent(base.harm().mean())));
+    } else {
+      facts.add(RankingText.percent(row.harm().mean()));
+    }
+    List<String> violated = row.violated();
+    if (!violated.isEmpty()) {
+      facts.add(
+          "violates "
+              + (violated.size() == 1
+                  ? violated.get(0)
+                  : Figures.count(violated.size(), "property")));
+    }
+    return String.join("; ", facts);
+  }
+
+  private List<String> mostChanged(Row row) {
+    return ranking.loads().stream()
+        .sorted(
+            Comparator.comparingDouble(
+                load -> -Math.abs(row.load(load).unserved() - base.load(load).unserved())))
+        .limit(NAMED_MAX)
+        .sorted()
+        .toList();
+  }
+
+  /** Who pays for a mitigation. */
+  private List<String> costs(Row row) {
+    List<String> costs = new ArrayList<>();
+    String turnedDown = RankingText.turnedDown(row, ranking.loads());
+    if (!turnedDown.isEmpty()) {
+      costs.add(turnedDown + (row.locksOut() ? ", which is no recovery" : ""));
+    }
+    List<String> harmed = ranking.harmedBy(row);
+    if (!harmed.isEmpty()) {
+      costs.add("shifts harm to " + list(harmed));
+    }
+    List<String> broken =
+        row.violated().stream().filter(name -> !base.violated().contains(name)).toList();
+    if (!broken.isEmpty()) {
+      costs.add("newly violates " + list(broken));
+    }
+    return costs.stream().map(cost -> "%s %s.".formatted(row.variant(), cost)).toList();
+  }
+
+  private List<String> doubts(List<Row> named) {
+    Row best = named.get(0);
+    List<Row> close = ranking.closeTo(best).stream().filter(row -> !row.equals(base)).toList();
+    List<String> tied = names(close.stream().filter(row -> Lead.of(best, row).isEmpty()));
+    List<String> near = names(close.stream().filter(row -> Lead.of(best, row).isPresent()));
+    List<String> unshown = names(named.stream().filter(row -> ranking.closeTo(row).contains(base)));
+    List<String> doubts = new ArrayList<>();
+    if (!tied.isEmpty()) {
+      doubts.add("%s ties with %s.".formatted(best.variant(), list(tied)));
+    }
+    if (best.runs() == 1) {
+      doubts.add("Only one seed was tried.");
+      return doubts;
+    }
+    String cannotTell = best.runs() + " seeds cannot tell ";
+    if (!near.isEmpty()) {
+      doubts.add(cannotTell + best.variant() + " from " + list(near) + ".");
+    }
+    if (!unshown.isEmpty()) {
+      doubts.add(cannotTell + list(unshown) + " from the base.");
+    }
+    return doubts;
+  }
+
+  private static List<String> names(Stream<Row> rows) {
+    return rows.map(Row::variant).toList();
+  }
+
+  private static String list(List<String> names) {
+    int shown = names.size() > NAMED_MAX + 1 ? NAMED_MAX : names.size() - 1;
+    String last = shown == names.size() - 1 ? names.get(shown) : names.size() - shown + " others";
+    return shown == 0 ? last : String.join(", ", names.subList(0, shown)) + " and " + last;
+  }
+}

@@ -1,0 +1,142 @@
+package dev.cascade.study.compare;
+
+import dev.cascade.run.result.Toll;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The harm to one load in one run, against its original demand: what it asks for without the remedy
+ * and without an operator's throttling.
+ *
+ * @param load its name
+ * @param unserved share of the original demand that failed or was never sent, 0 to 1
+ * @param turnedDown share by which the load asked for less than originally, 0 to 1
+ */
+public record LoadHarm(String load, double unserved, double turnedDown) {
+  /** Standard deviations within which two counts of arrivals are the same demand. */
+  private static final double DEVIATIONS = 2;
+
+  /**
+   * Least drop in the pace of virtual users that counts as turning them down. Both paces are
+   * estimates, so a smaller drop may be their error; it still counts as harm.
+   */
+  private static final double PACE_DROP_MIN = 0.25;
+
+  /**
+   * Least drop of the time of virtual users that counts: those who wait for an answer leave late.
+   */
+  private static final double USERS_DROP_MIN = 0.05;
+
+  /**
+   * The harm to each load that either run has.
+   *
+   * @param own the loads of the run
+   * @param base the loads of the run without the remedy, with the same seed and length
+   * @param others the loads of all runs of that seed and length, which may show a higher demand
+   */
+  public static List<LoadHarm> of(
+      List<Toll.Load> own, List<Toll.Load> base, List<Toll.Load> others) {
+    return Stream.concat(base.stream(), own.stream())
+        .map(Toll.Load::name)
+        .distinct()
+        .flatMap(name -> of(name, find(own, name), find(base, name), others).stream())
+        .toList();
+  }
+
+  private static Toll.@Nullable Load find(List<Toll.Load> loads, String name) {
+    return loads.stream().filter(load -> load.name().equals(name)).findFirst().orElse(null);
+  }
+
+  /** Empty for a load that asked for nothing. */
+  private static Optional<LoadHarm> of(
+      String name, Toll.@Nullable Load own, Toll.@Nullable Load base, List<Toll.Load> others) {
+    if (own == null || own.asked() == 0) {
+      boolean isMissing = base != null && base.asked() > 0;
+      return isMissing ? Optional.of(new LoadHarm(name, 1, 1)) : Optional.empty();
+    }
+    List<Toll.Load> alike = others.stream().filter(load -> load.name().equals(name)).toList();
+    Toll.Load original = base == null ? own : unthrottled(base, alike);
+    return Optional.of(
+        original.userSeconds() > 0 ? ofUsers(own, original, alike) : ofArrivals(own, original));
+  }
+
+  /** Where operators react by throttling a load, a run that needs no reaction shows its demand. */
+  private static Toll.Load unthrottled(Toll.Load base, List<Toll.Load> alike) {
+    return alike.stream()
+        .filter(load -> load.reactions() < base.reactions() && load.asked() > base.asked())
+        .filter(load -> load.steps() - load.reactions() == base.steps() - base.reactions())
+        .max(Comparator.comparingLong(Toll.Load::asked))
+        .orElse(base);
+  }
+
+  private static LoadHarm ofArrivals(Toll.Load own, Toll.Load original) {
+    long wanted = original.asked();
+    long unsent = beyondChance(wanted, own.asked());
+    if (own.steps() != original.steps()) {
+      // More requests later do not make up for those that an operator kept out.
+      long originalSoFar = 0;
+      long ownSoFar = 0;
+      for (int i = 0; i < own.requestsByTenth().size(); i++) {
+        originalSoFar += original.requestsByTenth().get(i);
+        ownSoFar += own.requestsByTenth().get(i);
+        unsent = Math.max(unsent, beyondChance(originalSoFar, ownSoFar));
+      }
+    }
+    double demand = Math.max(1, unsent == 0 ? own.asked() : wanted);
+    return new LoadHarm(
+        own.name(), Math.min(1, (own.asked() - own.served() + unsent) / demand), unsent / demand);
+  }
+
+  /** Virtual users want at least what as many of them were served in any run. */
+  private static LoadHarm ofUsers(Toll.Load own, Toll.Load original, List<Toll.Load> alike) {
+    double present =
+        own.userSeconds() == 0
+            ? 1
+            : Math.min(1, (double) own.userSeconds() / original.userSeconds());
+    boolean isFewer = present < 1 - USERS_DROP_MIN;
+    long known = original.demand() == null ? original.served() : original.asked();
+    long wanted = Math.max(known, Math.round(own.asked() / (isFewer ? present : 1)));
+    for (Toll.Load other : alike) {
+      if (other.userSeconds() <= original.userSeconds()) {
+        wanted = Math.max(wanted, other.served());
+      }
+    }
+    long demand = own.asked() + beyondChance(wanted, own.asked());
+    double slower = own.demand() == null || known == 0 ? 0 : 1 - (double) own.asked() / known;
+    double turnedDown = Math.max(isFewer ? 1 - present : 0, slower >= PACE_DROP_MIN ? slower : 0);
+    return new LoadHarm(own.name(), 1 - (double) own.served() / demand, turnedDown);
+  }
+
+  /** How many requests are missing; 0 if two Poisson counts may differ by that much. */
+  private static long beyondChance(long wanted, long sent) {
+    long missing = wanted - sent;
+    return missing > DEVIATIONS * Math.sqrt((double) wanted + sent) ? missing : 0;
+  }
+
+  /**
+   * Whether turning loads down can explain why a property holds.
+   *
+   * @param measured the loads that the property reads; empty if it reads other metrics, which only
+   *     turning down every load is taken to explain
+   */
+  public static boolean areTurnedDown(List<String> measured, List<LoadHarm> loads) {
+    List<LoadHarm> read =
+        loads.stream().filter(one -> measured.isEmpty() || measured.contains(one.load())).toList();
+    return !read.isEmpty() && read.stream().allMatch(one -> one.turnedDown() > 0);
+  }
+
+  /**
+   * Whether users are kept out instead of served.
+   *
+   * @param violated the properties that the run without the remedy violates. They say whose
+   *     requests matter, so that a runaway client may be throttled; without any, all matter.
+   */
+  public static boolean locksOut(List<Toll.Property> violated, List<LoadHarm> loads) {
+    return violated.isEmpty()
+        ? loads.stream().anyMatch(one -> one.turnedDown() > 0)
+        : violated.stream().anyMatch(property -> areTurnedDown(property.loads(), loads));
+  }
+}
