@@ -16,6 +16,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import dev.cascade.network.LinkFault;
+import dev.cascade.node.Facility;
 import dev.cascade.node.Ratio;
 import dev.cascade.random.DurationText;
 import java.time.Duration;
@@ -29,9 +30,9 @@ import org.jspecify.annotations.Nullable;
  * its name in the list below.
  *
  * <p>A fault of hardware or links (cpu, clock, disk, bandwidth, partition …) holds until it is
- * healed or its duration is over, over crashes and boots of the host, too. A pause is a state of
- * processes: those that a boot starts are not paused. A host that is launched under the name of one
- * that was taken away is another machine.
+ * healed or its duration is over, over crashes and boots of the host, too. So do a crash and a
+ * pause, unless a step restarts or resumes their target. Overlapping faults last until the last one
+ * ends. A host that is launched under the name of one that was taken away is another machine.
  */
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "action")
 @JsonSubTypes({
@@ -59,6 +60,11 @@ public sealed interface Fault {
   /** Whether it ends other faults, so that reports do not blame an outage on it. */
   default boolean repairs() {
     return false;
+  }
+
+  /** What it impairs, if only processes that use this can notice it; null if any process can. */
+  default @Nullable Facility impairs() {
+    return null;
   }
 
   /** The fault's name in scenario files and journals. */
@@ -324,6 +330,11 @@ public sealed interface Fault {
     }
 
     @Override
+    public Facility impairs() {
+      return Facility.DATAGRAMS;
+    }
+
+    @Override
     public String describe() {
       return "duplicated messages of " + ends(this);
     }
@@ -412,6 +423,11 @@ public sealed interface Fault {
     }
 
     @Override
+    public Facility impairs() {
+      return Facility.CPU;
+    }
+
+    @Override
     public String describe() {
       String taken =
           percent == null
@@ -439,6 +455,11 @@ public sealed interface Fault {
     }
 
     @Override
+    public Facility impairs() {
+      return Facility.WALL_CLOCK;
+    }
+
+    @Override
     public String describe() {
       return "set the clock of %s wrong by %s"
           .formatted(hosts(target), DurationText.brief(offset.value()));
@@ -462,6 +483,11 @@ public sealed interface Fault {
     @Override
     public void inject(Injector injector) {
       injector.slowDisks(target, latency);
+    }
+
+    @Override
+    public Facility impairs() {
+      return Facility.DISK;
     }
 
     @Override

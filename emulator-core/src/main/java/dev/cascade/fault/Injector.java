@@ -13,32 +13,32 @@ import org.jspecify.annotations.Nullable;
  * <p>Not API: it grows with the engine.
  */
 public interface Injector {
-  /** Stops running hosts or processes at once. Undoing it starts them again. */
+  /** Stops hosts or processes at once. They start again when their last crash is undone. */
   void crash(Target target);
 
   /** Starts hosts or processes, after a crash of those that run. It is never undone. */
   void restart(Target target);
 
-  /** Freezes running hosts or processes. */
+  /** Freezes hosts or processes, until their last pause is undone. */
   void pause(Target target);
 
   /** Lets paused hosts or processes go on. It is never undone. */
   void resume(Target target);
 
   /**
-   * Takes cores from running hosts. Overlapping faults add up.
+   * Takes cores from hosts. Overlapping faults add up.
    *
    * @param taken computes the cores to take from the cores that a host has
    */
   void takeCores(Target target, DoubleUnaryOperator taken);
 
-  /** Shifts the wall clocks of running hosts. Overlapping faults add up. */
+  /** Shifts the wall clocks of hosts. Overlapping faults add up. */
   void skewClocks(Target target, Duration offset);
 
-  /** Adds to {@code Env.diskLatency()} of running hosts. Overlapping faults add up. */
+  /** Adds to {@code Env.diskLatency()} of hosts. Overlapping faults add up. */
   void slowDisks(Target target, Duration latency);
 
-  /** Limits the sending rate of running hosts. Of overlapping faults the lowest limit holds. */
+  /** Limits the sending rate of hosts. Of overlapping faults the lowest limit holds. */
   void narrowInterfaces(Target target, double bytesPerSecond);
 
   /** Applies an effect to the links between the two sides of a fault. */

@@ -80,6 +80,31 @@ public interface Model<C> {
   /** Validates an entry against the other entries; called when a scenario is loaded. */
   default void check(String entry, C config, Surroundings others) {}
 
+  /**
+   * What the entry's processes never use with this configuration. A fault that impairs only this
+   * gets a warning, and a run with it cannot pass. By default any fault may affect them.
+   */
+  default List<Facility> unused(String entry, C config, Surroundings others) {
+    return List.of();
+  }
+
+  /**
+   * Whether the entry's hosts talk mainly to each other, as members of a gossip pool do. A fault of
+   * links that spares those between them then gets a warning.
+   */
+  default boolean talksMainlyToPeers(C config) {
+    return false;
+  }
+
+  /**
+   * If all processes that it {@link Placement#starts starts} after boot are numbered, their names
+   * up to the number: {@code pod-web-} for {@code pod-web-1} and {@code pod-web-1.proxy}. A fault
+   * aimed at another name then gets a warning.
+   */
+  default List<String> numberedProcesses(String entry, C config, Surroundings others) {
+    return List.of();
+  }
+
   /** Operator actions on an entry, in addition to the engine's built-in faults. */
   default List<Action<C, ?>> actions() {
     return List.of();

@@ -23,7 +23,7 @@ final class PoolSocket<R> extends AbstractBehavior<R> {
     String process = env.self().process();
     this.line =
         env.spawn("queue", ProcessSpec.of(queueEnv -> new PoolQueue<>(queueEnv, pool, process)));
-    env.costs(work -> env.nowNanos() == lastNanos ? ACCEPT : Cost.FREE);
+    env.costs(work -> env.monotonicNanos() == lastNanos ? ACCEPT : Cost.FREE);
   }
 
   @Override
@@ -37,7 +37,7 @@ final class PoolSocket<R> extends AbstractBehavior<R> {
       line.tell(PoolQueue.Close.INSTANCE);
       return this;
     }
-    lastNanos = env.nowNanos();
+    lastNanos = env.monotonicNanos();
     line.tell(new PoolQueue.Arrived(work));
     return this;
   }

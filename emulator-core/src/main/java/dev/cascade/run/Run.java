@@ -375,7 +375,7 @@ public final class Run implements AutoCloseable {
     if (how == Ending.COMPLETED) {
       judges.testAfter(now);
     }
-    RunResult.Findings findings = judges.findings(how);
+    RunResult.Findings findings = judges.findings(how, method.missedFaults());
     journal.end(now, how, findings.verdict());
     return new RunResult(
         scenario,

@@ -54,6 +54,7 @@ public record RunResult(
    * @param measurements numbers by name, in base units; null where nothing was measured
    * @param unmeasured reasons for missing measurements, by name, unless the reason is just missing
    *     data
+   * @param missedFaults the faults that reached nothing, in the order of their injection
    */
   public record Findings(
       Verdict verdict,
@@ -62,7 +63,29 @@ public record RunResult(
       List<ProbeResult> steadyBefore,
       List<ProbeResult> steadyAfter,
       Map<String, @Nullable Double> measurements,
-      Map<String, String> unmeasured) {
+      Map<String, String> unmeasured,
+      List<MissedFault> missedFaults) {
+
+    /** Creates the findings of a run in which each fault reached something. */
+    public Findings(
+        Verdict verdict,
+        List<PropertyVerdict> properties,
+        List<TimelineVerdict> timeline,
+        List<ProbeResult> steadyBefore,
+        List<ProbeResult> steadyAfter,
+        Map<String, @Nullable Double> measurements,
+        Map<String, String> unmeasured) {
+      this(
+          verdict,
+          properties,
+          timeline,
+          steadyBefore,
+          steadyAfter,
+          measurements,
+          unmeasured,
+          List.of());
+    }
+
     /** Creates findings without reasons for missing measurements. */
     public Findings(
         Verdict verdict,
@@ -81,6 +104,12 @@ public record RunResult(
       steadyAfter = List.copyOf(steadyAfter);
       measurements = Collections.unmodifiableMap(new LinkedHashMap<>(measurements));
       unmeasured = Collections.unmodifiableMap(new LinkedHashMap<>(unmeasured));
+      missedFaults = List.copyOf(missedFaults);
+    }
+
+    /** The steps that keep the run from passing, because their faults reached nothing. */
+    public List<String> missedSteps() {
+      return MissedFault.required(missedFaults);
     }
   }
 
@@ -169,7 +198,8 @@ public record RunResult(
             findings.steadyBefore(),
             findings.steadyAfter(),
             measurements,
-            findings.unmeasured());
+            findings.unmeasured(),
+            findings.missedFaults());
     return RunResultCopy.of(this).findings(others).build();
   }
 

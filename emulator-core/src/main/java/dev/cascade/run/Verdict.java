@@ -8,7 +8,7 @@ public enum Verdict {
   PASS,
   /** A property or timeline entry deviates from its expected result. */
   FAIL,
-  /** It could not be judged. */
+  /** It could not be judged, or would have passed but for a fault that reached nothing. */
   INCONCLUSIVE;
 
   /** The name used in files and output. */

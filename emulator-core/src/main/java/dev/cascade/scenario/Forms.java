@@ -87,7 +87,11 @@ public final class Forms {
           String action,
       @JsonPropertyDescription("Whether the scenario includes the step.")
           @JsonProperty(defaultValue = "true")
-          boolean enabled) {
+          boolean enabled,
+      @JsonPropertyDescription(
+              "Whether a run may pass although the step's fault reached nothing. Otherwise, such a run is inconclusive.")
+          @JsonProperty(defaultValue = "false")
+          boolean optional) {
     public Step {
       if ((at == null) == (when == null)) {
         throw new IllegalArgumentException(
@@ -178,7 +182,7 @@ public final class Forms {
   /** A threshold; a plain text is its expression. */
   public record Threshold(
       @JsonPropertyDescription(
-              "Aggregation and comparison, such as p(95)<500ms, avg<0.1, rate<1% or count>100.")
+              "Aggregation and comparison, such as p(95)<500ms, avg<100ms, rate<1% or count>100.")
           String threshold,
       @JsonPropertyDescription(
               "Option of k6 that has no effect here: a run always goes to its end.")

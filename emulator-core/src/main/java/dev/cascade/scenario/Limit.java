@@ -1,5 +1,7 @@
 package dev.cascade.scenario;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * One threshold of a metric, ready to be measured when a run is over.
  *
@@ -22,6 +24,21 @@ public record Limit(
     SECONDS,
     SHARE,
     NUMBER
+  }
+
+  /** Whether it bounds a duration by a bare number, which means seconds. */
+  boolean lacksUnit() {
+    return !textWithUnit().equals(text);
+  }
+
+  /** The threshold with the unit that it is judged in: {@code p(95)<500s} for {@code p(95)<500}. */
+  public String textWithUnit() {
+    return withUnit(text, measure);
+  }
+
+  /** Adds the unit to the text of a threshold that bounds a duration by a bare number. */
+  public static String withUnit(String text, @Nullable Measure measure) {
+    return measure == Measure.SECONDS && text.matches(".*[0-9]") ? text + "s" : text;
   }
 
   /** The condition that must hold at the end of the run. */

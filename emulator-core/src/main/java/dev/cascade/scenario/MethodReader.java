@@ -41,7 +41,9 @@ final class MethodReader {
       if (form.isPresent() && !form.get().enabled()) {
         switchedOff.add(form.get().name());
       } else if (form.isPresent() && deed.isPresent()) {
-        steps.add(new MethodStep(form.get().name(), trigger(form.get()), deed.get()));
+        steps.add(
+            new MethodStep(
+                form.get().name(), trigger(form.get()), deed.get(), form.get().optional()));
       } else if (form.isPresent() && MethodStep.Configure.ACTION.equals(action)) {
         checkIsThere(item);
       }

@@ -13,8 +13,15 @@ import java.time.Duration;
  * @param name unique in the scenario
  * @param trigger when the step runs
  * @param deed the action
+ * @param optional whether a run may pass although this step's fault reached nothing
  */
-public record MethodStep(String name, Trigger trigger, Deed deed) {
+public record MethodStep(String name, Trigger trigger, Deed deed, boolean optional) {
+
+  /** Creates a step whose fault must reach something. */
+  public MethodStep(String name, Trigger trigger, Deed deed) {
+    this(name, trigger, deed, false);
+  }
+
   /**
    * Default operator reaction time after a condition becomes visible. A guess for a person who is
    * already at the screen and knows what to do.

@@ -104,18 +104,20 @@ public final class PlacementSketch<C> implements Placement<C> {
    */
   SortedSet<String> boot(Function<String, List<Address>> where) {
     SortedSet<String> processes = new TreeSet<>();
-    boots.forEach(
-        (template, boot) ->
-            hosts.stream()
-                .filter(host -> host.template().equals(template))
-                .findFirst()
-                .ifPresent(
-                    host -> {
-                      BootSketch sketch = new BootSketch(host, where);
-                      boot.accept(sketch);
-                      processes.addAll(sketch.processes());
-                    }));
+    for (String template : boots.keySet()) {
+      hosts.stream()
+          .filter(host -> host.template().equals(template))
+          .findFirst()
+          .ifPresent(host -> processes.addAll(boot(host, where)));
+    }
     return processes;
+  }
+
+  /** Dry-runs the boot of one of the entry's hosts, and returns the processes that it starts. */
+  SortedSet<String> boot(HostInfo host, Function<String, List<Address>> where) {
+    BootSketch sketch = new BootSketch(host, where);
+    boots.getOrDefault(host.template(), nothing -> {}).accept(sketch);
+    return sketch.processes();
   }
 
   /** The entries on whose hosts this one starts processes. */

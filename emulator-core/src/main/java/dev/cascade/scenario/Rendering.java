@@ -131,6 +131,9 @@ public final class Rendering {
       values.put("when", when.condition());
       values.put("after", when.after());
     }
+    if (step.optional()) { // only then, so that other scenarios keep their hashes
+      values.put("optional", true);
+    }
     if (step.deed() instanceof Inject inject) {
       addAll(values, RecordWriter.record((Record) inject.fault()));
     } else if (step.deed() instanceof Operate<?, ?> operate) {

@@ -125,6 +125,16 @@ public final class ScenarioBuilder {
     return step(name, new When(condition, after), new Operate<>(target, action, parameters));
   }
 
+  /** Lets a run pass although the fault of the step added last reached nothing. */
+  public ScenarioBuilder optional() {
+    if (method.isEmpty()) {
+      throw new IllegalStateException("There is no step to make optional. Maybe call at() first?");
+    }
+    MethodStep last = method.remove(method.size() - 1);
+    method.add(new MethodStep(last.name(), last.trigger(), last.deed(), true));
+    return this;
+  }
+
   private ScenarioBuilder step(String name, Trigger trigger, Deed deed) {
     method.add(new MethodStep(name, trigger, deed));
     return this;

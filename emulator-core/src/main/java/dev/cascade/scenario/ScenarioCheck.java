@@ -80,6 +80,29 @@ final class ScenarioCheck {
     checkTexts(Section.ROLLBACKS, scenario.rollbacks().stream().map(MethodStep::name));
     checkTexts(Section.MEASUREMENTS, scenario.measurements().keySet().stream());
     checkTexts(Section.TIMELINE, scenario.timeline().entries().stream().map(TimelineEntry::name));
+    if (problems.errors().isEmpty() && unread.names().isEmpty()) {
+      FaultReach reach = new FaultReach(scenario);
+      scenario.method().forEach(step -> checkReach(reach, step, Section.METHOD));
+      scenario.rollbacks().forEach(step -> checkReach(reach, step, Section.ROLLBACKS));
+    }
+  }
+
+  private void checkReach(FaultReach reach, MethodStep step, Section section) {
+    if (step.optional() || !(step.deed() instanceof MethodStep.Inject inject)) {
+      return;
+    }
+    FaultReach.Miss certain = reach.certainMiss(inject.fault());
+    FaultReach.Miss miss = certain != null ? certain : reach.likelyMiss(inject.fault());
+    if (miss != null) {
+      String text =
+          "The fault (%s) %s: %s. %s"
+              .formatted(
+                  step.name(),
+                  certain != null ? "cannot affect its target" : "is likely to miss its target",
+                  miss.reason(),
+                  miss.advice());
+      problems.warn(where.of(section.key, step.name(), "target"), text.replace('`', '"'));
+    }
   }
 
   private void checkTexts(Section section, Stream<String> names) {
@@ -331,11 +354,15 @@ final class ScenarioCheck {
 
   private void checkTime(MethodStep step, String section) {
     Duration end = scenario.timing().duration();
-    if (step.trigger() instanceof MethodStep.At at && at.time().compareTo(end) > 0) {
+    if (step.trigger() instanceof MethodStep.At at && at.time().compareTo(end) >= 0) {
       problems.warn(
           where.of(section, step.name(), "at"),
-          "The step (%s) at (%s) comes after the end of the run (%s)."
-              .formatted(step.name(), DurationText.format(at.time()), DurationText.format(end)));
+          "The step (%s) at (%s) comes %s the end of the run (%s)."
+              .formatted(
+                  step.name(),
+                  DurationText.format(at.time()),
+                  at.time().equals(end) ? "too late, at" : "after",
+                  DurationText.format(end)));
     }
   }
 

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +36,7 @@ public final class ScenarioFile {
   private final Map<String, ScenarioPatch> patches = new LinkedHashMap<>();
   private final List<Mitigation> mitigations = new ArrayList<>();
   private final List<ScenarioProblem> warnings;
+  private final List<ScenarioProblem> notices;
   private final List<String> contained;
   private @Nullable Origin origin; // set once, before the file is handed out
 
@@ -88,6 +90,7 @@ public final class ScenarioFile {
       checkVariants(problems);
     }
     this.warnings = problems.warnings();
+    this.notices = Stream.concat(experiments.notices().stream(), base.notices().stream()).toList();
   }
 
   /**
@@ -260,7 +263,7 @@ public final class ScenarioFile {
 
   /** The warnings that every run shows, because it checks less than the file states. */
   public List<ScenarioProblem> notices() {
-    return experiments.notices();
+    return notices;
   }
 
   /** Problems that do not prevent a run. */

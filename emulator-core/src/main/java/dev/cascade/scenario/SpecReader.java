@@ -171,7 +171,15 @@ final class SpecReader {
     if (metric == null || thresholds.size() < sequence.items().size()) {
       return Optional.empty();
     }
-    return binder.make(sequence, () -> Threshold.limits(key, metric, thresholds, vocabulary));
+    Optional<List<Limit>> limits =
+        binder.make(sequence, () -> Threshold.limits(key, metric, thresholds, vocabulary));
+    for (int i = 0; limits.isPresent() && i < thresholds.size(); i++) {
+      // Nobody means a fraction of a millisecond by p(95)<0.2.
+      if (limits.get().get(i).lacksUnit() && thresholds.get(i).bound().doubleValue() >= 1) {
+        problems.notice(sequence.items().get(i).location(), thresholds.get(i).withoutUnit());
+      }
+    }
+    return limits;
   }
 
   private Optional<Threshold> threshold(Tree item, Forms.Threshold form) {

@@ -45,7 +45,7 @@ record Threshold(String text, String aggregation, String relation, BigDecimal bo
     Matcher matcher = TEXT.matcher(text);
     if (!matcher.matches()) {
       throw new IllegalArgumentException(
-          "The threshold (%s) cannot be read. Maybe p(95)<500ms, avg<0.1 or rate<1%%?"
+          "The threshold (%s) cannot be read. Maybe p(95)<500ms, avg<100ms or rate<1%%?"
               .formatted(text));
     }
     String relation = matcher.group(2).equals("===") ? "==" : matcher.group(2);
@@ -63,6 +63,13 @@ record Threshold(String text, String aggregation, String relation, BigDecimal bo
       case PERCENT -> number.movePointLeft(2);
       default -> number;
     };
+  }
+
+  /** The warning for a bare number that bounds a duration. */
+  String withoutUnit() {
+    return ("The threshold (%s) has no unit, so it means %s seconds; k6 would read milliseconds."
+            + " Maybe %sms, or %ss?")
+        .formatted(text, bound.toPlainString(), text, text);
   }
 
   /** The metric of a key: {@code http_reqs} in {@code http_reqs{status:200}}. */

@@ -195,13 +195,17 @@ public final class EmulationAssert extends AbstractAssert<EmulationAssert, Emula
     private Optional<Long> decide(Runner on, SequentialTest test) {
       Optional<Long> against = Optional.empty();
       Evaluation<Result> evaluation =
-          Evaluation.of(Result.class, (variant, run) -> judge.apply(run));
+          Evaluation.of(
+              Result.class,
+              (variant, run) ->
+                  run.findings().missedSteps().isEmpty() ? judge.apply(run) : Result.UNKNOWN);
       List<Long> all = Runner.seeds(actual.scenario().timing().seed(), runsMax);
       try (Batch<Result> batch = on.start(List.of(Variant.of(what, actual)), all, evaluation)) {
         for (Finished<Result> run : batch) {
           if (run.value() == Result.UNKNOWN) {
             throw new TestAbortedException(
-                "With seed %d %s is unknown.".formatted(run.seed(), what));
+                "With seed %d %s is unknown, or a fault reached nothing."
+                    .formatted(run.seed(), what));
           }
           boolean holds = run.value() == Result.HOLDS;
           if (holds != atLeast) {

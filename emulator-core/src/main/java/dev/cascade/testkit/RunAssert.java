@@ -1,5 +1,6 @@
 package dev.cascade.testkit;
 
+import dev.cascade.analysis.MissedFaults;
 import dev.cascade.property.Result;
 import dev.cascade.property.analysis.Triviality;
 import dev.cascade.random.DurationText;
@@ -26,17 +27,30 @@ public final class RunAssert extends AbstractAssert<RunAssert, RunResult> {
     actual.findings().properties().forEach(this::requireTelling);
     if (actual.verdict() != Verdict.PASS) {
       throw deviation(
-          "Expected the verdict pass, but it was %s.".formatted(actual.verdict().word()));
+          "Expected the verdict pass, but it was %s.%s"
+              .formatted(actual.verdict().word(), missedFaults()));
     }
     return this;
   }
 
-  /** Asserts that these properties hold. A property that cannot be violated is a failure, too. */
+  /**
+   * Asserts that these properties hold. A property that cannot be violated is a failure, too, and
+   * so is a fault that reached nothing.
+   */
   public RunAssert holds(String... properties) {
     for (String property : properties) {
       is(property, Result.HOLDS);
     }
+    if (!actual.findings().missedSteps().isEmpty()) {
+      throw deviation("The properties hold, but the run is inconclusive." + missedFaults());
+    }
     return this;
+  }
+
+  private String missedFaults() {
+    return actual.findings().missedSteps().isEmpty()
+        ? ""
+        : " " + String.join(" ", MissedFaults.sentences(actual));
   }
 
   /** Asserts that a property is violated. */

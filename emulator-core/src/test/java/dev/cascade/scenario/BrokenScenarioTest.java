@@ -528,7 +528,7 @@ class BrokenScenarioTest {
         Row.of(
             "['p(95)<0.2']",
             "['p95<0.2']",
-            "46:44: The threshold (p95<0.2) cannot be read. Maybe p(95)<500ms, avg<0.1 or rate<1%?"),
+            "46:44: The threshold (p95<0.2) cannot be read. Maybe p(95)<500ms, avg<100ms or rate<1%?"),
         Row.of(
             "['p(95)<0.2']",
             "['rate<0.2']",

@@ -38,7 +38,12 @@ final class Opening {
     html.open("header").open("p", "class", "verdict");
     Marks.badge(html, style(), verdict(run));
     boolean isPlain = run.results().verdict() == Verdict.PASS;
-    String reason = Reasons.of(run.results().ending(), run.results().verdict(), variant());
+    String reason =
+        Reasons.of(
+            run.results().ending(),
+            run.results().verdict(),
+            run.results().missedFaults(),
+            variant());
     html.element("span", isPlain ? mitigated() : reason, "class", "reason").close("p");
     html.element("h1", run.results().heading());
     Answer answer = run.results().answer();

@@ -60,7 +60,7 @@ final class Outcomes {
             : threshold.measure() == Limit.Measure.SHARE ? MetricUnits.RATIO : "";
     return "%s: %s, %s"
         .formatted(
-            threshold.threshold(),
+            Limit.withUnit(threshold.threshold(), threshold.measure()),
             threshold.result().word(),
             measured == null ? "no data" : "measured " + Amounts.of(measured, unit));
   }

@@ -174,11 +174,14 @@ public final class Summary {
                   Marks.words(
                       metric.result().result(), metric.expected(), metric.conclusion().match())));
       int width =
-          width(metric.thresholds().stream().map(threshold -> threshold.limit().text()).toList());
+          width(
+              metric.thresholds().stream()
+                  .map(threshold -> threshold.limit().textWithUnit())
+                  .toList());
       for (ThresholdVerdict threshold : metric.thresholds()) {
         out.println(
             "        %s  %s"
-                .formatted(pad(threshold.limit().text(), width), measured(threshold))
+                .formatted(pad(threshold.limit().textWithUnit(), width), measured(threshold))
                 .stripTrailing());
       }
     }
@@ -387,7 +390,9 @@ public final class Summary {
     if (failure != null) {
       return; // reported on stderr
     }
-    String why = Reasons.of(result.end().ending(), result.verdict(), variant());
+    String why =
+        Reasons.of(
+            result.end().ending(), result.verdict(), result.findings().missedFaults(), variant());
     Match match =
         switch (result.verdict()) {
           case PASS -> Match.MET;
@@ -406,7 +411,13 @@ public final class Summary {
                     verdict,
                     answer.harm() == null ? "violation" : "outage",
                     result.scenario().active().isEmpty() ? "as expected" : why)
-            : "  verdict  %s (%s)".formatted(verdict, why));
+            : String.join(
+                    System.lineSeparator(),
+                    Wrapping.of(
+                        "  verdict  %s (%s)".formatted(result.verdict().word(), why),
+                        11,
+                        TERMINAL_COLUMNS))
+                .replaceFirst(result.verdict().word(), verdict));
     long seed = result.scenario().timing().seed();
     List<String> jvms = TeamworkWords.of(result);
     for (int i = 0; i < jvms.size(); i++) {

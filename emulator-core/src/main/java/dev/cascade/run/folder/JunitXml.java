@@ -3,6 +3,7 @@ package dev.cascade.run.folder;
 import dev.cascade.engine.RunFailure;
 import dev.cascade.property.Conclusion;
 import dev.cascade.property.Conclusion.Match;
+import dev.cascade.run.MissedFault;
 import dev.cascade.run.PropertyVerdict;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.ThresholdVerdict;
@@ -15,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Formats a run as JUnit XML for CI servers. Each property and each emergent timeline entry is a
- * test case.
+ * test case. If a fault reached nothing, it is a skipped case, and so is each that would have
+ * passed.
  */
 final class JunitXml {
   private static final String UNWRITABLE =
@@ -66,6 +68,15 @@ final class JunitXml {
     result.findings().timeline().stream()
         .filter(entry -> entry.finding().entry().isEmergent())
         .forEach(entry -> tests.add(test(entry)));
+    List<String> missed = result.findings().missedSteps();
+    if (!missed.isEmpty()) {
+      String why = "Inconclusive: %s.".formatted(MissedFault.clause(missed));
+      tests.replaceAll(
+          test -> test.how() == How.PASSED ? new TestCase(test.name(), How.SKIPPED, why) : test);
+    }
+    result.findings().missedFaults().stream()
+        .filter(fault -> !fault.optional())
+        .forEach(fault -> tests.add(test(fault)));
     RunFailure failure = result.end().failure();
     if (failure != null) {
       tests.add(new TestCase("the run itself", How.ERROR, failure.message()));
@@ -89,6 +100,11 @@ final class JunitXml {
   private static TestCase test(PropertyVerdict property) {
     String message = property.conclusion().reasoning() + thresholds(property);
     return test(property.name(), property.counts(), property.conclusion(), message);
+  }
+
+  private static TestCase test(MissedFault fault) {
+    String message = "It reached nothing: %s. %s".formatted(fault.reason(), fault.advice());
+    return new TestCase("fault: " + fault.step(), How.SKIPPED, message);
   }
 
   private static TestCase test(TimelineVerdict entry) {
@@ -117,7 +133,7 @@ final class JunitXml {
   private static String thresholds(PropertyVerdict property) {
     StringBuilder text = new StringBuilder();
     for (ThresholdVerdict threshold : property.thresholds()) {
-      text.append(" %s: %s".formatted(threshold.limit().text(), threshold.result().word()));
+      text.append(" %s: %s".formatted(threshold.limit().textWithUnit(), threshold.result().word()));
       if (threshold.measured() != null) {
         text.append(", measured ").append(JsonNumbers.of(threshold.measured()));
       }

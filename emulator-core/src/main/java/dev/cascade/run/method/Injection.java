@@ -7,7 +7,6 @@ import dev.cascade.fault.Injector;
 import dev.cascade.fault.Target;
 import dev.cascade.network.HostSet;
 import dev.cascade.network.LinkFault;
-import dev.cascade.node.Address;
 import dev.cascade.node.HostInfo;
 import dev.cascade.run.Blueprint;
 import dev.cascade.run.UnsupportedScenarioException;
@@ -30,25 +29,54 @@ final class Injection implements Injector {
   private final Blueprint blueprint;
   private final Targets targets;
   private final HostFaults hostFaults;
+  private final Stoppages stoppages;
   private final String step;
+  private final boolean ends;
 
   private final Set<String> affectedHosts = new TreeSet<>();
   private final List<String> affectedLinks = new ArrayList<>();
   private final List<Runnable> undos = new ArrayList<>();
-  private int linkFaults;
+  private final Set<String> affectedEntries = new TreeSet<>();
+  private final List<LinkFault> linkFaults = new ArrayList<>();
 
   Injection(
-      Engine engine, Blueprint blueprint, Targets targets, HostFaults hostFaults, String step) {
+      Engine engine,
+      Blueprint blueprint,
+      Targets targets,
+      HostFaults hostFaults,
+      Stoppages stoppages,
+      String step,
+      boolean ends) {
     this.engine = engine;
     this.blueprint = blueprint;
     this.targets = targets;
     this.hostFaults = hostFaults;
+    this.stoppages = stoppages;
     this.step = step;
+    this.ends = ends;
   }
 
   /** The names of the affected hosts, processes and places, for the journal. */
   List<String> affected() {
     return Stream.concat(affectedHosts.stream(), affectedLinks.stream()).distinct().toList();
+  }
+
+  /** The entries of the affected hosts. */
+  Set<String> affectedEntries() {
+    return affectedEntries;
+  }
+
+  /** Whether it has impaired links, but none between two hosts that exist now. */
+  boolean lacksLinks() {
+    List<HostInfo> hosts = engine.hosts();
+    return !linkFaults.isEmpty() && linkFaults.stream().noneMatch(fault -> joins(fault, hosts));
+  }
+
+  private static boolean joins(LinkFault fault, List<HostInfo> hosts) {
+    List<HostInfo> senders = hosts.stream().filter(fault.from()::contains).limit(2).toList();
+    return hosts.stream()
+        .filter(fault.to()::contains)
+        .anyMatch(receiver -> senders.stream().anyMatch(sender -> !sender.equals(receiver)));
   }
 
   /** Undoes the effects, in the order in which they were applied. */
@@ -60,13 +88,7 @@ final class Injection implements Injector {
 
   @Override
   public void crash(Target target) {
-    String process = target.process();
-    onRunning(
-        target,
-        host -> {
-          stop(host, process);
-          return () -> start(host, process);
-        });
+    onEach(target, host -> stoppages.crash(host.name(), target.process(), step, ends));
   }
 
   @Override
@@ -74,13 +96,16 @@ final class Injection implements Injector {
     List<HostInfo> hosts = targets.all(target, step);
     String process = target.process();
     for (HostInfo host : hosts) {
-      if (isRunning(host, process)) {
-        stop(host, process);
+      if (stoppages.isRunning(host.name(), process)) {
+        stoppages.stop(host.name(), process);
+        noteAffected(host, process);
+      } else if (targets.isCrashed(host, process)) {
         noteAffected(host, process);
       }
+      stoppages.forget(host.name(), process);
     }
     for (HostInfo host : hosts) {
-      if (start(host, process)) {
+      if (stoppages.start(host.name(), process)) {
         noteAffected(host, process);
       }
     }
@@ -88,25 +113,20 @@ final class Injection implements Injector {
 
   @Override
   public void pause(Target target) {
-    onRunning(
-        target,
-        host -> {
-          setPaused(host, target.process(), true);
-          return () -> setPaused(host, target.process(), false);
-        });
+    onEach(target, host -> stoppages.pause(host.name(), target.process(), step));
   }
 
   @Override
   public void resume(Target target) {
-    for (HostInfo host : targets.running(target, step)) {
-      setPaused(host, target.process(), false);
+    for (HostInfo host : targets.present(target, step)) {
+      stoppages.resume(host.name(), target.process());
       noteAffected(host, target.process());
     }
   }
 
   @Override
   public void takeCores(Target target, DoubleUnaryOperator taken) {
-    onRunning(
+    onEach(
         target,
         host ->
             hostFaults.takenCores.add(
@@ -115,22 +135,22 @@ final class Injection implements Injector {
 
   @Override
   public void skewClocks(Target target, Duration offset) {
-    onRunning(target, host -> hostFaults.clockOffsets.add(host, step, offset));
+    onEach(target, host -> hostFaults.clockOffsets.add(host, step, offset));
   }
 
   @Override
   public void slowDisks(Target target, Duration latency) {
-    onRunning(target, host -> hostFaults.diskLatencies.add(host, step, latency));
+    onEach(target, host -> hostFaults.diskLatencies.add(host, step, latency));
   }
 
   @Override
   public void narrowInterfaces(Target target, double bytesPerSecond) {
-    onRunning(target, host -> hostFaults.bandwidths.add(host, step, bytesPerSecond));
+    onEach(target, host -> hostFaults.bandwidths.add(host, step, bytesPerSecond));
   }
 
   /** Applies an effect, which returns its own undo, to each selected host. */
-  private void onRunning(Target target, Function<HostInfo, Runnable> effect) {
-    for (HostInfo host : targets.running(target, step)) {
+  private void onEach(Target target, Function<HostInfo, Runnable> effect) {
+    for (HostInfo host : targets.present(target, step)) {
       undos.add(effect.apply(host));
       noteAffected(host, target.process());
     }
@@ -138,37 +158,7 @@ final class Injection implements Injector {
 
   private void noteAffected(HostInfo host, @Nullable String process) {
     affectedHosts.add(process == null ? host.name() : host.name() + "/" + process);
-  }
-
-  private boolean isRunning(HostInfo host, @Nullable String process) {
-    return process == null
-        ? engine.isUp(host.name())
-        : engine.isRunning(Address.of(host.name(), process));
-  }
-
-  private void stop(HostInfo host, @Nullable String process) {
-    if (process == null) {
-      engine.crashHost(host.name());
-    } else {
-      engine.crashProcess(Address.of(host.name(), process));
-    }
-  }
-
-  /** Returns false if there was no process to start. */
-  private boolean start(HostInfo host, @Nullable String process) {
-    if (process != null) {
-      return engine.startProcess(Address.of(host.name(), process));
-    }
-    engine.bootHost(host.name());
-    return true;
-  }
-
-  private void setPaused(HostInfo host, @Nullable String process, boolean paused) {
-    if (process == null) {
-      engine.pauseHost(host.name(), paused);
-    } else {
-      engine.pauseProcess(Address.of(host.name(), process), paused);
-    }
+    affectedEntries.add(host.entry());
   }
 
   // ---- links
@@ -183,15 +173,20 @@ final class Injection implements Injector {
     for (HostSet one : side) {
       for (HostSet other : others) {
         if (links.direction() != Direction.TO) {
-          engine.applyLinkFault(prefix + linkFaults++, new LinkFault(one, other, effect));
+          apply(prefix, new LinkFault(one, other, effect));
         }
         if (links.direction() != Direction.FROM) {
-          engine.applyLinkFault(prefix + linkFaults++, new LinkFault(other, one, effect));
+          apply(prefix, new LinkFault(other, one, effect));
         }
       }
     }
     side.stream().map(HostSet::words).filter(words -> !words.isEmpty()).forEach(affectedLinks::add);
     undos.add(() -> engine.liftLinkFaults(prefix));
+  }
+
+  private void apply(String prefix, LinkFault fault) {
+    engine.applyLinkFault(prefix + linkFaults.size(), fault);
+    linkFaults.add(fault);
   }
 
   @Override

@@ -14,8 +14,10 @@ import dev.cascade.random.DurationText;
 import dev.cascade.run.Blueprint;
 import dev.cascade.run.JournalEntry;
 import dev.cascade.run.MetricVocabulary;
+import dev.cascade.run.MissedFault;
 import dev.cascade.run.RunJournal;
 import dev.cascade.run.UnsupportedScenarioException;
+import dev.cascade.scenario.FaultReach;
 import dev.cascade.scenario.MethodStep;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.TopologyEntry;
@@ -44,6 +46,8 @@ public final class Method {
   private final Targets targets;
   private final Blueprint blueprint;
   private final HostFaults hostFaults;
+  private final Stoppages stoppages;
+  private final Misses misses;
   private final RunJournal journal;
   private final Consumer<Occurrence> events;
   private final Agenda agenda = new Agenda();
@@ -60,7 +64,10 @@ public final class Method {
       Readings readings) {
     this.scenario = scenario;
     this.engine = engine;
-    this.targets = new Targets(engine, scenario);
+    FaultReach reach = new FaultReach(scenario);
+    this.stoppages = new Stoppages(engine);
+    this.misses = new Misses(reach);
+    this.targets = new Targets(engine, scenario, stoppages, reach);
     this.blueprint = blueprint;
     this.hostFaults = new HostFaults(engine, blueprint);
     this.journal = journal;
@@ -155,6 +162,7 @@ public final class Method {
 
   /** There is a new tick: operators look. */
   public void onTick(long timeNanos) {
+    misses.lookForLinks();
     visible.onTick();
     List<MonitorState> states = visible.states();
     for (int i = 0; i < states.size(); i++) {
@@ -175,6 +183,11 @@ public final class Method {
     }
   }
 
+  /** The faults that have reached nothing so far. */
+  public List<MissedFault> missedFaults() {
+    return misses.all();
+  }
+
   private void perform(MethodStep step) {
     long now = engine.nowNanos();
     engine.beginStep(step.name());
@@ -183,39 +196,53 @@ public final class Method {
     } else if (step.deed() instanceof MethodStep.Operate<?, ?> operate) {
       operate(now, step, operate);
     } else if (step.deed() instanceof MethodStep.Configure configure) {
-      noteStep(now, step, MethodStep.Configure.ACTION, configure(step.name(), configure));
+      List<String> restarted = configure(now, step, configure);
+      noteStep(now, step, MethodStep.Configure.ACTION, restarted, null);
     }
     events.accept(new Occurrence(now, step.name(), new TreeMap<>(), ""));
   }
 
   /** All hosts at once, so that the moment of the change is one. */
-  private List<String> configure(String step, MethodStep.Configure configure) {
+  private List<String> configure(long now, MethodStep step, MethodStep.Configure configure) {
     String entry = configure.entry().name();
     List<String> chosen =
-        targets.all(configure.target(), step).stream().map(HostInfo::name).toList();
+        targets.all(configure.target(), step.name()).stream().map(HostInfo::name).toList();
     boolean all =
         entry.equals(configure.target().name())
             && configure.target().meansAll()
             && configure.target().zones().isEmpty();
     if (all || !chosen.isEmpty()) { // to none would mean to all
-      engine.release(entry, all ? List.of() : chosen, step);
+      engine.release(entry, all ? List.of() : chosen, step.name());
+    } else {
+      misses.foundNoHost(now, step, configure.target());
     }
     List<String> running = chosen.stream().filter(engine::isUp).toList();
+    running.forEach(host -> stoppages.forget(host, null));
     running.forEach(engine::shutDownHost);
     running.forEach(engine::bootHost);
     return running;
   }
 
   private void inject(long now, MethodStep step, Fault fault) {
-    Injection injection = new Injection(engine, blueprint, targets, hostFaults, step.name());
+    Injection injection =
+        new Injection(
+            engine,
+            blueprint,
+            targets,
+            hostFaults,
+            stoppages,
+            step.name(),
+            fault.duration() != null);
     fault.inject(injection);
-    noteStep(now, step, fault.action(), injection.affected());
+    noteStep(
+        now, step, fault.action(), injection.affected(), misses.judge(now, step, fault, injection));
     Duration duration = fault.duration();
     if (duration != null) {
       long over = now + duration.toNanos();
       agenda.add(
           over,
           () -> {
+            misses.ended(injection);
             injection.undo();
             journal.note(over, JournalEntry.Kind.UNDO, step.name(), "action", fault.action());
           });
@@ -238,11 +265,13 @@ public final class Method {
     EngineOperation<C> console =
         new EngineOperation<>(engine, targets, step.name(), entry.name(), operate.target(), config);
     operate.action().perform(console, operate.parameters());
-    noteStep(now, step, operate.action().name(), List.of(entry.name()));
+    noteStep(now, step, operate.action().name(), List.of(entry.name()), null);
   }
 
-  private void noteStep(long now, MethodStep step, String action, List<String> affected) {
-    if (affected.isEmpty()) {
+  /** Journals a step; a note marks one that reached nothing. */
+  private void noteStep(
+      long now, MethodStep step, String action, List<String> affected, @Nullable String whyMissed) {
+    if (affected.isEmpty() || whyMissed != null) {
       journal.note(
           now,
           JournalEntry.Kind.STEP,
@@ -250,7 +279,10 @@ public final class Method {
           "action",
           action,
           "note",
-          "no effect: no running process matched the target");
+          "no effect: "
+              + (whyMissed == null
+                  ? "no running process matched the target"
+                  : whyMissed.replace("`", "")));
       return;
     }
     List<String> shown = affected.subList(0, Math.min(AFFECTED_SHOWN, affected.size()));

@@ -4,14 +4,17 @@ import dev.cascade.engine.Engine;
 import dev.cascade.fault.Target;
 import dev.cascade.network.HostSet;
 import dev.cascade.node.HostInfo;
+import dev.cascade.scenario.FaultReach;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.TopologyEntry;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Selects the hosts of a step. Candidates are sorted by name and each step draws from its own
@@ -19,10 +22,14 @@ import java.util.TreeSet;
  */
 final class Targets {
   private final Engine engine;
+  private final Stoppages stoppages;
+  private final FaultReach reach;
   private final Map<String, Map<String, String>> labelsOfEntry = new TreeMap<>();
 
-  Targets(Engine engine, Scenario scenario) {
+  Targets(Engine engine, Scenario scenario, Stoppages stoppages, FaultReach reach) {
     this.engine = engine;
+    this.stoppages = stoppages;
+    this.reach = reach;
     for (TopologyEntry<?> entry : scenario.topology()) {
       labelsOfEntry.put(entry.name(), entry.labels());
     }
@@ -33,10 +40,30 @@ final class Targets {
     return target.choose(matching(target), engine.random(step));
   }
 
-  /** Selects among the matching hosts that are up and, if the target names a process, run it. */
-  List<HostInfo> running(Target target, String step) {
-    List<HostInfo> candidates = engine.running(matching(target), target.process());
+  /**
+   * Selects among the matching hosts that are up and, if the target names a process, run it. Those
+   * that a step has crashed count too, if the target means all or none runs.
+   */
+  List<HostInfo> present(Target target, String step) {
+    List<HostInfo> matching = matching(target);
+    List<HostInfo> candidates = engine.running(matching, target.process());
+    if (candidates.isEmpty() || target.mode() == Target.Mode.ALL) {
+      Set<String> running = new TreeSet<>();
+      candidates.forEach(host -> running.add(host.name()));
+      candidates =
+          matching.stream()
+              .filter(host -> running.contains(host.name()) || isCrashed(host, target.process()))
+              .toList();
+    }
     return target.choose(candidates, engine.random(step));
+  }
+
+  /** Whether the host, or its process, would run but for a crash. */
+  boolean isCrashed(HostInfo host, @Nullable String process) {
+    return stoppages.isCrashed(host.name(), process)
+        && (process == null
+            || stoppages.hasCrashed(host.name(), process)
+            || reach.boots(host, process));
   }
 
   private List<HostInfo> matching(Target target) {

@@ -24,6 +24,7 @@ import dev.cascade.property.TimelineFinding;
 import dev.cascade.run.Checkpoints;
 import dev.cascade.run.Ending;
 import dev.cascade.run.JournalEntry;
+import dev.cascade.run.MissedFault;
 import dev.cascade.run.PropertyVerdict;
 import dev.cascade.run.RunOptions;
 import dev.cascade.run.RunResult;
@@ -85,7 +86,8 @@ public final class ResultFormat {
       List<ProbeResult> steadyBefore,
       List<ProbeResult> steadyAfter,
       Map<String, @Nullable Double> measurements,
-      Map<String, String> unmeasured) {}
+      Map<String, String> unmeasured,
+      List<MissedFault> missedFaults) {}
 
   private record Property(
       PropertyResult result, Conclusion conclusion, List<Threshold> thresholds) {}
@@ -229,7 +231,8 @@ public final class ResultFormat {
         findings.steadyBefore(),
         findings.steadyAfter(),
         findings.measurements(),
-        findings.unmeasured());
+        findings.unmeasured(),
+        findings.missedFaults());
   }
 
   private static Recording recording(RunResult.Recording recording) throws IOException {
@@ -349,7 +352,8 @@ public final class ResultFormat {
         findings.steadyBefore(),
         findings.steadyAfter(),
         findings.measurements(),
-        findings.unmeasured());
+        findings.unmeasured(),
+        findings.missedFaults());
   }
 
   private static RunResult.Recording recording(Recording recording) throws IOException {

@@ -8,6 +8,7 @@ import dev.cascade.engine.RunFailure;
 import dev.cascade.property.ProbeResult;
 import dev.cascade.property.Result;
 import dev.cascade.run.Ending;
+import dev.cascade.run.MissedFault;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.Verdict;
 import dev.cascade.scenario.GuessedValue;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The content of {@code results.json}: all that is the same in each repetition of a run.
  *
+ * @param missedFaults the faults that reached nothing
  * @param traceHash null in real time
  * @param timeMode {@code virtual} or {@code real}; null in folders of 0.1
  * @param answer null in folders of 0.1
@@ -32,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Results(
     Verdict verdict,
+    @JsonInclude(Include.NON_EMPTY) List<MissedFault> missedFaults,
     String scenario,
     long seed,
     List<String> mitigations,
@@ -117,6 +120,7 @@ public record Results(
     RunFailure failure = result.end().failure();
     return new Results(
         result.verdict(),
+        findings.missedFaults(),
         scenario.metadata().name(),
         scenario.timing().seed(),
         scenario.active(),

@@ -3,6 +3,7 @@ package dev.cascade.run.result;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.cascade.run.MissedFault;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.Verdict;
 import java.math.BigDecimal;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record RunSummary(
     Verdict verdict,
+    @JsonInclude(Include.NON_EMPTY) List<MissedFault> missedFaults,
     String scenario,
     long seed,
     List<String> mitigations,
@@ -41,6 +43,7 @@ public record RunSummary(
   public static RunSummary of(RunResult result, @Nullable Answer answer, @Nullable String folder) {
     return new RunSummary(
         result.verdict(),
+        result.findings().missedFaults(),
         result.scenario().metadata().name(),
         result.scenario().timing().seed(),
         result.scenario().active(),

@@ -16,6 +16,7 @@ public final class Problems {
   private static final int LONGEST = 600;
 
   private final TreeSet<ScenarioProblem> found = new TreeSet<>();
+  private final TreeSet<ScenarioProblem> notices = new TreeSet<>();
   private int errors;
 
   public void error(Location location, String message) {
@@ -27,7 +28,20 @@ public final class Problems {
     add(Severity.WARNING, location, message);
   }
 
+  /** Adds a warning that every run shows, not only validation. */
+  public void notice(Location location, String message) {
+    warn(location, message);
+    if (notices.size() < MAX) {
+      notices.add(new ScenarioProblem(Severity.WARNING, location, message));
+    }
+  }
+
+  public List<ScenarioProblem> notices() {
+    return List.copyOf(notices);
+  }
+
   public void addAll(Problems others) {
+    notices.addAll(others.notices);
     errors += others.errors;
     others.found.forEach(this::add);
   }

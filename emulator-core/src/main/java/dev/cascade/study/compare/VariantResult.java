@@ -84,7 +84,9 @@ public record VariantResult(String name, Scenario scenario, List<Run> runs) {
             .map(property -> property.expected().judge(results(property.name())));
     Stream<Conclusion> ofTimeline =
         timeline(findings()).stream().flatMap(entry -> TimelineVerdict.conclusion(entry).stream());
-    return worst(Stream.concat(ofProperties, ofTimeline).map(VariantResult::verdict));
+    Verdict verdict = worst(Stream.concat(ofProperties, ofTimeline).map(VariantResult::verdict));
+    boolean hasMissed = findings().stream().anyMatch(run -> !run.missedSteps().isEmpty());
+    return verdict == Verdict.PASS && hasMissed ? Verdict.INCONCLUSIVE : verdict;
   }
 
   /** For each entry of the timeline, its verdict in each of these runs. */

@@ -54,6 +54,7 @@ public record Look(
     return sought.isEmpty()
         ? result.verdict() != Verdict.INCONCLUSIVE
         : result.end().ending().isWhole()
+            && result.findings().missedSteps().isEmpty()
             && result.findings().properties().stream()
                 .filter(verdict -> sought.contains(verdict.name()))
                 .noneMatch(verdict -> verdict.result().result() == Result.UNKNOWN);

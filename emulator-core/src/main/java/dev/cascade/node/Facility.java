@@ -1,0 +1,20 @@
+package dev.cascade.node;
+
+/**
+ * Something of a host that one kind of fault impairs, and that a model may have no use for.
+ *
+ * @see Model#unused
+ */
+public enum Facility {
+  /** The cores, which {@code cpu} takes away: used by a {@link Cost} with work. */
+  CPU,
+  /** The disk, which {@code disk} slows: used by reading {@link Env#diskLatency}. */
+  DISK,
+  /** The wall clock, which {@code clock} skews: used by reading {@link Env#now}. */
+  WALL_CLOCK,
+  /**
+   * Datagrams, which {@code duplicate} doubles: used by {@link Env#send} to another host. Watching
+   * a registry counts as a use by the registry alone.
+   */
+  DATAGRAMS
+}

@@ -1,0 +1,105 @@
+package dev.cascade.run.method;
+
+import dev.cascade.fault.Fault;
+import dev.cascade.fault.FaultText;
+import dev.cascade.fault.Target;
+import dev.cascade.run.MissedFault;
+import dev.cascade.scenario.FaultReach;
+import dev.cascade.scenario.FaultReach.Miss;
+import dev.cascade.scenario.MethodStep;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the faults of a run that reached nothing. Its lists hold each step at most once. */
+final class Misses {
+
+  private static final Miss NO_LINK =
+      new Miss(
+          "there was no link between two hosts of its two sides",
+          "Maybe check its `target` and `against`?");
+
+  private final FaultReach reach;
+  private final List<MissedFault> missed = new ArrayList<>();
+  private final List<Waiting> waiting = new ArrayList<>();
+
+  /** A fault of links that is in force, and reaches a host that is launched meanwhile. */
+  private record Waiting(Injection injection, MissedFault fault) {}
+
+  Misses(FaultReach reach) {
+    this.reach = reach;
+  }
+
+  /**
+   * Judges a fault that was just injected.
+   *
+   * @return why it reaches nothing; null if it reaches something, or still may
+   */
+  @Nullable String judge(long nowNanos, MethodStep step, Fault fault, Injection injection) {
+    if (fault instanceof Fault.Resume || fault instanceof Fault.Heal) {
+      return null; // a repair that was not needed is no experiment
+    }
+    Miss miss = reach.certainMiss(fault);
+    if (miss == null && injection.affected().isEmpty()) {
+      miss = fault instanceof Fault.OnHosts onHosts ? nothingMatched(onHosts.target()) : NO_LINK;
+    }
+    if (miss == null && fault instanceof Fault.OnHosts) {
+      miss = reach.unused(fault, injection.affectedEntries());
+    }
+    if (miss != null) {
+      add(nowNanos, step, fault.action(), miss);
+      return miss.reason();
+    }
+    if (injection.lacksLinks()) {
+      waiting.add(new Waiting(injection, add(nowNanos, step, fault.action(), NO_LINK)));
+    }
+    return null;
+  }
+
+  /** Records a {@code configure} step that selected no host. */
+  void foundNoHost(long nowNanos, MethodStep step, Target target) {
+    add(nowNanos, step, MethodStep.Configure.ACTION, nothingMatched(target));
+  }
+
+  /** Takes back the misses of faults that have found links since. */
+  void lookForLinks() {
+    for (Waiting one : List.copyOf(waiting)) {
+      if (!one.injection().lacksLinks()) {
+        waiting.remove(one);
+        missed.remove(one.fault());
+      }
+    }
+  }
+
+  /** A fault is over, and can reach nothing more. */
+  void ended(Injection injection) {
+    lookForLinks();
+    waiting.removeIf(one -> one.injection().equals(injection));
+  }
+
+  List<MissedFault> all() {
+    return List.copyOf(missed);
+  }
+
+  private Miss nothingMatched(Target target) {
+    return new Miss(
+        "no %s matched `%s`"
+            .formatted(
+                target.process() == null ? "host" : "running process", FaultText.hosts(target)),
+        reach.adviceOn(target));
+  }
+
+  private MissedFault add(long nowNanos, MethodStep step, String action, Miss miss) {
+    MissedFault fault =
+        new MissedFault(
+            step.name(),
+            action,
+            Duration.ofNanos(nowNanos),
+            miss.reason(),
+            miss.advice(),
+            step.optional());
+    missed.add(fault);
+    return fault;
+  }
+}

@@ -1,0 +1,420 @@
+package dev.cascade.scenario;
+
+import dev.cascade.fault.Fault;
+import dev.cascade.fault.Target;
+import dev.cascade.node.Address;
+import dev.cascade.node.Dependency;
+import dev.cascade.node.Facility;
+import dev.cascade.node.HostInfo;
+import dev.cascade.node.Reference;
+import dev.cascade.node.Suggestion;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a scenario's models say about the faults that can affect them. Validation warns by it, and a
+ * run explains by it why a fault reached nothing. Not API.
+ */
+public final class FaultReach {
+
+  /** Names in one message; more are counted. */
+  private static final int NAMES_SHOWN = 3;
+
+  private final SortedMap<String, TopologyEntry<?>> entries;
+
+  /** Each entry as it starts, and as each {@code configure} step leaves it. */
+  private final List<TopologyEntry<?>> versions;
+
+  private final Map<String, PlacementSketch<?>> sketches = new TreeMap<>();
+
+  /**
+   * Why a fault reaches nothing.
+   *
+   * @param reason a clause, with names in backticks
+   * @param advice a sentence
+   */
+  public record Miss(String reason, String advice) {}
+
+  /** Prepares for a scenario whose entries can all be placed. */
+  public FaultReach(Scenario scenario) {
+    entries = Neighbours.byName(scenario.topology());
+    versions = new ArrayList<>(scenario.topology());
+    for (List<MethodStep> steps : List.of(scenario.method(), scenario.rollbacks())) {
+      for (MethodStep step : steps) {
+        if (step.deed() instanceof MethodStep.Configure configure) {
+          versions.add(configure.entry());
+        }
+      }
+    }
+  }
+
+  /** Why the fault cannot affect anything, whatever happens in the run; null if it may. */
+  public @Nullable Miss certainMiss(Fault fault) {
+    for (Target side : sides(fault)) {
+      Miss miss = withoutHosts(fault, side);
+      if (miss != null) {
+        return miss;
+      }
+    }
+    if (fault instanceof Fault.OnHosts onHosts) {
+      Miss miss = asPattern(onHosts.target());
+      return miss != null ? miss : unused(fault, selected(onHosts.target()));
+    }
+    return fault instanceof Fault.OnLinks links ? ofLinks(links) : null;
+  }
+
+  /** Why the fault is unlikely to do what its author means, though it might; null if it is not. */
+  @Nullable Miss likelyMiss(Fault fault) {
+    if (fault instanceof Fault.OnLinks links && sparesPeers(links)) {
+      return withinEntry(String.valueOf(links.target().name()));
+    }
+    for (Target side : sides(fault)) {
+      Miss miss = unknownHost(side);
+      if (miss != null) {
+        return miss;
+      }
+    }
+    return fault instanceof Fault.OnHosts onHosts ? unknownProcess(onHosts.target()) : null;
+  }
+
+  /** The targets of a fault: none, one, or the two ends of links. */
+  static List<Target> sides(Fault fault) {
+    if (fault instanceof Fault.OnLinks links) {
+      Target against = links.against();
+      return against == null ? List.of(links.target()) : List.of(links.target(), against);
+    }
+    return fault instanceof Fault.OnHosts onHosts ? List.of(onHosts.target()) : List.of();
+  }
+
+  // ---- hosts
+
+  /** The entries whose hosts a target may select, now or after they are launched. */
+  private List<String> selected(Target target) {
+    String name = target.name();
+    return entries.values().stream()
+        .filter(entry -> entry.labels().entrySet().containsAll(target.labels().entrySet()))
+        .map(TopologyEntry::name)
+        .filter(
+            entry ->
+                name == null
+                    || name.equals(entry)
+                    || (!entries.containsKey(name) && TopologyEntry.owns(entry, name))
+                    || hosts(entry).anyMatch(host -> host.name().equals(name)))
+        .toList();
+  }
+
+  private PlacementSketch<?> sketch(String entry) {
+    return sketches.computeIfAbsent(
+        entry, name -> PlacementSketch.of(Objects.requireNonNull(entries.get(name))));
+  }
+
+  private Stream<HostInfo> hosts(String entry) {
+    return sketch(entry).hosts().stream();
+  }
+
+  private @Nullable Miss withoutHosts(Fault fault, Target target) {
+    List<String> selected = selected(target);
+    if (selected.isEmpty()) {
+      return new Miss("no entry has all that its target asks for", "Maybe remove a label?");
+    }
+    if (selected.stream().anyMatch(entry -> !sketch(entry).templates().isEmpty())) {
+      return null;
+    }
+    String guest = selected.get(0);
+    List<String> instead = new ArrayList<>();
+    boolean ofProcesses = takesProcesses(fault);
+    for (String neighbour : sketch(guest).neighbours()) {
+      hosts(neighbour)
+          .limit(ofProcesses ? 1 : 0)
+          .flatMap(host -> sketch(guest).bootBeside(host, this::addresses).stream())
+          .forEach(process -> instead.add(neighbour + "/" + process));
+      instead.add(neighbour);
+    }
+    return new Miss("`%s` has no hosts of its own".formatted(guest), maybe("aim it at", instead));
+  }
+
+  private static boolean takesProcesses(Fault fault) {
+    return fault instanceof Fault.Crash
+        || fault instanceof Fault.Restart
+        || fault instanceof Fault.Pause
+        || fault instanceof Fault.Resume;
+  }
+
+  private @Nullable Miss unknownHost(Target target) {
+    List<HostInfo> all = selected(target).stream().flatMap(this::hosts).toList();
+    if (all.stream().anyMatch(host -> target.matches(host, target.labels()))) {
+      return null;
+    }
+    String name = target.name();
+    List<String> names = all.stream().map(HostInfo::name).toList();
+    if (name != null && !entries.containsKey(name) && !names.contains(name)) {
+      return new Miss(
+          "the host `%s` does not exist at the start".formatted(name),
+          ("It must be launched in time." + Suggestion.maybe(name, names)));
+    }
+    List<String> zones =
+        all.stream().map(HostInfo::zone).filter(zone -> !zone.isEmpty()).distinct().toList();
+    return new Miss(
+        "no host matches its target at the start",
+        zones.isEmpty() ? "One must be launched in time." : maybe("aim it at zone", zones));
+  }
+
+  // ---- processes
+
+  private @Nullable Miss asPattern(Target target) {
+    String process = target.process();
+    if (process == null || !process.matches(".*[*?\\[].*")) {
+      return null;
+    }
+    return new Miss(
+        "`%s` is read as the name of one process, not as a pattern".formatted(process),
+        adviceOn(target));
+  }
+
+  /** Of the processes that start after boot, a model may know which names they can have. */
+  private @Nullable Miss unknownProcess(Target target) {
+    String process = target.process();
+    if (process == null) {
+      return null;
+    }
+    String top = process.replaceFirst("/.*", "");
+    List<String> selected = selected(target);
+    boolean mayRun =
+        selected.stream().allMatch(entry -> numbered(entry).isEmpty())
+            || selected.stream()
+                .anyMatch(
+                    entry ->
+                        hosts(entry).anyMatch(host -> boots(host, top))
+                            || sketch(entry).startedLater().stream().anyMatch(top::startsWith)
+                                && (numbered(entry).isEmpty()
+                                    || numbered(entry).stream()
+                                        .anyMatch(stem -> isNumbered(top, stem))));
+    return mayRun
+        ? null
+        : new Miss("no process is called `%s`".formatted(process), adviceOn(target));
+  }
+
+  private static boolean isNumbered(String process, String stem) {
+    return process.startsWith(stem) && process.substring(stem.length()).matches("[0-9]+([.].*)?");
+  }
+
+  private SortedSet<String> numbered(String entry) {
+    SortedSet<String> stems = new TreeSet<>();
+    versionsOf(entry).forEach(version -> stems.addAll(numbered(version)));
+    return stems;
+  }
+
+  private <C> List<String> numbered(TopologyEntry<C> entry) {
+    return entry.model().numberedProcesses(entry.name(), entry.config(), surroundings());
+  }
+
+  /** Advice for a target that selects no process or host. */
+  public String adviceOn(Target target) {
+    String process = target.process();
+    if (process == null) {
+      return "Maybe check the target's name and zones, and the time of the step?";
+    }
+    String wanted = process.replaceFirst("[-*?\\[0-9]*$", "");
+    List<String> instead = new ArrayList<>();
+    for (String entry : selected(target)) {
+      numbered(entry).forEach(stem -> instead.add(entry + "/" + stem + 1));
+    }
+    List<String> alike = instead.stream().filter(name -> name.contains(wanted)).toList();
+    return instead.isEmpty()
+        ? "Maybe check the name of the process, and the time of the step?"
+        : maybe("aim it at", alike.isEmpty() ? instead : alike);
+  }
+
+  /** Whether a host starts a process, or its parent, when it boots. */
+  public boolean boots(HostInfo host, String process) {
+    String top = process.replaceFirst("/.*", "");
+    try {
+      return sketch(host.entry()).boot(host, this::addresses).contains(top)
+          || guestsOf(host.entry())
+              .anyMatch(guest -> sketch(guest).bootBeside(host, this::addresses).contains(top));
+    } catch (IllegalArgumentException | IllegalStateException needsItsLaunchArguments) {
+      return true;
+    }
+  }
+
+  private List<Address> addresses(String name) {
+    String owner = Reference.owner(name);
+    return entries.containsKey(owner)
+        ? sketch(owner).addresses(Reference.service(name))
+        : List.of();
+  }
+
+  // ---- facilities
+
+  /**
+   * Why a fault of hardware is lost on the hosts of these entries; null if it is not, or is no such
+   * fault.
+   */
+  public @Nullable Miss unused(Fault fault, Collection<String> hostEntries) {
+    Facility facility = fault.impairs();
+    if (facility == null
+        || hostEntries.isEmpty()
+        || hostEntries.stream().anyMatch(entry -> isUsedOn(entry, facility))) {
+      return null;
+    }
+    String what =
+        switch (facility) {
+          case CPU -> "spends CPU time";
+          case DISK -> "waits for the disk";
+          case WALL_CLOCK -> "reads the wall clock";
+          case DATAGRAMS -> "sends datagrams, and requests are never duplicated";
+        };
+    List<String> users =
+        entries.keySet().stream()
+            .filter(entry -> !sketch(entry).templates().isEmpty() && isUsedOn(entry, facility))
+            .toList();
+    String otherFault =
+        switch (facility) {
+          case CPU, DISK -> "Maybe use `latency` or `pause` to slow it down?";
+          case WALL_CLOCK, DATAGRAMS -> "Maybe remove the step?";
+        };
+    return new Miss(
+        "nothing that is emulated on %s %s".formatted(listed(hostEntries, "and"), what),
+        users.isEmpty()
+            ? otherFault
+            : "%s The fault can affect %s.".formatted(otherFault, listed(users, "and")));
+  }
+
+  /** Whether the entry, or one that runs beside it, may use the facility. */
+  private boolean isUsedOn(String entry, Facility facility) {
+    return Stream.concat(Stream.of(entry), guestsOf(entry))
+        .flatMap(this::versionsOf)
+        .anyMatch(version -> uses(version, facility));
+  }
+
+  private <C> boolean uses(TopologyEntry<C> entry, Facility facility) {
+    return !entry.model().unused(entry.name(), entry.config(), surroundings()).contains(facility);
+  }
+
+  private Stream<String> guestsOf(String entry) {
+    return entries.keySet().stream().filter(other -> sketch(other).neighbours().contains(entry));
+  }
+
+  private Stream<TopologyEntry<?>> versionsOf(String entry) {
+    return versions.stream().filter(version -> version.name().equals(entry));
+  }
+
+  // ---- links
+
+  private @Nullable Miss ofLinks(Fault.OnLinks links) {
+    Target target = links.target();
+    boolean isEverything = target.meansAll() && target.name() == null && target.zones().isEmpty();
+    String name = String.valueOf(target.name());
+    if (isBetweenSides(links) && links.against() == null && isEverything) {
+      return new Miss(
+          "without `against` it affects the links to all other hosts, and there are none",
+          "Maybe add `against: {mode: all}`?");
+    }
+    if (sparesPeers(links) && versionsOf(name).flatMap(this::named).allMatch(name::equals)) {
+      return withinEntry(name);
+    }
+    if (links.impairs() == null) {
+      return null;
+    }
+    Target against = links.against();
+    SortedSet<String> ends = new TreeSet<>(selected(target));
+    if (against == null) {
+      addConnected(ends);
+    } else {
+      ends.addAll(selected(against));
+    }
+    return unused(links, ends);
+  }
+
+  /** Adds the entries that these may talk to: those connected with them, in any direction. */
+  private void addConnected(SortedSet<String> group) {
+    List<List<String>> ties =
+        versions.stream()
+            .map(
+                entry ->
+                    Stream.concat(Stream.of(entry.name()), named(entry))
+                        .filter(entries::containsKey)
+                        .toList())
+            .toList();
+    for (int known = 0; known < group.size(); ) {
+      known = group.size();
+      for (List<String> tied : ties) {
+        if (tied.stream().anyMatch(group::contains)) {
+          group.addAll(tied);
+        }
+      }
+    }
+  }
+
+  private static boolean isBetweenSides(Fault.OnLinks links) {
+    return !(links instanceof Fault.Bandwidth narrow && narrow.where() == Fault.Narrowed.INTERFACE);
+  }
+
+  /** Whether the fault leaves out the links among peers that no other entry talks to. */
+  private boolean sparesPeers(Fault.OnLinks links) {
+    Target target = links.target();
+    String name = target.name();
+    return name != null
+        && entries.containsKey(name)
+        && isBetweenSides(links)
+        && links.against() == null
+        && target.meansAll()
+        && target.zones().isEmpty()
+        && versionsOf(name).allMatch(FaultReach::talksToPeers)
+        && versions.stream()
+            .filter(other -> !other.name().equals(name))
+            .flatMap(this::named)
+            .noneMatch(name::equals);
+  }
+
+  private static <C> boolean talksToPeers(TopologyEntry<C> entry) {
+    return entry.model().talksMainlyToPeers(entry.config());
+  }
+
+  /** The entries that an entry refers to, calls or controls. */
+  private <C> Stream<String> named(TopologyEntry<C> entry) {
+    return Stream.concat(
+            entry.model().references(entry.config()).stream().map(Reference::entry),
+            entry.model().dependencies(entry.name(), entry.config(), surroundings()).stream()
+                .map(Dependency::to))
+        .map(Reference::owner);
+  }
+
+  private Neighbours surroundings() {
+    return new Neighbours(entries, (entry, where, message) -> {});
+  }
+
+  private static Miss withinEntry(String entry) {
+    return new Miss(
+        "the hosts of `%s` talk to each other, and without `against` their links are spared"
+            .formatted(entry),
+        "Maybe add `against: %s`, or aim it at some of the hosts?".formatted(entry));
+  }
+
+  // ---- words
+
+  private static String maybe(String verb, List<String> names) {
+    return names.isEmpty()
+        ? "Maybe remove the step?"
+        : "Maybe %s %s?".formatted(verb, listed(names, "or"));
+  }
+
+  private static String listed(Collection<String> names, String conjunction) {
+    List<String> shown =
+        new ArrayList<>(names.stream().limit(NAMES_SHOWN).map(name -> "`" + name + "`").toList());
+    if (names.size() > NAMES_SHOWN) {
+      shown.add((names.size() - NAMES_SHOWN) + " more");
+    }
+    String last = shown.remove(shown.size() - 1);
+    return shown.isEmpty() ? last : String.join(", ", shown) + " " + conjunction + " " + last;
+  }
+}
