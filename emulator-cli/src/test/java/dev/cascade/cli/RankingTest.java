@@ -26,7 +26,7 @@ class RankingTest {
 
   private static RemedyResult run(Result works, @Nullable Duration lasted, Toll.Load... loads) {
     List<Toll.Property> properties =
-        List.of(new Toll.Property("works", works, List.of(loads[0].name())));
+        List.of(new Toll.Property("works", works, false, List.of(loads[0].name())));
     return new RemedyResult(
         "", new Toll(0, 0, HOUR, Duration.ZERO, List.of(loads), properties), lasted);
   }
@@ -113,6 +113,8 @@ class RankingTest {
         List.of(run(Result.HOLDS, HOUR, new Toll.Load("users", 1000, 0, 1000L, 0, 2, 0, late))));
 
     assertThat(order()).containsExactly("base", "late");
+    assertThat(RankingText.lasted(Ranking.of(variants).rows().get(1)))
+        .isEqualTo("throttled for a time");
   }
 
   @Test

@@ -68,6 +68,23 @@ class RescueTest {
     assertThat(cli.call("validate", run.resolve("rescue-fast.yaml").toString()).code()).isZero();
   }
 
+  /** The shop serves 1/s at once, but 19 of the users' 20 requests a second are never sent. */
+  @Test
+  void lockingUsersOutIsNoRecovery() {
+    String closing = "  - {name: close, set: {configuration.rate: 1/s}}\n    - {name: fast,";
+    cli.keeping(
+        "run",
+        cli.file("slow.yaml", SLOW.replace("  - {name: fast,", closing)),
+        "-q",
+        "--no-report");
+
+    Cli.Said said = rescue("-q", "--within", "40s", "--mitigation", "close", "--until", "20s");
+
+    assertThat(said.out())
+        .containsPattern("close +·+ +never")
+        .contains("Turning the load down is no recovery: close");
+  }
+
   @Test
   void runThatWentWellHasNothingToRescue() {
     cli.keeping("run", cli.queue(), "--mitigation", "no-cut", "-q", "--no-report");

@@ -84,7 +84,12 @@ public final class Tolls {
                 .distinct()
                 .sorted()
                 .toList();
-        properties.add(new Toll.Property(verdict.name(), verdict.result().result(), read));
+        properties.add(
+            new Toll.Property(
+                verdict.name(),
+                verdict.result().result(),
+                verdict.spec().eventually() != null,
+                read));
       }
     }
     return properties;

@@ -35,6 +35,7 @@ import dev.cascade.scenario.ScenarioReader;
 import dev.cascade.scenario.ScenarioSource;
 import dev.cascade.scenario.Timing;
 import dev.cascade.study.rescue.Moments;
+import dev.cascade.study.rescue.RecoveryCheck;
 import dev.cascade.study.rescue.Rescue;
 import dev.cascade.study.rescue.RescuePlan;
 import java.io.IOException;
@@ -109,7 +110,11 @@ public final class RescueCommand implements Callable<Integer> {
           List.of(mitigations.names, seeds, plan.from(), plan.until(), plan.within()).toString();
       runs.saveIfPossibleIn(run.path(), "./cascade rescue " + question, resume);
       runs.reportFailures(failed -> command);
-      runs.reportProgress(one -> one.value().equals(true) ? ", recovers" : ", does not recover");
+      runs.reportProgress(
+          one ->
+              one.value() instanceof RecoveryCheck.End end && end.healthy()
+                  ? ", ends healthy"
+                  : ", does not recover");
       rescue = runs.run(runner -> Rescue.of(runner, plan, seeds.all()));
     }
 
@@ -188,6 +193,12 @@ public final class RescueCommand implements Callable<Integer> {
     out.print(table.text("    "));
     out.println("    █ all seeds recover, ▒ some, · none");
     out.println();
+    if (!rescue.lockingOut().isEmpty()) {
+      wrapped(
+          "  Turning the load down is no recovery: " + String.join(", ", rescue.lockingOut()),
+          4,
+          out);
+    }
     List<Remedy> impossible = rescue.notApplicable();
     if (!impossible.isEmpty()) {
       out.println("  Cannot be applied while the system runs:");
@@ -220,6 +231,7 @@ public final class RescueCommand implements Callable<Integer> {
       Moments moments = tried.moments();
       ObjectNode one = remedies.addObject().put("name", remedy.name());
       one.put("isMitigation", tried.isMitigation());
+      one.put("locksOut", rescue.lockingOut().contains(remedy.name()));
       remedy.restarted().forEach(one.putArray("restarts")::add);
       Duration last = moments.lastThatWorks();
       Duration late = moments.tooLate();

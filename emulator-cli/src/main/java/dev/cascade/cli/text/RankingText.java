@@ -10,6 +10,7 @@ import dev.cascade.random.DurationText;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.study.compare.Ranking;
 import dev.cascade.study.compare.Ranking.Row;
+import dev.cascade.study.compare.Score;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -118,6 +119,9 @@ public final class RankingText {
     Duration lasted = row.lasted();
     if (row.locksOut()) {
       return "no recovery";
+    }
+    if (row.scores().stream().anyMatch(Score::throttles)) {
+      return "throttled for a time";
     }
     if (lasted != null) {
       return lasted.isZero() ? "no outage" : DurationText.rounded(lasted);

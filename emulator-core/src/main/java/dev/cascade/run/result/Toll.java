@@ -73,9 +73,10 @@ public record Toll(
    *
    * @param name its name
    * @param result whether it held
+   * @param awaited whether it asks for something to happen eventually, not at all times
    * @param loads the loads whose metrics it reads
    */
-  public record Property(String name, Result result, List<String> loads) {
+  public record Property(String name, Result result, boolean awaited, List<String> loads) {
     public Property {
       loads = List.copyOf(loads);
     }

@@ -4,6 +4,7 @@ import dev.cascade.run.result.Toll;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -14,10 +15,17 @@ import org.jspecify.annotations.Nullable;
  * @param load its name
  * @param unserved share of the original demand that failed or was never sent, 0 to 1
  * @param turnedDown share by which the load asked for less than originally, 0 to 1
+ * @param staysDown whether it is still turned down at the end of the run
  */
-public record LoadHarm(String load, double unserved, double turnedDown) {
-  /** Standard deviations within which two counts of arrivals are the same demand. */
-  private static final double DEVIATIONS = 2;
+public record LoadHarm(String load, double unserved, double turnedDown, boolean staysDown) {
+  /**
+   * Standard deviations within which two counts of arrivals are the same demand. A load that
+   * restarts draws other arrivals, which must not pass for turning it down.
+   */
+  private static final double DEVIATIONS = 4;
+
+  /** The same where an operator acted on the load, so that a difference is likely. */
+  private static final double DEVIATIONS_OPERATED = 2;
 
   /**
    * Least drop in the pace of virtual users that counts as turning them down. Both paces are
@@ -55,7 +63,7 @@ public record LoadHarm(String load, double unserved, double turnedDown) {
       String name, Toll.@Nullable Load own, Toll.@Nullable Load base, List<Toll.Load> others) {
     if (own == null || own.asked() == 0) {
       boolean isMissing = base != null && base.asked() > 0;
-      return isMissing ? Optional.of(new LoadHarm(name, 1, 1)) : Optional.empty();
+      return isMissing ? Optional.of(new LoadHarm(name, 1, 1, true)) : Optional.empty();
     }
     List<Toll.Load> alike = others.stream().filter(load -> load.name().equals(name)).toList();
     Toll.Load original = base == null ? own : unthrottled(base, alike);
@@ -74,20 +82,27 @@ public record LoadHarm(String load, double unserved, double turnedDown) {
 
   private static LoadHarm ofArrivals(Toll.Load own, Toll.Load original) {
     long wanted = original.asked();
-    long unsent = beyondChance(wanted, own.asked());
+    long unsent = beyondChance(wanted, own.asked(), DEVIATIONS);
+    boolean staysDown = unsent > 0;
     if (own.steps() != original.steps()) {
       // More requests later do not make up for those that an operator kept out.
       long originalSoFar = 0;
       long ownSoFar = 0;
       for (int i = 0; i < own.requestsByTenth().size(); i++) {
-        originalSoFar += original.requestsByTenth().get(i);
-        ownSoFar += own.requestsByTenth().get(i);
-        unsent = Math.max(unsent, beyondChance(originalSoFar, ownSoFar));
+        long theirs = original.requestsByTenth().get(i);
+        long ours = own.requestsByTenth().get(i);
+        originalSoFar += theirs;
+        ownSoFar += ours;
+        unsent = Math.max(unsent, beyondChance(originalSoFar, ownSoFar, DEVIATIONS_OPERATED));
+        staysDown = ours == 0 ? theirs > 0 : beyondChance(theirs, ours, DEVIATIONS_OPERATED) > 0;
       }
     }
-    double demand = Math.max(1, unsent == 0 ? own.asked() : wanted);
+    double demand = unsent == 0 ? own.asked() : wanted;
     return new LoadHarm(
-        own.name(), Math.min(1, (own.asked() - own.served() + unsent) / demand), unsent / demand);
+        own.name(),
+        Math.min(1, (own.asked() - own.served() + unsent) / demand),
+        Math.min(1, unsent / demand),
+        unsent > 0 && staysDown);
   }
 
   /** Virtual users want at least what as many of them were served in any run. */
@@ -104,39 +119,56 @@ public record LoadHarm(String load, double unserved, double turnedDown) {
         wanted = Math.max(wanted, other.served());
       }
     }
-    long demand = own.asked() + beyondChance(wanted, own.asked());
+    long demand = own.asked() + beyondChance(wanted, own.asked(), DEVIATIONS);
     double slower = own.demand() == null || known == 0 ? 0 : 1 - (double) own.asked() / known;
     double turnedDown = Math.max(isFewer ? 1 - present : 0, slower >= PACE_DROP_MIN ? slower : 0);
-    return new LoadHarm(own.name(), 1 - (double) own.served() / demand, turnedDown);
+    return new LoadHarm(own.name(), 1 - (double) own.served() / demand, turnedDown, turnedDown > 0);
   }
 
   /** How many requests are missing; 0 if two Poisson counts may differ by that much. */
-  private static long beyondChance(long wanted, long sent) {
+  private static long beyondChance(long wanted, long sent, double deviations) {
     long missing = wanted - sent;
-    return missing > DEVIATIONS * Math.sqrt((double) wanted + sent) ? missing : 0;
+    return missing > deviations * Math.sqrt((double) wanted + sent) ? missing : 0;
   }
 
-  /**
-   * Whether turning loads down can explain why a property holds.
-   *
-   * @param measured the loads that the property reads; empty if it reads other metrics, which only
-   *     turning down every load is taken to explain
-   */
-  public static boolean areTurnedDown(List<String> measured, List<LoadHarm> loads) {
+  boolean isTurnedDown() {
+    return turnedDown > 0;
+  }
+
+  /** Whether turning loads down can explain why a property is not violated. */
+  static boolean evades(Toll.Property property, List<LoadHarm> loads) {
+    return all(property, loads, property.awaited() ? LoadHarm::staysDown : LoadHarm::isTurnedDown);
+  }
+
+  /** Tests the loads that a property reads; if it reads other metrics, all loads. */
+  private static boolean all(
+      Toll.Property property, List<LoadHarm> loads, Predicate<LoadHarm> test) {
     List<LoadHarm> read =
-        loads.stream().filter(one -> measured.isEmpty() || measured.contains(one.load())).toList();
-    return !read.isEmpty() && read.stream().allMatch(one -> one.turnedDown() > 0);
+        loads.stream()
+            .filter(one -> property.loads().isEmpty() || property.loads().contains(one.load()))
+            .toList();
+    return !read.isEmpty() && read.stream().allMatch(test);
   }
 
   /**
-   * Whether users are kept out instead of served.
+   * Whether the users that matter are kept out at the end, instead of served.
    *
    * @param violated the properties that the run without the remedy violates. They say whose
    *     requests matter, so that a runaway client may be throttled; without any, all matter.
    */
   public static boolean locksOut(List<Toll.Property> violated, List<LoadHarm> loads) {
+    return matter(violated, loads, LoadHarm::staysDown);
+  }
+
+  /** Whether the users that matter are kept out at any time. */
+  static boolean throttles(List<Toll.Property> violated, List<LoadHarm> loads) {
+    return matter(violated, loads, LoadHarm::isTurnedDown);
+  }
+
+  private static boolean matter(
+      List<Toll.Property> violated, List<LoadHarm> loads, Predicate<LoadHarm> test) {
     return violated.isEmpty()
-        ? loads.stream().anyMatch(one -> one.turnedDown() > 0)
-        : violated.stream().anyMatch(property -> areTurnedDown(property.loads(), loads));
+        ? loads.stream().anyMatch(test)
+        : violated.stream().anyMatch(property -> all(property, loads, test));
   }
 }

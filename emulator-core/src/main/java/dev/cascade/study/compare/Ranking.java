@@ -120,7 +120,8 @@ public record Ranking(Measure measure, List<Row> rows) {
       return new LoadHarm(
           name,
           mean(score -> score.load(name).unserved()),
-          mean(score -> score.load(name).turnedDown()));
+          mean(score -> score.load(name).turnedDown()),
+          scores.stream().anyMatch(score -> score.load(name).staysDown()));
     }
 
     /** The mean of a criterion over its runs. */

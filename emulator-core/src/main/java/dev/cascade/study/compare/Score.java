@@ -19,9 +19,10 @@ import org.jspecify.annotations.Nullable;
  * @param properties number of its properties
  * @param loads the harm to each load
  * @param violatedShare share of the time in which a property was violated
- * @param lasted total duration of the incident; null if it lasted to the end, or users are locked
+ * @param lasted total duration of the incident; null if it lasted to the end, or users were kept
  *     out
- * @param locksOut whether users are kept out instead of served
+ * @param throttles whether the incident seems to end, but users were kept out at some time
+ * @param locksOut whether users are still kept out at the end
  */
 public record Score(
     long seed,
@@ -32,6 +33,7 @@ public record Score(
     List<LoadHarm> loads,
     double violatedShare,
     @Nullable Duration lasted,
+    boolean throttles,
     boolean locksOut) {
 
   public Score {
@@ -54,11 +56,11 @@ public record Score(
     List<String> violated = with(toll, Result.VIOLATED).map(Toll.Property::name).toList();
     List<String> evaded =
         before.stream()
-            .filter(property -> LoadHarm.areTurnedDown(property.loads(), loads))
+            .filter(property -> LoadHarm.evades(property, loads))
             .map(Toll.Property::name)
             .filter(name -> !violated.contains(name))
             .toList();
-    boolean locksOut = LoadHarm.locksOut(before, loads);
+    boolean throttles = LoadHarm.throttles(before, loads);
     return new Score(
         seed,
         violated,
@@ -69,9 +71,10 @@ public record Score(
             .toList(),
         toll.properties().size(),
         loads,
-        locksOut ? Math.max(toll.violatedShare(), base.violatedShare()) : toll.violatedShare(),
-        locksOut ? null : run.lasted(),
-        locksOut);
+        throttles ? Math.max(toll.violatedShare(), base.violatedShare()) : toll.violatedShare(),
+        throttles ? null : run.lasted(),
+        throttles && run.lasted() != null,
+        LoadHarm.locksOut(before, loads));
   }
 
   private static Stream<Toll.Property> with(Toll toll, Result result) {
@@ -93,6 +96,6 @@ public record Score(
     return loads.stream()
         .filter(one -> one.load().equals(name))
         .findFirst()
-        .orElse(new LoadHarm(name, 0, 0));
+        .orElse(new LoadHarm(name, 0, 0, false));
   }
 }

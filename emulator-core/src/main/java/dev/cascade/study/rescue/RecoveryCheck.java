@@ -1,5 +1,6 @@
 package dev.cascade.study.rescue;
 
+import dev.cascade.analysis.Tolls;
 import dev.cascade.analysis.UserImpact;
 import dev.cascade.metrics.Readings;
 import dev.cascade.metrics.SeriesStore;
@@ -10,13 +11,15 @@ import dev.cascade.property.Vocabulary;
 import dev.cascade.random.DurationText;
 import dev.cascade.run.MetricVocabulary;
 import dev.cascade.run.RunResult;
+import dev.cascade.run.result.Toll;
+import dev.cascade.study.compare.LoadHarm;
 import java.time.Duration;
 import java.util.List;
 
 /**
  * Checks whether a system has recovered by the end of a run: the conditions of the properties that
  * an earlier run violated hold again, ignoring their time constraints. If that run violated none,
- * the users' failure ratio decides.
+ * each load's failure ratio decides. Keeping users out is no recovery.
  */
 public final class RecoveryCheck {
   /** Failure ratio below which the system counts as recovered. */
@@ -45,14 +48,38 @@ public final class RecoveryCheck {
   public String words() {
     String what =
         properties.isEmpty()
-            ? "less than 1 % of the users' requests fail"
+            ? "less than 1 % of each load's requests fail"
             : String.join(", ", properties.stream().map(PropertySpec::name).toList())
                 + (properties.size() == 1 ? " is true" : " are true");
     return "%s during the last %s of a run".formatted(what, DurationText.format(calm));
   }
 
-  /** Whether the run ended recovered; property windows exclude data before {@code from}. */
-  boolean isSeenIn(RunResult result, Duration from) {
+  /**
+   * The end of a run.
+   *
+   * @param healthy whether the system is healthy for the requests that it gets
+   * @param loads what each load asked for and got in that time
+   * @param properties those that must be true, with the loads that they read
+   */
+  public record End(boolean healthy, List<Toll.Load> loads, List<Toll.Property> properties) {
+    /** Whether it is healthy because users stay out who would come without the remedy. */
+    boolean locksOut(End without) {
+      return healthy
+          && LoadHarm.locksOut(without.properties, LoadHarm.of(loads, without.loads, List.of()));
+    }
+  }
+
+  /** Looks at the end of a run; property windows exclude data before {@code from}. */
+  End endOf(RunResult result, Duration from) {
+    List<Toll.Load> loads = Tolls.loads(result, result.scenario().timing().duration().minus(calm));
+    List<String> names = properties.stream().map(PropertySpec::name).toList();
+    return new End(
+        isHealthy(result, from, loads),
+        loads,
+        Tolls.of(result).properties().stream().filter(one -> names.contains(one.name())).toList());
+  }
+
+  private boolean isHealthy(RunResult result, Duration from, List<Toll.Load> loads) {
     SeriesStore store = result.recording().series();
     int last = store.ticks() - 1;
     if (last < 0 || !result.end().ending().isWhole()) {
@@ -60,18 +87,13 @@ public final class RecoveryCheck {
     }
     long end = store.timeNanos(last);
     if (properties.isEmpty()) {
-      return failedRatio(result, end) < FAILED_MAX;
+      List<LoadHarm> harm = LoadHarm.of(loads, loads, List.of());
+      return !harm.isEmpty() && harm.stream().allMatch(load -> load.unserved() < FAILED_MAX);
     }
     Vocabulary words = MetricVocabulary.vocabulary(result.scenario());
     Readings readings = new Readings(store, from.toNanos());
     return properties.stream()
         .allMatch(property -> isTrue(property, words, readings, end - calm.toNanos()));
-  }
-
-  /** Returns the failure ratio of the last window; 1 if no request finished. */
-  private double failedRatio(RunResult result, long end) {
-    UserImpact impact = UserImpact.of(result, Duration.ofNanos(end).minus(calm));
-    return impact.requests() == 0 ? 1 : impact.failedRatio();
   }
 
   private static boolean isTrue(

@@ -1,7 +1,10 @@
 package dev.cascade.study.rescue;
 
+import dev.cascade.node.MetricInfo;
+import dev.cascade.node.MetricInfo.Role;
 import dev.cascade.property.PropertySpec;
 import dev.cascade.random.DurationText;
+import dev.cascade.scenario.MethodStep;
 import dev.cascade.scenario.Mitigation;
 import dev.cascade.scenario.Remedy;
 import dev.cascade.scenario.Scenario;
@@ -55,6 +58,19 @@ public record RescuePlan(
   /** The scenario in which a remedy is applied at a moment. */
   public Scenario applied(Remedy remedy, Duration at) {
     return file.applied(remedy, at, at.plus(within));
+  }
+
+  /** Whether a remedy does more than configure entries that are no loads. */
+  boolean mayChangeDemand(Remedy remedy) {
+    List<MethodStep> before = file.scenario().method();
+    return applied(remedy, from).method().stream()
+        .filter(step -> before.stream().noneMatch(step::isSameAs))
+        .anyMatch(
+            step ->
+                !(step.deed() instanceof MethodStep.Configure configure)
+                    || configure.entry().model().metrics().stream()
+                        .map(MetricInfo::role)
+                        .anyMatch(role -> role == Role.USER_REQUESTS || role == Role.USER_DATA));
   }
 
   List<Remedy> remedies() {
