@@ -1,5 +1,6 @@
 package dev.cascade.engine;
 
+import dev.cascade.engine.host.CpuUse;
 import dev.cascade.engine.remote.Team;
 import dev.cascade.engine.remote.TeamMembers;
 import dev.cascade.engine.remote.Workforce;
@@ -205,6 +206,11 @@ public final class Engine implements AutoCloseable {
       sum = sum.plus(part.work());
     }
     return sum;
+  }
+
+  /** The use of the cores of this JVM's hosts, by host name. */
+  public Map<String, CpuUse> cpuUse() {
+    return team.here().cpuUse();
   }
 
   /** Returns a hash of all host histories in name order, as 16 hex digits. */

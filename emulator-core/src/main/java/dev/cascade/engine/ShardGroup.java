@@ -1,5 +1,6 @@
 package dev.cascade.engine;
 
+import dev.cascade.engine.host.CpuUse;
 import dev.cascade.engine.parallel.Driver;
 import dev.cascade.engine.parallel.Exchange;
 import dev.cascade.engine.parallel.RealTime;
@@ -265,6 +266,14 @@ public final class ShardGroup implements AutoCloseable {
       work = work.plus(shard.work().counts());
     }
     return new Counted(messages, work, inHand());
+  }
+
+  Map<String, CpuUse> cpuUse() {
+    Map<String, CpuUse> hosts = new TreeMap<>();
+    for (Shard shard : shards) {
+      shard.machines().hosts().forEach((name, host) -> hosts.put(name, host.cpu().use()));
+    }
+    return hosts;
   }
 
   /** Counts accepted but unanswered requests, by topology entry and process. */

@@ -1,6 +1,7 @@
 package dev.cascade.run;
 
 import dev.cascade.engine.WorkCounts;
+import dev.cascade.engine.host.CpuUse;
 import dev.cascade.metrics.Readings;
 import dev.cascade.metrics.SeriesStore;
 import dev.cascade.node.Suggestion;
@@ -403,6 +404,11 @@ public final class Emulation implements AutoCloseable {
   /** Work done so far, by the outcome for its caller. */
   public WorkCounts work() {
     return finished != null ? finished.result().recording().work() : running().work();
+  }
+
+  /** The use of the cores of this JVM's hosts, by host name; empty once the run has finished. */
+  public Map<String, CpuUse> cpuUse() {
+    return finished != null ? Map.of() : running().cpuUse();
   }
 
   /** All series up to the last tick; they grow while the emulation goes on. */

@@ -5,6 +5,7 @@ import dev.cascade.engine.MessageCounts;
 import dev.cascade.engine.RecordedEvent;
 import dev.cascade.engine.RunFailure;
 import dev.cascade.engine.WorkCounts;
+import dev.cascade.engine.host.CpuUse;
 import dev.cascade.engine.remote.Workforce;
 import dev.cascade.metrics.Readings;
 import dev.cascade.metrics.SeriesStore;
@@ -17,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
@@ -247,6 +249,10 @@ public final class Run implements AutoCloseable {
   /** Work done so far, by cause and outcome. */
   WorkCounts work() {
     return engine.work();
+  }
+
+  Map<String, CpuUse> cpuUse() {
+    return engine.cpuUse();
   }
 
   /** Aborts the run at its current time. */

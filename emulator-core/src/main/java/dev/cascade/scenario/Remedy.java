@@ -102,6 +102,11 @@ public final class Remedy {
     return obstacles;
   }
 
+  /** The names of its steps. */
+  public List<String> steps() {
+    return steps.stream().map(step -> String.valueOf(step.text("name"))).toList();
+  }
+
   /** The entries that it restarts. */
   public List<String> restarted() {
     return List.copyOf(configured);
@@ -113,7 +118,7 @@ public final class Remedy {
    * @param time when the first step is done
    * @param present the names of the method's steps, disabled ones included
    */
-  ScenarioPatch at(Duration time, List<String> present) {
+  public ScenarioPatch at(Duration time, List<String> present) {
     ScenarioPatch patch = ScenarioPatch.EMPTY;
     for (int i = 0; i < steps.size(); i++) {
       Mapping step = steps.get(i);
@@ -195,7 +200,8 @@ public final class Remedy {
               "the rate of %s changes with time and would begin anew".formatted(before.name()));
         }
         configured.add(before.name());
-        steps.add(configure(name, before.name(), withNulls(old, settings)));
+        Tree written = RecordWriter.write(base.entry(before.name()).orElse(before).config());
+        steps.add(configure(name, before.name(), withNulls(written, withNulls(old, settings))));
         delays.add(Duration.ZERO);
       }
     }

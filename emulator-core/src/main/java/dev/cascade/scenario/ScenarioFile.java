@@ -246,6 +246,17 @@ public final class ScenarioFile {
   }
 
   /**
+   * Converts a mitigation to a remedy for a system that has others already, and keeps them.
+   *
+   * @throws ScenarioException if one does not exist, or they do not go together
+   */
+  public Remedy remedy(String mitigation, List<String> earlier) {
+    List<String> all = new ArrayList<>(earlier);
+    all.add(mitigation);
+    return Remedy.of(mitigation, scenario(), scenario(earlier), scenario(all));
+  }
+
+  /**
    * A run of the scenario in which a remedy is applied.
    *
    * @param remedy the remedy to apply

@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
@@ -98,18 +99,23 @@ public final class ServeCommand implements Callable<Integer> {
   }
 
   /** Runs of a drill as lines of a table, under their headings. */
-  private static List<List<String>> ranked(Map<String, List<RemedyResult>> runs) {
-    Map<String, List<RemedyResult>> variants = new LinkedHashMap<>(runs);
-    List<RemedyResult> base = variants.remove(Drill.NOBODY);
-    if (base != null) {
-      variants.put(Scenario.BASE, base);
-    }
+  public static List<List<String>> ranked(Map<String, List<RemedyResult>> runs) {
+    Map<String, List<RemedyResult>> variants = new LinkedHashMap<>();
+    variants.put(Scenario.BASE, Objects.requireNonNull(runs.get(Drill.NOBODY))); // first among ties
+    variants.putAll(runs);
+    variants.remove(Drill.NOBODY);
     Ranking ranking = Ranking.of(variants);
+    RankingText text = new RankingText(ranking);
     List<List<String>> table = new ArrayList<>();
-    table.add(List.of("run", new RankingText(ranking).heading(), "lasted"));
+    table.add(List.of("run", "properties that hold", text.heading(), "lasted", ""));
     for (Ranking.Row row : ranking.rows()) {
-      String name = row.variant().equals(Scenario.BASE) ? Drill.NOBODY : row.variant();
-      table.add(List.of(name, RankingText.harm(row), RankingText.lasted(row)));
+      table.add(
+          List.of(
+              row.variant().equals(Scenario.BASE) ? Drill.NOBODY : row.variant(),
+              RankingText.holds(row),
+              RankingText.harm(row),
+              RankingText.lasted(row),
+              text.note(row)));
     }
     return table;
   }

@@ -3,6 +3,7 @@ package dev.cascade.cli.live;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.cascade.node.Action;
+import dev.cascade.scenario.MethodStep;
 import dev.cascade.scenario.ModelCatalog;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.TopologyEntry;
@@ -47,6 +48,20 @@ final class Actions {
             add(topic, label, offer.targets(), json);
           });
     }
+    configure(scenario, json);
+  }
+
+  private static void configure(Scenario scenario, ArrayNode json) {
+    String name = MethodStep.Configure.ACTION;
+    ObjectNode node = json.addObject().put("label", name).put("name", name);
+    node.put(
+        "description",
+        "Restarts an entry with the settings of the file, changed as given: {threads: 40}.");
+    ArrayNode targets = node.putArray("targets");
+    scenario.topology().forEach(entry -> targets.add(entry.name()));
+    ArrayNode fields = node.putArray("fields");
+    fields.addObject().put("name", "target").put("required", true).put("type", "an entry");
+    fields.addObject().put("name", "set").put("required", true).put("type", "{setting: value}");
   }
 
   /**

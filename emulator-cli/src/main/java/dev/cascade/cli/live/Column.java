@@ -2,6 +2,8 @@ package dev.cascade.cli.live;
 
 import dev.cascade.engine.WorkCounts;
 import dev.cascade.metrics.Readings;
+import dev.cascade.scenario.graph.SystemGraph;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param group the table that shows it
  * @param name the row: a load, a service, two ends of a link, or a metric
  * @param what the column of that table
- * @param unit {@code /s}, {@code s}, {@code ratio}, or empty for a count
+ * @param unit {@code s}, {@code B} or empty for a count, each also with {@code /s}; {@code ratio}
+ *     for a share of successes, {@code share} for any other
  * @param reading how it is read
  */
 record Column(Group group, String name, String what, String unit, Reading reading) {
@@ -31,8 +34,16 @@ record Column(Group group, String name, String what, String unit, Reading readin
    *
    * @param windowNanos window ending at the tick, for rates and percentiles
    * @param work work done since the previous sample
+   * @param cpu utilization of the hosts in the window
+   * @param calls who calls whom
    */
-  record Moment(Readings readings, int tick, long windowNanos, WorkCounts work) {}
+  record Moment(
+      Readings readings,
+      int tick,
+      long windowNanos,
+      WorkCounts work,
+      HostCpu cpu,
+      List<SystemGraph.Edge> calls) {}
 
   /** Reads a number at a moment; null where there is no data. */
   interface Reading {

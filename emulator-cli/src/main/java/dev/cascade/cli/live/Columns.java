@@ -17,9 +17,11 @@ import dev.cascade.metrics.SeriesKey;
 import dev.cascade.metrics.SeriesStore;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.MetricInfo.Role;
+import dev.cascade.scenario.graph.SystemGraph;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +35,14 @@ final class Columns {
   static final int ROWS_MAX = 100;
 
   private static final double SLOW_SHARE = 0.95;
+
+  private static final List<Role> OF_LOADS =
+      List.of(Role.USER_REQUESTS, Role.USER_DATA, Role.USER_ATTEMPTS, Role.VIRTUAL_USERS);
+
+  /** Roles that the tables of users, services and links show in a row that another role begins. */
+  private static final List<Role> COVERED =
+      List.of(
+          Role.USER_LATENCY, Role.WORKERS, Role.WORKER_QUEUE, Role.CALL_LATENCY, Role.CALL_RETRIES);
 
   private final List<Column> all = new ArrayList<>();
   private final Set<String> rows = new LinkedHashSet<>();
@@ -109,8 +119,7 @@ final class Columns {
     String owner = metrics.owner(series);
     String target = key.label("target");
     // A load has a row from its first gauge on, before any of its requests has ended.
-    boolean isLoad = info.name().startsWith("http_client_") && key.label("load") != null;
-    if (isLoad || info.role() == Role.USER_REQUESTS || info.role() == Role.USER_DATA) {
+    if (OF_LOADS.contains(info.role())) {
       if (isNew(Group.TOTAL, "")) {
         add(
             Group.TOTAL,
@@ -130,7 +139,7 @@ final class Columns {
       if (isNew(Group.LINKS, owner + " → " + target)) {
         link(owner, target, metrics);
       }
-    } else if (!isCovered(info) && isNew(Group.OTHERS, info.name())) {
+    } else if (!COVERED.contains(info.role()) && isNew(Group.OTHERS, info.name())) {
       other(info);
     }
   }
@@ -146,13 +155,6 @@ final class Columns {
       return false;
     }
     return rows.add(id);
-  }
-
-  /** Whether another table already shows the metric. */
-  private static boolean isCovered(MetricInfo info) {
-    return info.name().startsWith("http_client_")
-        || info.role() == Role.WORKERS
-        || info.role() == Role.WORKER_QUEUE;
   }
 
   private void users(String load, MetricIndex metrics) {
@@ -179,10 +181,17 @@ final class Columns {
         load,
         "attempts",
         "/s",
-        rate("http_client_attempts_total" + labels("load", load)));
+        at -> perSecond(at, of(at, metrics, Role.USER_ATTEMPTS, load)));
   }
 
   private void server(String server, MetricIndex metrics) {
+    add(
+        Group.SERVICES,
+        server,
+        "host CPU",
+        "share",
+        at -> at.cpu().busyShare(hosts(at, metrics, server)));
+    add(Group.SERVICES, server, "p95", "s", at -> latency(at, metrics, server));
     add(Group.SERVICES, server, "busy", "", sum(metrics, Role.WORKERS_BUSY, server));
     add(Group.SERVICES, server, "threads", "", sum(metrics, Role.WORKERS, server));
     add(Group.SERVICES, server, "queue", "", sum(metrics, Role.WORKER_QUEUE, server));
@@ -194,13 +203,61 @@ final class Columns {
         at -> perSecond(at, of(at, metrics, Role.REJECTIONS, server)));
   }
 
+  /** The hosts on which a server has workers. */
+  private static List<String> hosts(Column.Moment at, MetricIndex metrics, String server) {
+    return of(at, metrics, Role.WORKERS, server).stream()
+        .filter(series -> series instanceof GaugeSeries gauge && gauge.lastAt(at.tick()) > 0)
+        .map(series -> series.key().label("host"))
+        .filter(Objects::nonNull)
+        .distinct()
+        .toList();
+  }
+
+  /** The highest p95 that a caller of a server measures, be it a service or a load. */
+  private static @Nullable Double latency(Column.Moment at, MetricIndex metrics, String server) {
+    List<Selector> selectors = new ArrayList<>();
+    for (SystemGraph.Edge call : at.calls()) {
+      if (call.to().equals(server)
+          || call.to().endsWith("/" + server)
+          || call.to().startsWith(server + "/")) {
+        selectors.addAll(calls(metrics, Role.CALL_LATENCY, null, call.to()));
+        Selector ofLoad = UserRequests.durations(at.readings().store(), metrics, call.from());
+        if (ofLoad != null) {
+          selectors.add(ofLoad);
+        }
+      }
+    }
+    return highestP95(selectors, at);
+  }
+
+  private static @Nullable Double highestP95(List<Selector> selectors, Column.Moment at) {
+    return selectors.stream()
+        .distinct()
+        .map(selector -> slowest(selector).at(at))
+        .filter(Objects::nonNull)
+        .max(Double::compare)
+        .orElse(null);
+  }
+
+  /** Selects the metrics of a role for the calls to a target, of one caller or of all. */
+  private static List<Selector> calls(
+      MetricIndex metrics, Role role, @Nullable String caller, String target) {
+    return metrics.metrics(role).stream()
+        .filter(info -> info.labels().contains("target"))
+        .map(
+            info ->
+                info.name()
+                    + (caller == null
+                        ? labels("target", target)
+                        : labels(info.labels().get(0), caller, "target", target)))
+        .map(Selector::parse)
+        .toList();
+  }
+
   private void link(String service, String target, MetricIndex metrics) {
     String row = service + " → " + target;
     Function<Column.Moment, List<Series>> calls =
-        at ->
-            of(at, metrics, Role.CALLS, service).stream()
-                .filter(series -> target.equals(series.key().label("target")))
-                .toList();
+        at -> toTarget(of(at, metrics, Role.CALLS, service), target);
     add(Group.LINKS, row, "calls", "/s", at -> perSecond(at, calls.apply(at)));
     add(
         Group.LINKS,
@@ -214,39 +271,51 @@ final class Columns {
               all,
               all.stream().filter(series -> RequestOutcome.of(series.key()).isFailure()).toList());
         });
+    List<Selector> durations = calls(metrics, Role.CALL_LATENCY, service, target);
+    add(Group.LINKS, row, "p95", "s", at -> highestP95(durations, at));
     add(
         Group.LINKS,
         row,
         "retries",
         "/s",
-        rate("http_client_call_retries_total" + labels("service", service, "target", target)));
+        at -> perSecond(at, toTarget(of(at, metrics, Role.CALL_RETRIES, service), target)));
   }
 
-  /** One number for all series of a metric: enough to see that something happens. */
+  private static List<Series> toTarget(List<Series> calls, String target) {
+    return calls.stream().filter(series -> target.equals(series.key().label("target"))).toList();
+  }
+
+  /**
+   * One number for all series of a metric: enough to see that something happens. Counts and bytes
+   * are summed; of durations and shares the highest is shown.
+   */
   private void other(MetricInfo info) {
     String name = info.name();
     Selector all = Selector.parse(name);
-    String unit = info.unit() == MetricInfo.Unit.SECONDS ? "s" : "";
+    String unit =
+        switch (info.unit()) {
+          case NONE -> "";
+          case SECONDS -> "s";
+          case BYTES -> "B";
+          case RATIO -> "share";
+        };
+    Aggregation how = unit.equals("s") || unit.equals("share") ? Aggregation.MAX : Aggregation.SUM;
     switch (info.kind()) {
-      case COUNTER -> add(Group.OTHERS, name, "", "/s", rate(name));
-      case GAUGE ->
+      case COUNTER ->
           add(
               Group.OTHERS,
               name,
               "",
-              unit,
-              at -> at.readings().gaugeAtEnd(all, at.tick(), Aggregation.SUM));
+              unit + "/s",
+              at -> at.readings().rate(all, at.tick(), at.windowNanos(), Aggregation.SUM));
+      case GAUGE ->
+          add(Group.OTHERS, name, "", unit, at -> at.readings().gaugeAtEnd(all, at.tick(), how));
       case HISTOGRAM -> add(Group.OTHERS, name, "p95", unit, slowest(all));
     }
   }
 
   private void add(Group group, String row, String what, String unit, Reading reading) {
     all.add(new Column(group, row, what, unit, reading));
-  }
-
-  private static Reading rate(String selector) {
-    Selector parsed = Selector.parse(selector);
-    return at -> at.readings().rate(parsed, at.tick(), at.windowNanos(), Aggregation.SUM);
   }
 
   private static Reading slowest(Selector selector) {

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Parses a page's commands, such as {@code {"do": "play", "speed": 10}}, and runs them on the
@@ -15,7 +16,7 @@ import java.util.Map;
  */
 final class Commands {
   private static final List<String> KNOWN =
-      List.of("play", "pause", "step", "violation", "act", "remove", "mitigate", "show");
+      List.of("play", "pause", "step", "violation", "act", "apply", "remove", "mitigate", "show");
 
   /** Keys of a step that the session sets itself. */
   private static final List<String> OWN_KEYS = List.of("name", "at", "when", "after", "enabled");
@@ -57,7 +58,8 @@ final class Commands {
       case "pause" -> session.pause();
       case "step" -> session.step();
       case "violation" -> session.playToViolation();
-      case "act" -> session.act(json.hasNonNull("at") ? seconds(json, "at") : null, step(json));
+      case "act" -> session.act(at(json), step(json));
+      case "apply" -> session.apply(at(json), json.path("name").asText(""));
       case "remove" -> session.remove(json.path("step").asText(""));
       case "mitigate" ->
           session.mitigate(json.path("name").asText(""), json.path("on").asBoolean(true));
@@ -68,6 +70,10 @@ final class Commands {
               "There is no command (%s). Maybe {\"do\": \"play\"}? All: %s."
                   .formatted(command, String.join(", ", KNOWN)));
     }
+  }
+
+  private static @Nullable Duration at(JsonNode json) {
+    return json.hasNonNull("at") ? seconds(json, "at") : null;
   }
 
   private static Duration seconds(JsonNode json, String key) {

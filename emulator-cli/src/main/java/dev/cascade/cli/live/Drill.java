@@ -32,6 +32,8 @@ public final class Drill implements AutoCloseable {
   /** Name of the run that all others are compared with. */
   public static final String NOBODY = "nobody acts";
 
+  private static final String FROM_THE_START = ", from the start";
+
   /** Ranks runs for display. */
   public interface Ranking {
     /** A line of headings, then one for each run, the best first. */
@@ -84,9 +86,14 @@ public final class Drill implements AutoCloseable {
     return done == 0 ? 0 : (System.nanoTime() - comparingSince) / 1e9 / done * left;
   }
 
-  /** All runs so far, ranked. */
+  /** All runs so far, ranked; empty until the run in which nobody acts has shown the demand. */
   synchronized List<List<String>> table() {
-    return ranking.table(runs);
+    return runs.containsKey(NOBODY) ? ranking.table(runs) : List.of();
+  }
+
+  /** The names of the runs with a mitigation that the player could not have applied. */
+  synchronized List<String> fromTheStart() {
+    return runs.keySet().stream().filter(name -> name.endsWith(FROM_THE_START)).toList();
   }
 
   /**
@@ -113,7 +120,7 @@ public final class Drill implements AutoCloseable {
   private void end(Branch branch, Answer own, Supplier<ScenarioFile> file, Runnable changed) {
     isOver = true;
     if (pagedNanos >= 0) {
-      runs.put(BY_HAND, List.of(new RemedyResult(BY_HAND, own.toll(), own.lasted())));
+      runs.put(BY_HAND, List.of(own.asRemedy(BY_HAND)));
       ScenarioFile original = file.get();
       left = original.mitigations().size() + 1;
       comparingSince = System.nanoTime();
@@ -139,7 +146,7 @@ public final class Drill implements AutoCloseable {
           isPossible
               ? file.applied(remedy, Duration.ofNanos(pagedNanos()), end)
               : file.scenario(mitigation);
-      String name = mitigation + (isPossible ? ", once you were paged" : ", from the start");
+      String name = mitigation + (isPossible ? ", once you were paged" : FROM_THE_START);
       return Optional.of(variant(name, scenario))
           .filter(any -> scenario.timing().duration().equals(end));
     } catch (ScenarioException cannotBeCombined) {

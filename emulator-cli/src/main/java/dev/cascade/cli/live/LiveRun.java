@@ -3,6 +3,7 @@ package dev.cascade.cli.live;
 import dev.cascade.engine.WorkCounts;
 import dev.cascade.metrics.MetricIndex;
 import dev.cascade.metrics.Readings;
+import dev.cascade.node.Dependency;
 import dev.cascade.property.MonitorState;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.JournalEntry;
@@ -11,6 +12,7 @@ import dev.cascade.run.Progress;
 import dev.cascade.run.RunListener;
 import dev.cascade.run.RunResult;
 import dev.cascade.scenario.Scenario;
+import dev.cascade.scenario.graph.SystemGraph;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,6 +24,8 @@ final class LiveRun implements AutoCloseable {
   private final Readings readings;
   private final MetricIndex metrics;
   private final Ear ear;
+  private final List<SystemGraph.Edge> calls;
+  private final HostCpu cpu = new HostCpu();
   private WorkCounts workBefore = WorkCounts.none();
 
   /** Collects the run's updates on the thread that advances it. */
@@ -45,6 +49,10 @@ final class LiveRun implements AutoCloseable {
     this.emulation = emulation;
     this.readings = new Readings(emulation.series(), 0);
     this.ear = ear;
+    this.calls =
+        SystemGraph.of(emulation.scenario()).edges().stream()
+            .filter(edge -> edge.kind() == Dependency.Kind.CALLS)
+            .toList();
   }
 
   /** Creates the run, paused before its first event. */
@@ -101,6 +109,17 @@ final class LiveRun implements AutoCloseable {
     List<JournalEntry> news = List.copyOf(ear.journal);
     ear.journal.clear();
     return news;
+  }
+
+  /** Reads the hosts' CPU time, and returns their utilization over a window that ends now. */
+  HostCpu readCpu(long windowNanos) {
+    cpu.add(nowNanos(), emulation.cpuUse(), windowNanos);
+    return cpu;
+  }
+
+  /** Who calls whom. */
+  List<SystemGraph.Edge> calls() {
+    return calls;
   }
 
   /** Returns the work since the last call, by request outcome. */

@@ -56,6 +56,9 @@ public final class LiveServer implements AutoCloseable {
           "/", List.of("live.html", "text/html"),
           "/live.css", List.of("live.css", "text/css"),
           "/live.js", List.of("live.js", "text/javascript"),
+          "/text.js", List.of("text.js", "text/javascript"),
+          "/charts.js", List.of("charts.js", "text/javascript"),
+          "/remedies.js", List.of("remedies.js", "text/javascript"),
           "/report.css", List.of("/dev/cascade/cli/report/report.css", "text/css"),
           "/uPlot.css", List.of("/dev/cascade/cli/report/uPlot.min.css", "text/css"),
           "/uPlot.js", List.of("/dev/cascade/cli/report/uPlot.iife.min.js", "text/javascript"));

@@ -99,7 +99,14 @@ final class Recording {
     if (!isOver && store.ticks() % ticksPerRow != 0) {
       return;
     }
-    Column.Moment moment = new Column.Moment(run.readings(), tick, windowNanos, run.takeWork());
+    Column.Moment moment =
+        new Column.Moment(
+            run.readings(),
+            tick,
+            windowNanos,
+            run.takeWork(),
+            run.readCpu(windowNanos),
+            run.calls());
     if (!rows.isEmpty() && store.timeNanos(tick) <= nanosOf(rows.get(rows.size() - 1))) {
       return;
     }

@@ -36,6 +36,7 @@ public final class Session implements AutoCloseable {
   private final ScenarioReader reader;
   private final long seed;
   private final PlayedScenario original;
+  private final Remedies remedies;
   private final @Nullable Drill drill;
   private final Orders orders = new Orders();
   private final RestingRuns resting = new RestingRuns();
@@ -75,6 +76,7 @@ public final class Session implements AutoCloseable {
     this.drill = drill;
     PlayedScenario file = PlayedScenario.of(text);
     this.original = drill == null ? file : file.withoutReactions();
+    this.remedies = new Remedies(file(original));
     Branch.Origin origin = new Branch.Origin(0, "as in the file", 0);
     Scenario scenario = read(original, mitigations);
     this.current = new Branch(1, origin, original, scenario, new Recording(scenario.timing()));
@@ -95,6 +97,10 @@ public final class Session implements AutoCloseable {
   /** The drill that is played; null if there is none. */
   @Nullable Drill drill() {
     return drill;
+  }
+
+  Remedies remedies() {
+    return remedies;
   }
 
   /** Whether the page must hide the faults and their cause. */
@@ -251,14 +257,7 @@ public final class Session implements AutoCloseable {
   void act(@Nullable Duration at, Map<String, String> keys) {
     orders.give(
         () -> {
-          if (at != null && at.toNanos() < momentNanos()) {
-            refuseInDrill("nobody can act in the past. Maybe move the slider to its end?");
-          }
-          Duration when = at == null ? Duration.ofNanos(momentNanos()) : at;
-          if (when.compareTo(current.scenario().timing().duration()) >= 0) {
-            throw new RefusedException(
-                400, "The run is over by then. Maybe move the slider to an earlier moment?");
-          }
+          Duration when = timeOfAction(at);
           Map<String, String> step = new LinkedHashMap<>();
           String name = nameFor(keys);
           step.put("name", name);
@@ -270,6 +269,38 @@ public final class Session implements AutoCloseable {
               current.file().withStep(step));
           return true;
         });
+  }
+
+  /**
+   * Applies a mitigation to the running system, by the steps that a drill compares with.
+   *
+   * @param at virtual time; null for now
+   */
+  void apply(@Nullable Duration at, String mitigation) {
+    orders.give(
+        () -> {
+          if (!remedies.isPossible(mitigation)) {
+            refuseInDrill("(%s) is not among the mitigations on offer.".formatted(mitigation));
+          }
+          Duration when = timeOfAction(at);
+          forkAt(
+              when.toNanos(),
+              mitigation + " at " + DurationText.instant(when),
+              current.file().withRemedy(remedies.next(mitigation, current.scenario()), when));
+          return true;
+        });
+  }
+
+  private Duration timeOfAction(@Nullable Duration at) {
+    if (at != null && at.toNanos() < momentNanos()) {
+      refuseInDrill("nobody can act in the past. Maybe move the slider to its end?");
+    }
+    Duration when = at == null ? Duration.ofNanos(momentNanos()) : at;
+    if (when.compareTo(current.scenario().timing().duration()) >= 0) {
+      throw new RefusedException(
+          400, "The run is over by then. Maybe move the slider to an earlier moment?");
+    }
+    return when;
   }
 
   /** A name that no other step has: {@code pause-server}, {@code pause-server-2}. */
@@ -306,14 +337,12 @@ public final class Session implements AutoCloseable {
         });
   }
 
-  /**
-   * Switches a mitigation on or off. Settings cannot change while a run goes on, so that it is
-   * repeated with the other settings from its beginning.
-   */
+  /** Repeats the run from its beginning with a mitigation switched on or off. */
   void mitigate(String name, boolean on) {
     orders.give(
         () -> {
-          refuseInDrill("mitigations can be tried when it is over.");
+          refuseInDrill(
+              "a run can be repeated with a mitigation when it is over. Maybe apply it now?");
           List<String> active = new ArrayList<>(current.scenario().active());
           active.remove(name);
           if (on) {

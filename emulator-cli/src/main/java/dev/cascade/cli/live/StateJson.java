@@ -14,6 +14,7 @@ import dev.cascade.run.result.RunJson;
 import dev.cascade.scenario.MethodStep;
 import dev.cascade.scenario.Mitigation;
 import dev.cascade.scenario.ModelCatalog;
+import dev.cascade.scenario.Remedy;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.graph.SystemGraph;
 import java.math.BigDecimal;
@@ -116,6 +117,7 @@ final class StateJson {
     if (drill.isOver()) {
       ArrayNode table = json.putArray("table");
       drill.table().forEach(line -> line.forEach(table.addArray()::add));
+      drill.fromTheStart().forEach(json.putArray("fromTheStart")::add);
     }
   }
 
@@ -157,11 +159,10 @@ final class StateJson {
     ArrayNode properties = json.putArray("properties");
     scenario.properties().forEach(property -> property(property, properties.addObject()));
     ArrayNode mitigations = json.putArray("mitigations");
-    for (Mitigation mitigation : isHidden ? List.<Mitigation>of() : scenario.mitigations()) {
-      mitigations
-          .addObject()
-          .put("name", mitigation.name())
-          .put("description", mitigation.description());
+    for (Mitigation mitigation : scenario.mitigations()) {
+      if (!isHidden || session.remedies().isPossible(mitigation.name())) {
+        mitigation(mitigation, mitigations.addObject());
+      }
     }
     ArrayNode asks = json.putArray("asks");
     List<SystemGraph.Edge> edges = SystemGraph.of(scenario).edges();
@@ -172,6 +173,21 @@ final class StateJson {
       }
     }
     Actions.describe(scenario, catalog, json.putArray("actions"));
+  }
+
+  /** A drill hides the description, which may tell the cause. */
+  private void mitigation(Mitigation mitigation, ObjectNode json) {
+    json.put("name", mitigation.name());
+    json.put("description", isHidden ? null : mitigation.description());
+    Remedy remedy = session.remedies().find(mitigation.name());
+    ArrayNode restarts = json.putArray("restarts");
+    ArrayNode obstacles = json.putArray("obstacles");
+    if (remedy == null) {
+      obstacles.add("it has errors");
+    } else {
+      remedy.restarted().forEach(restarts::add);
+      remedy.obstacles().forEach(obstacles::add);
+    }
   }
 
   /** A property, by the keys of scenario files. */
@@ -199,6 +215,7 @@ final class StateJson {
     json.put("words", branch.origin().words());
     json.put("at", seconds(branch.origin().atNanos()));
     branch.scenario().active().forEach(json.putArray("mitigations")::add);
+    session.remedies().appliedIn(branch.scenario()).forEach(json.putArray("applied")::add);
     ArrayNode steps = json.putArray("steps");
     List<MethodStep> all = new ArrayList<>(branch.scenario().method());
     all.addAll(branch.scenario().rollbacks());

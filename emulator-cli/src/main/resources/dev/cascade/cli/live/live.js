@@ -1,6 +1,8 @@
 'use strict';
+/* global LiveText, LiveCharts, LiveRemedies */
 // The live page: it keeps all numbers that the server sends, so that looking back needs no server.
 
+const {h, fill, time, number} = LiveText;
 const $ = id => document.getElementById(id);
 const token = location.hash.slice(1);
 const runs = new Map(); // what is known of each history, by its number
@@ -8,37 +10,6 @@ const state = {scenario: null, branches: [], current: 0, compared: 0, playing: f
 let looked = null; // the moment in the past that is shown; null for the latest
 let chosen = null; // the column that somebody chose for the second chart
 let wanted = false;
-
-// ---- words and numbers
-
-/** Makes an element; names from scenarios are text and nothing else. */
-function h(tag, attributes, ...children) {
-  const element = document.createElement(tag);
-  for (const [name, value] of Object.entries(attributes || {})) {
-    if (name.startsWith('on')) element.addEventListener(name.slice(2), value);
-    else if (value === true) element.setAttribute(name, '');
-    else if (value !== false && value != null) element.setAttribute(name, value);
-  }
-  element.append(...children.filter(child => child != null));
-  return element;
-}
-
-function time(seconds) {
-  const s = Math.round(seconds * 10) / 10;
-  if (s < 60) return s + 's';
-  const rest = Math.round(s % 60 * 10) / 10;
-  const minutes = Math.floor(s / 60);
-  const start = minutes < 60 ? minutes + 'm' : Math.floor(minutes / 60) + 'h' + (minutes % 60 ? minutes % 60 + 'm' : '');
-  return start + (rest ? rest + 's' : '');
-}
-
-function number(value, unit) {
-  if (value == null) return '–';
-  if (unit === 'ratio' || unit === 'share') return (value * 100).toFixed(value < 1 && value > 0.99 ? 1 : 0) + '\u202f%';
-  if (unit === 's') return value < 1 ? Math.round(value * 1000) + '\u202fms' : value.toPrecision(3) + '\u202fs';
-  const text = value >= 100 ? Math.round(value).toLocaleString('en') : String(+value.toPrecision(2));
-  return text + (unit === '/s' ? '/s' : '');
-}
 
 const keyOf = column => [column.group, column.name, column.what].join('\n');
 
@@ -97,7 +68,7 @@ function connect() {
   const events = new EventSource('/events?token=' + token);
   events.onmessage = event => hear(JSON.parse(event.data));
   events.onerror = () => {
-    $('moment').textContent = 'No connection. Is the command still running? Its whole address, with what follows #, is needed.';
+    $('moment').textContent = 'No connection. Check that the command still runs, and that the address includes the part after #.';
     runs.clear();
     if (events.readyState === EventSource.CLOSED) setTimeout(connect, 3000);
   };
@@ -132,20 +103,14 @@ function draw() {
     if (!state.scenario) return;
     drawTime();
     drawDrill();
-    ['users', 'services', 'links', 'work', 'others'].forEach(drawTable);
-    drawCharts();
+    const column = selected(current());
+    for (const group of Object.keys(HEADS)) drawTable(group, column);
+    drawCharts(column);
     drawProperties();
     drawSteps();
     drawLists();
+    drawMitigations();
   });
-}
-
-/** Replaces children only if what they say has changed, so that focus and selection stay. */
-function fill(element, key, make) {
-  const text = JSON.stringify(key);
-  if (element.dataset.key === text) return;
-  element.dataset.key = text;
-  element.replaceChildren(...make());
 }
 
 function drawTime() {
@@ -201,14 +166,10 @@ function drawDrill() {
     const why = drill.violated ? drill.violated + ' is violated' + (rule ? ' (' + rule + ')' : '')
       : number(drill.success, 'ratio') + ' of the users’ requests succeed';
     const lines = [h('p', {}, h('b', {}, 'Paged at ' + time(drill.paged) + ': '), why + '.')];
-    if (!drill.over) return [...lines, h('p', {}, 'Find out what is wrong and act. The cause is shown when the run is over.')];
-    const [heads, ...rows] = drill.table;
-    return [...lines,
-      h('table', {}, h('thead', {}, h('tr', {}, ...heads.map(head => h('th', {scope: 'col'}, head)))),
-        h('tbody', {}, ...rows.map(([name, ...cells]) => h('tr', {class: name === 'what you did' ? 'own' : null},
-          h('th', {scope: 'row'}, name), ...cells.map(cell => h('td', {}, cell)))))),
-      ...(drill.left ? [h('p', {class: 'quiet'}, drill.left + ' runs to compare with are still to come'
-        + (drill.secondsLeft > 60 ? ', in some ' + time(Math.ceil(drill.secondsLeft / 60) * 60) : '') + '.')] : [])];
+    if (!drill.over) return [...lines, h('p', {}, 'Find out what is wrong, act or apply a mitigation, and press Play. The cause is shown when the run is over.')];
+    return [...lines, ...LiveRemedies.ranking(drill.table, drill.fromTheStart),
+      ...(drill.left ? [h('p', {class: 'quiet'}, 'Comparison runs to go: ' + drill.left
+        + (drill.secondsLeft > 60 ? ', about ' + time(Math.ceil(drill.secondsLeft / 60) * 60) : '') + '.')] : [])];
   });
 }
 
@@ -217,13 +178,13 @@ const ruleOf = name => Object.entries(state.scenario.properties.find(property =>
 
 const HEADS = {
   users: ['Load', 'success', 'requests', 'p95', 'attempts'],
-  services: ['Service', 'busy', 'threads', 'queue', 'rejected'],
-  links: ['From → to', 'calls', 'success', 'retries'],
-  work: ['Caller', 'CPU time'],
+  services: ['Service', 'host CPU', 'p95', 'busy', 'threads', 'queue', 'rejected'],
+  links: ['From → to', 'calls', 'success', 'p95', 'retries'],
+  work: ['Outcome', 'CPU time'],
   others: ['Metric', '', 'p95'],
 };
 
-function drawTable(group) {
+function drawTable(group, drawn) {
   const run = current(), other = runs.get(state.compared), at = shownTime();
   const columns = run.columns.filter(column => column.group === group);
   const names = [...new Set(columns.map(column => column.name))];
@@ -239,11 +200,10 @@ function drawTable(group) {
     const heads = HEADS[group].slice(1);
     // Loads tell of the requests that they make; the way of those is a link like any other.
     const own = asks.map(ask => row(ask.from + ' → ' + ask.to,
-      [['users', 'attempts'], ['users', 'success'], ['none', '']].map(([from, what]) => cell(find(from, ask.from, what)))));
+      [['users', 'attempts'], ['users', 'success'], ['users', 'p95'], ['none', '']].map(([from, what]) => cell(find(from, ask.from, what)))));
     return [h('table', {}, h('thead', {}, h('tr', {}, ...HEADS[group].map(head => h('th', {scope: 'col'}, head)))),
       h('tbody', {}, ...own, ...names.map(name => row(name, heads.map(what => cell(find(group, name, what)))))))];
   });
-  const drawn = selected(run);
   for (const button of box.querySelectorAll('button')) {
     const key = button.dataset.column, unit = button.dataset.unit;
     const value = valueOf(run, key, at);
@@ -261,21 +221,30 @@ function drawTable(group) {
 
 // ---- charts
 
-const charts = {};
+const highest = (run, column) => {
+  const place = run.places.get(keyOf(column));
+  return run.rows.reduce((most, row) => Math.max(most, row[place] || 0), 0);
+};
 
-/** What the second chart shows: the first queue until somebody chooses. */
-const selected = run => chosen || run.columns.find(column => column.what === 'queue') || run.columns[0];
+/** What the second chart shows until somebody chooses: the longest queue, or else a number that is not 0. */
+function selected(run) {
+  if (chosen) return chosen;
+  const queues = run.columns.filter(column => column.what === 'queue').map(column => [highest(run, column), column]);
+  const [length, longest] = queues.sort((a, b) => b[0] - a[0])[0] || [0];
+  const moves = column => column.group !== 'total' && highest(run, column) > 0;
+  return length > 1 ? longest
+    : run.columns.find(column => column.what === 'p95' && moves(column)) || run.columns.find(moves) || run.columns[0];
+}
 
-function drawCharts() {
+function drawCharts(column) {
   const run = current(), other = runs.get(state.compared);
-  const column = selected(run);
   drawChart('outcome', run.columns.find(each => each.group === 'total'), run, other);
   drawChart('chosen', column, run, other);
   $('chosen').querySelector('b').textContent = column ? [column.name, column.what].filter(word => word).join(', ') : '';
   const words = id => (state.branches.find(branch => branch.id === id) || {}).words;
   fill($('keys'), [state.current, state.compared], () => [
     h('li', {}, 'this history: ' + words(state.current)),
-    ...(state.compared ? [h('li', {class: 'other'}, 'beside it: ' + words(state.compared))] : []),
+    ...(state.compared ? [h('li', {class: 'other'}, 'compared with: ' + words(state.compared))] : []),
   ]);
 }
 
@@ -283,43 +252,21 @@ function drawChart(id, column, run, other) {
   const box = $(id).querySelector('.plot');
   $(id).hidden = !column;
   if (!column) return;
-  const key = keyOf(column), style = getComputedStyle(document.documentElement);
-  const colour = name => style.getPropertyValue('--' + name).trim();
+  const key = keyOf(column);
   const longest = other && other.rows.length > run.rows.length ? other : run;
   const data = [longest.rows.map(row => row[0]), ...[run, other].map(each => {
     const place = each && each.places.get(key);
     return longest.rows.map((_, i) => place && each.rows[i] ? each.rows[i][place] ?? null : null);
   })];
-  const look = [key, box.clientWidth, colour('ink')].join();
-  if (!charts[id] || charts[id].look !== look) {
-    if (charts[id]) charts[id].plot.destroy();
-    const axis = {stroke: colour('quiet'), grid: {stroke: colour('rule'), width: 1}, ticks: {show: false}, font: '11px system-ui'};
-    const options = {
-      width: box.clientWidth, height: 150, legend: {show: false}, cursor: {drag: {x: false, y: false}, points: {show: false}},
-      scales: {x: {time: false, range: () => [0, state.scenario.duration]},
-        y: {range: (_, low, high) => column.unit === 'ratio' ? [0, 1] : [0, Math.max(high || 0, 1e-3) * 1.05]}},
-      axes: [{...axis, size: 22, values: (_, ticks) => ticks.map(time), incrs: [10, 30, 60, 120, 300, 600, 1200, 3600, 7200, 14400]},
-        {...axis, size: 52, values: (_, ticks) => ticks.map(value => number(value, column.unit))}],
-      series: [{}, {stroke: colour('link'), width: 2}, {stroke: colour('quiet'), width: 1.5, dash: [5, 4]}],
-      hooks: {draw: [line]},
-    };
-    charts[id] = {look, plot: new uPlot(options, data, box)};
-  } else {
-    charts[id].plot.setData(data);
-  }
-}
-
-/** Marks the moment that is shown. */
-function line(plot) {
-  if (looked == null) return;
-  const x = plot.valToPos(looked, 'x', true), box = plot.bbox;
-  plot.ctx.fillStyle = getComputedStyle(document.documentElement).getPropertyValue('--ink');
-  plot.ctx.fillRect(x, box.top, devicePixelRatio, box.height);
+  const marks = stepsOf(run).filter(step => step.at != null).map(step => ({
+    at: step.at, until: step.until, name: step.name, colour: step.byHand ? 'operator' : 'fault', toCome: !step.done}));
+  if (state.drill && state.drill.paged != null) marks.push({at: state.drill.paged, until: null, name: 'paged', colour: 'quiet', toCome: false});
+  LiveCharts.draw(box, {key, unit: column.unit, data, duration: state.scenario.duration, marks, looked});
 }
 
 // ---- lists
 
-const MARKS = {violated: ['✗', 'bad'], holds: ['✓', 'good'], holding: ['✓', 'good'], reached: ['✓', 'good'], pending: ['…', 'open']};
+const MARKS = {violated: ['✗', 'bad'], holds: ['✓', 'good'], holding: ['✓', 'good'], reached: ['✓', 'good'], pending: ['…', 'open'], unknown: ['?', 'open']};
 
 function drawProperties() {
   const run = current(), at = shownTime(), states = {};
@@ -337,7 +284,8 @@ function stepsOf(run) {
   return (branch ? branch.steps : []).map(step => {
     const notes = run.notes.filter(note => note.name === step.name && note.at <= at);
     const done = notes.find(note => note.kind === 'step');
-    return {...step, at: done ? done.at : step.at, done: !!done, over: notes.some(note => note.kind === 'undo'),
+    const undone = notes.find(note => note.kind === 'undo');
+    return {...step, at: done ? done.at : step.at, done: !!done, over: !!undone, until: undone ? undone.at : null,
       idle: !!done && !!done.fields.note};
   });
 }
@@ -369,19 +317,22 @@ function drawLists() {
   fill($('branches'), [state.branches, state.current, state.compared], () => state.branches.map(branch => h('li', {},
     branch.words,
     branch.id === state.current ? h('span', {class: 'tag'}, 'shown') : null,
-    branch.id === state.compared ? h('span', {class: 'tag'}, 'beside it') : null,
+    branch.id === state.compared ? h('span', {class: 'tag'}, 'compared') : null,
     branch.id === state.current ? null
       : h('button', {'aria-label': 'Show the history ' + branch.words, onclick: () => command({do: 'show', id: branch.id})}, 'Show'))));
-  const now = state.branches.find(branch => branch.id === state.current);
-  const active = now ? now.mitigations : [];
-  $('mitigations-part').hidden = !state.scenario.mitigations.length;
-  fill($('mitigations'), [state.scenario.mitigations.length, active], () => state.scenario.mitigations.map(each => h('li', {}, h('label', {},
-    h('input', {type: 'checkbox', checked: active.includes(each.name), 'data-mitigation': each.name,
-      onchange: async event => {
-        const box = event.target;
-        if (!await command({do: 'mitigate', name: each.name, on: box.checked})) box.checked = !box.checked;
-      }}),
-    ' ' + each.name, each.description ? h('span', {class: 'quiet'}, ' ' + each.description) : null))));
+}
+
+function drawMitigations() {
+  const branch = state.branches.find(each => each.id === state.current), all = state.scenario.mitigations;
+  const view = {
+    active: branch ? branch.mitigations : [], applied: branch ? branch.applied : [],
+    when: looked == null ? 'now' : 'at ' + time(looked),
+    canApply: looked == null ? !current().end : !isHidden(), canRepeat: !isHidden(),
+  };
+  $('mitigations-part').hidden = !all.length;
+  $('repeating').hidden = isHidden();
+  fill($('mitigations'), [all, view], () => all.map(each => LiveRemedies.item(each, view,
+    name => command({do: 'apply', name, at: looked}), (name, on) => command({do: 'mitigate', name, on}))));
 }
 
 // ---- what people do

@@ -39,8 +39,8 @@ class DrillTest {
     assertThat(session.current().nowNanos()).isEqualTo(paged.toNanos());
     assertThat(page())
         .contains("recovers")
-        .contains("change-rate")
-        .doesNotContain("does stop", "\"stop\"", "newest-first", "retry");
+        .contains("change-rate", "configure", "newest-first")
+        .doesNotContain("does stop", "\"stop\"", "retry-storm");
     assertThatThrownBy(session::saved).hasMessageContaining("This is a drill");
     assertThatThrownBy(() -> session.mitigate("newest-first", true))
         .hasMessageContaining("when it is over");

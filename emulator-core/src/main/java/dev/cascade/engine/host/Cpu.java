@@ -205,6 +205,11 @@ public final class Cpu {
     return used;
   }
 
+  /** The use of the cores, without side effects. */
+  public CpuUse use() {
+    return new CpuUse(cores, usedNanos(), stolen + standingDemand);
+  }
+
   /** Threads that want a core now. */
   int runnable() {
     return admitted + waiting.size();

@@ -1,6 +1,8 @@
 package dev.cascade.scenario.edit;
 
 import dev.cascade.scenario.Location;
+import dev.cascade.scenario.Remedy;
+import dev.cascade.scenario.ScenarioException;
 import dev.cascade.scenario.ScenarioSource;
 import dev.cascade.scenario.Section;
 import dev.cascade.scenario.config.Problems;
@@ -11,6 +13,7 @@ import dev.cascade.scenario.config.Tree.Scalar;
 import dev.cascade.scenario.config.YamlParser;
 import dev.cascade.scenario.patch.ScenarioDocument;
 import dev.cascade.scenario.patch.ScenarioPatch;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -60,6 +63,12 @@ public final class PlayedScenario {
       added = added.with(entry.getKey(), HERE, typed(entry.getValue()));
     }
     ScenarioPatch patch = ScenarioPatch.EMPTY.add(Section.METHOD.key, added);
+    return new PlayedScenario(document.without(Section.STEADY_STATE).patched(patch));
+  }
+
+  /** Returns a copy with the steps of a remedy and, as after any step, no steady-state check. */
+  public PlayedScenario withRemedy(Remedy remedy, Duration at) {
+    ScenarioPatch patch = remedy.at(at, document.names(Section.METHOD));
     return new PlayedScenario(document.without(Section.STEADY_STATE).patched(patch));
   }
 
