@@ -179,6 +179,7 @@ final class StateJson {
   private void mitigation(Mitigation mitigation, ObjectNode json) {
     json.put("name", mitigation.name());
     json.put("description", isHidden ? null : mitigation.description());
+    mitigation.paths().forEach(json.putArray("paths")::add);
     Remedy remedy = session.remedies().find(mitigation.name());
     ArrayNode restarts = json.putArray("restarts");
     ArrayNode obstacles = json.putArray("obstacles");

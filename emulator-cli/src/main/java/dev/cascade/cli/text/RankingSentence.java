@@ -106,8 +106,7 @@ final class RankingSentence {
     if (!harmed.isEmpty()) {
       costs.add("shifts harm to " + list(harmed));
     }
-    List<String> broken =
-        row.violated().stream().filter(name -> !base.violated().contains(name)).toList();
+    List<String> broken = ranking.brokenBy(row);
     if (!broken.isEmpty()) {
       costs.add("newly violates " + list(broken));
     }

@@ -69,7 +69,7 @@ public final class RankingText {
         .formatted(Marks.sign(result), Math.max(0, row.properties() - open), row.properties());
   }
 
-  /** What the numbers of a variant hide: its harm by load, and load that it turns down. */
+  /** What the numbers of a variant hide: its harm by load, and what it costs. */
   public String note(Row row) {
     List<String> notes = new ArrayList<>();
     if (!row.isComparable()) {
@@ -83,6 +83,9 @@ public final class RankingText {
     notes.add(turnedDown(row, ranking.loads()));
     if (!row.evaded().isEmpty()) {
       notes.add("not judged at the full load: " + String.join(", ", row.evaded()));
+    }
+    if (!ranking.brokenBy(row).isEmpty()) {
+      notes.add("newly violates " + String.join(", ", ranking.brokenBy(row)));
     }
     notes.removeIf(String::isEmpty);
     return String.join("; ", notes);

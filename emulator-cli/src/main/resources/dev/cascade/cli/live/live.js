@@ -138,7 +138,7 @@ function drawTime() {
       element.style.left = 100 * at / duration + '%';
       return element;
     };
-    return steps.filter(step => step.at != null)
+    return steps.filter(isInRun)
       .map(step => mark(step.at, (step.byHand ? '' : 'fault') + (step.done ? '' : ' to-come'), step.name))
       .concat(violations.map(note => mark(note.at, 'violated', note.name + ' violated')));
   });
@@ -258,7 +258,7 @@ function drawChart(id, column, run, other) {
     const place = each && each.places.get(key);
     return longest.rows.map((_, i) => place && each.rows[i] ? each.rows[i][place] ?? null : null);
   })];
-  const marks = stepsOf(run).filter(step => step.at != null).map(step => ({
+  const marks = stepsOf(run).filter(isInRun).map(step => ({
     at: step.at, until: step.until, name: step.name, colour: step.byHand ? 'operator' : 'fault', toCome: !step.done}));
   if (state.drill && state.drill.paged != null) marks.push({at: state.drill.paged, until: null, name: 'paged', colour: 'quiet', toCome: false});
   LiveCharts.draw(box, {key, unit: column.unit, data, duration: state.scenario.duration, marks, looked});
@@ -289,6 +289,8 @@ function stepsOf(run) {
       idle: !!done && !!done.fields.note};
   });
 }
+
+const isInRun = step => step.at != null && step.at <= state.scenario.duration;
 
 function drawSteps() {
   const steps = stepsOf(current());

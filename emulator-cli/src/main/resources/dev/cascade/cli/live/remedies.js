@@ -6,6 +6,7 @@
  * @typedef {object} LiveMitigation
  * @property {string} name
  * @property {string | null} description
+ * @property {string[]} paths the settings that it changes
  * @property {string[]} restarts the entries that restart when it is applied
  * @property {string[]} obstacles why a running system cannot take it
  */
@@ -30,7 +31,7 @@ const LiveRemedies = (() => {
    * @param {(name: string) => void} apply
    * @param {(name: string, on: boolean) => Promise<boolean>} repeat
    */
-  function item({name, description, restarts, obstacles}, view, apply, repeat) {
+  function item({name, description, paths, restarts, obstacles}, view, apply, repeat) {
     const isOn = view.active.includes(name), isApplied = view.applied.includes(name);
     const box = /** @type {HTMLInputElement} */ (h('input', {type: 'checkbox', checked: isOn, 'data-mitigation': name}));
     box.addEventListener('change', async () => {
@@ -41,7 +42,7 @@ const LiveRemedies = (() => {
     }, 'Apply ' + view.when);
     const effect = obstacles.length ? 'Only from the start: ' + obstacles[0] + '.' : restarts.length ? 'Restarts ' + restarts.join(', ') + '.' : '';
     return h('li', {},
-      h('b', {}, name),
+      h('b', {title: paths.join('\n')}, name),
       isApplied ? h('span', {class: 'tag'}, 'applied') : isOn || obstacles.length ? null : button,
       view.canRepeat && !isApplied ? h('label', {}, box, ' from the start') : null,
       h('span', {class: 'quiet about'}, [description, effect].filter(Boolean).join(' ')));

@@ -140,6 +140,21 @@ class LivePageIT {
                     || url.startsWith("blob:"));
   }
 
+  @Test
+  void mitigationIsAppliedToTheRunningSystem() {
+    playToEnd();
+    assertThat(text("$('services').textContent")).containsPattern("host CPU.*server100.%");
+
+    lookBackTo(480);
+    click("[data-remedy=newest-first]");
+    until("state.branches.length > 1 && " + MOMENT + " === 'Paused.'");
+    playToEnd();
+
+    assertThat(text("$('properties').textContent")).contains("✓ recovers holds");
+    assertThat(text("$('mitigations').textContent")).contains("newest-firstapplied");
+    assertThat(browser.errors()).isEmpty();
+  }
+
   /** The browser writes the file under another name until it is whole. */
   private Path saved() throws IOException, InterruptedException {
     for (int i = 0; i < 200; i++) {

@@ -272,6 +272,12 @@ public record Ranking(Measure measure, List<Row> rows) {
         .toList();
   }
 
+  /** The properties that a variant violates and the base does not. */
+  public List<String> brokenBy(Row row) {
+    List<String> before = row(Scenario.BASE).orElse(row).violated();
+    return row.violated().stream().filter(name -> !before.contains(name)).toList();
+  }
+
   /** The variants behind this one that tie with it, or that the seeds cannot tell from it. */
   public List<Row> closeTo(Row row) {
     return rows.subList(rows.indexOf(row) + 1, rows.size()).stream()
