@@ -1,5 +1,8 @@
 package dev.cascade.node;
 
+import java.util.List;
+import java.util.stream.Stream;
+
 /**
  * Something of a host that one kind of fault impairs, and that a model may have no use for.
  *
@@ -16,5 +19,15 @@ public enum Facility {
    * Datagrams, which {@code duplicate} doubles: used by {@link Env#send} to another host. Watching
    * a registry counts as a use by the registry alone.
    */
-  DATAGRAMS
+  DATAGRAMS;
+
+  /** The facilities other than these. */
+  public static List<Facility> allBut(Facility... used) {
+    return allBut(List.of(used));
+  }
+
+  /** The facilities other than these. */
+  public static List<Facility> allBut(List<Facility> used) {
+    return Stream.of(values()).filter(facility -> !used.contains(facility)).toList();
+  }
 }

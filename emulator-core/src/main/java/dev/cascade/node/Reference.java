@@ -10,12 +10,24 @@ import org.jspecify.annotations.Nullable;
  * @param entry the name; {@code cluster/cart} stands for one service of an entry
  * @param models the models that the entry may have; any if empty
  * @param others other names valid in this position, used as suggestions for a typo
+ * @param key the setting that restricts the models, for the error; null if they always are
  */
 @RecordBuilder
-public record Reference(String entry, List<String> models, List<String> others) {
+public record Reference(
+    String entry, List<String> models, List<String> others, @Nullable String key) {
   public Reference {
     models = List.copyOf(models);
     others = List.copyOf(others);
+  }
+
+  /** A reference whose models depend on no setting. */
+  public Reference(String entry, List<String> models, List<String> others) {
+    this(entry, models, others, null);
+  }
+
+  /** Returns a copy whose models are restricted only because this key is set. */
+  public Reference becauseOf(String newKey) {
+    return ReferenceCopy.of(this).key(newKey).build();
   }
 
   /** A name that stands for an entry and nothing else. */

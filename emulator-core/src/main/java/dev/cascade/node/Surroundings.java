@@ -36,4 +36,7 @@ public interface Surroundings {
    * @param message the error text, with the values in brackets, then {@code Maybe …}
    */
   void problem(String entry, String where, String message);
+
+  /** Like {@link #problem}, but the scenario can still be run. */
+  default void warning(String entry, String where, String message) {}
 }

@@ -109,7 +109,7 @@ final class MethodReader {
   }
 
   private <C> Optional<Deed> operate(Mapping item, String action, Target target, Model<C> model) {
-    TreeSet<String> known = new TreeSet<>(FAULTS.keySet());
+    List<String> known = new ArrayList<>();
     for (Action<C, ?> candidate : model.actions()) {
       if (candidate.name().equals(action)) {
         return operate(item, target, candidate);
@@ -120,7 +120,7 @@ final class MethodReader {
         .error(
             item.valueLocation("action"),
             "The action (%s) is not a fault, and the model (%s) offers none of that name.%s"
-                .formatted(action, model.name(), Suggestion.maybe(action, known)));
+                .formatted(action, model.name(), choices(action, known)));
     return Optional.empty();
   }
 
@@ -130,6 +130,21 @@ final class MethodReader {
     return spec.binder()
         .bindRest(item, action.parameters(), taken)
         .map(parameters -> new MethodStep.Operate<>(target, action, parameters));
+  }
+
+  /** The nearest action, else all that exist for the target. */
+  private static String choices(String action, List<String> ofModel) {
+    TreeSet<String> own = new TreeSet<>(ofModel);
+    own.add(MethodStep.Configure.ACTION);
+    List<String> all = new ArrayList<>(FAULTS.keySet());
+    all.addAll(own);
+    return Suggestion.nearest(action, all).isPresent()
+        ? Suggestion.maybe(action, all)
+        : " Actions: %s.%s".formatted(String.join(", ", own), faults());
+  }
+
+  private static String faults() {
+    return " Faults: %s.".formatted(String.join(", ", new TreeSet<>(FAULTS.keySet())));
   }
 
   /** Reports an unknown action, unless its target is an entry that could not be read. */
@@ -143,7 +158,12 @@ final class MethodReader {
           .error(
               item.valueLocation("action"),
               "The action (%s) is not a fault, %s.%s"
-                  .formatted(action, why, Suggestion.maybe(action, FAULTS.keySet())));
+                  .formatted(
+                      action,
+                      why,
+                      entry != null || Suggestion.nearest(action, FAULTS.keySet()).isPresent()
+                          ? Suggestion.maybe(action, FAULTS.keySet())
+                          : faults()));
     }
     return Optional.empty();
   }

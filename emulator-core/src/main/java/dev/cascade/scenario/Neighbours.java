@@ -13,6 +13,7 @@ import java.util.TreeSet;
 final class Neighbours implements Surroundings {
   private final SortedMap<String, TopologyEntry<?>> entries;
   private final Complaints complaints;
+  private final Complaints warnings;
 
   /** Queries in progress, to break cycles between entries. */
   private final TreeSet<String> asking = new TreeSet<>();
@@ -37,7 +38,13 @@ final class Neighbours implements Surroundings {
    * @param entries entries by name; not copied, since each of thousands may need its own view
    */
   Neighbours(SortedMap<String, TopologyEntry<?>> entries, Complaints complaints) {
+    this(entries, complaints, (entry, where, message) -> {});
+  }
+
+  Neighbours(
+      SortedMap<String, TopologyEntry<?>> entries, Complaints complaints, Complaints warnings) {
     this.entries = entries;
+    this.warnings = warnings;
     this.complaints = complaints;
   }
 
@@ -147,5 +154,10 @@ final class Neighbours implements Surroundings {
   @Override
   public void problem(String entry, String where, String message) {
     complaints.hear(entry, where, message);
+  }
+
+  @Override
+  public void warning(String entry, String where, String message) {
+    warnings.hear(entry, where, message);
   }
 }

@@ -4,6 +4,7 @@ import dev.cascade.fault.Fault;
 import dev.cascade.fault.Target;
 import dev.cascade.metrics.Selector;
 import dev.cascade.node.HostInfo;
+import dev.cascade.node.Reference;
 import dev.cascade.node.Suggestion;
 import dev.cascade.property.CompiledProperty;
 import dev.cascade.property.Expression;
@@ -21,6 +22,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -335,12 +337,17 @@ final class ScenarioCheck {
         continue;
       }
       for (String key : List.of("target", "against")) {
-        where
-            .text(section.key, item, key)
-            .or(() -> where.text(section.key, item, key, "name"))
-            .map(name -> name.replaceFirst("/.*", ""))
+        Optional<String> target =
+            where.text(section.key, item, key).or(() -> where.text(section.key, item, key, "name"));
+        target
+            .map(Reference::owner)
             .filter(name -> !isPlace(name))
             .ifPresent(name -> tellNoTarget(name, section.key, item, key));
+        target
+            .map(
+                name ->
+                    topology.ofWorkload(Reference.owner(name), name.replaceFirst("^[^/]*/?", "")))
+            .ifPresent(message -> problems.error(where.of(section.key, item, key), message));
       }
     }
   }

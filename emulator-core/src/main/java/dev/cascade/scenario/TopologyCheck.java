@@ -7,11 +7,14 @@ import dev.cascade.node.Reference;
 import dev.cascade.node.Suggestion;
 import dev.cascade.scenario.config.Problems;
 import dev.cascade.scenario.config.SourceLocations;
+import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Validates references between entries: models, boot addresses, ports, paths and processes. */
 final class TopologyCheck {
@@ -86,6 +89,20 @@ final class TopologyCheck {
             "The name (%s) is not an entry of the topology.%s"
                 .formatted(name, Suggestion.maybe(name, known)));
         fits = false;
+      } else if (meant != null
+          && !reference.admits(meant.model().name())
+          && reference.key() != null) {
+        problems.error(
+            where.ofKeyBeside(
+                reference.key(), reference.entry(), Section.TOPOLOGY.key, entry.name()),
+            "The %s needs a target of the model (%s), but (%s) has the model (%s). Maybe leave the %s out?"
+                .formatted(
+                    reference.key(),
+                    String.join(", ", reference.models()),
+                    name,
+                    meant.model().name(),
+                    reference.key()));
+        fits = false;
       } else if (meant != null && !reference.admits(meant.model().name())) {
         tell(
             entry.name(),
@@ -95,7 +112,7 @@ final class TopologyCheck {
                     name,
                     meant.model().name(),
                     String.join(", ", reference.models()),
-                    maybeOneOf(reference)));
+                    maybeOneOf(reference, entry.name())));
         fits = false;
       } else if (meant != null) {
         fits &= hasService(entry.name(), reference.entry(), meant);
@@ -119,11 +136,12 @@ final class TopologyCheck {
     }
   }
 
-  private String maybeOneOf(Reference reference) {
+  private String maybeOneOf(Reference reference, String asker) {
     List<String> right =
         entries.values().stream()
             .filter(entry -> reference.admits(entry.model().name()))
             .map(TopologyEntry::name)
+            .filter(name -> !name.equals(asker))
             .sorted()
             .toList();
     return right.isEmpty() ? "" : " Maybe " + String.join(" or ", right) + "?";
@@ -165,17 +183,21 @@ final class TopologyCheck {
             (about, at, message) -> {
               fine[0] = false;
               tell(about, at, message);
-            }));
+            },
+            (about, at, message) -> problems.notice(locate(about, at), message)));
     return fine[0];
   }
 
   /** Reports an error at the location of a key or value of an entry. */
   private void tell(String entry, String at, String message) {
+    problems.error(locate(entry, at), message);
+  }
+
+  private Location locate(String entry, String at) {
     String section =
         where.has(Section.TOPOLOGY.key, entry) ? Section.TOPOLOGY.key : Section.LOAD.key;
     boolean isKey = where.has(section, entry, at) || where.has(section, entry, "config", at);
-    problems.error(
-        isKey ? where.of(section, entry, at) : where.ofWord(at, section, entry), message);
+    return isKey ? where.of(section, entry, at) : where.ofWord(at, section, entry);
   }
 
   /** Reports an error if the target's hosts are known not to start its process. */
@@ -200,10 +222,50 @@ final class TopologyCheck {
       }
     }
     if (!known.isEmpty() && !known.contains(top)) {
+      String workload = ofWorkload(target.name(), process);
+      String host = target.name() + "-" + process;
+      boolean isHost =
+          sketches.values().stream()
+              .flatMap(sketch -> sketch.hosts().stream())
+              .anyMatch(one -> one.name().equals(host));
       problems.error(
           at,
-          "The process (%s) runs on no host of the target.%s"
-              .formatted(process, Suggestion.maybe(top, known)));
+          workload != null
+              ? workload
+              : "The process (%s) runs on no host of the target.%s"
+                  .formatted(
+                      process,
+                      isHost ? " Maybe the host \"" + host + "\"?" : Suggestion.maybe(top, known)));
     }
+  }
+
+  /** The error for a fault that is aimed at a workload, as loads name it; null if it is none. */
+  @Nullable String ofWorkload(@Nullable String entry, String name) {
+    TopologyEntry<?> owner = entry == null ? null : entries.get(entry);
+    if (owner == null || !workloads(owner).contains(name)) {
+      return null;
+    }
+    String maybe =
+        entries.values().stream()
+            .flatMap(this::firstProcesses)
+            .filter(process -> process.endsWith("-" + name + "-1"))
+            .min(Comparator.comparing(process -> !Reference.owner(process).equals(entry)))
+            .map(
+                process ->
+                    " Maybe \"%s\" to crash or pause one of its processes, or \"%s\" for the hosts?"
+                        .formatted(process, Reference.owner(process)))
+            .orElse("");
+    return "The target (%s/%s) is a workload, which loads and calls can name, but a fault needs hosts or a process.%s"
+        .formatted(entry, name, maybe);
+  }
+
+  private static <C> List<String> workloads(TopologyEntry<C> entry) {
+    return entry.model().workloads(entry.config());
+  }
+
+  private <C> Stream<String> firstProcesses(TopologyEntry<C> entry) {
+    Neighbours others = new Neighbours(entries, (about, at, message) -> {});
+    return entry.model().numberedProcesses(entry.name(), entry.config(), others).stream()
+        .map(stem -> Reference.name(entry.name(), stem + 1));
   }
 }

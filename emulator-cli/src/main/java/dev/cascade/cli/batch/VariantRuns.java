@@ -13,6 +13,8 @@ import dev.cascade.cli.text.Paint;
 import dev.cascade.cli.text.RankingText;
 import dev.cascade.cli.text.Wrapping;
 import dev.cascade.property.Conclusion.Match;
+import dev.cascade.run.MissedFault;
+import dev.cascade.run.RunResult;
 import dev.cascade.run.batch.Variant;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.ScenarioFile;
@@ -20,8 +22,10 @@ import dev.cascade.study.compare.Comparison;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a scenario with choices of mitigations over the same seeds, and prints the comparison. */
@@ -95,12 +99,31 @@ public final class VariantRuns {
     batch.printPlaces(page, out);
   }
 
+  /** A line for each fault that reached nothing in some run, to follow the verdict. */
+  private static String missedFaults(Comparison comparison) {
+    List<RunResult.Findings> runs =
+        comparison.variants().stream().flatMap(variant -> variant.findings().stream()).toList();
+    List<String> missed = runs.stream().flatMap(run -> run.missedSteps().stream()).toList();
+    return missed.stream()
+        .distinct()
+        .map(
+            step ->
+                "           %s in %d of %d runs"
+                    .formatted(
+                        MissedFault.clause(List.of(step)),
+                        Collections.frequency(missed, step),
+                        runs.size()))
+        .flatMap(line -> Wrapping.of(line, 13, 80).stream())
+        .map(line -> System.lineSeparator() + line)
+        .collect(Collectors.joining());
+  }
+
   private String verdict(Paint paint) {
     Comparison comparison = batch.comparison();
     return switch (batch.code()) {
       case AS_EXPECTED -> paint.of(Match.MET, "pass") + " (as expected)";
       case DEVIATED -> paint.of(Match.DEVIATED, "fail") + " (not as expected)";
-      case INCONCLUSIVE -> paint.of(Match.INCONCLUSIVE, "inconclusive");
+      case INCONCLUSIVE -> paint.of(Match.INCONCLUSIVE, "inconclusive") + missedFaults(comparison);
       case TIME_LIMIT -> paint.of(Match.INCONCLUSIVE, "inconclusive") + " (time limit)";
       case INTERRUPTED ->
           paint.of(Match.INCONCLUSIVE, "inconclusive")

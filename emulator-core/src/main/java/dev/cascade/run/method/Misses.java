@@ -40,13 +40,7 @@ final class Misses {
     if (fault instanceof Fault.Resume || fault instanceof Fault.Heal) {
       return null; // a repair that was not needed is no experiment
     }
-    Miss miss = reach.certainMiss(fault);
-    if (miss == null && injection.affected().isEmpty()) {
-      miss = fault instanceof Fault.OnHosts onHosts ? nothingMatched(onHosts.target()) : NO_LINK;
-    }
-    if (miss == null && fault instanceof Fault.OnHosts) {
-      miss = reach.unused(fault, injection.affectedEntries());
-    }
+    Miss miss = miss(fault, injection);
     if (miss != null) {
       add(nowNanos, step, fault.action(), miss);
       return miss.reason();
@@ -55,6 +49,18 @@ final class Misses {
       waiting.add(new Waiting(injection, add(nowNanos, step, fault.action(), NO_LINK)));
     }
     return null;
+  }
+
+  private @Nullable Miss miss(Fault fault, Injection injection) {
+    boolean foundNothing = injection.affected().isEmpty();
+    if (fault instanceof Fault.OnHosts && !foundNothing) {
+      return reach.unused(fault, injection.affectedEntries());
+    }
+    Miss certain = reach.certainMiss(fault);
+    if (certain != null || !foundNothing) {
+      return certain;
+    }
+    return fault instanceof Fault.OnHosts onHosts ? nothingMatched(onHosts.target()) : NO_LINK;
   }
 
   /** Records a {@code configure} step that selected no host. */

@@ -233,10 +233,12 @@ public final class RecordBinder {
         }
         boolean isNear = Suggestion.nearest(key, known).isPresent();
         Suggestion.nearest(key, free).ifPresent(misspelt::add);
+        String hint = KeyHints.ofUnknown(key, known);
         problems.error(
             entry.getValue().key(),
             "The key (%s) is unknown.%s"
-                .formatted(key, Suggestion.maybe(key, isNear ? known : free)));
+                .formatted(
+                    key, hint != null ? hint : Suggestion.maybe(key, isNear ? known : free)));
       }
     }
     return allKnown;
@@ -246,7 +248,8 @@ public final class RecordBinder {
     Tree tree = mapping.get(key.name());
     boolean absent = tree == null || (tree instanceof Scalar scalar && scalar.isNull());
     if (tree != null && !absent) {
-      return value(tree, key.type());
+      String error = KeyHints.ofValue(key, tree);
+      return error == null ? value(tree, key.type()) : fail(tree, error);
     }
     if (key.nullable()) {
       return null;

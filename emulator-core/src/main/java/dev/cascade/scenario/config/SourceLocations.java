@@ -7,6 +7,7 @@ import dev.cascade.scenario.config.Tree.Sequence;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,6 +51,34 @@ public final class SourceLocations {
     Tree start = find(path).orElse(null);
     Location found = start == null ? null : search(start, word);
     return found == null ? of(path) : found;
+  }
+
+  /**
+   * The location of a key at any depth of the mapping that has the word as a value; falls back to
+   * the word.
+   */
+  public Location ofKeyBeside(String key, String word, String... path) {
+    return find(path).stream()
+        .flatMap(SourceLocations::mappings)
+        .filter(
+            mapping ->
+                mapping.entries().keySet().stream().anyMatch(any -> word.equals(mapping.text(any))))
+        .flatMap(SourceLocations::mappings)
+        .filter(mapping -> mapping.get(key) != null)
+        .map(mapping -> mapping.keyLocation(key))
+        .findFirst()
+        .orElseGet(() -> ofWord(word, path));
+  }
+
+  private static Stream<Mapping> mappings(Tree tree) {
+    if (tree instanceof Mapping mapping) {
+      return Stream.concat(
+          Stream.of(mapping),
+          mapping.entries().values().stream().flatMap(entry -> mappings(entry.value())));
+    }
+    return tree instanceof Sequence sequence
+        ? sequence.items().stream().flatMap(SourceLocations::mappings)
+        : Stream.empty();
   }
 
   /**

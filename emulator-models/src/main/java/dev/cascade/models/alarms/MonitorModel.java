@@ -2,6 +2,7 @@ package dev.cascade.models.alarms;
 
 import dev.cascade.node.Address;
 import dev.cascade.node.EventInfo;
+import dev.cascade.node.Facility;
 import dev.cascade.node.HostSpec;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Model;
@@ -56,6 +57,11 @@ public final class MonitorModel implements Model<MonitorConfig> {
   @Override
   public Offer offer(String entry, MonitorConfig config, Surroundings others) {
     return Offer.NOTHING;
+  }
+
+  @Override
+  public List<Facility> unused(String entry, MonitorConfig config, Surroundings others) {
+    return List.of(Facility.values());
   }
 
   @Override

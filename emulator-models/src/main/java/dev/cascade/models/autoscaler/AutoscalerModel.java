@@ -4,6 +4,7 @@ import dev.cascade.models.service.ServiceConfig;
 import dev.cascade.node.Address;
 import dev.cascade.node.Dependency;
 import dev.cascade.node.EventInfo;
+import dev.cascade.node.Facility;
 import dev.cascade.node.HostSpec;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Model;
@@ -96,6 +97,11 @@ public final class AutoscalerModel implements Model<AutoscalerConfig> {
                         .formatted(config.target(), other));
               }
             });
+  }
+
+  @Override
+  public List<Facility> unused(String entry, AutoscalerConfig config, Surroundings others) {
+    return Facility.allBut(Facility.DATAGRAMS);
   }
 
   @Override

@@ -5,6 +5,7 @@ import dev.cascade.models.kubernetes.DeploymentConfig;
 import dev.cascade.node.Address;
 import dev.cascade.node.Dependency;
 import dev.cascade.node.EventInfo;
+import dev.cascade.node.Facility;
 import dev.cascade.node.HostSpec;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Model;
@@ -77,6 +78,11 @@ public final class LoadBalancerModel implements Model<LoadBalancerConfig> {
         placement.host(i == 1 ? name : name + "-" + i, zone, NODE);
       }
     }
+  }
+
+  @Override
+  public List<Facility> unused(String entry, LoadBalancerConfig config, Surroundings others) {
+    return Facility.allBut(Facility.DATAGRAMS);
   }
 
   @Override

@@ -11,6 +11,7 @@ import dev.cascade.node.Address;
 import dev.cascade.node.Boot;
 import dev.cascade.node.Dependency;
 import dev.cascade.node.EventInfo;
+import dev.cascade.node.Facility;
 import dev.cascade.node.HostSpec;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Model;
@@ -182,6 +183,21 @@ public final class ScalingGroupModel implements Model<ScalingGroupConfig> {
   @Override
   public List<Action<ScalingGroupConfig, ?>> actions() {
     return List.of(new ResizeAction());
+  }
+
+  @Override
+  public List<Facility> unused(String entry, ScalingGroupConfig config, Surroundings others) {
+    ClusterConfig cluster = others.configs(ClusterConfig.class).get(config.cluster());
+    return cluster == null || cluster.readsWallClock()
+        ? Facility.allBut(Facility.CPU, Facility.WALL_CLOCK, Facility.DATAGRAMS)
+        : Facility.allBut(Facility.CPU, Facility.DATAGRAMS);
+  }
+
+  @Override
+  public List<String> numberedProcesses(
+      String entry, ScalingGroupConfig config, Surroundings others) {
+    ClusterConfig cluster = others.configs(ClusterConfig.class).get(config.cluster());
+    return cluster == null ? List.of() : cluster.podProcesses();
   }
 
   @Override

@@ -3,6 +3,7 @@ package dev.cascade.models.balancer;
 import dev.cascade.models.discovery.Upstream;
 import dev.cascade.node.Demand;
 import dev.cascade.node.EventInfo;
+import dev.cascade.node.Facility;
 import dev.cascade.node.HostSpec;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Model;
@@ -57,7 +58,15 @@ public final class BalancerModel implements Model<BalancerConfig> {
     return List.of(
         config.upstreamIdleTimeout() == null
             ? Reference.to(config.target())
-            : Reference.to(config.target(), "service")); // only services keep connections open
+            : Reference.to(config.target(), "service")
+                .becauseOf("upstreamIdleTimeout")); // only services keep connections open
+  }
+
+  @Override
+  public List<Facility> unused(String entry, BalancerConfig config, Surroundings others) {
+    return config.upstreamIdleTimeout() == null
+        ? Facility.allBut(Facility.CPU)
+        : Facility.allBut(Facility.CPU, Facility.DATAGRAMS);
   }
 
   @Override

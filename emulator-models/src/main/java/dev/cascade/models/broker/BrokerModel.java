@@ -4,9 +4,11 @@ import dev.cascade.node.Address;
 import dev.cascade.node.Boot;
 import dev.cascade.node.Demand;
 import dev.cascade.node.EventInfo;
+import dev.cascade.node.Facility;
 import dev.cascade.node.HostSpec;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Model;
+import dev.cascade.node.Offer;
 import dev.cascade.node.Placement;
 import dev.cascade.node.Surroundings;
 import dev.cascade.node.Utilization;
@@ -124,6 +126,16 @@ public final class BrokerModel implements Model<BrokerConfig> {
   private static int number(Address broker) {
     String host = broker.host();
     return Integer.parseInt(host.substring(host.lastIndexOf('-') + 1));
+  }
+
+  @Override
+  public List<Facility> unused(String entry, BrokerConfig config, Surroundings others) {
+    return Facility.allBut(Facility.CPU, Facility.WALL_CLOCK);
+  }
+
+  @Override
+  public Offer offer(String entry, BrokerConfig config, Surroundings others) {
+    return new Offer(config.topics().stream().map(topic -> "/" + topic.name()).toList()).lenient();
   }
 
   @Override

@@ -1,8 +1,10 @@
 package dev.cascade.models.broker;
 
+import dev.cascade.node.Facility;
 import dev.cascade.node.HostSpec;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Model;
+import dev.cascade.node.Offer;
 import dev.cascade.node.Placement;
 import dev.cascade.node.Reference;
 import dev.cascade.node.Suggestion;
@@ -71,6 +73,18 @@ public final class ConsumerModel implements Model<ConsumerConfig> {
               .formatted(
                   config.topic(), config.broker(), Suggestion.maybe(config.topic(), topics)));
     }
+  }
+
+  @Override
+  public List<Facility> unused(String entry, ConsumerConfig config, Surroundings others) {
+    return config.cpu().mean().isZero()
+        ? Facility.allBut(Facility.WALL_CLOCK)
+        : Facility.allBut(Facility.CPU, Facility.WALL_CLOCK);
+  }
+
+  @Override
+  public Offer offer(String entry, ConsumerConfig config, Surroundings others) {
+    return Offer.NOTHING.lenient();
   }
 
   @Override

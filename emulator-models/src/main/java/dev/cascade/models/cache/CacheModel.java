@@ -2,9 +2,11 @@ package dev.cascade.models.cache;
 
 import dev.cascade.models.call.CallClient;
 import dev.cascade.models.discovery.Upstream;
+import dev.cascade.models.http.AskedPath;
 import dev.cascade.node.Boot;
 import dev.cascade.node.Demand;
 import dev.cascade.node.EventInfo;
+import dev.cascade.node.Facility;
 import dev.cascade.node.HostSpec;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Model;
@@ -12,6 +14,7 @@ import dev.cascade.node.Placement;
 import dev.cascade.node.Reference;
 import dev.cascade.node.Surroundings;
 import dev.cascade.node.Utilization;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -68,6 +71,21 @@ public final class CacheModel implements Model<CacheConfig> {
   }
 
   @Override
+  public List<Facility> unused(String entry, CacheConfig config, Surroundings others) {
+    return config.origin() == null || config.origin().call().idleTimeout() == null
+        ? Facility.allBut(Facility.CPU, Facility.WALL_CLOCK)
+        : Facility.allBut(Facility.CPU, Facility.WALL_CLOCK, Facility.DATAGRAMS);
+  }
+
+  @Override
+  public void check(String entry, CacheConfig config, Surroundings others) {
+    Origin origin = config.origin();
+    if (origin != null) {
+      new AskedPath(origin.call().target(), origin.call().path()).warn(entry, others);
+    }
+  }
+
+  @Override
   public List<MetricInfo> metrics() {
     return Stream.concat(CacheMeter.DOCUMENTATION.stream(), CallClient.metrics().stream()).toList();
   }
@@ -80,7 +98,8 @@ public final class CacheModel implements Model<CacheConfig> {
   @Override
   public List<String> estimates(String entry, CacheConfig config, int replicas) {
     List<String> sentences = new ArrayList<>();
-    long bytes = config.origin() == null ? 1_000 : config.origin().itemSize().bytes();
+    long bytes =
+        config.origin() == null ? CacheServer.VALUE_BYTES : config.origin().itemSize().bytes();
     sentences.add(
         String.format(
             Locale.ROOT,
@@ -106,7 +125,12 @@ public final class CacheModel implements Model<CacheConfig> {
   @Override
   public List<Utilization> utilization(
       String entry, CacheConfig config, List<Demand> asked, Surroundings others) {
-    double cpu = Demand.total(asked) * config.getCpu().mean().toNanos() / 1e9;
+    double cpu = 0;
+    for (Demand demand : asked) {
+      boolean isSet = CacheServer.isSet(config, demand.path());
+      Duration each = (isSet ? config.setCpu() : config.getCpu()).mean();
+      cpu += Demand.total(List.of(demand)) * each.toNanos() / 1e9;
+    }
     int threads = others.replicas(entry) * Math.min(config.threads(), config.cores());
     return List.of(new Utilization("threads", cpu / threads));
   }

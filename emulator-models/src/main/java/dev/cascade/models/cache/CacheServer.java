@@ -21,6 +21,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Request handling on the threads of one cache server. */
 final class CacheServer implements WorkerPool.Service<WireRequest> {
+  /** The path of a direct call that stores an item; any other path reads one. */
+  private static final String SET_PATH = "/set";
+
+  /** Size of a value that a direct call stores: a guess, as for an origin's items. */
+  static final int VALUE_BYTES = 1_000;
+
   private static final List<WorkerPool.Kind> KINDS =
       List.of(WorkerPool.Kind.of("get"), WorkerPool.Kind.of("set"));
 
@@ -95,12 +101,12 @@ final class CacheServer implements WorkerPool.Service<WireRequest> {
 
   @Override
   public int kindOf(WireRequest request) {
-    return request instanceof CacheSet ? 1 : 0;
+    return isSet(request) ? 1 : 0;
   }
 
   @Override
   public Cost cost(WireRequest request) {
-    return request instanceof CacheSet
+    return isSet(request)
         ? new Cost(config.setCpu().sampleNanos(sets), 0)
         : new Cost(config.getCpu().sampleNanos(gets), 0);
   }
@@ -114,13 +120,44 @@ final class CacheServer implements WorkerPool.Service<WireRequest> {
       boolean stored = put(set.key(), set.valueBytes(), set.ttlNanos());
       worker.env().reply(set.replyTo(), new CacheStored(stored));
     } else if (request instanceof HttpRequest http) {
-      serve(http, worker.env());
+      if (config.origin() == null) {
+        serveDirectly(http, worker.env());
+      } else {
+        serve(http, worker.env());
+      }
     }
+  }
+
+  private boolean isSet(WireRequest request) {
+    return request instanceof CacheSet
+        || (request instanceof HttpRequest http && isSet(config, http.path()));
+  }
+
+  /** Whether a call of this path stores an item. */
+  static boolean isSet(CacheConfig config, String path) {
+    return config.origin() == null && path.equals(SET_PATH);
+  }
+
+  /** As in Redis, a miss is an answer, and a write that finds no room is an error. */
+  private void serveDirectly(HttpRequest request, Env<?> thread) {
+    long key = Hash64.combine(Hash64.of(SET_PATH), askedKey(request));
+    if (isSet(request)) {
+      boolean stored = put(key, VALUE_BYTES, CacheSet.FOR_EVER);
+      thread.reply(request.replyTo(), stored ? HttpResponse.OK : HttpResponse.SERVER_ERROR);
+    } else {
+      CacheItem item = get(key, 0, 0);
+      int bytes = item.found() ? item.valueBytes() : 0;
+      thread.reply(request.replyTo(), new HttpResponse(HttpResponse.OK.status(), bytes));
+    }
+  }
+
+  private static long askedKey(HttpRequest request) {
+    return request.key() == HttpRequest.UNKNOWN ? 0 : request.key();
   }
 
   /** Serves an HTTP request from the cache or, on a miss, from the origin. */
   private void serve(HttpRequest request, Env<?> thread) {
-    long asked = request.key() == HttpRequest.UNKNOWN ? 0 : request.key();
+    long asked = askedKey(request);
     long key = Hash64.combine(Hash64.of(request.path()), asked);
     Origin origin = config.origin();
     long stale =

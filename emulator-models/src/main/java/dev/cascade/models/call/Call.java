@@ -7,11 +7,13 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.models.discovery.Dns;
 import dev.cascade.models.http.Retries;
 import dev.cascade.node.Demand;
+import dev.cascade.node.Facility;
 import dev.cascade.node.Ratio;
 import dev.cascade.node.Reference;
 import dev.cascade.node.SameAs;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToDoubleBiFunction;
 import org.jspecify.annotations.Nullable;
@@ -137,7 +139,21 @@ public record Call(
 
   /** Returns the reference to the target; only services keep connections open. */
   public Reference reference() {
-    return idleTimeout() == null ? Reference.to(target) : Reference.to(target, "service");
+    return idleTimeout() == null
+        ? Reference.to(target)
+        : Reference.to(target, "service").becauseOf("idleTimeout");
+  }
+
+  /** What the caller uses of its host for this call. */
+  public List<Facility> facilities() {
+    List<Facility> used = new ArrayList<>();
+    if (fallbackCost != null && !fallbackCost.cpu().mean().isZero()) {
+      used.add(Facility.CPU);
+    }
+    if (idleTimeout() != null) {
+      used.add(Facility.DATAGRAMS); // to close a connection
+    }
+    return used;
   }
 
   /** Time after which it closes an idle connection; null if each request opens one. */

@@ -5,9 +5,11 @@ import dev.cascade.node.Address;
 import dev.cascade.node.Boot;
 import dev.cascade.node.Dependency;
 import dev.cascade.node.EventInfo;
+import dev.cascade.node.Facility;
 import dev.cascade.node.HostSpec;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Model;
+import dev.cascade.node.Offer;
 import dev.cascade.node.Placement;
 import dev.cascade.node.Reference;
 import dev.cascade.node.Surroundings;
@@ -74,6 +76,16 @@ public final class ClassifierModel implements Model<ClassifierHostConfig> {
   public List<Dependency> dependencies(
       String entry, ClassifierHostConfig config, Surroundings others) {
     return List.of();
+  }
+
+  @Override
+  public List<Facility> unused(String entry, ClassifierHostConfig config, Surroundings others) {
+    return Facility.allBut(Facility.CPU, Facility.DISK);
+  }
+
+  @Override
+  public Offer offer(String entry, ClassifierHostConfig config, Surroundings others) {
+    return Offer.NOTHING.lenient();
   }
 
   @Override

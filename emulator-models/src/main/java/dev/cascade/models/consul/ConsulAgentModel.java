@@ -3,9 +3,11 @@ package dev.cascade.models.consul;
 import dev.cascade.models.gossip.GossipModel;
 import dev.cascade.node.Action;
 import dev.cascade.node.EventInfo;
+import dev.cascade.node.Facility;
 import dev.cascade.node.HostSpec;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Model;
+import dev.cascade.node.Offer;
 import dev.cascade.node.Placement;
 import dev.cascade.node.Reference;
 import dev.cascade.node.Surroundings;
@@ -60,6 +62,16 @@ public final class ConsulAgentModel implements Model<ConsulAgentConfig> {
   @Override
   public List<Action<ConsulAgentConfig, ?>> actions() {
     return List.of(new LeaveAction(), new SetServicesAction(), ClientAgents.encrypt());
+  }
+
+  @Override
+  public List<Facility> unused(String entry, ConsulAgentConfig config, Surroundings others) {
+    return Facility.allBut(Facility.CPU, Facility.DATAGRAMS);
+  }
+
+  @Override
+  public Offer offer(String entry, ConsulAgentConfig config, Surroundings others) {
+    return Offer.NOTHING.lenient();
   }
 
   @Override

@@ -8,9 +8,11 @@ import dev.cascade.node.Action;
 import dev.cascade.node.Address;
 import dev.cascade.node.Boot;
 import dev.cascade.node.EventInfo;
+import dev.cascade.node.Facility;
 import dev.cascade.node.HostSpec;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Model;
+import dev.cascade.node.Offer;
 import dev.cascade.node.Placement;
 import dev.cascade.node.ProcessSpec;
 import dev.cascade.node.Reference;
@@ -79,6 +81,21 @@ public final class ConsulModel implements Model<ConsulModelConfig> {
   @Override
   public List<Action<ConsulModelConfig, ?>> actions() {
     return List.of(new EncryptAction<>(EncryptAction.SERVERS_GAP));
+  }
+
+  @Override
+  public List<Facility> unused(String entry, ConsulModelConfig config, Surroundings others) {
+    return Facility.allBut(Facility.CPU, Facility.DISK, Facility.DATAGRAMS);
+  }
+
+  @Override
+  public boolean talksMainlyToPeers(ConsulModelConfig config) {
+    return config.gossip().joins().isEmpty();
+  }
+
+  @Override
+  public Offer offer(String entry, ConsulModelConfig config, Surroundings others) {
+    return Offer.NOTHING.lenient();
   }
 
   @Override

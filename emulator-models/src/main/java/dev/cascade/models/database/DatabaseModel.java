@@ -5,6 +5,7 @@ import dev.cascade.node.Address;
 import dev.cascade.node.Boot;
 import dev.cascade.node.Demand;
 import dev.cascade.node.EventInfo;
+import dev.cascade.node.Facility;
 import dev.cascade.node.HostSpec;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Model;
@@ -155,6 +156,16 @@ public final class DatabaseModel implements Model<DatabaseConfig> {
       DatabaseServer.Role role = new DatabaseServer.Role(Address.of(primary, PROCESS), List.of());
       boot.start(PROCESS, DatabaseServer.spec(entry, config, rows, role, ALONE));
     }
+  }
+
+  @Override
+  public List<Facility> unused(String entry, DatabaseConfig config, Surroundings others) {
+    if (others.replicas(entry) > 1 || config.replication() != null) {
+      return List.of(Facility.DISK);
+    }
+    return config.queries().stream().allMatch(query -> query.cpu().mean().isZero())
+        ? List.of(Facility.values())
+        : Facility.allBut(Facility.CPU);
   }
 
   @Override

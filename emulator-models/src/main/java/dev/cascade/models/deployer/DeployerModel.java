@@ -7,9 +7,11 @@ import dev.cascade.models.vault.VaultModel;
 import dev.cascade.node.Action;
 import dev.cascade.node.Demand;
 import dev.cascade.node.EventInfo;
+import dev.cascade.node.Facility;
 import dev.cascade.node.HostSpec;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Model;
+import dev.cascade.node.Offer;
 import dev.cascade.node.Placement;
 import dev.cascade.node.Reference;
 import dev.cascade.node.Surroundings;
@@ -87,6 +89,16 @@ public final class DeployerModel implements Model<DeployerConfig> {
   @Override
   public List<Action<DeployerConfig, ?>> actions() {
     return List.of(new DeployAction());
+  }
+
+  @Override
+  public List<Facility> unused(String entry, DeployerConfig config, Surroundings others) {
+    return List.of(Facility.values());
+  }
+
+  @Override
+  public Offer offer(String entry, DeployerConfig config, Surroundings others) {
+    return Offer.NOTHING.lenient();
   }
 
   @Override

@@ -3,6 +3,7 @@ package dev.cascade.models.docker;
 import dev.cascade.models.machine.OwnExec;
 import dev.cascade.node.Env;
 import dev.cascade.node.EventInfo;
+import dev.cascade.node.Facility;
 import dev.cascade.node.HostSpec;
 import dev.cascade.node.Model;
 import dev.cascade.node.Offer;
@@ -56,5 +57,10 @@ public final class RegistryModel implements Model<RegistryConfig> {
   @Override
   public List<EventInfo> events() {
     return Registry.EVENTS;
+  }
+
+  @Override
+  public List<Facility> unused(String entry, RegistryConfig config, Surroundings others) {
+    return List.of(Facility.values());
   }
 }

@@ -11,9 +11,11 @@ import dev.cascade.node.EventInfo;
 import dev.cascade.node.HostSpec;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Model;
+import dev.cascade.node.Offer;
 import dev.cascade.node.Placement;
 import dev.cascade.node.ProcessSpec;
 import dev.cascade.node.Reference;
+import dev.cascade.node.Surroundings;
 import dev.cascade.node.WireMessage;
 import java.util.ArrayList;
 import java.util.List;
@@ -89,6 +91,11 @@ public final class AutomationModel implements Model<AutomationConfig> {
   @Override
   public List<Action<AutomationConfig, ?>> actions() {
     return List.of(new ChangeAction(), new RestartAction());
+  }
+
+  @Override
+  public Offer offer(String entry, AutomationConfig config, Surroundings others) {
+    return Offer.NOTHING.lenient();
   }
 
   @Override

@@ -2,11 +2,13 @@ package dev.cascade.models.frontend;
 
 import dev.cascade.node.Address;
 import dev.cascade.node.Boot;
+import dev.cascade.node.Facility;
 import dev.cascade.node.HostSpec;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Model;
 import dev.cascade.node.Placement;
 import dev.cascade.node.Reference;
+import dev.cascade.node.Surroundings;
 import java.util.List;
 
 /** Front ends, each on a host of its own. */
@@ -51,6 +53,11 @@ public final class FrontEndModel implements Model<FrontEndConfig> {
   @Override
   public List<Reference> references(FrontEndConfig config) {
     return List.of(Reference.to(config.etcd(), "machine"));
+  }
+
+  @Override
+  public List<Facility> unused(String entry, FrontEndConfig config, Surroundings others) {
+    return Facility.allBut(Facility.CPU, Facility.WALL_CLOCK);
   }
 
   @Override

@@ -4,9 +4,11 @@ import dev.cascade.node.Action;
 import dev.cascade.node.Address;
 import dev.cascade.node.Boot;
 import dev.cascade.node.EventInfo;
+import dev.cascade.node.Facility;
 import dev.cascade.node.HostSpec;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Model;
+import dev.cascade.node.Offer;
 import dev.cascade.node.Placement;
 import dev.cascade.node.Reference;
 import dev.cascade.node.Surroundings;
@@ -140,6 +142,21 @@ public final class GossipModel implements Model<GossipConfig> {
             "Updates the metadata of members, which gossip the change.",
             new Command.ChangeMetadata()),
         new StallAction());
+  }
+
+  @Override
+  public List<Facility> unused(String entry, GossipConfig config, Surroundings others) {
+    return Facility.allBut(Facility.CPU, Facility.DATAGRAMS);
+  }
+
+  @Override
+  public boolean talksMainlyToPeers(GossipConfig config) {
+    return config.joins().isEmpty();
+  }
+
+  @Override
+  public Offer offer(String entry, GossipConfig config, Surroundings others) {
+    return Offer.NOTHING.lenient();
   }
 
   @Override

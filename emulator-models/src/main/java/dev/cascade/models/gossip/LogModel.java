@@ -2,11 +2,14 @@ package dev.cascade.models.gossip;
 
 import dev.cascade.node.Address;
 import dev.cascade.node.Boot;
+import dev.cascade.node.Facility;
 import dev.cascade.node.HostSpec;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Model;
+import dev.cascade.node.Offer;
 import dev.cascade.node.Placement;
 import dev.cascade.node.Reference;
+import dev.cascade.node.Surroundings;
 import java.util.List;
 
 /** A host that reads the logs of gossip agents, for experiments. */
@@ -46,6 +49,16 @@ public final class LogModel implements Model<LogConfig> {
   @Override
   public List<Reference> references(LogConfig config) {
     return config.pool().stream().map(entry -> Reference.to(entry, "gossip")).toList();
+  }
+
+  @Override
+  public List<Facility> unused(String entry, LogConfig config, Surroundings others) {
+    return List.of(Facility.values());
+  }
+
+  @Override
+  public Offer offer(String entry, LogConfig config, Surroundings others) {
+    return Offer.NOTHING.lenient();
   }
 
   @Override

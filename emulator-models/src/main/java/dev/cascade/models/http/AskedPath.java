@@ -1,5 +1,6 @@
 package dev.cascade.models.http;
 
+import dev.cascade.node.Offer;
 import dev.cascade.node.Reference;
 import dev.cascade.node.Suggestion;
 import dev.cascade.node.Surroundings;
@@ -21,26 +22,32 @@ public record AskedPath(String target, String path) {
    * unknown.
    */
   public void check(String entry, Surroundings others) {
-    List<String> served = others.offer(target).paths();
-    if (served == null) {
+    check(entry, others, others.offer(target));
+  }
+
+  /** Like {@link #check}, but the scenario stays valid whatever the target offers. */
+  public void warn(String entry, Surroundings others) {
+    check(entry, others, others.offer(target).lenient());
+  }
+
+  private void check(String entry, Surroundings others, Offer offer) {
+    List<String> served = offer.paths();
+    if (served == null || served.contains(path)) {
       return;
     }
-    if (served.isEmpty()) {
-      others.problem(
-          entry,
-          target,
-          "The target (%s) serves no HTTP endpoints.%s"
-              .formatted(target, maybe(others.offering())));
-    } else if (!served.contains(path)) {
-      others.problem(
-          entry,
-          path,
-          "The path (%s) is not an endpoint of (%s).%s"
-              .formatted(path, target, Suggestion.maybe(path, served)));
+    String where = served.isEmpty() ? target : path;
+    String fact =
+        served.isEmpty()
+            ? "The target (%s) serves no HTTP endpoints".formatted(target)
+            : "The path (%s) is not an endpoint of (%s)".formatted(path, target);
+    String hint = served.isEmpty() ? maybe(others.offering()) : Suggestion.maybe(path, served);
+    if (offer.isStrict()) {
+      others.problem(entry, where, fact + "." + hint);
+    } else {
+      others.warning(entry, where, fact + ", so each such request fails." + hint);
     }
   }
 
-  /** Suggests entries that serve paths, the target's own services first. */
   private String maybe(List<String> offering) {
     String some =
         offering.stream()

@@ -2,6 +2,7 @@ package dev.cascade.models.ingestion;
 
 import dev.cascade.models.discovery.Upstream;
 import dev.cascade.models.http.AskedPath;
+import dev.cascade.node.Facility;
 import dev.cascade.node.HostSpec;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Model;
@@ -58,6 +59,11 @@ public final class CanaryModel implements Model<CanaryConfig> {
     for (String path : List.of(config.probePath(), config.okPath(), config.failedPath())) {
       new AskedPath(config.target(), path).check(entry, others);
     }
+  }
+
+  @Override
+  public List<Facility> unused(String entry, CanaryConfig config, Surroundings others) {
+    return Facility.allBut(Facility.WALL_CLOCK);
   }
 
   @Override

@@ -1,6 +1,7 @@
 package dev.cascade.models.ingestion;
 
 import dev.cascade.models.discovery.Upstream;
+import dev.cascade.node.Facility;
 import dev.cascade.node.HostSpec;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Model;
@@ -49,6 +50,11 @@ public final class GatewayModel implements Model<GatewayConfig> {
   @Override
   public List<Reference> references(GatewayConfig config) {
     return List.of(Reference.to(config.target()));
+  }
+
+  @Override
+  public List<Facility> unused(String entry, GatewayConfig config, Surroundings others) {
+    return Facility.allBut(Facility.CPU);
   }
 
   @Override

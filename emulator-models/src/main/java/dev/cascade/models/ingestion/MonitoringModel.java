@@ -1,6 +1,7 @@
 package dev.cascade.models.ingestion;
 
 import dev.cascade.node.EventInfo;
+import dev.cascade.node.Facility;
 import dev.cascade.node.HostSpec;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Model;
@@ -37,6 +38,11 @@ public final class MonitoringModel implements Model<MonitoringConfig> {
         boot -> boot.start(Monitoring.PROCESS, Monitoring.spec(config)));
     placement.serves(TEMPLATE, Monitoring.PROCESS);
     placement.replicas(TEMPLATE);
+  }
+
+  @Override
+  public List<Facility> unused(String entry, MonitoringConfig config, Surroundings others) {
+    return List.of(Facility.values());
   }
 
   @Override

@@ -4,6 +4,7 @@ import dev.cascade.models.discovery.Upstream;
 import dev.cascade.models.http.AskedPath;
 import dev.cascade.node.Address;
 import dev.cascade.node.Boot;
+import dev.cascade.node.Facility;
 import dev.cascade.node.HostSpec;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Model;
@@ -66,6 +67,11 @@ public final class SenderModel implements Model<SenderConfig> {
   @Override
   public void check(String entry, SenderConfig config, Surroundings others) {
     new AskedPath(config.target(), config.path()).check(entry, others);
+  }
+
+  @Override
+  public List<Facility> unused(String entry, SenderConfig config, Surroundings others) {
+    return Facility.allBut(Facility.WALL_CLOCK, Facility.DATAGRAMS);
   }
 
   @Override

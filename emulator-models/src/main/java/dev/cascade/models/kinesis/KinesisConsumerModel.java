@@ -3,6 +3,7 @@ package dev.cascade.models.kinesis;
 import dev.cascade.node.Action;
 import dev.cascade.node.Address;
 import dev.cascade.node.Boot;
+import dev.cascade.node.Facility;
 import dev.cascade.node.HostSpec;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Model;
@@ -69,6 +70,13 @@ public final class KinesisConsumerModel implements Model<KinesisConsumerConfig> 
   @Override
   public List<Action<KinesisConsumerConfig, ?>> actions() {
     return List.of(new UseFanOut());
+  }
+
+  @Override
+  public List<Facility> unused(String entry, KinesisConsumerConfig config, Surroundings others) {
+    return config.lineCpu().isZero()
+        ? Facility.allBut(Facility.WALL_CLOCK)
+        : Facility.allBut(Facility.CPU, Facility.WALL_CLOCK);
   }
 
   @Override

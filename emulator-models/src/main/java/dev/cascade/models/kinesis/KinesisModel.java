@@ -2,6 +2,7 @@ package dev.cascade.models.kinesis;
 
 import dev.cascade.node.Action;
 import dev.cascade.node.EventInfo;
+import dev.cascade.node.Facility;
 import dev.cascade.node.HostSpec;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Model;
@@ -65,6 +66,11 @@ public final class KinesisModel implements Model<KinesisConfig> {
   @Override
   public List<Action<KinesisConfig, ?>> actions() {
     return List.of(new UpdateShardCount());
+  }
+
+  @Override
+  public List<Facility> unused(String entry, KinesisConfig config, Surroundings others) {
+    return Facility.allBut(Facility.WALL_CLOCK);
   }
 
   @Override

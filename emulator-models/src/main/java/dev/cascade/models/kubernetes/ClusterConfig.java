@@ -8,6 +8,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.models.logs.LogConfig;
 import dev.cascade.node.Durations;
+import dev.cascade.node.Facility;
 import dev.cascade.node.Guess;
 import dev.cascade.node.Suggestion;
 import io.soabase.recordbuilder.core.RecordBuilder;
@@ -225,5 +226,20 @@ public record ClusterConfig(
         .deployments(deployments)
         .autoscaler(autoscaler)
         .build();
+  }
+
+  /** Whether a pod reads the wall clock of its node. */
+  public boolean readsWallClock() {
+    return deployments.stream()
+        .anyMatch(
+            one ->
+                one.logs() != null
+                    || (one.server() != null
+                        && one.server().facilities().contains(Facility.WALL_CLOCK)));
+  }
+
+  /** The names of each deployment's pods as processes, up to their number. */
+  public List<String> podProcesses() {
+    return deployments.stream().map(one -> Kubelet.process(one.name() + "-")).toList();
   }
 }

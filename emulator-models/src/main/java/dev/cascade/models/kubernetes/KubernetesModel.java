@@ -12,6 +12,7 @@ import dev.cascade.node.Boot;
 import dev.cascade.node.Demand;
 import dev.cascade.node.Dependency;
 import dev.cascade.node.EventInfo;
+import dev.cascade.node.Facility;
 import dev.cascade.node.HostSpec;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Model;
@@ -285,6 +286,18 @@ public final class KubernetesModel implements Model<ClusterConfig> {
   @Override
   public List<Action<ClusterConfig, ?>> actions() {
     return List.of(new ScaleAction(), new RollOutAction());
+  }
+
+  @Override
+  public List<Facility> unused(String entry, ClusterConfig config, Surroundings others) {
+    return config.readsWallClock()
+        ? Facility.allBut(Facility.CPU, Facility.WALL_CLOCK, Facility.DATAGRAMS)
+        : Facility.allBut(Facility.CPU, Facility.DATAGRAMS);
+  }
+
+  @Override
+  public List<String> numberedProcesses(String entry, ClusterConfig config, Surroundings others) {
+    return others.replicas(entry) == 0 ? List.of() : config.podProcesses();
   }
 
   @Override

@@ -3,18 +3,42 @@ package dev.cascade.models.kubernetes;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.node.Action;
 import dev.cascade.node.Address;
+import dev.cascade.node.Durations;
 import dev.cascade.node.Operation;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /** An operator changes a deployment's replica count; scaling from zero models a new deployment. */
 final class ScaleAction implements Action<ClusterConfig, ScaleAction.Parameters> {
+
+  /** Pods that a gradual change may add or remove; each takes a command that waits for its time. */
+  private static final int GRADUAL_MAX = 10_000;
+
   /** Parameters of the action. */
   record Parameters(
       @JsonPropertyDescription("Deployment to scale.") String deployment,
-      @JsonPropertyDescription("Number of pods wanted from now on.") int replicas) {
+      @JsonPropertyDescription("Number of pods wanted from now on.") int replicas,
+      @JsonPropertyDescription(
+              "Number of pods at which a gradual change begins. Set it together with over.")
+          @Nullable Integer from,
+      @JsonPropertyDescription(
+              "Time over which the number changes, pod by pod at equal intervals. If absent, it changes at once.")
+          @Nullable Duration over) {
     Parameters {
       if (replicas < 0) {
         throw new IllegalArgumentException("The replicas (" + replicas + ") cannot be negative.");
+      }
+      if ((from == null) != (over == null)) {
+        throw new IllegalArgumentException(
+            "A gradual change needs both from and over. Maybe from: 2, over: 5m?");
+      }
+      if (from != null && (from < 0 || Math.abs(replicas - from) > GRADUAL_MAX)) {
+        throw new IllegalArgumentException(
+            "The from (%d) cannot be negative, nor differ from the replicas (%d) by more than %d."
+                .formatted(from, replicas, GRADUAL_MAX));
+      }
+      if (over != null) {
+        Durations.requirePositive("over", over);
       }
     }
   }
@@ -26,7 +50,7 @@ final class ScaleAction implements Action<ClusterConfig, ScaleAction.Parameters>
 
   @Override
   public String summary() {
-    return "Sets a deployment's replica count.";
+    return "Sets a deployment's replica count, at once or gradually.";
   }
 
   @Override
@@ -41,9 +65,15 @@ final class ScaleAction implements Action<ClusterConfig, ScaleAction.Parameters>
 
   @Override
   public void perform(Operation<ClusterConfig> operation, Parameters parameters) {
-    operation.command(
-        Address.of(KubernetesModel.controlHost(operation.entry()), ApiServer.PROCESS),
-        new ApiServer.ScaleDeployment(parameters.deployment(), parameters.replicas()),
-        Duration.ZERO);
+    Duration over = parameters.over() == null ? Duration.ZERO : parameters.over();
+    int from = parameters.from() == null ? parameters.replicas() : parameters.from();
+    int changes = Math.abs(parameters.replicas() - from);
+    for (int i = 0; i <= changes; i++) {
+      int replicas = from + i * Integer.signum(parameters.replicas() - from);
+      operation.command(
+          Address.of(KubernetesModel.controlHost(operation.entry()), ApiServer.PROCESS),
+          new ApiServer.ScaleDeployment(parameters.deployment(), replicas),
+          over.dividedBy(Math.max(1, changes)).multipliedBy(i));
+    }
   }
 }

@@ -34,6 +34,9 @@ final class Client extends AbstractBehavior<Client.Command> {
    */
   record ChangeRate(double perSecond, long overNanos) implements Command, WireMessage {}
 
+  /** An operator asks for requests beside those of the schedule. */
+  record Send(int count) implements Command, WireMessage {}
+
   private enum Arrived implements Command {
     INSTANCE
   }
@@ -170,6 +173,7 @@ final class Client extends AbstractBehavior<Client.Command> {
   public Receive<Command> createReceive() {
     return newReceiveBuilder()
         .onMessage(ChangeRate.class, this::onChangeRate)
+        .onMessage(Send.class, this::onSend)
         .onMessage(Arrived.class, arrived -> onArrived())
         .onMessage(UserStepDue.class, due -> onUserStepDue())
         .onMessage(TickDue.class, due -> onTickDue())
@@ -189,6 +193,13 @@ final class Client extends AbstractBehavior<Client.Command> {
     schedule = RateSchedule.change(schedule, now, change.perSecond(), change.overNanos());
     // Poisson arrivals are memoryless, so redrawing the gap keeps their distribution.
     awaitArrival(gap());
+    return this;
+  }
+
+  private Behavior<Command> onSend(Send send) {
+    for (int i = 0; i < send.count(); i++) {
+      beginUnlessFull();
+    }
     return this;
   }
 

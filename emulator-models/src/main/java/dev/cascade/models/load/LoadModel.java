@@ -6,6 +6,7 @@ import dev.cascade.node.Action;
 import dev.cascade.node.Address;
 import dev.cascade.node.Boot;
 import dev.cascade.node.Demand;
+import dev.cascade.node.Facility;
 import dev.cascade.node.HostSpec;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Model;
@@ -109,7 +110,12 @@ public final class LoadModel implements Model<LoadConfig>, SteppedLoad<LoadConfi
 
   @Override
   public List<Action<LoadConfig, ?>> actions() {
-    return List.of(new RateChange());
+    return List.of(new RateChange(), new SendAction());
+  }
+
+  @Override
+  public List<Facility> unused(String entry, LoadConfig config, Surroundings others) {
+    return List.of(Facility.values());
   }
 
   @Override

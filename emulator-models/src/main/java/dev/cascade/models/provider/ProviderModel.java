@@ -1,9 +1,11 @@
 package dev.cascade.models.provider;
 
 import dev.cascade.node.Dependency;
+import dev.cascade.node.Facility;
 import dev.cascade.node.HostSpec;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Model;
+import dev.cascade.node.Offer;
 import dev.cascade.node.Placement;
 import dev.cascade.node.Reference;
 import dev.cascade.node.Surroundings;
@@ -50,6 +52,16 @@ public final class ProviderModel implements Model<ProviderConfig> {
   @Override
   public List<Dependency> dependencies(String entry, ProviderConfig config, Surroundings others) {
     return references(config).stream().map(to -> Dependency.controls(entry, to.entry())).toList();
+  }
+
+  @Override
+  public List<Facility> unused(String entry, ProviderConfig config, Surroundings others) {
+    return List.of(Facility.values());
+  }
+
+  @Override
+  public Offer offer(String entry, ProviderConfig config, Surroundings others) {
+    return Offer.NOTHING.lenient();
   }
 
   @Override

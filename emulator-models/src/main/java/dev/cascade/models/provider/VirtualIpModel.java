@@ -2,6 +2,7 @@ package dev.cascade.models.provider;
 
 import dev.cascade.node.Address;
 import dev.cascade.node.EventInfo;
+import dev.cascade.node.Facility;
 import dev.cascade.node.HostSpec;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Model;
@@ -53,6 +54,11 @@ public final class VirtualIpModel implements Model<VirtualIpConfig> {
   @Override
   public List<Reference> references(VirtualIpConfig config) {
     return List.of(Reference.to(config.target()));
+  }
+
+  @Override
+  public List<Facility> unused(String entry, VirtualIpConfig config, Surroundings others) {
+    return Facility.allBut(Facility.DATAGRAMS);
   }
 
   @Override

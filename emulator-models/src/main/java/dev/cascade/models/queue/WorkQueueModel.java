@@ -2,6 +2,7 @@ package dev.cascade.models.queue;
 
 import dev.cascade.node.Address;
 import dev.cascade.node.Boot;
+import dev.cascade.node.Facility;
 import dev.cascade.node.HostSpec;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Model;
@@ -97,6 +98,11 @@ public final class WorkQueueModel implements Model<QueueConfig> {
   @Override
   public Offer offer(String entry, QueueConfig config, Surroundings others) {
     return new Offer(List.of(QueueServer.PATH));
+  }
+
+  @Override
+  public List<Facility> unused(String entry, QueueConfig config, Surroundings others) {
+    return List.of(Facility.values());
   }
 
   @Override

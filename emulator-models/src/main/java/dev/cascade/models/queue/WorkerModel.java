@@ -7,6 +7,7 @@ import dev.cascade.models.discovery.Upstream;
 import dev.cascade.models.http.AskedPath;
 import dev.cascade.models.service.Server;
 import dev.cascade.node.EventInfo;
+import dev.cascade.node.Facility;
 import dev.cascade.node.HostSpec;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Model;
@@ -16,6 +17,7 @@ import dev.cascade.node.Reference;
 import dev.cascade.node.Surroundings;
 import dev.cascade.random.DurationText;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -101,6 +103,16 @@ public final class WorkerModel implements Model<WorkerConfig> {
   @Override
   public Offer offer(String entry, WorkerConfig config, Surroundings others) {
     return Offer.NOTHING;
+  }
+
+  @Override
+  public List<Facility> unused(String entry, WorkerConfig config, Surroundings others) {
+    List<Facility> used = new ArrayList<>();
+    config.calls().forEach(call -> used.addAll(call.facilities()));
+    if (!config.cpu().mean().isZero()) {
+      used.add(Facility.CPU);
+    }
+    return Facility.allBut(used);
   }
 
   @Override

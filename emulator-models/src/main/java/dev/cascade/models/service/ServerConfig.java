@@ -8,9 +8,11 @@ import dev.cascade.models.call.Caching;
 import dev.cascade.models.call.Call;
 import dev.cascade.models.call.ConnectionPool;
 import dev.cascade.node.Demand;
+import dev.cascade.node.Facility;
 import dev.cascade.node.QueueSpec;
 import dev.cascade.node.Reference;
 import dev.cascade.node.Utilization;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -163,6 +165,20 @@ public record ServerConfig(
                 .distinct()
                 .map(cache -> Reference.to(cache, "cache")))
         .toList();
+  }
+
+  /** What the server uses of its host; may name a facility more than once. */
+  public List<Facility> facilities() {
+    List<Facility> used = new ArrayList<>();
+    calls().forEach(call -> used.addAll(call.facilities()));
+    if (Stream.concat(endpoints.stream().map(Endpoint::cpu), jobs.stream().map(Job::cpu))
+        .anyMatch(cpu -> !cpu.mean().isZero())) {
+      used.add(Facility.CPU);
+    }
+    if (jobs.stream().anyMatch(Job::inStep)) {
+      used.add(Facility.WALL_CLOCK);
+    }
+    return used;
   }
 
   /** Returns the downstream demand caused by the given incoming demand. */

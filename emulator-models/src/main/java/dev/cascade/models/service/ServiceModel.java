@@ -12,6 +12,7 @@ import dev.cascade.node.Address;
 import dev.cascade.node.Boot;
 import dev.cascade.node.Demand;
 import dev.cascade.node.EventInfo;
+import dev.cascade.node.Facility;
 import dev.cascade.node.HostSpec;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Model;
@@ -20,6 +21,7 @@ import dev.cascade.node.Placement;
 import dev.cascade.node.Reference;
 import dev.cascade.node.Surroundings;
 import dev.cascade.node.Utilization;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -90,6 +92,15 @@ public final class ServiceModel implements Model<ServiceConfig> {
             config.server().references().stream(),
             Stream.ofNullable(config.logs()).map(LogConfig::reference))
         .toList();
+  }
+
+  @Override
+  public List<Facility> unused(String entry, ServiceConfig config, Surroundings others) {
+    List<Facility> used = new ArrayList<>(config.server().facilities());
+    if (config.logs() != null) {
+      used.addAll(List.of(Facility.CPU, Facility.WALL_CLOCK));
+    }
+    return Facility.allBut(used);
   }
 
   @Override

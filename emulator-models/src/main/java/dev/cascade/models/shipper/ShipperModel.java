@@ -3,8 +3,10 @@ package dev.cascade.models.shipper;
 import dev.cascade.node.Demand;
 import dev.cascade.node.Dependency;
 import dev.cascade.node.EventInfo;
+import dev.cascade.node.Facility;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Model;
+import dev.cascade.node.Offer;
 import dev.cascade.node.Placement;
 import dev.cascade.node.Reference;
 import dev.cascade.node.Surroundings;
@@ -79,6 +81,16 @@ public final class ShipperModel implements Model<ShipperConfig> {
             lines * config.lineCpu().toNanos() / 1e9,
             config.broker(),
             MINUTE_SECONDS * lines * config.backlogLineCpu().toNanos() / 1e9));
+  }
+
+  @Override
+  public List<Facility> unused(String entry, ShipperConfig config, Surroundings others) {
+    return Facility.allBut(Facility.CPU);
+  }
+
+  @Override
+  public Offer offer(String entry, ShipperConfig config, Surroundings others) {
+    return Offer.NOTHING.lenient();
   }
 
   @Override

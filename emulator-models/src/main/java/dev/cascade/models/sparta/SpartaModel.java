@@ -7,6 +7,7 @@ import dev.cascade.node.Address;
 import dev.cascade.node.Boot;
 import dev.cascade.node.Dependency;
 import dev.cascade.node.EventInfo;
+import dev.cascade.node.Facility;
 import dev.cascade.node.HostSpec;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Model;
@@ -100,6 +101,11 @@ public final class SpartaModel implements Model<SpartaConfig> {
   @Override
   public List<Action<SpartaConfig, ?>> actions() {
     return List.of(new DeployAction());
+  }
+
+  @Override
+  public List<Facility> unused(String entry, SpartaConfig config, Surroundings others) {
+    return Facility.allBut(Facility.CPU, Facility.WALL_CLOCK, Facility.DATAGRAMS);
   }
 
   @Override

@@ -10,6 +10,7 @@ import dev.cascade.node.Address;
 import dev.cascade.node.Boot;
 import dev.cascade.node.Dependency;
 import dev.cascade.node.EventInfo;
+import dev.cascade.node.Facility;
 import dev.cascade.node.HostSpec;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Model;
@@ -159,6 +160,11 @@ public final class SpartanModel implements Model<SpartanConfig> {
   public List<Action<SpartanConfig, ?>> actions() {
     return List.of(
         new ReconnectAction(), new StopAction(), new StartAction(), new RestartUnhealthyAction());
+  }
+
+  @Override
+  public List<Facility> unused(String entry, SpartanConfig config, Surroundings others) {
+    return Facility.allBut(Facility.CPU, Facility.WALL_CLOCK);
   }
 
   @Override

@@ -7,6 +7,7 @@ import dev.cascade.models.gossip.GossipModel;
 import dev.cascade.node.Action;
 import dev.cascade.node.Boot;
 import dev.cascade.node.EventInfo;
+import dev.cascade.node.Facility;
 import dev.cascade.node.HostSpec;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Model;
@@ -89,6 +90,11 @@ public final class VaultModel implements Model<VaultConfig> {
   @Override
   public List<Action<VaultConfig, ?>> actions() {
     return List.of(new UnsealAction(), ClientAgents.encrypt());
+  }
+
+  @Override
+  public List<Facility> unused(String entry, VaultConfig config, Surroundings others) {
+    return Facility.allBut(Facility.CPU, Facility.DATAGRAMS);
   }
 
   @Override

@@ -1,0 +1,104 @@
+package dev.cascade.models;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.cascade.scenario.ModelCatalog;
+import dev.cascade.scenario.Overrides;
+import dev.cascade.scenario.ScenarioException;
+import dev.cascade.scenario.ScenarioFile;
+import dev.cascade.scenario.ScenarioProblem;
+import dev.cascade.scenario.ScenarioReader;
+import dev.cascade.scenario.ScenarioSource;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What users try first gets a message that names the cause and a way out (issue 31). */
+class HintsTest {
+
+  private static final String GOOD =
+      """
+      apiVersion: cascade/v1alpha1
+      kind: Scenario
+      metadata: {name: hints}
+      spec:
+        duration: 1m
+        topology:
+          - {name: db, model: database, config: {queries: [{name: q, path: /q}]}}
+          - {name: kafka, model: broker, config: {topics: [{name: logs}]}}
+          - {name: agents, model: gossip}
+          - {name: pages, model: cache, config: {origin: {call: {target: shop, path: /page}}}}
+          - name: shop
+            model: service
+            config:
+              threads: 2
+              queue: {capacity: 2}
+              endpoints:
+                - path: /page
+                  calls:
+                    - {target: kafka, path: /logs}
+                    - target: db
+                      path: /q
+                      connectionPool: {maxConnections: 5}
+          - name: cluster
+            model: kubernetes
+            config:
+              deployments: [{name: web, replicas: 1, cores: 0.5, server: {threads: 1, queue: {capacity: 1}, endpoints: [{path: /}]}}]
+        load: [{name: users, executor: constant-arrival-rate, target: pages, path: /, rate: 5/s}]
+        method: [{name: hit, at: 5s, action: crash, target: cluster}]
+        thresholds: {http_client_request_duration_seconds: ["p(95)<500ms"]}
+      """;
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "maxConnections: 5 | idleTimeout: 1m | 22:34: The idleTimeout needs a target of the model (service), but (db)",
+        "target: cluster} | target: cluster/web} | Maybe \"cluster/pod-web-1\" to crash or pause",
+        "crash, target: cluster} | cpu, cores: 1, target: cluster/web} | (cluster/web) is a workload",
+        "target: cluster} | target: cluster/control} | Maybe the host \"cluster-control\"?",
+        "action: crash | action: drain | Actions: configure, rollout, scale. Faults: bandwidth, clock,",
+        "action: crash | action: confgure | Maybe \"configure\"?",
+        "cores: 0.5 | cores: 0.5, memory: 1Gi | The memory of hosts and pods is not emulated.",
+        "config: {origin | config: {memory: 1Gi, origin | maxMemory",
+        "config: {queries | config: {cores: 0.4, queries | must be a whole number, not (0.4). Maybe round up",
+        "action: crash | action: scale, deployment: web, replicas: 3, over: 1m | needs both from and over",
+        "crash, target: cluster} | send, target: users, count: 0} | The count (0) must be at least 1.",
+      })
+  void rejects(String good, String bad, String message) {
+    assertThatThrownBy(() -> read(GOOD.replace(good, bad)))
+        .isInstanceOf(ScenarioException.class)
+        .hasMessageContaining(message);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "<500ms | <500 | so it means 500 seconds; k6 would read milliseconds. Maybe p(95)<500ms",
+        "path: /logs | path: /log | so each such request fails. Maybe \"/logs\"?",
+        "target: kafka | target: agents | The target (agents) serves no HTTP endpoints, so each such request fails.",
+        "shop, path: /page | shop, path: /pag | so each such request fails. Maybe \"/page\"?",
+      })
+  void warnsInEveryRun(String good, String bad, String message) {
+    ScenarioFile file = read(GOOD.replace(good, bad));
+
+    assertThat(file.notices()).isEqualTo(file.warnings());
+    assertThat(file.notices())
+        .map(ScenarioProblem::message)
+        .singleElement()
+        .asString()
+        .contains(message);
+  }
+
+  @Test
+  void acceptsTheFileAsItIs() {
+    assertThat(read(GOOD).warnings()).isEmpty();
+  }
+
+  private static ScenarioFile read(String text) {
+    return new ScenarioReader(ModelCatalog.load())
+        .read(new ScenarioSource("hints.yaml", text), Overrides.NONE);
+  }
+}
