@@ -1,217 +1,184 @@
 package dev.cascade.analysis;
 
-import dev.cascade.metrics.MetricIndex;
-import dev.cascade.metrics.SeriesStore;
-import dev.cascade.property.CompiledProperty;
-import dev.cascade.property.PropertyResult;
-import dev.cascade.property.Result;
-import dev.cascade.property.Stretch;
-import dev.cascade.property.analysis.Claim;
-import dev.cascade.run.JournalEntry;
-import dev.cascade.run.MetricVocabulary;
-import dev.cascade.run.PropertyVerdict;
+import dev.cascade.metrics.Series;
+import dev.cascade.node.MetricInfo.Role;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.result.Answer;
-import dev.cascade.run.result.Answer.Harm;
 import dev.cascade.run.result.Answer.Saturation;
 import dev.cascade.run.result.Answer.Trigger;
 import dev.cascade.run.result.Answer.Violated;
-import dev.cascade.scenario.MethodStep;
+import dev.cascade.run.result.AnswerCopy;
+import dev.cascade.run.result.Episode;
+import dev.cascade.run.result.EpisodeCopy;
+import dev.cascade.run.result.LoadRequests;
 import dev.cascade.scenario.Mitigation;
-import dev.cascade.scenario.graph.SystemGraph;
 import java.time.Duration;
-import java.util.Comparator;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Extracts the facts of an answer from a run's result. */
+/**
+ * Extracts the facts of an answer from a run's result. One run shows harm, resources and the order
+ * of events; steps stay candidates until runs without them have been compared with it.
+ */
 public final class AnswerSearch {
-  private final RunResult result;
-  private final SeriesStore store;
-  private final MetricIndex metrics;
-  private final long warmupNanos;
-  private final UserHarm users;
+  private final RunSeries run;
+  private final StepReach reach;
+  private final EpisodeSearch search;
+  private final Violations violations;
+  private final Answer.@Nullable Steady steady;
+  private final @Nullable Violated violated;
+  private final List<Episode> episodes;
 
-  private AnswerSearch(RunResult result) {
-    this.result = result;
-    this.store = result.recording().series();
-    this.metrics = new MetricIndex(result.recording().metrics());
-    this.warmupNanos = result.scenario().timing().warmup().toNanos();
-    this.users = new UserHarm(store, metrics, warmupNanos, firstStepNanos());
+  /** Analyzes a finished run. The result must still contain its series. */
+  public AnswerSearch(RunResult result) {
+    this.run = new RunSeries(result);
+    this.reach = new StepReach(run);
+    this.search = new EpisodeSearch(run, reach);
+    this.violations = new Violations(run);
+    this.steady = search.steady();
+    List<Episode> ofUsers = search.episodes();
+    this.violated = violations.first(!ofUsers.isEmpty() || steady != null);
+    Episode violation = ofUsers.isEmpty() && violated != null ? episode(violated, reach) : null;
+    this.episodes = violation == null ? ofUsers : List.of(violation);
   }
 
-  /** Summarizes a finished run. The result must still contain its series. */
+  /** The answer of one run alone, with candidates for causes. */
   public static Answer of(RunResult result) {
-    return new AnswerSearch(result).answer();
+    AnswerSearch search = new AnswerSearch(result);
+    return search.answer(
+        search.episodes.stream().map(one -> search.withEnd(one, new TreeMap<>())).toList());
   }
 
-  private Answer answer() {
-    Harm harm = store.ticks() == 0 ? null : users.find();
-    Violated violated = violated(harm != null);
-    Duration from = harm != null ? harm.from() : violated == null ? null : violated.since();
-    Duration to = harm != null ? harm.to() : violated == null ? null : violated.to();
-    Trigger trigger = from == null ? null : trigger(from);
-    List<Saturation> saturated = List.of();
-    if (from != null && to != null) {
-      Duration since = trigger == null ? from.minusMinutes(1) : trigger.at();
-      saturated =
-          new SaturationSearch(store, metrics, warmupNanos)
-              .find(since, from, SystemGraph.of(result.scenario()));
+  private static @Nullable Episode episode(Violated violated, StepReach reach) {
+    Duration since = violated.since();
+    Duration first = violated.from();
+    if (since == null || first == null) {
+      return null;
     }
-    boolean lastsToEnd =
-        harm != null ? harm.lastsToEnd() : violated != null && violated.lastsToEnd();
+    Duration to = Objects.requireNonNullElse(violated.to(), first);
+    return EpisodeCopy.of(EpisodeSearch.begun(reach, Episode.Kind.VIOLATION, List.of(), since, to))
+        .property(violated.property())
+        .lastsToEnd(violated.lastsToEnd())
+        .build();
+  }
+
+  /** The episodes, the worst first, with candidates for causes and without their ends. */
+  public List<Episode> episodes() {
+    return episodes;
+  }
+
+  /** The steps that were done up to the end of an episode, in their order. */
+  public List<DoneStep> stepsUpTo(Episode episode) {
+    Duration latest = episode.to().plus(run.tickLength());
+    return reach.steps().stream().filter(step -> step.at().compareTo(latest) <= 0).toList();
+  }
+
+  /** Whether the system's graph connects a step's target with the loads of an episode. */
+  public boolean isNear(DoneStep step, Episode episode) {
+    return reach.near(episode.loads()).contains(step);
+  }
+
+  /** The size of the largest pool of workers that an entry had. */
+  public long workers(String entry) {
+    double most = 0;
+    for (Series pool : run.byNode(Role.WORKERS).getOrDefault(entry, List.of())) {
+      for (int change = 0; change < pool.changes(); change++) {
+        most = Math.max(most, RunSeries.sum(List.of(pool), pool.tickOf(change)));
+      }
+    }
+    return Math.round(most);
+  }
+
+  /**
+   * Adds what sustained and what ended an episode, both of which follow from its causes.
+   *
+   * @param endedIt for steps that were tried, whether the harm goes on without them
+   */
+  public Episode withEnd(Episode episode, Map<String, Boolean> endedIt) {
+    Aftermath aftermath = aftermath(episode);
+    return EpisodeCopy.of(episode)
+        .sustainedBy(aftermath.sustainers())
+        .end(aftermath.end(endedIt))
+        .build();
+  }
+
+  private Aftermath aftermath(Episode episode) {
+    Span span = run.span(episode.from(), episode.to());
+    return new Aftermath(run, reach, episode, search.calmBefore(episode.loads(), span));
+  }
+
+  /** The answer for this run's episodes, each with its end. */
+  public Answer answer(List<Episode> ended) {
+    RunResult result = run.result();
+    PropertyWords properties = new PropertyWords(result, violations);
+    List<Episode> told = new ArrayList<>();
+    for (Episode episode : ended) {
+      List<String> sentences =
+          new ArrayList<>(
+              violated != null && episode.kind() == Episode.Kind.VIOLATION
+                  ? properties.sentences(violated)
+                  : new HarmWords(run).of(episode));
+      sentences.addAll(new CauseWords(reach, episode, aftermath(episode).lastCause()).sentences());
+      told.add(EpisodeCopy.of(episode).sentences(sentences).build());
+    }
+    Episode worst = told.isEmpty() ? null : told.get(0);
     List<String> untried =
         result.scenario().mitigations().stream()
             .map(Mitigation::name)
             .filter(name -> !result.scenario().active().contains(name))
             .toList();
+    Trigger trigger = worst == null ? null : trigger(worst);
     Answer facts =
         new Answer(
             List.of(),
-            harm,
+            harm(worst),
             violated,
             trigger,
-            saturated,
-            lastsToEnd ? null : to,
+            worst == null ? List.of() : saturated(worst, trigger),
+            worst != null && worst.hasRecovered() ? worst.to() : null,
+            told,
+            steady,
             Tolls.of(result),
             untried,
+            violations.suggestion(untried),
             List.of());
-    List<String> sentences = new AnswerWords(result, facts, users).sentences();
-    return new Answer(
-        sentences,
-        harm,
-        violated,
-        trigger,
-        saturated,
-        facts.ended(),
-        facts.toll(),
-        untried,
-        List.of());
+    return AnswerCopy.of(facts).sentences(AnswerWords.of(facts, run, properties)).build();
   }
 
-  /**
-   * Time of the first step after the warm-up that is not triggered by a condition. Without such a
-   * step, the first quarter of the measured period serves as the baseline.
-   */
-  private long firstStepNanos() {
-    Set<String> reactions =
-        MetricVocabulary.steps(result.scenario()).stream()
-            .filter(step -> step.trigger() instanceof MethodStep.When)
-            .map(MethodStep::name)
-            .collect(Collectors.toCollection(TreeSet::new));
-    return result.recording().journal().stream()
-        .filter(AnswerSearch::isDeed)
-        .filter(entry -> !reactions.contains(entry.name()))
-        .mapToLong(JournalEntry::timeNanos)
-        .filter(time -> time >= warmupNanos)
-        .findFirst()
-        .orElse(warmupNanos + (endNanos() - warmupNanos) / 4);
-  }
-
-  /** Whether a journal entry is a step that had an effect. */
-  static boolean isDeed(JournalEntry entry) {
-    return entry.kind() == JournalEntry.Kind.STEP && !entry.fields().containsKey("note");
-  }
-
-  /** The last step up to a time; null if there was none after the warm-up. */
-  private @Nullable Trigger trigger(Duration from) {
-    long latest = from.toNanos() + tickNanos();
-    JournalEntry last = null;
-    for (JournalEntry entry : result.recording().journal()) {
-      if (isDeed(entry) && entry.timeNanos() >= warmupNanos && entry.timeNanos() <= latest) {
-        last = entry;
-      }
+  private Answer.@Nullable Harm harm(@Nullable Episode worst) {
+    if (worst != null && !worst.loads().isEmpty()) {
+      return search.harm(worst.loads(), worst.from(), worst.to(), worst.lastsToEnd());
     }
-    return last == null
+    Span measured = run.measured();
+    return steady == null
         ? null
-        : new Trigger(last.name(), Duration.ofNanos(last.timeNanos()), deed(last), undone(last));
+        : search.harm(
+            steady.byLoad().stream().map(LoadRequests::load).toList(),
+            run.time(measured.after()),
+            run.time(measured.last()),
+            true);
   }
 
-  private long tickNanos() {
-    return result.scenario().timing().sampling().toNanos();
-  }
-
-  private @Nullable Duration undone(JournalEntry step) {
-    return result.recording().journal().stream()
-        .filter(entry -> entry.kind() == JournalEntry.Kind.UNDO)
-        .filter(entry -> entry.name().equals(step.name()))
-        .filter(entry -> entry.timeNanos() >= step.timeNanos())
-        .findFirst()
-        .map(entry -> Duration.ofNanos(entry.timeNanos()))
+  private @Nullable Trigger trigger(Episode episode) {
+    Stream<DoneStep> causes = episode.causes().stream().map(reach::step);
+    Optional<DoneStep> named =
+        episode.proved() ? causes.reduce((earlier, later) -> later) : causes.findFirst();
+    return named
+        .map(step -> new Trigger(step.name(), step.at(), DeedWords.of(step.step()), step.undone()))
         .orElse(null);
   }
 
-  private String deed(JournalEntry entry) {
-    Map<String, MethodStep> steps = new TreeMap<>();
-    MetricVocabulary.steps(result.scenario()).forEach(step -> steps.put(step.name(), step));
-    MethodStep step = steps.get(entry.name());
-    return step == null
-        ? "did " + entry.fields().getOrDefault("action", "something")
-        : DeedWords.of(step);
-  }
-
-  /** The first violated property, optionally ignoring those about users; null if there is none. */
-  private @Nullable Violated violated(boolean withoutUsers) {
-    return result.findings().properties().stream()
-        .filter(verdict -> verdict.result().result() == Result.VIOLATED && verdict.counts())
-        .filter(verdict -> !withoutUsers || !isOfUsers(verdict))
-        .min(
-            Comparator.comparing(
-                verdict -> verdict.result().firstViolation(),
-                Comparator.nullsLast(Comparator.naturalOrder())))
-        .map(this::violated)
-        .orElse(null);
-  }
-
-  private boolean isOfUsers(PropertyVerdict verdict) {
-    return users.isMeasuredBy(verdict.spec().expression());
-  }
-
-  private Violated violated(PropertyVerdict verdict) {
-    PropertyResult found = verdict.result();
-    List<Stretch> stretches = found.violations();
-    Duration to = stretches.isEmpty() ? null : stretches.get(stretches.size() - 1).to();
-    boolean lastsToEnd =
-        to == null
-            || verdict.spec().eventually() != null
-            || to.toNanos() + 2 * tickNanos() >= endNanos();
-    Claim claim = claim(verdict);
-    return new Violated(
-        verdict.name(),
-        claim == null ? null : claim.quantity(),
-        claim == null ? null : claim.demand(),
-        claim == null ? null : (Double) claim.bound(),
-        claim == null ? null : claim.unit(),
-        found.measured(),
-        since(verdict),
-        found.firstViolation(),
-        to,
-        lastsToEnd);
-  }
-
-  private long endNanos() {
-    return store.ticks() == 0 ? 0 : store.timeNanos(store.ticks() - 1);
-  }
-
-  /** Start of the incident; for a missed deadline, the start of the waiting period. */
-  private static @Nullable Duration since(PropertyVerdict verdict) {
-    Duration first = verdict.result().firstViolation();
-    Duration within = verdict.spec().within();
-    return first == null || within == null || verdict.spec().eventually() == null
-        ? first
-        : first.minus(within).isNegative() ? Duration.ZERO : first.minus(within);
-  }
-
-  /** The quantity that a property measures; null if it is not a single number. */
-  private @Nullable Claim claim(PropertyVerdict verdict) {
-    return verdict.thresholds().isEmpty()
-        ? Claim.of(
-            CompiledProperty.of(verdict.spec(), MetricVocabulary.vocabulary(result.scenario())))
-        : null;
+  private List<Saturation> saturated(Episode episode, @Nullable Trigger trigger) {
+    Duration began = Objects.requireNonNullElse(episode.slowFrom(), episode.from());
+    Duration since = trigger == null ? began.minusMinutes(1) : trigger.at();
+    long warmupNanos = run.result().scenario().timing().warmup().toNanos();
+    return new SaturationSearch(run.store(), run.metrics(), warmupNanos)
+        .find(since, episode.from(), run.graph());
   }
 }

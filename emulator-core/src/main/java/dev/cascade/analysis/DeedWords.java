@@ -1,11 +1,15 @@
 package dev.cascade.analysis;
 
 import dev.cascade.fault.FaultText;
+import dev.cascade.node.Rate;
+import dev.cascade.random.DurationText;
 import dev.cascade.scenario.MethodStep;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Describes a step of the method in the past tense: {@code took 80 % of the CPU of database}. */
 final class DeedWords {
@@ -15,7 +19,7 @@ final class DeedWords {
 
   static String of(MethodStep step) {
     if (step.deed() instanceof MethodStep.Operate<?, ?> operate) {
-      return "started `%s` on %s%s"
+      return "ran `%s` on %s%s"
           .formatted(
               operate.action().name(),
               FaultText.hosts(operate.target()),
@@ -27,16 +31,22 @@ final class DeedWords {
     return ((MethodStep.Inject) step.deed()).fault().describe();
   }
 
+  /** Whether an action sets a rate, which holds until the next such action. */
+  static boolean setsRate(MethodStep.Operate<?, ?> operate) {
+    return Stream.of(((Record) operate.parameters()).getClass().getRecordComponents())
+        .anyMatch(component -> component.getType() == Rate.class);
+  }
+
   /** The first settings of an action, which say what it is about; the rest is how it is done. */
   private static String settings(Record parameters) {
     List<String> words = new ArrayList<>();
     for (RecordComponent component : parameters.getClass().getRecordComponents()) {
       String value = value(component, parameters);
       if (!value.isEmpty() && words.size() < SETTINGS_SHOWN) {
-        words.add(component.getName() + " " + value);
+        words.add(component.getName() + ": " + value);
       }
     }
-    return words.isEmpty() ? "" : " (" + String.join(", ", words) + ")";
+    return words.isEmpty() ? "" : " (" + String.join("; ", words) + ")";
   }
 
   private static String value(RecordComponent component, Record parameters) {
@@ -46,9 +56,13 @@ final class DeedWords {
       Object value = accessor.invoke(parameters);
       if (value instanceof List<?> list) {
         String first = list.isEmpty() ? "" : String.valueOf(list.get(0));
-        return list.size() > 1 ? first + " and " + (list.size() - 1) + " more" : first;
+        return list.size() > 1 ? first + ", …" : first;
       }
-      return value instanceof String || value instanceof Number ? value.toString() : "";
+      if (value instanceof Duration duration) {
+        return duration.isZero() ? "" : DurationText.format(duration);
+      }
+      boolean isPlain = value instanceof String || value instanceof Number || value instanceof Rate;
+      return isPlain ? String.valueOf(value) : "";
     } catch (ReflectiveOperationException impossible) {
       throw new IllegalStateException(impossible);
     }

@@ -18,13 +18,17 @@ public enum RequestOutcome {
 
   /** The outcome of the requests that a series counts. */
   public static RequestOutcome of(SeriesKey key) {
-    String word =
-        LABELS.stream().map(key::label).filter(Objects::nonNull).findFirst().orElse("sent");
+    String word = word(key);
     return switch (word) {
       case "sent" -> UNKNOWN;
       case "timeout" -> TIMED_OUT;
       default -> SUCCESS.matcher(word).matches() ? SUCCEEDED : FAILED;
     };
+  }
+
+  /** The outcome as the series' label has it. */
+  static String word(SeriesKey key) {
+    return LABELS.stream().map(key::label).filter(Objects::nonNull).findFirst().orElse("sent");
   }
 
   public boolean isFailure() {

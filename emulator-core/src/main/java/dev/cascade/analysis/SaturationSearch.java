@@ -25,12 +25,6 @@ public final class SaturationSearch {
   /** Ticks for which work must wait: a burst is over sooner. */
   private static final int TICKS_MIN = 3;
 
-  /**
-   * Busy share at which a pool counts as full: between requests a thread idles for one message's
-   * latency.
-   */
-  private static final double FULL = 0.9;
-
   /** Saturation later than this after the harm began is an effect, not a cause. */
   private static final Duration AFTER_MAX = Duration.ofSeconds(30);
 
@@ -51,8 +45,8 @@ public final class SaturationSearch {
   /** When a process of each entry first ran out of workers, by the entry's name. */
   public Map<String, Duration> fullSince() {
     Map<String, Saturation> byEntry = new TreeMap<>();
-    for (Pool pool : pools()) {
-      add(byEntry, pool.entry(), pool.since(first, store.ticks()), Role.WORKERS_BUSY);
+    for (WorkerPool pool : pools()) {
+      add(byEntry, pool.owner(), fullSince(pool, first, store.ticks()), Role.WORKERS_BUSY);
     }
     Map<String, Duration> since = new TreeMap<>();
     byEntry.forEach((entry, found) -> since.put(entry, found.at()));
@@ -70,8 +64,8 @@ public final class SaturationSearch {
     int from = Math.max(first, store.tickAtOrBefore(since.toNanos()));
     int to = store.tickAtOrBefore(harmed.plus(AFTER_MAX).toNanos());
     Map<String, Saturation> byEntry = new TreeMap<>();
-    for (Pool pool : pools()) {
-      add(byEntry, pool.entry(), pool.busySince(from, to), Role.WORKERS_BUSY);
+    for (WorkerPool pool : pools()) {
+      add(byEntry, pool.owner(), busySince(pool, from, to), Role.WORKERS_BUSY);
     }
     for (Series series : store.series()) {
       Role role = metrics.of(series).role();
@@ -98,72 +92,45 @@ public final class SaturationSearch {
       Duration at = Duration.ofNanos(store.timeNanos(tick));
       byEntry.merge(
           entry,
-          new Saturation(entry, at, AnswerWords.lack(sign)),
+          new Saturation(entry, at, lack(sign)),
           (one, other) -> other.at().compareTo(one.at()) < 0 ? other : one);
     }
   }
 
-  /** The worker pool of one process, with one busy gauge for each kind of work. */
-  private final class Pool {
-    private final String entry;
-    private final GaugeSeries size;
-    private final List<GaugeSeries> busy = new ArrayList<>();
-
-    Pool(String entry, GaugeSeries size) {
-      this.entry = entry;
-      this.size = size;
-    }
-
-    String entry() {
-      return entry;
-    }
-
-    /**
-     * First tick of a period in which the pool was full; -1 if there is none, or the baseline has
-     * one too.
-     */
-    int busySince(int from, int to) {
-      if (busy.stream().allMatch(gauge -> gauge.changes() < 2) || since(first, from) >= 0) {
-        return -1;
-      }
-      return since(from, to + TICKS_MIN);
-    }
-
-    private int since(int from, int to) {
-      int ticks = 0;
-      for (int tick = from; tick < Math.min(store.ticks(), to); tick++) {
-        double working = 0;
-        for (GaugeSeries gauge : busy) {
-          working += Math.max(0, gauge.lastAt(tick));
-        }
-        ticks = working > 0 && working >= FULL * size.lastAt(tick) ? ticks + 1 : 0;
-        if (ticks == TICKS_MIN) {
-          return tick - TICKS_MIN + 1;
-        }
-      }
-      return -1;
-    }
+  private static String lack(Role sign) {
+    return switch (sign) {
+      case CONNECTION_QUEUE -> "waited for connections";
+      case REJECTIONS -> "rejected requests";
+      case RESTARTS -> "restarted";
+      default -> "had no free worker";
+    };
   }
 
-  private Collection<Pool> pools() {
-    Map<String, Pool> pools = new TreeMap<>();
-    for (Series series : metrics.series(store, Role.WORKERS)) {
-      if (series instanceof GaugeSeries gauge) {
-        pools.put(processOf(series), new Pool(metrics.owner(series), gauge));
-      }
-    }
-    for (Series series : metrics.series(store, Role.WORKERS_BUSY)) {
-      Pool pool = pools.get(processOf(series));
-      if (pool != null && series instanceof GaugeSeries gauge) {
-        pool.busy.add(gauge);
-      }
-    }
-    return pools.values();
+  /**
+   * First tick of a period in which a pool was full; -1 if there is none, or the baseline has one
+   * too.
+   */
+  private int busySince(WorkerPool pool, int from, int to) {
+    boolean isConstant = pool.busy().stream().allMatch(gauge -> gauge.changes() < 2);
+    return isConstant || fullSince(pool, first, from) >= 0
+        ? -1
+        : fullSince(pool, from, to + TICKS_MIN);
   }
 
-  private String processOf(Series series) {
-    return String.join(
-        "/", metrics.owner(series), series.key().label("host"), series.key().label("process"));
+  private int fullSince(WorkerPool pool, int from, int to) {
+    int ticks = 0;
+    for (int tick = from; tick < Math.min(store.ticks(), to); tick++) {
+      ticks = pool.isFull(tick) ? ticks + 1 : 0;
+      if (ticks == TICKS_MIN) {
+        return tick - TICKS_MIN + 1;
+      }
+    }
+    return -1;
+  }
+
+  private Collection<WorkerPool> pools() {
+    return WorkerPool.of(
+        metrics.series(store, Role.WORKERS), metrics.series(store, Role.WORKERS_BUSY), metrics);
   }
 
   /** First tick at which the series shows saturation; -1 if it never does. */

@@ -468,4 +468,9 @@ final class HostRuntime implements Cpu.Clock {
     }
     return metrics;
   }
+
+  @Override
+  public void onSaturated(long seconds) {
+    metrics().counter("host_cpu_saturated_seconds_total", "entry", info.entry()).add(seconds);
+  }
 }

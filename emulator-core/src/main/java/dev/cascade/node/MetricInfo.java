@@ -88,7 +88,13 @@ public record MetricInfo(
     /** Counts requests that were turned away. */
     REJECTIONS("_rejected_total"),
     /** Counts restarts. */
-    RESTARTS("_restarts_total");
+    RESTARTS("_restarts_total"),
+    /** The workers that wait for a lock. */
+    LOCK_QUEUE("_locks_waiting"),
+    /** Counts the seconds in which hosts had no free core. */
+    CPU_SATURATION(null),
+    /** Counts the lookups of a cache, with the outcome {@code hit} or {@code miss}. */
+    CACHE_LOOKUPS("cache_gets_total");
 
     private final @Nullable String usualEnding;
 

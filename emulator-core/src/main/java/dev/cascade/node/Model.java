@@ -27,6 +27,11 @@ public interface Model<C> {
    */
   Class<C> configType();
 
+  /** Whether its workers are slots for connections, as in a database, and not threads. */
+  default boolean workersAreConnections() {
+    return false;
+  }
+
   /** Puts an entry's processes on hosts. Called once for each entry in every shard. */
   void place(Placement<C> placement);
 

@@ -43,7 +43,10 @@ public record PropertySpec(
     @JsonPropertyDescription(
             "Consequence of a deviation: error fails the run, warn reports the deviation and lets the run pass.")
         @JsonProperty(defaultValue = "error")
-        Severity severity) {
+        Severity severity,
+    @JsonPropertyDescription(
+            "Words in which the answer tells a violation, such as: cart got {} health checks. The worst measured value replaces {}.")
+        @Nullable String symptom) {
 
   /** How the expression relates to time. */
   public enum Mode {
@@ -95,6 +98,34 @@ public record PropertySpec(
       throw new IllegalArgumentException(
           "Property %s: for (%s) must not be negative.".formatted(name, forDuration));
     }
+  }
+
+  /** Creates a property without a symptom. */
+  public PropertySpec(
+      String name,
+      @Nullable String description,
+      @Nullable String always,
+      @Nullable String never,
+      @Nullable String eventually,
+      @Nullable String sometimes,
+      @Nullable String when,
+      @Nullable Duration within,
+      @Nullable Duration holdsFor,
+      @Nullable Duration forDuration,
+      Severity severity) {
+    this(
+        name,
+        description,
+        always,
+        never,
+        eventually,
+        sometimes,
+        when,
+        within,
+        holdsFor,
+        forDuration,
+        severity,
+        null);
   }
 
   private static void checkOneMode(String name, @Nullable String... expressions) {

@@ -22,7 +22,12 @@ public final class MetricVocabulary {
               "Messages that a queue, a link or a dead process dropped.",
               "place",
               "type",
-              "reason"));
+              "reason"),
+          MetricInfo.counter(
+                  "host_cpu_saturated_seconds_total",
+                  "Seconds in which a host had no free core for 90 % of the time or more.",
+                  "entry")
+              .role(MetricInfo.Role.CPU_SATURATION));
 
   private MetricVocabulary() {}
 

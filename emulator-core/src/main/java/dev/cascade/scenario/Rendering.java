@@ -60,7 +60,7 @@ public final class Rendering {
 
   private static Sequence nameless(List<Mapping> mappings) {
     return RecordWriter.list(
-        mappings.stream().map(m -> m.without(List.of("name", "description"))).toList());
+        mappings.stream().map(m -> m.without(List.of("name", "description", "symptom"))).toList());
   }
 
   /** The spec without steps, steady state, timeline and expectations. */

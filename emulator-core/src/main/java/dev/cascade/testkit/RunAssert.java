@@ -7,7 +7,13 @@ import dev.cascade.random.DurationText;
 import dev.cascade.run.PropertyVerdict;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.Verdict;
+import dev.cascade.run.result.Answer;
+import dev.cascade.run.result.Episode;
+import dev.cascade.run.result.Resource;
+import dev.cascade.study.cause.Ablation;
 import java.time.Duration;
+import java.util.List;
+import java.util.TreeSet;
 import org.assertj.core.api.AbstractAssert;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RunAssert extends AbstractAssert<RunAssert, RunResult> {
   private @Nullable PropertyVerdict named;
+  private @Nullable Answer answer;
 
   RunAssert(RunResult actual) {
     super(actual, RunAssert.class);
@@ -105,6 +112,65 @@ public final class RunAssert extends AbstractAssert<RunAssert, RunResult> {
               .formatted(measurement, least, most, value == null ? "not measured" : value));
     }
     return this;
+  }
+
+  /**
+   * Asserts that the worst episode of harm needs exactly these steps, all of them; with none, that
+   * it needs no step. The run is repeated without steps to prove it, in the test's thread.
+   */
+  public RunAssert isCausedBy(String... steps) {
+    return hasCauses(List.of(steps), Episode.Needs.ALL);
+  }
+
+  /** Asserts that each of exactly these steps is enough for the worst episode of harm. */
+  public RunAssert isCausedByAnyOf(String... steps) {
+    return hasCauses(List.of(steps), Episode.Needs.ANY);
+  }
+
+  /** Asserts that a resource of an entry ran out in the worst episode of harm. */
+  public RunAssert runsOutOf(Resource.Kind kind, String entry) {
+    Resource found = worstEpisode().resource();
+    if (found == null || found.kind() != kind || !found.entry().equals(entry)) {
+      throw otherAnswer("%s to run out".formatted(new Resource(entry, kind, null).words()));
+    }
+    return this;
+  }
+
+  private RunAssert hasCauses(List<String> steps, Episode.Needs needs) {
+    Episode worst = worstEpisode();
+    boolean isAlike = steps.size() < 2 || worst.needs() == needs;
+    if (!worst.proved()
+        || !isAlike
+        || !new TreeSet<>(steps).equals(new TreeSet<>(worst.causes()))) {
+      throw otherAnswer(
+          steps.isEmpty()
+              ? "harm that needs no step"
+              : "the cause (%s)"
+                  .formatted(String.join(needs == Episode.Needs.ALL ? " and " : " or ", steps)));
+    }
+    return this;
+  }
+
+  private Episode worstEpisode() {
+    List<Episode> episodes = answer().episodes();
+    if (episodes.isEmpty()) {
+      throw otherAnswer("an episode of harm");
+    }
+    return episodes.get(0);
+  }
+
+  private Answer answer() {
+    isNotNull();
+    if (answer == null) {
+      answer = Ablation.answer(actual, Ablation.UNLIMITED);
+    }
+    return answer;
+  }
+
+  private AssertionError otherAnswer(String expected) {
+    return deviation(
+        "Expected %s, but the answer is: %s"
+            .formatted(expected, String.join(" ", answer().sentences())));
   }
 
   /** Asserts that another run had the same history. */

@@ -1,7 +1,6 @@
 package dev.cascade.cli.batch;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.cascade.analysis.AnswerSearch;
 import dev.cascade.analysis.UserImpact;
 import dev.cascade.cli.ExitCode;
 import dev.cascade.cli.UsageException;
@@ -21,6 +20,7 @@ import dev.cascade.run.result.Answer;
 import dev.cascade.run.result.RemedyResult;
 import dev.cascade.run.result.RunJson;
 import dev.cascade.scenario.Scenario;
+import dev.cascade.study.cause.Ablation;
 import dev.cascade.study.compare.Comparison;
 import dev.cascade.study.compare.VariantResult;
 import java.io.IOException;
@@ -90,6 +90,7 @@ final class SavedBatch {
       BiFunction<Variant, Scenario, String> repeat) {
     seeds = allSeeds;
     SavedRun.Page page = how.page();
+    how.causesBudget(false); // refuses contradicting options before any run
     Evaluation<Saved> saving =
         Evaluation.of(
                 Saved.class,
@@ -111,7 +112,7 @@ final class SavedBatch {
   }
 
   private Saved save(Variant variant, RunResult result, String command, SavedRun.Page page) {
-    Answer answer = AnswerSearch.of(result);
+    Answer answer = Ablation.answer(result, how.causesBudget(false));
     String folder = null;
     if (!batch.noRunFolders) {
       Instant start = Instant.now().minus(result.end().wallTime());

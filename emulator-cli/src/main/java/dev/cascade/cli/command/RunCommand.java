@@ -1,9 +1,9 @@
 package dev.cascade.cli.command;
 
-import dev.cascade.analysis.AnswerSearch;
 import dev.cascade.cli.ExitCode;
 import dev.cascade.cli.Interrupts;
 import dev.cascade.cli.UsageException;
+import dev.cascade.cli.batch.CauseRuns;
 import dev.cascade.cli.batch.ExperimentRuns;
 import dev.cascade.cli.batch.SavedRun;
 import dev.cascade.cli.batch.VariantRuns;
@@ -91,6 +91,7 @@ public final class RunCommand implements Callable<Integer> {
     RunOptions options = how.optionsOfOne();
     emulation.options(options);
     SavedRun.Page page = how.pageOfOne();
+    long budget = how.causesBudget(true);
     String command = Repeat.command(which, how, scenario);
     ProgressView view =
         new ProgressView(output, scenario.metadata().name() + "  seed " + scenario.timing().seed());
@@ -103,7 +104,7 @@ public final class RunCommand implements Callable<Integer> {
         emulation.jvms(jvms).listener(SavedRun.keeping(begun, command, listener));
         RunResult result = SavedRun.orDiscard(begun, emulation::run);
         view.done();
-        Answer answer = answer(file, result, command);
+        Answer answer = answer(file, result, command, budget);
         tell(result, answer, command); // before the files: writing them takes a while
         kept = SavedRun.of(begun, result, answer, command, page);
       } finally {
@@ -119,8 +120,8 @@ public final class RunCommand implements Callable<Integer> {
     return ExitCode.of(kept.result());
   }
 
-  private Answer answer(ScenarioFile file, RunResult result, String command) {
-    Answer answer = AnswerSearch.of(result);
+  private Answer answer(ScenarioFile file, RunResult result, String command, long budget) {
+    Answer answer = CauseRuns.answer(result, budget, output);
     return whatHelps && result.end().ending().isWhole()
         ? new WhatHelpsText(how, many.resume, output).addTo(answer, file, result, command)
         : answer;
@@ -132,8 +133,7 @@ public final class RunCommand implements Callable<Integer> {
       FailureReport.print(result, failure, command, output.verbose, output.screen().err());
     }
     if (output.isText()) {
-      Summary.print(
-          result, answer, command + " --what-helps", output.paint(), output.screen().out());
+      Summary.print(result, answer, command, output.paint(), output.screen().out());
     }
   }
 }

@@ -11,6 +11,7 @@ import dev.cascade.run.remote.RunPool;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.ScenarioFile;
 import dev.cascade.schedule.Schedule;
+import dev.cascade.study.cause.Ablation;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -97,6 +98,19 @@ public final class RunningOptions {
               + " that takes up to a million events.")
   private boolean noWhy;
 
+  @Option(
+      names = "--causes",
+      description =
+          "Proves the causes of harm by repeating a run without steps, however long that takes.")
+  private boolean causes;
+
+  @Option(
+      names = "--no-causes",
+      description =
+          "Only lists candidates for causes. By default a single run tests them if that takes up"
+              + " to five million events.")
+  private boolean noCauses;
+
   @Mixin public RunsOption runs = new RunsOption();
 
   /** Reads a schedule. */
@@ -149,6 +163,19 @@ public final class RunningOptions {
     }
     SavedRun.Page page = page();
     return page == SavedRun.Page.PLAIN && !noWhy ? SavedRun.Page.FITTING : page;
+  }
+
+  /** The events that may be spent on proving the causes of a run. */
+  public long causesBudget(boolean isSingleRun) {
+    if (causes && noCauses) {
+      throw new UsageException("Either --causes or --no-causes, not both.");
+    }
+    if (causes && time == Time.real) {
+      throw new UsageException(
+          "--causes repeats the run, and a run in real time cannot be repeated exactly. Maybe"
+              + " leave out --time real?");
+    }
+    return causes ? Ablation.UNLIMITED : isSingleRun && !noCauses ? Ablation.DEFAULT_BUDGET : 0;
   }
 
   /** How to run. */

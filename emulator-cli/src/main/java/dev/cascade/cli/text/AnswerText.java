@@ -2,6 +2,7 @@ package dev.cascade.cli.text;
 
 import dev.cascade.run.result.Answer;
 import java.io.PrintWriter;
+import java.util.List;
 
 /** Prints the answer with which a run's summary begins. */
 final class AnswerText {
@@ -9,13 +10,43 @@ final class AnswerText {
 
   private AnswerText() {}
 
-  static void print(Answer answer, String whatHelps, PrintWriter out) {
-    Wrapping.of("  " + String.join(" ", answer.sentences()), 2, TERMINAL_COLUMNS)
-        .forEach(out::println);
+  /** Prints each episode as a paragraph, and the commands that would tell more. */
+  static void print(Answer answer, String command, boolean isRepeatable, PrintWriter out) {
+    for (List<String> paragraph : answer.paragraphs()) {
+      paragraph(String.join(" ", paragraph), out);
+      out.println();
+    }
     boolean isHurt = answer.harm() != null || answer.violated() != null;
-    if (isHurt && !answer.untried().isEmpty() && answer.remedies().isEmpty()) {
-      out.println("  What would have helped: " + whatHelps);
+    boolean hasRemedies = isHurt && !answer.untried().isEmpty() && answer.remedies().isEmpty();
+    boolean hasCandidates = answer.hasUntestedCauses();
+    if (!isRepeatable || !(hasRemedies || hasCandidates)) {
+      return;
+    }
+    String suggestion = answer.suggestion();
+    if (hasRemedies && suggestion != null) {
+      paragraph(suggestion, out);
+    }
+    if (hasCandidates) {
+      hint("Test the causes:", command + " --causes", out);
+    }
+    if (hasRemedies) {
+      hint("Test the remedies:", command + " --what-helps", out);
     }
     out.println();
+  }
+
+  private static void paragraph(String text, PrintWriter out) {
+    Wrapping.of("  " + text, 2, TERMINAL_COLUMNS).forEach(out::println);
+  }
+
+  /** A command stays in one line, so that it can be copied. */
+  private static void hint(String label, String command, PrintWriter out) {
+    String line = "  %-18s %s".formatted(label, command);
+    if (line.length() <= TERMINAL_COLUMNS) {
+      out.println(line);
+    } else {
+      out.println("  " + label);
+      out.println("    " + command);
+    }
   }
 }

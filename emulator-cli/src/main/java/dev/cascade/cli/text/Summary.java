@@ -61,12 +61,12 @@ public final class Summary {
   /**
    * Prints everything but the last lines, which need the run's files.
    *
-   * @param whatHelps the command that finds helpful mitigations
+   * @param command the command that repeats the run
    */
   public static void print(
-      RunResult result, Answer answer, String whatHelps, Paint paint, PrintWriter out) {
+      RunResult result, Answer answer, String command, Paint paint, PrintWriter out) {
     Summary summary = new Summary(result, paint, out);
-    AnswerText.print(answer, whatHelps, out);
+    AnswerText.print(answer, command, !result.options().isRealTime(), out);
     summary.properties();
     summary.thresholds();
     summary.timeline();

@@ -25,6 +25,11 @@ public final class Cpu {
   /** Work that would take longer than this (a century) needs no alarm: its core was stolen. */
   private static final double FAR_NANOS = 3e18;
 
+  private static final long SECOND_NANOS = 1_000_000_000L;
+
+  /** Part of a second without a free core that saturates it: threads idle between two requests. */
+  private static final long SATURATED_NANOS = 900_000_000L;
+
   private final Clock clock;
   private final CpuDiscipline discipline;
   private final double cores;
@@ -45,6 +50,8 @@ public final class Cpu {
   private long updatedNanos;
   private long started;
   private double usedNanos;
+  private long second = -1;
+  private long fullNanosInSecond;
 
   public Cpu(HostSpec spec, Clock clock) {
     this.clock = clock;
@@ -60,6 +67,9 @@ public final class Cpu {
     void wakeAt(Event alarm, long timeNanos);
 
     void forget(Event alarm);
+
+    /** In this many more seconds of the clock, hardly a core was free. */
+    default void onSaturated(long seconds) {}
   }
 
   /** Threads that share a CPU limit, as in a container. */
@@ -260,12 +270,36 @@ public final class Cpu {
   private void advance() {
     long now = clock.nowNanos();
     double elapsed = now - updatedNanos;
-    updatedNanos = now;
-    if (elapsed > 0) {
+    if (elapsed > 0 && !busy.isEmpty()) {
+      double demand = standingDemand;
       for (Group group : busy) {
         group.received += group.rate * elapsed;
         usedNanos += group.rate * elapsed * group.jobs.size();
+        demand += Math.min(group.limitCores, group.jobs.size());
       }
+      if (demand >= cores - stolen || !waiting.isEmpty()) {
+        countFull(updatedNanos, now);
+      }
+    }
+    updatedNanos = now;
+  }
+
+  /** Adds a period without a free core to the seconds that it touches. */
+  private void countFull(long fromNanos, long toNanos) {
+    long saturated = 0;
+    for (long at = fromNanos; at < toNanos; ) {
+      if (at / SECOND_NANOS != second) {
+        second = at / SECOND_NANOS;
+        fullNanosInSecond = 0;
+      }
+      long until = Math.min(toNanos, (second + 1) * SECOND_NANOS);
+      boolean wasSaturated = fullNanosInSecond >= SATURATED_NANOS;
+      fullNanosInSecond += until - at;
+      saturated += !wasSaturated && fullNanosInSecond >= SATURATED_NANOS ? 1 : 0;
+      at = until;
+    }
+    if (saturated > 0) {
+      clock.onSaturated(saturated);
     }
   }
 

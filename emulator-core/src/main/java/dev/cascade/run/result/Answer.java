@@ -9,21 +9,27 @@ import dev.cascade.property.analysis.Claim;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The outcome of a run in two or three sentences, and the facts that they are made of.
+ * The outcome of a run in a few sentences, and the facts that they are made of.
  *
- * @param sentences plain-language summary: user impact, trigger, propagation and recovery
- * @param harm impact on users; null if there was none
+ * @param sentences all of it in words
+ * @param harm the worst episode's impact on users, or else the steady errors; null without either
  * @param violated the first violated property, ignoring those about users if harm is reported; null
  *     if there is none
- * @param trigger the last method step before the incident; null if there was none
- * @param saturated entries that ran out of capacity, earliest first
- * @param ended end of the incident; null if it outlasted the run or there was none
+ * @param trigger the worst episode's latest proved cause, or else its best candidate; null if it
+ *     has none
+ * @param saturated entries that showed signs of saturation in the worst episode, earliest first
+ * @param ended end of the worst episode; null if there was none, or no recovery from it
+ * @param episodes periods of harm, the worst first
+ * @param steady failures outside of episodes; null if there were none
  * @param toll total impact over the run, used to compare runs
  * @param untried mitigations of the scenario that were not switched on
+ * @param suggestion a sentence about the untried mitigation of which the scenario expects most;
+ *     null if there is none
  * @param remedies results of the same run with each untried mitigation; empty unless requested
  */
 @RecordBuilder
@@ -34,12 +40,17 @@ public record Answer(
     @Nullable Trigger trigger,
     List<Saturation> saturated,
     @Nullable Duration ended,
+    List<Episode> episodes,
+    @Nullable Steady steady,
     Toll toll,
     List<String> untried,
+    @JsonInclude(Include.NON_NULL) @Nullable String suggestion,
     List<RemedyResult> remedies) {
+
   public Answer {
     sentences = List.copyOf(sentences);
     saturated = List.copyOf(saturated);
+    episodes = List.copyOf(episodes);
     untried = List.copyOf(untried);
     remedies = List.copyOf(remedies);
   }
@@ -81,6 +92,19 @@ public record Answer(
     @JsonProperty
     public double failedShare() {
       return requests == 0 ? 0 : (double) failed / requests;
+    }
+  }
+
+  /**
+   * Failures that have no beginning and no end: chance explains where they lie.
+   *
+   * @param byLoad the requests outside of episodes, of each load that had such failures
+   * @param resource null if none was seen to run out
+   */
+  public record Steady(
+      List<LoadRequests> byLoad, @Nullable FailingCall failingCall, @Nullable Resource resource) {
+    public Steady {
+      byLoad = List.copyOf(byLoad);
     }
   }
 
@@ -143,9 +167,27 @@ public record Answer(
     return new RemedyResult(variant, toll, lasted());
   }
 
-  /** The sentences, as paragraphs. */
+  /** The sentences as paragraphs: each episode is one. */
   public List<List<String>> paragraphs() {
-    return sentences.isEmpty() ? List.of() : List.of(sentences);
+    List<List<String>> paragraphs = new ArrayList<>();
+    int start = 0;
+    for (Episode episode : episodes) {
+      List<String> rest = sentences.subList(start, sentences.size());
+      int before = Collections.indexOfSubList(rest, episode.sentences());
+      if (before >= 0) {
+        paragraphs.add(rest.subList(0, before));
+        paragraphs.add(episode.sentences());
+        start += before + episode.sentences().size();
+      }
+    }
+    paragraphs.add(sentences.subList(start, sentences.size()));
+    paragraphs.removeIf(List::isEmpty);
+    return paragraphs;
+  }
+
+  /** Whether an episode has candidates for its cause that no run has tested. */
+  public boolean hasUntestedCauses() {
+    return episodes.stream().anyMatch(one -> !one.proved() && one.trials().isEmpty());
   }
 
   /** Returns a copy with the results of mitigated runs and a sentence about them. */
@@ -155,12 +197,12 @@ public record Answer(
     return AnswerCopy.of(this).sentences(more).remedies(tried).build();
   }
 
-  /** Duration of the incident; zero if there was none, null if it outlasted the run. */
+  /** Total duration of the episodes; null if there was no recovery from one. */
   public @Nullable Duration lasted() {
-    Duration from = harm != null ? harm.from() : violated == null ? null : violated.since();
-    if (from == null) {
-      return harm == null && violated == null ? Duration.ZERO : null;
-    }
-    return ended == null ? null : ended.minus(from);
+    return episodes.stream().allMatch(Episode::hasRecovered)
+        ? episodes.stream()
+            .map(one -> one.to().minus(one.from()))
+            .reduce(Duration.ZERO, Duration::plus)
+        : null;
   }
 }

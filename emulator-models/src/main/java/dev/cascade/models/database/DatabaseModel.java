@@ -82,6 +82,11 @@ public final class DatabaseModel implements Model<DatabaseConfig> {
   }
 
   @Override
+  public boolean workersAreConnections() {
+    return true;
+  }
+
+  @Override
   public void place(Placement<DatabaseConfig> placement) {
     DatabaseConfig config = placement.config();
     String entry = placement.entry();

@@ -1,0 +1,259 @@
+package dev.cascade.analysis;
+
+import dev.cascade.metrics.Series;
+import dev.cascade.node.Dependency;
+import dev.cascade.node.MetricInfo.Role;
+import dev.cascade.node.Reference;
+import dev.cascade.run.result.Episode;
+import dev.cascade.run.result.Episode.End;
+import dev.cascade.run.result.Episode.Sustainer;
+import dev.cascade.run.result.Resource;
+import dev.cascade.scenario.MethodStep;
+import dev.cascade.scenario.graph.SystemGraph;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Measures what went on after the causes of an episode had ended, and what changed at its end. */
+final class Aftermath {
+  /** Harm that outlasts its causes by this long has something that sustains it. */
+  private static final long SUSTAINED_SECONDS = 15;
+
+  /** Retries for each request above which they count as load. */
+  private static final double RETRIES_MIN = 0.3;
+
+  /** Rise in the share of misses above which a cache counts as cold. */
+  private static final double MISSES_MIN = 0.1;
+
+  /** Share of the usual rate below which users count as locked out. */
+  private static final double LOCKED_OUT = 0.5;
+
+  /** Share of the episode's highest rate below which the load counts as fallen. */
+  private static final double FALLEN = 0.7;
+
+  /** Length of the periods over which rates are compared. */
+  private static final long RATE_SECONDS = 15;
+
+  private final RunSeries run;
+  private final StepReach reach;
+  private final Episode episode;
+  private final Span span;
+  private final Span calm;
+
+  /**
+   * Looks at an episode whose causes are as well known as they will be.
+   *
+   * @param calm a span before the harm; may be empty
+   */
+  Aftermath(RunSeries run, StepReach reach, Episode episode, Span calm) {
+    this.run = run;
+    this.reach = reach;
+    this.episode = episode;
+    this.span = run.span(episode.from(), episode.to());
+    this.calm = calm;
+  }
+
+  /**
+   * The cause whose end left the episode without its causes; null if they act to its end. Of causes
+   * that are all needed, that is the first to end; of alternatives or candidates, the last.
+   */
+  @Nullable DoneStep lastCause() {
+    List<DoneStep> causes = episode.causes().stream().map(reach::step).toList();
+    List<DoneStep> ended =
+        causes.stream()
+            .filter(step -> step.over() != null && isByTheEnd(step.over()))
+            .sorted(Comparator.comparing(DoneStep::over))
+            .toList();
+    if (ended.isEmpty()) {
+      return null;
+    }
+    if (episode.proved() && episode.needs() == Episode.Needs.ALL) {
+      return ended.stream()
+          .filter(step -> step.over() != null && step.over().compareTo(episode.from()) > 0)
+          .findFirst()
+          .orElse(ended.get(ended.size() - 1));
+    }
+    return episode.proved() && ended.size() < causes.size() ? null : ended.get(ended.size() - 1);
+  }
+
+  /** Whether a time lies before the end, or so soon after that hardly a request was served. */
+  private boolean isByTheEnd(Duration time) {
+    if (time.compareTo(episode.to().plus(run.tickLength())) <= 0) {
+      return true;
+    }
+    return !episode.loads().isEmpty()
+        && run.requests(episode.loads()).ended(span.last(), run.tick(time)) <= 1;
+  }
+
+  /** The signs of a feedback loop or a backlog after the causes had ended. */
+  List<Sustainer> sustainers() {
+    DoneStep cause = lastCause();
+    Duration over = cause == null ? null : cause.over();
+    if (over == null || episode.loads().isEmpty()) {
+      return List.of();
+    }
+    Span tail = run.span(over.compareTo(episode.from()) > 0 ? over : episode.from(), episode.to());
+    if (tail.ticks() < run.ticksIn(SUSTAINED_SECONDS)
+        || new ResourceSearch(run).find(episode.loads(), tail, calm) == null) {
+      return List.of();
+    }
+    List<Sustainer> found = new ArrayList<>();
+    if (missShare(tail) > missShare(calm) + MISSES_MIN && calm.ticks() > 0) {
+      found.add(Sustainer.COLD_CACHE);
+    }
+    if (retriesPerRequest(tail) > retriesPerRequest(calm) + RETRIES_MIN) {
+      found.add(Sustainer.RETRIES);
+    }
+    if (found.isEmpty() && isDraining(tail)) {
+      found.add(Sustainer.BACKLOG);
+    }
+    return found;
+  }
+
+  private List<Series> onPath(Role role) {
+    Set<String> path = run.pathOf(episode.loads());
+    List<Series> found = new ArrayList<>();
+    run.byNode(role).forEach((node, its) -> found.addAll(path.contains(node) ? its : List.of()));
+    return found;
+  }
+
+  private double missShare(Span period) {
+    List<Series> lookups = onPath(Role.CACHE_LOOKUPS);
+    List<Series> misses =
+        lookups.stream().filter(one -> RequestOutcome.word(one.key()).equals("miss")).toList();
+    return (double) RunSeries.increase(misses, period)
+        / Math.max(1, RunSeries.increase(lookups, period));
+  }
+
+  private double retriesPerRequest(Span period) {
+    long requests = run.requests(episode.loads()).ended(period.after(), period.last());
+    long ofUsers = Math.max(0, RunSeries.increase(onPath(Role.USER_ATTEMPTS), period) - requests);
+    return (double) (ofUsers + RunSeries.increase(onPath(Role.CALL_RETRIES), period))
+        / Math.max(1, requests);
+  }
+
+  /** Whether the work that waited at the start of a period had mostly been done at its end. */
+  private boolean isDraining(Span period) {
+    List<Series> work = new ArrayList<>(onPath(Role.WORKER_QUEUE));
+    work.addAll(onPath(Role.WORKERS_BUSY));
+    return RunSeries.sum(work, period.after()) > 2 * RunSeries.sum(work, period.last());
+  }
+
+  /**
+   * The last change before the end of the harm.
+   *
+   * @param endedIt for steps that were tried, whether the harm goes on without them
+   */
+  End end(Map<String, Boolean> endedIt) {
+    if (episode.lastsToEnd()) {
+      return End.of(End.Kind.NONE);
+    }
+    List<End> changes = new ArrayList<>();
+    DoneStep cause = lastCause();
+    if (cause != null && cause.undone() != null && cause.undone().equals(cause.over())) {
+      changes.add(new End(End.Kind.FAULT_ENDED, cause.name(), cause.undone(), null, false));
+    }
+    for (DoneStep step : reach.near(episode.loads())) {
+      boolean isDuring = step.at().compareTo(episode.from()) > 0 && isByTheEnd(step.at());
+      boolean isProved = endedIt.getOrDefault(step.name(), false);
+      if (isDuring && (isProved || (!step.isFault() && !endedIt.containsKey(step.name())))) {
+        changes.add(new End(End.Kind.STEP, step.name(), step.at(), null, isProved));
+      }
+    }
+    if (changes.stream().noneMatch(End::proved)) {
+      scaledUp().ifPresent(changes::add);
+    }
+    End last =
+        changes.stream().max(Comparator.comparing(End::proved).thenComparing(End::at)).orElse(null);
+    if (isLockedOut()) {
+      return last != null && last.kind() == End.Kind.STEP
+          ? new End(End.Kind.LOAD_STOPPED, last.name(), last.at(), null, last.proved())
+          : End.of(End.Kind.LOAD_STOPPED);
+    }
+    return last != null ? last : End.of(hasLoadFallen() ? End.Kind.LOAD_FELL : End.Kind.UNKNOWN);
+  }
+
+  private double rate(Span period) {
+    return run.requests(episode.loads()).ended(period.after(), period.last())
+        / Math.max(1e-9, run.seconds(period));
+  }
+
+  private Span afterwards() {
+    return run.span(episode.to(), episode.to().plusSeconds(RATE_SECONDS));
+  }
+
+  private boolean isLockedOut() {
+    double usual = rate(calm.ticks() > 0 ? calm : span);
+    double expected = usual * run.seconds(afterwards());
+    double missing = expected - rate(afterwards()) * run.seconds(afterwards());
+    return !episode.loads().isEmpty()
+        && rate(afterwards()) < LOCKED_OUT * usual
+        && missing > 3 * Math.sqrt(expected);
+  }
+
+  private boolean hasLoadFallen() {
+    double requests = rate(span) * run.seconds(afterwards());
+    return !episode.loads().isEmpty()
+        && rate(afterwards()) < FALLEN * rate(span)
+        && (1 - FALLEN) * requests > 2 * Math.sqrt(requests);
+  }
+
+  /** The last time in the episode at which a node on the path had more processes than ever. */
+  private Optional<End> scaledUp() {
+    Set<String> path = run.pathOf(episode.loads());
+    Resource resource = episode.resource();
+    List<End> found = new ArrayList<>();
+    run.byNode(Role.WORKERS)
+        .forEach(
+            (node, pools) -> {
+              boolean isShort =
+                  resource != null
+                      && (resource.entry().equals(node)
+                          || resource.entry().equals(Reference.owner(node)));
+              if (path.contains(node) && isShort) {
+                scaledUp(node, pools).ifPresent(found::add);
+              }
+            });
+    return found.stream().max(Comparator.comparing(End::at));
+  }
+
+  private Optional<End> scaledUp(String node, List<Series> pools) {
+    long before = 0;
+    for (int tick = Math.max(0, span.after() - span.ticks()); tick <= span.after(); tick++) {
+      before = Math.max(before, processes(pools, tick));
+    }
+    long most = before;
+    int grownAt = -1;
+    for (int tick = span.after() + 1; tick <= span.last(); tick++) {
+      if (processes(pools, tick) > most) {
+        most = processes(pools, tick);
+        grownAt = tick;
+      }
+    }
+    boolean isByStep =
+        reach.steps().stream()
+            .filter(step -> step.step().deed() instanceof MethodStep.Operate<?, ?>)
+            .filter(step -> step.at().compareTo(episode.to()) < 0)
+            .anyMatch(step -> step.isWithin(Set.of(Reference.owner(node)), run.graph()));
+    if (grownAt < 0 || before == 0 || isByStep) {
+      return Optional.empty();
+    }
+    String scaler =
+        run.graph().edges().stream()
+            .filter(edge -> edge.kind() == Dependency.Kind.CONTROLS && edge.to().equals(node))
+            .map(SystemGraph.Edge::from)
+            .findFirst()
+            .orElse(Reference.owner(node));
+    String change = "%s from %d to %d replicas".formatted(node, before, most);
+    return Optional.of(new End(End.Kind.AUTOSCALER, scaler, run.time(grownAt), change, false));
+  }
+
+  private static long processes(List<Series> pools, int tick) {
+    return pools.stream().filter(pool -> RunSeries.sum(List.of(pool), tick) > 0).count();
+  }
+}

@@ -1,0 +1,217 @@
+package dev.cascade.analysis;
+
+import dev.cascade.run.result.Episode;
+import dev.cascade.run.result.Episode.End;
+import dev.cascade.run.result.Episode.Trial;
+import dev.cascade.run.result.FailingCall;
+import dev.cascade.run.result.Resource;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The causes and the end of an episode as plain sentences. Only what was tried is called a cause.
+ */
+final class CauseWords {
+  private static final int CANDIDATES_TOLD = 3;
+
+  /** Seeds that are tried where chance plays no part. */
+  private static final int USUAL_SEEDS = 3;
+
+  private final StepReach reach;
+  private final Episode episode;
+  private final @Nullable DoneStep lastCause;
+
+  /**
+   * Takes an episode with its end.
+   *
+   * @param lastCause the cause whose end left the episode without its causes, if one did
+   */
+  CauseWords(StepReach reach, Episode episode, @Nullable DoneStep lastCause) {
+    this.reach = reach;
+    this.episode = episode;
+    this.lastCause = lastCause;
+  }
+
+  List<String> sentences() {
+    List<String> sentences = new ArrayList<>(episode.proved() ? proved() : candidates());
+    if (!episode.worsenedBy().isEmpty()) {
+      sentences.add("%s made it worse.".formatted(Words.names(episode.worsenedBy(), "and")));
+    }
+    Resource resource = episode.resource();
+    FailingCall call = episode.failingCall();
+    if (resource != null) {
+      sentences.add(HarmWords.resource(resource));
+    }
+    if (call != null && resource == null && episode.causes().isEmpty()) {
+      sentences.add(HarmWords.call(call));
+    }
+    if (episode.kind() != Episode.Kind.VIOLATION) {
+      sentences.add(end());
+      sustainers().ifPresent(sentences::add);
+    }
+    return sentences;
+  }
+
+  private List<String> proved() {
+    List<String> causes = episode.causes();
+    if (causes.isEmpty()) {
+      return List.of(
+          episode.trials().isEmpty()
+              ? "No step came before it."
+              : "No step caused it: it also happens in a run without steps.");
+    }
+    List<String> sentences = new ArrayList<>();
+    if (causes.size() == 1) {
+      sentences.add("Cause: %s.".formatted(deeds(causes)));
+      sentences.add("Without that step, %s.".formatted(outcome()));
+    } else if (episode.needs() == Episode.Needs.ALL) {
+      sentences.add("Causes, only together: %s.".formatted(deeds(causes)));
+      sentences.add(
+          "Without %s of them, %s."
+              .formatted(causes.size() == 2 ? "either" : "any one", outcome()));
+    } else {
+      sentences.add("Causes, each enough for harm: %s.".formatted(deeds(causes)));
+      sentences.add(
+          "Without %s, %s.".formatted(causes.size() == 2 ? "both" : "all of them", outcome()));
+    }
+    if (!episode.alsoOneOf().isEmpty()) {
+      sentences.add("It also needs %s.".formatted(Words.names(episode.alsoOneOf(), "or")));
+    }
+    return sentences;
+  }
+
+  /** The worst of the trials that proved the causes. */
+  private String outcome() {
+    List<Trial> trials =
+        episode.trials().stream()
+            .filter(one -> episode.causes().containsAll(one.without()))
+            .toList();
+    Trial byChance = Collections.max(trials, Comparator.comparing(Trial::seeds));
+    if (byChance.seeds() > USUAL_SEEDS) {
+      return "it happens with %d of %d seeds instead of %d"
+          .formatted(byChance.harmed(), byChance.seeds(), byChance.harmedWith());
+    }
+    double failed = trials.stream().mapToDouble(Trial::failedShare).max().orElseThrow();
+    boolean isGone = trials.stream().allMatch(one -> one.harmLeft() == 0);
+    return switch (episode.kind()) {
+      case ERRORS, TIMEOUTS ->
+          failed == 0 ? "none fail in that time" : Words.percent(failed) + " fail in that time";
+      case LATENCY -> isGone ? "requests are not slow then" : "requests are hardly slow then";
+      case VIOLATION -> isGone ? "the property holds then" : "the property mostly holds then";
+    };
+  }
+
+  private List<String> candidates() {
+    List<String> causes = episode.causes();
+    List<String> sentences = new ArrayList<>();
+    episode.trials().stream()
+        .filter(trial -> trial.seeds() > USUAL_SEEDS)
+        .findFirst()
+        .ifPresent(
+            trial ->
+                sentences.add(
+                    "Chance plays a part: it happens with %d of %d seeds, and with %d without %s."
+                        .formatted(
+                            trial.harmedWith(),
+                            trial.seeds(),
+                            trial.harmed(),
+                            Words.names(trial.without(), "and"))));
+    if (causes.isEmpty()) {
+      sentences.add(
+          reach.steps().get(0).at().compareTo(episode.from()) > 0
+              ? "No step came before it."
+              : "No earlier step was aimed at anything that these requests use.");
+      return sentences;
+    }
+    int more = causes.size() - CANDIDATES_TOLD;
+    sentences.add(
+        "%s, not %s: %s%s."
+            .formatted(
+                causes.size() == 1 ? "Candidate cause" : "Candidate causes",
+                episode.trials().isEmpty() ? "tested" : "proved",
+                more > 0 ? deeds(causes.subList(0, 1)) : deeds(causes),
+                more > 0 ? "; and " + others(causes.subList(1, causes.size())) : ""));
+    return sentences;
+  }
+
+  private static String others(List<String> names) {
+    return names.size() > CANDIDATES_TOLD
+        ? names.size() + " other steps"
+        : Words.names(names, "and");
+  }
+
+  private String deeds(List<String> names) {
+    return names.stream()
+        .map(reach::step)
+        .map(
+            step ->
+                "`%s` %s at %s"
+                    .formatted(step.name(), DeedWords.of(step.step()), Words.time(step.at())))
+        .collect(Collectors.joining("; "));
+  }
+
+  private String end() {
+    End end = episode.end();
+    Duration over = lastCause == null ? null : lastCause.over();
+    return switch (end.kind()) {
+      case NONE ->
+          lastCause == null || over == null || episode.to().minus(over).toSeconds() < 1
+              ? "It did not recover before the run ended."
+              : "It did not recover in the %s after `%s` had ended."
+                  .formatted(Words.time(episode.to().minus(over)), lastCause.name());
+      case FAULT_ENDED -> "It recovered %s `%s` ended.".formatted(after(end), end.name());
+      case STEP ->
+          "It recovered %s the step `%s`%s."
+              .formatted(
+                  delay(end, "with"),
+                  end.name(),
+                  end.proved() ? ", and lasts longer without it" : "");
+      case AUTOSCALER ->
+          "It recovered %s %s raised %s, at %s."
+              .formatted(
+                  after(end),
+                  end.name(),
+                  end.change(),
+                  Words.time(Objects.requireNonNull(end.at())));
+      case LOAD_FELL -> "It recovered when the load fell.";
+      case LOAD_STOPPED ->
+          "That was no recovery: %s far fewer requests were sent than before the episode."
+              .formatted(
+                  end.name() == null ? "from then on" : "after the step `" + end.name() + "`,");
+      case UNKNOWN -> "It recovered without a step or the end of a fault.";
+    };
+  }
+
+  private String after(End end) {
+    return delay(end, "when");
+  }
+
+  private String delay(End end, String atOnce) {
+    Duration delay = episode.to().minus(Objects.requireNonNull(end.at()));
+    return delay.toSeconds() < 1 ? atOnce : Words.time(delay) + " after";
+  }
+
+  private Optional<String> sustainers() {
+    List<String> signs =
+        episode.sustainedBy().stream()
+            .map(
+                sustainer ->
+                    switch (sustainer) {
+                      case RETRIES -> "retries";
+                      case COLD_CACHE -> "misses of a cold cache";
+                      case BACKLOG -> "a backlog";
+                    })
+            .toList();
+    return signs.isEmpty() || lastCause == null
+        ? Optional.empty()
+        : Optional.of(
+            "After the trigger, %s kept up the overload.".formatted(Words.listed(signs, "and")));
+  }
+}

@@ -1,0 +1,117 @@
+package dev.cascade.analysis;
+
+import dev.cascade.fault.Fault;
+import dev.cascade.fault.Target;
+import dev.cascade.run.JournalEntry;
+import dev.cascade.run.MetricVocabulary;
+import dev.cascade.run.RunResult;
+import dev.cascade.scenario.MethodStep;
+import dev.cascade.scenario.graph.SystemGraph;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A step of the method that a run did, and that reached something.
+ *
+ * @param undone when its duration was over; null if it has none, or the run ended first
+ * @param over when it stopped acting: it was undone, repaired or replaced; null if not known
+ */
+public record DoneStep(
+    MethodStep step, Duration at, @Nullable Duration undone, @Nullable Duration over) {
+
+  public String name() {
+    return step.name();
+  }
+
+  /** Whether it injects a fault, and does not repair one. */
+  public boolean isFault() {
+    return step.deed() instanceof MethodStep.Inject inject && !inject.fault().repairs();
+  }
+
+  /** The steps of a run in the order in which they were done. */
+  static List<DoneStep> of(RunResult result) {
+    Map<String, MethodStep> steps = new TreeMap<>();
+    MetricVocabulary.steps(result.scenario()).forEach(step -> steps.put(step.name(), step));
+    Map<String, Duration> undone = new TreeMap<>();
+    List<DoneStep> done = new ArrayList<>();
+    for (JournalEntry entry : result.recording().journal()) {
+      MethodStep step = steps.get(entry.name());
+      Duration time = Duration.ofNanos(entry.timeNanos());
+      if (entry.kind() == JournalEntry.Kind.UNDO) {
+        undone.put(entry.name(), time);
+      } else if (entry.kind() == JournalEntry.Kind.STEP
+          && step != null
+          && !entry.fields().containsKey("note")) {
+        done.add(new DoneStep(step, time, null, null));
+      }
+    }
+    List<DoneStep> ended = new ArrayList<>();
+    for (int i = 0; i < done.size(); i++) {
+      DoneStep one = done.get(i);
+      Duration itsUndo = undone.get(one.name());
+      Duration over = one.endedBy(done.subList(i + 1, done.size()));
+      boolean isUndoneFirst = itsUndo != null && (over == null || itsUndo.compareTo(over) < 0);
+      ended.add(new DoneStep(one.step, one.at, itsUndo, isUndoneFirst ? itsUndo : over));
+    }
+    return ended;
+  }
+
+  private @Nullable Duration endedBy(List<DoneStep> later) {
+    if (step.deed() instanceof MethodStep.Inject && !isFault()) {
+      return at;
+    }
+    return later.stream().filter(this::isEndedBy).map(DoneStep::at).findFirst().orElse(null);
+  }
+
+  private boolean isEndedBy(DoneStep later) {
+    if (step.deed() instanceof MethodStep.Operate<?, ?> mine) {
+      return later.step.deed() instanceof MethodStep.Operate<?, ?> other
+          && mine.action().name().equals(other.action().name())
+          && mine.target().equals(other.target())
+          && DeedWords.setsRate(mine);
+    }
+    if (!(step.deed() instanceof MethodStep.Inject mine)
+        || !(later.step.deed() instanceof MethodStep.Inject other)) {
+      return false;
+    }
+    if (other.fault() instanceof Fault.Heal heal) {
+      return mine.fault() instanceof Fault.Partition
+          && (heal.step() == null || name().equals(heal.step()));
+    }
+    return other.fault().repairs()
+        && (mine.fault() instanceof Fault.Crash || mine.fault() instanceof Fault.Pause)
+        && targets().equals(later.targets());
+  }
+
+  /** Its target and, for a fault of links, the other end; empty if it names none. */
+  List<Target> targets() {
+    if (step.deed() instanceof MethodStep.Operate<?, ?> operate) {
+      return List.of(operate.target());
+    } else if (step.deed() instanceof MethodStep.Configure configure) {
+      return List.of(configure.target());
+    }
+    Fault fault = ((MethodStep.Inject) step.deed()).fault();
+    if (fault instanceof Fault.OnLinks links) {
+      return links.against() == null
+          ? List.of(links.target())
+          : List.of(links.target(), links.against());
+    }
+    return fault instanceof Fault.OnHosts hosts ? List.of(hosts.target()) : List.of();
+  }
+
+  /** Whether all its targets may lie among some entries; one that names no entry may. */
+  boolean isWithin(Set<String> entries, SystemGraph graph) {
+    for (Target target : targets()) {
+      SystemGraph.Node node = target.name() == null ? null : graph.ownerOf(target.name());
+      if (node != null && !entries.contains(node.name())) {
+        return false;
+      }
+    }
+    return true;
+  }
+}

@@ -1,0 +1,212 @@
+package dev.cascade.analysis;
+
+import dev.cascade.analysis.LoadHistory.Period;
+import dev.cascade.run.result.Answer;
+import dev.cascade.run.result.Episode;
+import dev.cascade.run.result.Episode.Kind;
+import dev.cascade.run.result.EpisodeCopy;
+import dev.cascade.run.result.LoadRequests;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Joins the periods of harm of all loads into episodes, and finds what ran out in each. */
+final class EpisodeSearch {
+  /** Slow requests before or after the failures are told if they last this long. */
+  private static final long TOLD_SECONDS = 15;
+
+  private final RunSeries run;
+  private final StepReach reach;
+  private final Map<String, LoadHistory> loads = new TreeMap<>();
+
+  EpisodeSearch(RunSeries run, StepReach reach) {
+    this.run = run;
+    this.reach = reach;
+    if (run.measured().ticks() > 0) {
+      run.loads().forEach(load -> loads.put(load, new LoadHistory(run, reach, load)));
+    }
+  }
+
+  /** The episodes, with candidates for causes: most failures first, then most slow requests. */
+  List<Episode> episodes() {
+    List<Period> periods =
+        loads.values().stream()
+            .flatMap(load -> load.periods().stream())
+            .sorted(Comparator.comparing(period -> period.whole().after()))
+            .toList();
+    List<List<Period>> groups = new ArrayList<>();
+    for (Period period : periods) {
+      List<Period> group = groupOf(period, groups);
+      if (group == null) {
+        groups.add(new ArrayList<>(List.of(period)));
+      } else {
+        group.add(period);
+      }
+    }
+    return groups.stream()
+        .map(this::episode)
+        .sorted(
+            Comparator.comparing((Episode one) -> one.kind() == Kind.LATENCY)
+                .thenComparing(one -> one.kind() == Kind.LATENCY ? -one.requests() : -one.failed()))
+        .toList();
+  }
+
+  private @Nullable List<Period> groupOf(Period period, List<List<Period>> groups) {
+    for (int i = groups.size() - 1; i >= 0; i--) {
+      if (groups.get(i).stream().anyMatch(earlier -> goTogether(earlier, period))) {
+        return groups.get(i);
+      }
+    }
+    return null;
+  }
+
+  /** Periods of two loads are one episode if they overlap and share a callee or a candidate. */
+  private boolean goTogether(Period earlier, Period later) {
+    if (earlier.load() == later.load()
+        || !earlier.whole().isNear(later.whole(), 0)
+        || later.load().stepThatBegins(later.whole(), earlier.whole()) != null) {
+      return false;
+    }
+    List<String> one = List.of(earlier.load().name());
+    List<String> other = List.of(later.load().name());
+    return !Collections.disjoint(run.pathOf(one), run.pathOf(other))
+        || !Collections.disjoint(
+            reach.candidates(one, run.time(earlier.whole().after())),
+            reach.candidates(other, run.time(later.whole().after())));
+  }
+
+  private Episode episode(List<Period> group) {
+    Span whole = group.stream().map(Period::whole).reduce(Span::and).orElseThrow();
+    Span failing =
+        group.stream().map(Period::failing).filter(Objects::nonNull).reduce(Span::and).orElse(null);
+    boolean lastsToEnd = group.stream().anyMatch(one -> one.load().lastsToEnd(one.whole()));
+    Span span =
+        new Span(
+            (failing == null ? whole : failing).after(),
+            lastsToEnd ? run.measured().last() : whole.last());
+    List<String> names = group.stream().map(one -> one.load().name()).distinct().sorted().toList();
+    List<LoadRequests> byLoad = names.stream().map(name -> history(name).harmIn(span)).toList();
+    long failed = byLoad.stream().mapToLong(LoadRequests::failed).sum();
+    long timedOut = byLoad.stream().mapToLong(LoadRequests::timedOut).sum();
+    int told = run.ticksIn(TOLD_SECONDS);
+    Episode bare =
+        begun(
+            reach,
+            failing == null ? Kind.LATENCY : 2 * timedOut > failed ? Kind.TIMEOUTS : Kind.ERRORS,
+            names,
+            run.time(span.after()),
+            run.time(span.last()));
+    return EpisodeCopy.of(bare)
+        .lastsToEnd(lastsToEnd)
+        .byLoad(byLoad)
+        .slowFrom(span.after() - whole.after() >= told ? run.time(whole.after()) : null)
+        .lastFailure(
+            failing != null && whole.last() - failing.last() >= told
+                ? run.time(failing.last())
+                : null)
+        .resource(new ResourceSearch(run).find(names, span, calmBefore(names, whole)))
+        .failingCall(failing == null ? null : FailingCalls.find(run, names, failing))
+        .build();
+  }
+
+  /** An episode with its candidates. If no step came before its end, it needs none. */
+  static Episode begun(StepReach reach, Kind kind, List<String> loads, Duration from, Duration to) {
+    return new Episode(
+        from,
+        to,
+        false,
+        kind,
+        loads,
+        null,
+        List.of(),
+        null,
+        null,
+        reach.candidates(loads, from).stream().map(DoneStep::name).toList(),
+        Episode.Needs.ALL,
+        reach.steps().stream().allMatch(step -> step.at().compareTo(to) >= 0),
+        List.of(),
+        List.of(),
+        List.of(),
+        null,
+        null,
+        List.of(),
+        Episode.End.of(Episode.End.Kind.UNKNOWN),
+        List.of());
+  }
+
+  private LoadHistory history(String load) {
+    return Objects.requireNonNull(loads.get(load));
+  }
+
+  /** The first calm span of the loads before a span, ending with their first step; may be empty. */
+  Span calmBefore(List<String> names, Span span) {
+    int after = run.measured().after();
+    int last = span.after();
+    for (String name : names) {
+      last = Math.min(last, history(name).periods().get(0).whole().after());
+    }
+    for (DoneStep step : reach.near(names)) {
+      int tick = run.tick(step.at().minusNanos(1));
+      last = tick > after ? Math.min(last, tick) : last;
+    }
+    return new Span(after, Math.max(after, last));
+  }
+
+  /** The failures outside of episodes; null if there were none. */
+  Answer.@Nullable Steady steady() {
+    List<LoadRequests> byLoad =
+        loads.values().stream().map(LoadHistory::calmHarm).filter(one -> one.failed() > 0).toList();
+    if (byLoad.isEmpty()) {
+      return null;
+    }
+    LoadRequests worst = Collections.max(byLoad, Comparator.comparing(LoadRequests::failed));
+    List<String> names = List.of(worst.load());
+    UserRequests requests = run.requests(names);
+    Span span =
+        Collections.max(
+            history(worst.load()).calmSpans(),
+            Comparator.comparing(one -> requests.failed(one.after(), one.last())));
+    return new Answer.Steady(
+        byLoad,
+        FailingCalls.find(run, names, span),
+        new ResourceSearch(run).find(names, span, new Span(0, 0)));
+  }
+
+  /** The requests of some loads in a period, added up. */
+  Answer.Harm harm(List<String> names, Duration from, Duration to, boolean lastsToEnd) {
+    Span span = run.span(from, to);
+    UserRequests requests = run.requests(names);
+    Double shareBefore = null;
+    Double usual = null;
+    Double worst = null;
+    for (String name : names) {
+      LoadRequests harm = history(name).harmIn(span);
+      Double before = harm.failedShareBefore();
+      if (before != null && (shareBefore == null || before > shareBefore)) {
+        shareBefore = before;
+      }
+      Double itsWorst = history(name).worstP95Seconds(span);
+      if (itsWorst != null && (worst == null || itsWorst > worst)) {
+        worst = itsWorst;
+        usual = harm.usualLatency() == null ? null : (Double) harm.usualLatency().p95Seconds();
+      }
+    }
+    return new Answer.Harm(
+        names,
+        from,
+        to,
+        requests.ended(span.after(), span.last()),
+        requests.failed(span.after(), span.last()),
+        requests.unanswered(span.after(), span.last()),
+        shareBefore,
+        usual,
+        worst,
+        lastsToEnd);
+  }
+}

@@ -1,0 +1,196 @@
+package dev.cascade.analysis;
+
+import dev.cascade.node.MetricInfo.Role;
+import dev.cascade.run.result.Answer;
+import dev.cascade.run.result.Episode;
+import dev.cascade.run.result.FailingCall;
+import dev.cascade.run.result.LoadRequests;
+import dev.cascade.run.result.LoadRequests.Latency;
+import dev.cascade.run.result.Resource;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+
+/** The harm to users as plain sentences. */
+final class HarmWords {
+  private static final int LOADS_TOLD = 4;
+
+  /** Where fewer requests fail, slow ones are told beside them. */
+  private static final double FEW_FAILURES = 0.1;
+
+  /** Fewer failures than this are told by their number. */
+  private static final int COUNTED = 10;
+
+  private final boolean namesLoads;
+  private final String requests;
+
+  HarmWords(RunSeries run) {
+    this.namesLoads = run.loads().size() > 1;
+    this.requests = run.byNode(Role.USER_REQUESTS).isEmpty() ? "messages" : "requests";
+  }
+
+  List<String> of(Episode episode) {
+    String when = Words.period(episode.from(), episode.to(), episode.lastsToEnd());
+    List<String> sentences = new ArrayList<>();
+    if (episode.kind() == Episode.Kind.LATENCY) {
+      LoadRequests worst =
+          Collections.max(episode.byLoad(), Comparator.comparing(HarmWords::slowdown));
+      sentences.add(
+          "Requests%s were slow %s: %s%s."
+              .formatted(
+                  of(episode.loads()),
+                  when,
+                  episode.loads().size() > 1 ? "for `" + worst.load() + "`, " : "",
+                  latency(worst)));
+      if (episode.failed() > 0) {
+        sentences.add("%s of them failed.".formatted(Words.count(episode.failed())));
+      }
+      return sentences;
+    }
+    List<LoadRequests> failing =
+        episode.byLoad().stream()
+            .filter(load -> load.failed() > 0)
+            .sorted(Comparator.comparing(load -> -load.failedShare()))
+            .toList();
+    sentences.add(failures(failing, when));
+    Duration slowFrom = episode.slowFrom();
+    if (slowFrom != null) {
+      sentences.add("Requests had been slow since %s.".formatted(Words.time(slowFrom)));
+    }
+    Duration lastFailure = episode.lastFailure();
+    if (lastFailure != null) {
+      sentences.add("After %s they were only slow.".formatted(Words.time(lastFailure)));
+    }
+    episode.byLoad().stream()
+        .filter(load -> load.failedShare() < FEW_FAILURES && isSlow(load))
+        .findFirst()
+        .ifPresent(
+            load ->
+                sentences.add(
+                    "Requests%s were slow: %s."
+                        .formatted(of(List.of(load.load())), latency(load))));
+    return sentences;
+  }
+
+  private String failures(List<LoadRequests> failing, String when) {
+    boolean areTimeOuts = failing.stream().allMatch(load -> load.timedOut() == load.failed());
+    String failed = areTimeOuts ? "timed out" : "failed";
+    if (failing.size() == 1) {
+      LoadRequests load = failing.get(0);
+      Double before = load.failedShareBefore();
+      return "%s%s %s %s%s."
+          .formatted(
+              part(load),
+              of(List.of(load.load())),
+              failed,
+              when,
+              before == null ? "" : " (" + Words.percent(before) + " failed before)");
+    }
+    return "Users' %s %s %s: %s.".formatted(requests, failed, when, shares(failing));
+  }
+
+  private String part(LoadRequests load) {
+    if (load.failed() < COUNTED) {
+      return "%d of %s %s".formatted(load.failed(), Words.count(load.requests()), requests);
+    }
+    String share = Words.percent(load.failedShare());
+    return load.failed() == load.requests()
+        ? "All " + requests
+        : "%s%s of %s"
+            .formatted(
+                share.substring(0, 1).toUpperCase(Locale.ROOT), share.substring(1), requests);
+  }
+
+  private static String shares(List<LoadRequests> loads) {
+    List<String> parts = new ArrayList<>();
+    loads.stream()
+        .limit(LOADS_TOLD)
+        .forEach(
+            one -> parts.add("%s of `%s`".formatted(Words.percent(one.failedShare()), one.load())));
+    if (loads.size() > LOADS_TOLD) {
+      parts.add("some of %d more".formatted(loads.size() - LOADS_TOLD));
+    }
+    return Words.listed(parts, "and");
+  }
+
+  private String of(List<String> loads) {
+    return !namesLoads
+        ? ""
+        : loads.size() > LOADS_TOLD
+            ? " of %d loads".formatted(loads.size())
+            : " of " + Words.names(loads, "and");
+  }
+
+  private static boolean isSlow(LoadRequests load) {
+    Latency usual = load.usualLatency();
+    return usual != null && LoadLatency.isSlow(load.latency(), usual);
+  }
+
+  private static double slowdown(LoadRequests load) {
+    Latency now = load.latency();
+    Latency usual = load.usualLatency();
+    return now == null || usual == null ? 0 : now.p95Seconds() - usual.p95Seconds();
+  }
+
+  /** The median if it has moved, or else the tail. */
+  private static String latency(LoadRequests load) {
+    Latency now = Objects.requireNonNull(load.latency());
+    Latency usual = Objects.requireNonNull(load.usualLatency());
+    return LoadLatency.isMedianSlow(now, usual)
+        ? "the median was %s (usually %s)"
+            .formatted(Words.seconds(now.medianSeconds()), Words.seconds(usual.medianSeconds()))
+        : "the 95th percentile was %s (usually %s)"
+            .formatted(Words.seconds(now.p95Seconds()), Words.seconds(usual.p95Seconds()));
+  }
+
+  /**
+   * The failures outside of episodes.
+   *
+   * @param hasEpisodes whether episodes are told before them
+   */
+  List<String> of(Answer.Steady steady, boolean hasEpisodes) {
+    List<LoadRequests> loads = steady.byLoad();
+    LoadRequests first = loads.get(0);
+    String some =
+        loads.size() == 1
+            ? part(first) + of(List.of(first.load())) + " failed"
+            : "Some %s failed (%s)".formatted(requests, shares(loads));
+    if (hasEpisodes) {
+      return List.of(some + " at other times.");
+    }
+    long failed = loads.stream().mapToLong(LoadRequests::failed).sum();
+    List<String> sentences = new ArrayList<>();
+    sentences.add(
+        some
+            + (failed < COUNTED
+                ? ", too few to tell an episode from chance."
+                : " throughout the run, with no beginning or end."));
+    Resource resource = steady.resource();
+    FailingCall call = steady.failingCall();
+    if (resource != null) {
+      sentences.add(resource(resource));
+    }
+    if (call != null) {
+      sentences.add(call(call));
+    }
+    return sentences;
+  }
+
+  static String resource(Resource resource) {
+    return "The bottleneck was %s.".formatted(resource.words());
+  }
+
+  static String call(FailingCall call) {
+    return "The failing call: %s to %s%s (%s failed, mostly with the outcome `%s`)."
+        .formatted(
+            call.caller(),
+            call.target(),
+            call.path() == null ? "" : " " + call.path(),
+            Words.percent(call.failedShare()),
+            call.outcome());
+  }
+}

@@ -1,0 +1,253 @@
+package dev.cascade.analysis;
+
+import dev.cascade.run.result.LoadRequests;
+import dev.cascade.run.result.LoadRequests.Latency;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** The usual state of one load, and the periods in which its requests failed or were slow. */
+final class LoadHistory {
+  /** Harm that returns within this time is the same episode. */
+  static final long GAP_SECONDS = 9;
+
+  /** Harm that begins this soon after a step may be the step's own. */
+  private static final Duration AT_ONCE = Duration.ofSeconds(10);
+
+  /** Harm that has lasted this long before a step is an episode of its own. */
+  private static final Duration ESTABLISHED = Duration.ofSeconds(15);
+
+  /** A steady share of failures that is put down to a step in the warm-up, if there is one. */
+  private static final double HARMFUL_SHARE = 0.05;
+
+  /** Probability below which it is no chance that all failures come right after a step. */
+  private static final double CHANCE = 0.02;
+
+  /** Where fewer of the requests in a slow period fail, latency is the harm. */
+  private static final double FEW_FAILURES = 0.01;
+
+  private final RunSeries run;
+  private final String load;
+  private final UserRequests requests;
+  private final List<DoneStep> steps;
+  private final LoadLatency latency;
+  private final FailureLevels levels;
+  private final @Nullable Latency usualLatency;
+  private final List<Period> periods;
+
+  /**
+   * A period of harm.
+   *
+   * @param whole the ticks with failing or slow requests
+   * @param failing the ticks from the first failure to the last; null if latency is the harm
+   */
+  record Period(LoadHistory load, Span whole, @Nullable Span failing) {}
+
+  LoadHistory(RunSeries run, StepReach reach, String load) {
+    this.run = run;
+    this.load = load;
+    this.requests = run.requests(List.of(load));
+    this.steps = reach.near(List.of(load));
+    this.latency = new LoadLatency(run, load);
+    this.levels = levels();
+    Span measured = run.measured();
+    Duration end = run.time(measured.last());
+    Duration firstStep = steps.isEmpty() ? end : steps.get(0).at();
+    this.usualLatency = latency.usual(run.span(Duration.ZERO, firstStep), levels.spans());
+    this.periods = findPeriods();
+  }
+
+  String name() {
+    return load;
+  }
+
+  /** The periods of harm, by their start. */
+  List<Period> periods() {
+    return periods;
+  }
+
+  private FailureLevels levels() {
+    Span measured = run.measured();
+    FailureLevels found = FailureLevels.of(requests, measured);
+    if (found.usualShare() == 0 || !found.spans().isEmpty()) {
+      return found;
+    }
+    Span failures = FailureLevels.trimmed(requests, measured);
+    boolean isOfStep =
+        steps.stream()
+            .anyMatch(
+                step ->
+                    run.tick(step.at()) <= measured.after()
+                        ? found.usualShare() >= HARMFUL_SHARE && isWorseThanBefore(step, found)
+                        : areAllRightAfter(step, failures));
+    return isOfStep ? new FailureLevels(0, List.of(failures)) : found;
+  }
+
+  private boolean isWorseThanBefore(DoneStep step, FailureLevels found) {
+    int tick = run.tick(step.at());
+    double before = (double) requests.failed(-1, tick) / Math.max(1, requests.ended(-1, tick));
+    return FailureLevels.isWorse(found.usualShare(), before);
+  }
+
+  /** Whether failures that are too few to stand out all lie too close behind a step for chance. */
+  private boolean areAllRightAfter(DoneStep step, Span failures) {
+    Span measured = run.measured();
+    int after = run.tick(step.at().minusNanos(1));
+    double part =
+        (double) requests.ended(after, failures.last())
+            / requests.ended(measured.after(), measured.last());
+    return after <= failures.after()
+        && StrictMath.pow(part, (double) requests.failed(failures.after(), failures.last()))
+            < CHANCE;
+  }
+
+  private List<Period> findPeriods() {
+    int gap = run.ticksIn(GAP_SECONDS);
+    List<Span> failing = new ArrayList<>(Span.joined(levels.spans(), gap));
+    List<Period> found = new ArrayList<>();
+    List<Span> slowSpans = usualLatency == null ? List.of() : latency.slowSpans(usualLatency);
+    for (Span slow : Span.joined(slowSpans, gap)) {
+      List<Span> near = failing.stream().filter(one -> one.isNear(slow, gap)).toList();
+      List<Span> own = near.stream().filter(one -> !interrupts(one, slow)).toList();
+      failing.removeAll(own);
+      Span whole = own.stream().reduce(slow, Span::and);
+      for (Span other : near) {
+        if (!own.contains(other) && other.last() + 2 * gap >= whole.last()) {
+          whole = new Span(whole.after(), Math.min(whole.last(), other.after()));
+        }
+      }
+      found.add(new Period(this, whole, own.stream().reduce(Span::and).orElse(null)));
+    }
+    List<Period> slowPeriods = List.copyOf(found);
+    for (Span span : failing) {
+      boolean isAmidSlow = slowPeriods.stream().anyMatch(one -> one.whole().isNear(span, 0));
+      boolean isWidened = usualLatency != null && !isAmidSlow;
+      found.add(
+          new Period(
+              this,
+              isWidened ? latency.widened(span, Objects.requireNonNull(usualLatency)) : span,
+              span));
+    }
+    found.sort(Comparator.comparing(period -> period.whole().after()));
+    return joinedByFailures(found, gap);
+  }
+
+  /** Joins periods that one stretch of failures runs through, and drops failures that are few. */
+  private List<Period> joinedByFailures(List<Period> found, int gap) {
+    List<Period> joined = new ArrayList<>();
+    for (Period period : found) {
+      Period last = joined.isEmpty() ? null : joined.get(joined.size() - 1);
+      if (last != null && last.failing() != null && last.failing().isNear(period.whole(), gap)) {
+        Span failing =
+            period.failing() == null ? last.failing() : last.failing().and(period.failing());
+        joined.set(joined.size() - 1, new Period(this, last.whole().and(period.whole()), failing));
+      } else {
+        joined.add(period);
+      }
+    }
+    joined.replaceAll(one -> isMostlySlow(one) ? new Period(this, one.whole(), null) : one);
+    return joined;
+  }
+
+  private boolean isMostlySlow(Period period) {
+    Span whole = period.whole();
+    return usualLatency != null
+        && LoadLatency.isSlow(latency.in(whole), usualLatency)
+        && requests.failed(whole.after(), whole.last())
+            < FEW_FAILURES * requests.ended(whole.after(), whole.last());
+  }
+
+  /**
+   * Whether failures are not the outcome of a slow period: they begin with a step, and before that
+   * step latency had settled. A queue that fills has growing latency.
+   */
+  private boolean interrupts(Span failing, Span slow) {
+    DoneStep step = stepThatBegins(failing, slow);
+    if (step == null) {
+      return false;
+    }
+    int until = run.tick(step.at());
+    int third = Math.max(1, (until - slow.after()) / 3);
+    Latency middle = latency.in(new Span(until - 2 * third, until - third));
+    Latency late = latency.in(new Span(until - third, until));
+    return middle != null && late != null && late.medianSeconds() < 1.2 * middle.medianSeconds();
+  }
+
+  /** A step right before the start of a span, and well after that of an earlier one; or null. */
+  @Nullable DoneStep stepThatBegins(Span span, Span earlier) {
+    return steps.stream()
+        .filter(step -> step.at().compareTo(run.time(earlier.after()).plus(ESTABLISHED)) >= 0)
+        .filter(step -> step.at().plus(AT_ONCE).compareTo(run.time(span.after())) >= 0)
+        .filter(step -> step.at().compareTo(run.time(span.after() + 1)) <= 0)
+        .findFirst()
+        .orElse(null);
+  }
+
+  /** The load's requests in a span. */
+  LoadRequests harmIn(Span span) {
+    int calmSince = run.measured().after();
+    for (Period period : periods) {
+      if (period.whole().last() <= span.after()) {
+        calmSince = Math.max(calmSince, period.whole().last());
+      }
+    }
+    long before = requests.ended(calmSince, span.after());
+    return new LoadRequests(
+        load,
+        requests.ended(span.after(), span.last()),
+        requests.failed(span.after(), span.last()),
+        requests.unanswered(span.after(), span.last()),
+        before == 0 ? null : (Double) ((double) requests.failed(calmSince, span.after()) / before),
+        levels.usualShare(),
+        latency.in(span),
+        usualLatency);
+  }
+
+  /** The spans between the periods of harm. */
+  List<Span> calmSpans() {
+    List<Span> calm = new ArrayList<>();
+    int after = run.measured().after();
+    for (Period period : periods) {
+      calm.add(new Span(after, period.whole().after()));
+      after = Math.max(after, period.whole().last());
+    }
+    calm.add(new Span(after, run.measured().last()));
+    calm.removeIf(span -> span.ticks() <= 0);
+    return calm;
+  }
+
+  /** The load's requests outside of the periods of harm. */
+  LoadRequests calmHarm() {
+    long ended = 0;
+    long failed = 0;
+    long timedOut = 0;
+    for (Span span : calmSpans()) {
+      ended += requests.ended(span.after(), span.last());
+      failed += requests.failed(span.after(), span.last());
+      timedOut += requests.unanswered(span.after(), span.last());
+    }
+    return new LoadRequests(
+        load, ended, failed, timedOut, null, levels.usualShare(), null, usualLatency);
+  }
+
+  /** The highest 95th percentile of the windows of a span; null without durations. */
+  @Nullable Double worstP95Seconds(Span span) {
+    return latency.windows(span).stream()
+        .map(latency::in)
+        .filter(Objects::nonNull)
+        .map(Latency::p95Seconds)
+        .max(Double::compare)
+        .orElse(null);
+  }
+
+  /** Whether no request was served well after a span, or too few to tell. */
+  boolean lastsToEnd(Span span) {
+    int end = run.measured().last();
+    long served = requests.ended(span.last(), end) - requests.failed(span.last(), end);
+    double usual = (double) requests.ended(span.after(), span.last()) / span.ticks();
+    return end - span.last() <= run.ticksIn(2) || (served == 0 && usual * (end - span.last()) < 5);
+  }
+}

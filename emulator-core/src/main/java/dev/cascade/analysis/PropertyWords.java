@@ -1,0 +1,115 @@
+package dev.cascade.analysis;
+
+import dev.cascade.property.PropertySpec;
+import dev.cascade.property.Result;
+import dev.cascade.property.analysis.Claim;
+import dev.cascade.run.PropertyVerdict;
+import dev.cascade.run.RunResult;
+import dev.cascade.run.result.Answer.Violated;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** A run's properties as plain sentences. */
+final class PropertyWords {
+  /** Stands in a symptom for the worst measured value. */
+  private static final String VALUE = "{}";
+
+  private static final int SYMPTOMS_TOLD = 6;
+
+  private final RunResult result;
+  private final Violations violations;
+
+  PropertyWords(RunResult result, Violations violations) {
+    this.result = result;
+    this.violations = violations;
+  }
+
+  /**
+   * The symptoms of the violated properties in the order of time. A property without a symptom is
+   * told by its numbers, if it is the first that was violated and no other has a symptom.
+   */
+  List<String> sentences(@Nullable Violated first) {
+    List<String> sentences = new ArrayList<>();
+    for (PropertyVerdict verdict : violations.all()) {
+      String symptom = verdict.spec().symptom();
+      if (symptom != null && sentences.size() < SYMPTOMS_TOLD) {
+        sentences.add(symptom(symptom, violations.violated(verdict)));
+      }
+    }
+    return sentences.isEmpty() && first != null ? List.of(violated(first)) : sentences;
+  }
+
+  private static String symptom(String symptom, Violated violated) {
+    Double worst = violated.worst();
+    Claim.Unit unit = Objects.requireNonNullElse(violated.unit(), Claim.Unit.NUMBER);
+    String words =
+        Words.clause(symptom).replace(VALUE, worst == null ? "(not measured)" : unit.write(worst));
+    Duration from = violated.from();
+    if (from == null) {
+      return "In the whole run, %s.".formatted(words);
+    }
+    return "%s %s, %s."
+        .formatted(from.equals(violated.to()) ? "At" : "From", Words.time(from), words);
+  }
+
+  /** A sentence for a run in which no property that counts was violated, if it has properties. */
+  List<String> undisturbed() {
+    return result.findings().properties().isEmpty() ? List.of() : List.of(held());
+  }
+
+  private String held() {
+    List<PropertyVerdict> properties = result.findings().properties();
+    for (PropertyVerdict warning : properties) {
+      if (warning.result().result() == Result.VIOLATED) {
+        return "Only a warning: `%s` was violated.".formatted(warning.name());
+      }
+    }
+    if (properties.stream().anyMatch(one -> one.result().result() == Result.UNKNOWN)) {
+      return "No property was violated, but not all could be judged.";
+    }
+    return properties.size() == 1
+        ? "`%s` held.".formatted(properties.get(0).name())
+        : "All %d properties held.".formatted(properties.size());
+  }
+
+  private String violated(Violated violated) {
+    Duration from = violated.from();
+    Duration to = violated.to();
+    Claim claim = violated.claim();
+    PropertySpec spec = result.property(violated.property()).spec();
+    String name = "`" + violated.property() + "` was violated";
+    if (from == null) {
+      return claim == null
+          ? name + "."
+          : "%s: %s was never %s.".formatted(name, claim.quantity(), claim.demanded());
+    }
+    if (spec.eventually() != null) {
+      Duration holdsFor = spec.holdsFor();
+      String lasting = holdsFor == null ? "" : " and stayed so for " + Words.time(holdsFor);
+      return claim == null
+          ? "%s at %s.".formatted(name, Words.time(from))
+          : "%s: by %s %s should have been %s%s."
+              .formatted(name, Words.time(from), claim.quantity(), claim.demanded(), lasting);
+    }
+    String when =
+        to == null || from.equals(to)
+            ? "at " + Words.time(from)
+            : Words.period(from, to, violated.lastsToEnd());
+    Double worst = violated.worst();
+    if (claim == null || worst == null) {
+      return "%s %s.".formatted(name, when);
+    }
+    boolean tooHigh = claim.demand().equals("below") || claim.demand().equals("at most");
+    String measured =
+        "%s %s %s and must be %s"
+            .formatted(
+                claim.quantity(),
+                tooHigh ? "reached" : "fell to",
+                claim.unit().write(worst),
+                claim.demanded());
+    return "%s %s: %s.".formatted(name, when, measured);
+  }
+}

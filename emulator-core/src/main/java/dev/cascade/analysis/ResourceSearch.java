@@ -1,0 +1,200 @@
+package dev.cascade.analysis;
+
+import dev.cascade.metrics.Series;
+import dev.cascade.node.MetricInfo.Role;
+import dev.cascade.node.Reference;
+import dev.cascade.run.result.Resource;
+import dev.cascade.run.result.Resource.Kind;
+import dev.cascade.scenario.graph.SystemGraph;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Follows the waiting of requests to the resource that ran out. A resource has run out if it was
+ * exhausted for half of a period, and was not so in the calm before. Of several, the one counts
+ * that has no other behind it: threads that wait for a saturated callee are not what is short.
+ */
+final class ResourceSearch {
+  private static final double MOSTLY = 0.5;
+
+  /** Share of the ticks in which a pool must take up work to count as working. */
+  private static final double WORKING = 0.2;
+
+  /** Share of failing calls above which more workers would only wait for the same callee. */
+  private static final double FAILING = 0.25;
+
+  private final RunSeries run;
+
+  ResourceSearch(RunSeries run) {
+    this.run = run;
+  }
+
+  /**
+   * The resource that ran out on the path of some loads; null if none was seen to.
+   *
+   * @param calm a span before the harm; may be empty
+   */
+  @Nullable Resource find(List<String> loads, Span span, Span calm) {
+    Map<String, Resource> exhausted = new TreeMap<>();
+    for (String node : run.pathOf(loads)) {
+      Resource found = loads.contains(node) ? null : exhausted(node, span, calm);
+      if (found != null) {
+        exhausted.put(node, found);
+      }
+    }
+    return exhausted.entrySet().stream()
+        .filter(one -> isLast(one.getKey(), exhausted.keySet()))
+        .map(Map.Entry::getValue)
+        .min(Comparator.comparing(Resource::kind))
+        .orElse(null);
+  }
+
+  private boolean isLast(String node, Set<String> exhausted) {
+    return run.graph().calledBy(node).stream()
+        .filter(exhausted::contains)
+        .allMatch(callee -> run.graph().calledBy(callee).contains(node));
+  }
+
+  private List<Series> of(Role role, String node) {
+    return run.byNode(role).getOrDefault(node, List.of());
+  }
+
+  private @Nullable Resource exhausted(String node, Span span, Span calm) {
+    if (isCpuSaturated(node, span) && !isCpuSaturated(node, calm)) {
+      return new Resource(node, Kind.CPU, null);
+    }
+    if (isQueued(of(Role.LOCK_QUEUE, node), span, calm, busy(node, span) * MOSTLY)
+        && (isWorking(node, span) || !isStopped(node, span))) {
+      return new Resource(node, Kind.LOCK, null);
+    }
+    Resource pool = connectionPool(node, span, calm);
+    if (pool != null) {
+      return pool;
+    }
+    if (isFull(node, span)
+        && !isFull(node, calm)
+        && isWorking(node, span)
+        && !isCpuSaturated(Reference.owner(node), span)
+        && failingShare(of(Role.CALLS, node), span) < FAILING) {
+      boolean areConnections =
+          run.result()
+              .scenario()
+              .entry(node)
+              .filter(one -> one.model().workersAreConnections())
+              .isPresent();
+      return new Resource(node, areConnections ? Kind.CONNECTIONS : Kind.THREADS, null);
+    }
+    return null;
+  }
+
+  private boolean isCpuSaturated(String node, Span span) {
+    List<Series> seconds = of(Role.CPU_SATURATION, node);
+    if (span.ticks() == 0 || RunSeries.increase(seconds, span) < MOSTLY * run.seconds(span)) {
+      return false;
+    }
+    return RunSeries.share(span, tick -> RunSeries.increase(seconds, new Span(tick - 1, tick)) > 0)
+        >= MOSTLY * Math.min(1, run.tickLength().toMillis() / 1000.0);
+  }
+
+  private double busy(String node, Span span) {
+    return RunSeries.mean(of(Role.WORKERS_BUSY, node), span);
+  }
+
+  /** Whether a queue was mostly occupied, and on average far longer than in the calm. */
+  private static boolean isQueued(List<Series> queue, Span span, Span calm, double least) {
+    return RunSeries.share(span, tick -> RunSeries.sum(queue, tick) > 0) >= MOSTLY
+        && RunSeries.mean(queue, span) >= Math.max(least, 1 + 3 * RunSeries.mean(queue, calm));
+  }
+
+  /** A caller's pool, if calls waited for it or overflowed while the callee went on answering. */
+  private @Nullable Resource connectionPool(String node, Span span, Span calm) {
+    Map<String, List<Series>> queues = new TreeMap<>();
+    for (Series queue : of(Role.CONNECTION_QUEUE, node)) {
+      String target = Objects.requireNonNullElse(queue.key().label("target"), "");
+      queues.computeIfAbsent(target, any -> new ArrayList<>()).add(queue);
+    }
+    for (Map.Entry<String, List<Series>> pool : queues.entrySet()) {
+      String target = pool.getKey();
+      List<Series> calls =
+          of(Role.CALLS, node).stream()
+              .filter(one -> target.isEmpty() || target.equals(one.key().label("target")))
+              .toList();
+      List<Series> overflows =
+          calls.stream().filter(one -> RequestOutcome.word(one.key()).equals("overflow")).toList();
+      List<Series> successes =
+          calls.stream().filter(one -> !RequestOutcome.of(one.key()).isFailure()).toList();
+      SystemGraph.Node callee = target.isEmpty() ? null : run.graph().callee(node, target);
+      boolean isShort =
+          isQueued(pool.getValue(), span, calm, 1)
+              || (growsMostly(overflows, span) && !growsMostly(overflows, calm));
+      if (isShort
+          && (growsMostly(successes, span) || (callee != null && isServing(callee.name(), span)))) {
+        return new Resource(node, Kind.CONNECTIONS, target.isEmpty() ? null : target);
+      }
+    }
+    return null;
+  }
+
+  private static boolean growsMostly(List<Series> counters, Span span) {
+    return RunSeries.share(span, tick -> RunSeries.increase(counters, new Span(tick - 1, tick)) > 0)
+        >= MOSTLY;
+  }
+
+  /** Whether one of a node's pools was mostly full, or mostly turned requests away as full. */
+  private boolean isFull(String node, Span span) {
+    return WorkerPool.of(of(Role.WORKERS, node), of(Role.WORKERS_BUSY, node), run.metrics())
+        .stream()
+        .anyMatch(
+            pool ->
+                RunSeries.share(span, pool::isFull) >= MOSTLY
+                    || (growsMostly(of(Role.REJECTIONS, node), span)
+                        && RunSeries.share(span, pool::wasFull) >= MOSTLY));
+  }
+
+  /** Whether workers of a node kept taking up work; those of a paused process do not. */
+  private boolean isWorking(String node, Span span) {
+    return changes(of(Role.WORKERS_BUSY, node), span) >= WORKING;
+  }
+
+  /** Whether nothing arrived at a node's queues. A long holder of a lock stops only the workers. */
+  private boolean isStopped(String node, Span span) {
+    return changes(of(Role.WORKER_QUEUE, node), span) < WORKING
+        && RunSeries.increase(of(Role.REJECTIONS, node), span) == 0;
+  }
+
+  private boolean isServing(String node, Span span) {
+    return changes(of(Role.WORKERS_BUSY, node), span) >= MOSTLY
+        && failingShare(of(Role.CALLS, node), span) < FAILING;
+  }
+
+  private static double changes(List<Series> gauges, Span span) {
+    return RunSeries.share(
+        span, tick -> gauges.stream().anyMatch(one -> one.changeAt(tick) > one.changeAt(tick - 1)));
+  }
+
+  /** The failing share of the callee that fails most; 0 without calls. */
+  private static double failingShare(List<Series> calls, Span span) {
+    Map<String, List<Series>> byTarget =
+        calls.stream()
+            .collect(
+                Collectors.groupingBy(
+                    one -> String.valueOf(one.key().label("target")),
+                    TreeMap::new,
+                    Collectors.toList()));
+    double worst = 0;
+    for (List<Series> counters : byTarget.values()) {
+      List<Series> failures =
+          counters.stream().filter(one -> RequestOutcome.of(one.key()).isFailure()).toList();
+      long all = Math.max(1, RunSeries.increase(counters, span));
+      worst = Math.max(worst, (double) RunSeries.increase(failures, span) / all);
+    }
+    return worst;
+  }
+}

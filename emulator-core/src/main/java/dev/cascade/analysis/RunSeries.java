@@ -1,0 +1,180 @@
+package dev.cascade.analysis;
+
+import dev.cascade.metrics.CounterSeries;
+import dev.cascade.metrics.GaugeSeries;
+import dev.cascade.metrics.MetricIndex;
+import dev.cascade.metrics.Readings;
+import dev.cascade.metrics.Selector;
+import dev.cascade.metrics.Series;
+import dev.cascade.metrics.SeriesStore;
+import dev.cascade.node.MetricInfo.Role;
+import dev.cascade.node.Reference;
+import dev.cascade.run.RunResult;
+import dev.cascade.run.result.LoadRequests;
+import dev.cascade.scenario.graph.SystemGraph;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** The series of a finished run, read by role, by node of its graph and by span of ticks. */
+final class RunSeries {
+  private final RunResult result;
+  private final SeriesStore store;
+  private final MetricIndex metrics;
+  private final Readings readings;
+  private final Map<Role, Map<String, List<Series>>> byRole = new EnumMap<>(Role.class);
+  private @Nullable SystemGraph graph;
+
+  RunSeries(RunResult result) {
+    this.result = result;
+    this.store = result.recording().series();
+    this.metrics = new MetricIndex(result.recording().metrics());
+    this.readings = new Readings(store, 0);
+  }
+
+  RunResult result() {
+    return result;
+  }
+
+  SeriesStore store() {
+    return store;
+  }
+
+  MetricIndex metrics() {
+    return metrics;
+  }
+
+  SystemGraph graph() {
+    if (graph == null) {
+      graph = SystemGraph.of(result.scenario());
+    }
+    return graph;
+  }
+
+  /** The ticks after the warm-up. */
+  Span measured() {
+    long warmupNanos = result.scenario().timing().warmup().toNanos();
+    int last = store.ticks() - 1;
+    int first = warmupNanos <= 0 ? -1 : store.tickAtOrBefore(warmupNanos - 1) + 1;
+    return new Span(Math.min(first, last), last);
+  }
+
+  /** The ticks of a period, as far as they lie after the warm-up. */
+  Span span(Duration from, Duration to) {
+    int after = Math.max(measured().after(), tick(from));
+    return new Span(after, Math.max(after, tick(to)));
+  }
+
+  Duration time(int tick) {
+    return Duration.ofNanos(store.timeNanos(tick));
+  }
+
+  /** The last tick at or before a time. */
+  int tick(Duration time) {
+    return time.isNegative() ? -1 : store.tickAtOrBefore(time.toNanos());
+  }
+
+  Duration tickLength() {
+    return result.scenario().timing().sampling();
+  }
+
+  /** The number of ticks in some seconds; at least 1. */
+  int ticksIn(long seconds) {
+    return (int) Math.max(1, Duration.ofSeconds(seconds).dividedBy(tickLength()));
+  }
+
+  double seconds(Span span) {
+    return (store.timeNanos(span.last()) - store.timeNanos(span.after())) / 1e9;
+  }
+
+  /** The names of the loads that have counters of requests. */
+  List<String> loads() {
+    return UserRequests.of(store, metrics, load -> true).loads();
+  }
+
+  UserRequests requests(Collection<String> loads) {
+    return UserRequests.of(store, metrics, loads::contains);
+  }
+
+  /** The durations of a load's requests that ended in a span; null if there are none. */
+  LoadRequests.@Nullable Latency latency(@Nullable Selector durations, Span span) {
+    if (durations == null || span.ticks() <= 0) {
+      return null;
+    }
+    long nanos = store.timeNanos(span.last()) - store.timeNanos(span.after());
+    Double median = readings.quantileSeconds(0.5, durations, span.last(), nanos);
+    Double p95 = readings.quantileSeconds(0.95, durations, span.last(), nanos);
+    return median == null || p95 == null ? null : new LoadRequests.Latency(median, p95);
+  }
+
+  /** The series of a role, by the name of their node. */
+  Map<String, List<Series>> byNode(Role role) {
+    return byRole.computeIfAbsent(role, this::groupByNode);
+  }
+
+  private Map<String, List<Series>> groupByNode(Role role) {
+    Map<String, List<Series>> byNode = new TreeMap<>();
+    for (Series series : metrics.series(store, role)) {
+      String owner = metrics.owner(series);
+      SystemGraph.Node node = graph().labelled(owner, series.key().label("host"));
+      byNode
+          .computeIfAbsent(node == null ? owner : node.name(), any -> new ArrayList<>())
+          .add(series);
+    }
+    return byNode;
+  }
+
+  /** The loads, all that they call, and the entries that host the workloads among these. */
+  Set<String> pathOf(Collection<String> loads) {
+    Set<String> path = new TreeSet<>(loads);
+    loads.forEach(load -> path.addAll(graph().calledBy(load)));
+    List.copyOf(path).forEach(node -> path.add(Reference.owner(node)));
+    return path;
+  }
+
+  /** The increase of counters over a span. */
+  static long increase(List<? extends Series> counters, Span span) {
+    long sum = 0;
+    for (Series series : counters) {
+      if (series instanceof CounterSeries counter) {
+        sum += counter.totalAt(span.last()) - counter.totalAt(span.after());
+      }
+    }
+    return sum;
+  }
+
+  /** The sum of gauges at a tick; those without a value count as 0. */
+  static double sum(List<? extends Series> gauges, int tick) {
+    double sum = 0;
+    for (Series series : gauges) {
+      if (series instanceof GaugeSeries gauge && !Double.isNaN(gauge.lastAt(tick))) {
+        sum += gauge.lastAt(tick);
+      }
+    }
+    return sum;
+  }
+
+  /** The mean over a span of the sum of gauges; 0 for an empty span. */
+  static double mean(List<? extends Series> gauges, Span span) {
+    double sum = 0;
+    for (int tick = span.after() + 1; tick <= span.last(); tick++) {
+      sum += sum(gauges, tick);
+    }
+    return sum / Math.max(1, span.ticks());
+  }
+
+  /** The share of a span's ticks that pass a test; 0 for an empty span. */
+  static double share(Span span, IntPredicate test) {
+    long passed = IntStream.rangeClosed(span.after() + 1, span.last()).filter(test).count();
+    return (double) passed / Math.max(1, span.ticks());
+  }
+}

@@ -1,0 +1,79 @@
+package dev.cascade.analysis;
+
+import dev.cascade.node.Reference;
+import dev.cascade.scenario.graph.SystemGraph;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+
+/** Tells by the system's graph which of a run's steps can have touched the requests of loads. */
+final class StepReach {
+  /** A fault that ended this long before harm began counts as still acting: time-outs are late. */
+  private static final Duration AFTEREFFECT = Duration.ofSeconds(30);
+
+  private final RunSeries run;
+  private final List<DoneStep> steps;
+
+  StepReach(RunSeries run) {
+    this.run = run;
+    this.steps = DoneStep.of(run.result());
+  }
+
+  /** All steps, in the order in which they were done. */
+  List<DoneStep> steps() {
+    return steps;
+  }
+
+  DoneStep step(String name) {
+    return steps.stream().filter(step -> step.name().equals(name)).findFirst().orElseThrow();
+  }
+
+  /** The steps whose targets are connected with loads in any way; without loads, all. */
+  List<DoneStep> near(Collection<String> loads) {
+    if (steps.isEmpty() || !areInGraph(loads)) {
+      return steps;
+    }
+    Set<String> connected = run.pathOf(loads);
+    for (int known = 0; known < connected.size(); ) {
+      known = connected.size();
+      for (SystemGraph.Edge edge : run.graph().edges()) {
+        List<String> ends = List.of(Reference.owner(edge.from()), Reference.owner(edge.to()));
+        if (ends.stream().anyMatch(connected::contains)) {
+          connected.addAll(ends);
+        }
+      }
+    }
+    return steps.stream().filter(step -> step.isWithin(connected, run.graph())).toList();
+  }
+
+  private boolean areInGraph(Collection<String> loads) {
+    return !loads.isEmpty()
+        && loads.stream().noneMatch(load -> run.graph().calledBy(load).isEmpty());
+  }
+
+  /**
+   * The steps that may have begun harm at a time, the likeliest first: those on the loads' path
+   * before others, and later ones before earlier ones. Steps that had long ended are named only if
+   * none still acted, or without loads: a property may add up what happened.
+   */
+  List<DoneStep> candidates(Collection<String> loads, Duration from) {
+    Duration latest = from.plus(run.tickLength());
+    List<DoneStep> before =
+        near(loads).stream().filter(step -> step.at().compareTo(latest) <= 0).toList();
+    List<DoneStep> acting =
+        before.stream()
+            .filter(
+                step -> step.over() == null || step.over().plus(AFTEREFFECT).compareTo(from) >= 0)
+            .toList();
+    Set<String> path = run.pathOf(loads);
+    return (acting.isEmpty() || loads.isEmpty() ? before : acting)
+        .stream()
+            .sorted(
+                Comparator.comparing(
+                        (DoneStep step) -> areInGraph(loads) && !step.isWithin(path, run.graph()))
+                    .thenComparing(DoneStep::at, Comparator.reverseOrder()))
+            .toList();
+  }
+}

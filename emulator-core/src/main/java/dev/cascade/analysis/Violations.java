@@ -1,0 +1,134 @@
+package dev.cascade.analysis;
+
+import dev.cascade.node.MetricInfo.Role;
+import dev.cascade.property.CompiledProperty;
+import dev.cascade.property.Expectation;
+import dev.cascade.property.Expectations;
+import dev.cascade.property.PropertyResult;
+import dev.cascade.property.Result;
+import dev.cascade.property.Stretch;
+import dev.cascade.property.analysis.Claim;
+import dev.cascade.run.MetricVocabulary;
+import dev.cascade.run.PropertyVerdict;
+import dev.cascade.run.RunResult;
+import dev.cascade.run.result.Answer.Violated;
+import dev.cascade.scenario.Mitigation;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The violated properties of a run, as facts of its answer. */
+final class Violations {
+  private final RunSeries run;
+  private final RunResult result;
+
+  Violations(RunSeries run) {
+    this.run = run;
+    this.result = run.result();
+  }
+
+  /** The violated properties, warnings too, the earliest first. */
+  List<PropertyVerdict> all() {
+    return result.findings().properties().stream()
+        .filter(verdict -> verdict.result().result() == Result.VIOLATED)
+        .sorted(
+            Comparator.comparing(
+                verdict -> verdict.result().firstViolation(),
+                Comparator.nullsLast(Comparator.naturalOrder())))
+        .toList();
+  }
+
+  /** The first violated property, optionally ignoring those about users; null if there is none. */
+  @Nullable Violated first(boolean withoutUsers) {
+    return all().stream()
+        .filter(verdict -> verdict.counts() && !(withoutUsers && isOfUsers(verdict)))
+        .findFirst()
+        .map(this::violated)
+        .orElse(null);
+  }
+
+  /** Whether a property measures users' requests, which the answer tells anyway. */
+  private boolean isOfUsers(PropertyVerdict verdict) {
+    String expression = verdict.spec().expression();
+    return expression.contains("http_client_request")
+        || expression.contains("success(")
+        || Stream.of(Role.USER_REQUESTS, Role.USER_DATA, Role.USER_LATENCY)
+            .flatMap(role -> run.metrics().metrics(role).stream())
+            .anyMatch(info -> expression.contains(info.name()));
+  }
+
+  Violated violated(PropertyVerdict verdict) {
+    PropertyResult found = verdict.result();
+    List<Stretch> stretches = found.violations();
+    Duration to = stretches.isEmpty() ? null : stretches.get(stretches.size() - 1).to();
+    boolean lastsToEnd =
+        to == null
+            || verdict.spec().eventually() != null
+            || to.plus(run.tickLength().multipliedBy(2)).compareTo(run.time(run.measured().last()))
+                >= 0;
+    Claim claim = claim(verdict);
+    return new Violated(
+        verdict.name(),
+        claim == null ? null : claim.quantity(),
+        claim == null ? null : claim.demand(),
+        claim == null ? null : (Double) claim.bound(),
+        claim == null ? null : claim.unit(),
+        found.measured(),
+        since(verdict),
+        found.firstViolation(),
+        to,
+        lastsToEnd);
+  }
+
+  /** Start of the incident; for a missed deadline, the start of the waiting period. */
+  private static @Nullable Duration since(PropertyVerdict verdict) {
+    Duration first = verdict.result().firstViolation();
+    Duration within = verdict.spec().within();
+    return first == null || within == null || verdict.spec().eventually() == null
+        ? first
+        : first.minus(within).isNegative() ? Duration.ZERO : first.minus(within);
+  }
+
+  /** The quantity that a property measures; null if it is not a single number. */
+  private @Nullable Claim claim(PropertyVerdict verdict) {
+    return verdict.thresholds().isEmpty()
+        ? Claim.of(
+            CompiledProperty.of(verdict.spec(), MetricVocabulary.vocabulary(result.scenario())))
+        : null;
+  }
+
+  /**
+   * Names the untried mitigation with which the scenario expects most of the violated properties to
+   * hold; null if it expects that of none.
+   */
+  @Nullable String suggestion(List<String> untried) {
+    List<PropertyVerdict> violated = all().stream().filter(PropertyVerdict::counts).toList();
+    Mitigation best = null;
+    long most = 0;
+    for (Mitigation mitigation : result.scenario().mitigations()) {
+      Expectations expected = result.scenario().expect().get(mitigation.name());
+      if (expected != null && untried.contains(mitigation.name())) {
+        long holding =
+            violated.stream()
+                .filter(one -> expected.of(one.name()).equals(Expectation.HOLDS))
+                .count();
+        best = holding > most ? mitigation : best;
+        most = Math.max(most, holding);
+      }
+    }
+    if (best == null) {
+      return null;
+    }
+    String description = best.description();
+    return "Remedy to try: `%s`%s. The scenario expects %s to hold with it."
+        .formatted(
+            best.name(),
+            description == null ? "" : " (" + Words.clause(description) + ")",
+            violated.size() == 1
+                ? "`" + violated.get(0).name() + "`"
+                : "%s of the %d violated properties"
+                    .formatted(most == violated.size() ? "all" : most, violated.size()));
+  }
+}

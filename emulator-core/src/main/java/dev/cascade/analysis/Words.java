@@ -1,0 +1,60 @@
+package dev.cascade.analysis;
+
+import dev.cascade.random.DurationText;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+
+/** Numbers, times and lists as the answer writes them. */
+final class Words {
+  private Words() {}
+
+  /** A share of all, 0 to 1, in percent; never rounded to none or all. */
+  static String percent(double share) {
+    double percent = 100 * share;
+    if (share > 0 && percent < 0.01) {
+      return "less than 0.01 %";
+    } else if (share < 1 && percent >= 99.5) {
+      return "more than 99 %";
+    }
+    BigDecimal twoDigits = BigDecimal.valueOf(percent).round(new MathContext(2));
+    return twoDigits.stripTrailingZeros().toPlainString() + " %";
+  }
+
+  static String count(long count) {
+    return String.format(Locale.ROOT, "%,d", count);
+  }
+
+  static String seconds(double seconds) {
+    return DurationText.brief(Duration.ofNanos((long) (seconds * 1e9)));
+  }
+
+  static String time(Duration time) {
+    return DurationText.rounded(time);
+  }
+
+  static String period(Duration from, Duration to, boolean lastsToEnd) {
+    return "from %s to %s".formatted(time(from), lastsToEnd ? "the end of the run" : time(to));
+  }
+
+  /** Joins parts as {@code a, b and c}, or with another last word. */
+  static String listed(List<String> parts, String lastWord) {
+    int last = parts.size() - 1;
+    return last <= 0
+        ? String.join("", parts)
+        : "%s %s %s"
+            .formatted(String.join(", ", parts.subList(0, last)), lastWord, parts.get(last));
+  }
+
+  /** Names of steps, in backticks. */
+  static String names(List<String> names, String lastWord) {
+    return listed(names.stream().map(name -> "`" + name + "`").toList(), lastWord);
+  }
+
+  /** An author's sentence in one line, without its full stop. */
+  static String clause(String sentence) {
+    return sentence.strip().replaceAll("\\s+", " ").replaceAll("\\.$", "");
+  }
+}

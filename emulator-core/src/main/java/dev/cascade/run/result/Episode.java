@@ -1,0 +1,157 @@
+package dev.cascade.run.result;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One period of harm, with its causes and its end.
+ *
+ * @param from time of the first failure or, if latency is the harm, of the first slow requests
+ * @param to when requests were as usual again, or the run ended
+ * @param loads names of the harmed loads; empty for a violation
+ * @param property the violated property, for a violation
+ * @param byLoad the requests of each harmed load in this period
+ * @param slowFrom start of the slow requests, if that was well before the first failure
+ * @param lastFailure time of the last failure, if requests stayed slow well beyond it
+ * @param causes names of the steps that it needs; only candidates, the likeliest first, unless
+ *     {@code proved}
+ * @param needs whether it needs all of the causes, or any one of them
+ * @param proved whether runs without steps have shown the causes; without any, it needs no step
+ * @param alsoOneOf steps of which it needs one besides its causes
+ * @param worsenedBy steps that it does not need, but without which less than half the harm is left
+ * @param trials the runs without steps that decided something
+ * @param resource null if none was seen to run out
+ * @param failingCall the last call on the requests' path that failed; null if few requests failed
+ * @param sustainedBy what went on after the causes had ended
+ * @param sentences all this in words
+ */
+@RecordBuilder
+public record Episode(
+    Duration from,
+    Duration to,
+    boolean lastsToEnd,
+    Kind kind,
+    List<String> loads,
+    @JsonInclude(Include.NON_NULL) @Nullable String property,
+    List<LoadRequests> byLoad,
+    @JsonInclude(Include.NON_NULL) @Nullable Duration slowFrom,
+    @JsonInclude(Include.NON_NULL) @Nullable Duration lastFailure,
+    List<String> causes,
+    Needs needs,
+    boolean proved,
+    List<String> alsoOneOf,
+    List<String> worsenedBy,
+    List<Trial> trials,
+    @Nullable Resource resource,
+    @Nullable FailingCall failingCall,
+    List<Sustainer> sustainedBy,
+    End end,
+    List<String> sentences) {
+
+  public Episode {
+    loads = List.copyOf(loads);
+    byLoad = List.copyOf(byLoad);
+    causes = List.copyOf(causes);
+    alsoOneOf = List.copyOf(alsoOneOf);
+    worsenedBy = List.copyOf(worsenedBy);
+    trials = List.copyOf(trials);
+    sustainedBy = List.copyOf(sustainedBy);
+    sentences = List.copyOf(sentences);
+  }
+
+  /** The kind of harm; of errors and time-outs, the more frequent. */
+  public enum Kind {
+    ERRORS,
+    TIMEOUTS,
+    LATENCY,
+    /** A property was violated in a run that had no episode for users. */
+    VIOLATION
+  }
+
+  /** How the causes combine. */
+  public enum Needs {
+    ALL,
+    ANY
+  }
+
+  /** Something that was measured between the end of the causes and the end of the harm. */
+  public enum Sustainer {
+    RETRIES,
+    COLD_CACHE,
+    BACKLOG
+  }
+
+  /**
+   * The run, repeated without some steps.
+   *
+   * @param seeds number of seeds that were tried, the run's own first
+   * @param harmed number of those that had the episode
+   * @param harmedWith number of those that had it with all steps
+   * @param harmLeft the harm with the run's own seed, as a share of the episode's
+   * @param failedShare share of the harmed loads' requests that failed in that run and period
+   */
+  public record Trial(
+      List<String> without,
+      int seeds,
+      int harmed,
+      int harmedWith,
+      double harmLeft,
+      double failedShare) {
+    public Trial {
+      without = List.copyOf(without);
+    }
+  }
+
+  /**
+   * The last thing that changed before the harm ended.
+   *
+   * @param name the step, or the entry that scales; null if there is none
+   * @param at time of the change; null if it has none
+   * @param change the change of replicas in words, for an autoscaler
+   * @param proved whether the harm goes on in a run without that step
+   */
+  public record End(
+      Kind kind,
+      @Nullable String name,
+      @Nullable Duration at,
+      @JsonInclude(Include.NON_NULL) @Nullable String change,
+      boolean proved) {
+
+    /** An end without a step or a time. */
+    public static End of(Kind kind) {
+      return new End(kind, null, null, null, false);
+    }
+
+    /** The kinds of change. */
+    public enum Kind {
+      FAULT_ENDED,
+      STEP,
+      AUTOSCALER,
+      LOAD_FELL,
+      /** Failures ended because far fewer requests were sent than usual: no recovery. */
+      LOAD_STOPPED,
+      UNKNOWN,
+      /** It lasted to the end of the run. */
+      NONE
+    }
+  }
+
+  /** Whether users were served as usual afterwards. */
+  public boolean hasRecovered() {
+    return !lastsToEnd && end.kind() != End.Kind.LOAD_STOPPED;
+  }
+
+  /** Number of requests that failed in this period. */
+  public long failed() {
+    return byLoad.stream().mapToLong(LoadRequests::failed).sum();
+  }
+
+  /** Number of requests that ended in this period. */
+  public long requests() {
+    return byLoad.stream().mapToLong(LoadRequests::requests).sum();
+  }
+}

@@ -1,0 +1,34 @@
+package dev.cascade.run.result;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The requests of one load in a period, beside its usual ones.
+ *
+ * @param requests number of requests that ended
+ * @param failed number of those that failed
+ * @param timedOut number of failed requests that timed out
+ * @param failedShareBefore share that failed since the load's previous episode or the warm-up, 0 to
+ *     1; null if no request ended in that time
+ * @param usualFailedShare share that fails outside of episodes, 0 to 1
+ * @param latency null if the load measures none
+ * @param usualLatency the latency in calm periods; null if there were none
+ */
+public record LoadRequests(
+    String load,
+    long requests,
+    long failed,
+    long timedOut,
+    @Nullable Double failedShareBefore,
+    double usualFailedShare,
+    @Nullable Latency latency,
+    @Nullable Latency usualLatency) {
+
+  /** The median and the 95th percentile of requests' durations. */
+  public record Latency(double medianSeconds, double p95Seconds) {}
+
+  /** Share of the requests that failed, 0 to 1. */
+  public double failedShare() {
+    return requests == 0 ? 0 : (double) failed / requests;
+  }
+}

@@ -1,0 +1,33 @@
+package dev.cascade.run.result;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The resource that ran out: the last one in the chain of waiting.
+ *
+ * @param entry the entry or workload that has it; for a pool of connections, the caller
+ * @param target the callee or the name of a caller's pool; null for other resources
+ */
+public record Resource(
+    String entry, Kind kind, @JsonInclude(Include.NON_NULL) @Nullable String target) {
+
+  /** Kinds of resources. */
+  public enum Kind {
+    CPU,
+    LOCK,
+    CONNECTIONS,
+    THREADS
+  }
+
+  /** The resource in words: {@code the CPU of db}. */
+  public String words() {
+    return switch (kind) {
+      case CPU -> "the CPU of " + entry;
+      case LOCK -> "a lock in " + entry;
+      case CONNECTIONS -> "the connections of " + entry + (target == null ? "" : " to " + target);
+      case THREADS -> "the threads of " + entry;
+    };
+  }
+}

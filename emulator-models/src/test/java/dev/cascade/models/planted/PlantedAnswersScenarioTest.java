@@ -1,0 +1,65 @@
+package dev.cascade.models.planted;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.cascade.models.Scenarios;
+import dev.cascade.run.RunResult;
+import dev.cascade.run.batch.Runner;
+import dev.cascade.run.result.Answer;
+import dev.cascade.run.result.ResultMapper;
+import dev.cascade.study.cause.Ablation;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Scores the default answer of generated systems against their planted truth. The system property
+ * {@code cascade.planted} chooses the seeds, as in {@code 1001..1300}.
+ */
+class PlantedAnswersScenarioTest {
+  private static final String SEEDS = "cascade.planted";
+  private static final String SAMPLE = "1..6";
+
+  @Test
+  void answersSayNothingFalseAndFindTheFullCause() {
+    String[] range = System.getProperty(SEEDS, SAMPLE).split("\\.\\.", -1);
+    List<String> untrue = new ArrayList<>();
+    int cases = 0;
+    int casesUntrue = 0;
+    int fullCauses = 0;
+    int missingResources = 0;
+    int omissions = 0;
+    try (Runner runner = Runner.onAllCores()) {
+      for (long seed = Long.parseLong(range[0]);
+          seed <= Long.parseLong(range[range.length - 1]);
+          seed++) {
+        PlantedCase planted = PlantedCase.of(seed);
+        RunResult result = Scenarios.start(planted.spec(planted.steps())).runToEnd();
+        Answer answer = new Ablation(result, Ablation.DEFAULT_BUDGET).answer(runner);
+        Score score = Score.of(planted, ResultMapper.tree(answer));
+        for (String statement : score.falseStatements()) {
+          untrue.add("-D%s=%d: %s".formatted(SEEDS, seed, statement));
+        }
+        if (!score.falseStatements().isEmpty()
+            || !score.omissions().isEmpty()
+            || score.missingResources() > 0) {
+          System.out.printf(
+              "seed %d: %s%n  %s%n", seed, score, String.join(" ", answer.sentences()));
+        }
+        cases++;
+        casesUntrue += score.falseStatements().isEmpty() ? 0 : 1;
+        fullCauses += score.fullCause() ? 1 : 0;
+        missingResources += score.missingResources();
+        omissions += score.omissions().size();
+      }
+    }
+    System.out.printf(
+        "%d cases: %d with a false statement, %d with the full cause; %d resources and %d other facts left out%n",
+        cases, casesUntrue, fullCauses, missingResources, omissions);
+
+    assertThat(untrue).as("repeat with mvn test -Dtest=PlantedAnswersScenarioTest and").isEmpty();
+    assertThat(fullCauses)
+        .as("cases with the full cause")
+        .isGreaterThanOrEqualTo((95 * cases + 99) / 100);
+  }
+}
