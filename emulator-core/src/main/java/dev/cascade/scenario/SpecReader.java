@@ -121,9 +121,7 @@ final class SpecReader {
                     .bind(mapping, Forms.Measurement.class)
                     .ifPresent(measurement -> measurements.put(name, measurement.expr()));
               } else {
-                problems.error(
-                    entry.value().location(),
-                    "This is %s: expected an expression.".formatted(entry.value().kind()));
+                problems.error(entry.value().location(), entry.value().mismatch("an expression"));
               }
             });
     return measurements;
@@ -158,8 +156,7 @@ final class SpecReader {
     if (!(entry.value() instanceof Sequence sequence) || sequence.items().isEmpty()) {
       problems.error(
           entry.value().location(),
-          "This is %s: expected a list of thresholds. Maybe ['p(95)<500ms']?"
-              .formatted(entry.value().kind()));
+          entry.value().mismatch("a list of thresholds") + " Maybe ['p(95)<500ms']?");
       return Optional.empty();
     }
     List<Threshold> thresholds = new ArrayList<>();
@@ -208,9 +205,7 @@ final class SpecReader {
                                 .ifPresent(expectation -> table.put(property, expectation)));
               } else {
                 problems.error(
-                    entry.value().location(),
-                    "This is %s: expected a mapping of properties."
-                        .formatted(entry.value().kind()));
+                    entry.value().location(), entry.value().mismatch("a mapping of properties"));
               }
               expect.put(variant, new Expectations(table));
             });
@@ -245,7 +240,7 @@ final class SpecReader {
       return mapping;
     }
     if (tree != null && !isNothing(tree)) {
-      problems.error(tree.location(), "This is " + tree.kind() + ": expected a mapping.");
+      problems.error(tree.location(), tree.mismatch("a mapping"));
     }
     return Tree.emptyMapping(spec.location());
   }
@@ -259,11 +254,11 @@ final class SpecReader {
         if (item instanceof Mapping mapping) {
           items.add(mapping);
         } else if (!(item instanceof Scalar scalar && scalar.isBroken())) {
-          problems.error(item.location(), "This is " + item.kind() + ": expected a mapping.");
+          problems.error(item.location(), item.mismatch("a mapping"));
         }
       }
     } else if (tree != null && !isNothing(tree)) {
-      problems.error(tree.location(), "This is " + tree.kind() + ": expected a list.");
+      problems.error(tree.location(), tree.mismatch("a list"));
     }
     return items;
   }

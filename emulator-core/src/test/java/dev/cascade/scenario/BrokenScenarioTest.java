@@ -231,20 +231,14 @@ class BrokenScenarioTest {
         Row.of(
             "queue: {capacity: 200}",
             "queue: {? [a] : 1, capacity: 200}",
-            "17:19: A key must be a text, not a list or mapping."));
+            "17:19: A key must be a string, not a list or mapping."));
   }
 
   private static Stream<Row> typesAndUnits() {
     return Stream.of(
-        Row.of(
-            "threads: 8",
-            "threads: many",
-            "16:18: The value (many) is a text: expected a whole number."),
-        Row.of(
-            "threads: 8",
-            "threads: 8.5",
-            "16:18: The value (8.5) is a number: expected a whole number."),
-        Row.of("threads: 8", "threads: [8]", "16:18: This is a list: expected a whole number."),
+        Row.of("threads: 8", "threads: many", "16:18: Expected a whole number, got \"many\"."),
+        Row.of("threads: 8", "threads: 8.5", "16:18: Expected a whole number, got 8.5."),
+        Row.of("threads: 8", "threads: [8]", "16:18: Expected a whole number, got a list."),
         Row.of(
             "threads: 8",
             "threads: 99999999999",
@@ -254,13 +248,13 @@ class BrokenScenarioTest {
             "threads:",
             "16:17: The key (threads) is missing: expected a whole number."),
         Row.of("threads: 8", "threads: 0", "16:18: The threads (0) must be at least one. Maybe 8?"),
-        Row.of("endpoints: []", "endpoints: {}", "18:20: This is a mapping: expected a list."),
-        Row.of("zones: [a, b]", "zones: a", "14:14: The value (a) is a text: expected a list."),
-        Row.of("zones: [a, b]", "zones: [a, {b: c}]", "14:18: This is a mapping: expected a text."),
+        Row.of("endpoints: []", "endpoints: {}", "18:20: Expected a list, got a mapping."),
+        Row.of("zones: [a, b]", "zones: a", "14:14: Expected a list, got \"a\"."),
+        Row.of("zones: [a, b]", "zones: [a, {b: c}]", "14:18: Expected a string, got a mapping."),
         Row.of(
             "queue: {capacity: 200}",
             "queue: 200",
-            "17:16: The value (200) is a number: expected a mapping. Maybe {capacity: 200}?"),
+            "17:16: Expected a mapping, got 200. Maybe {capacity: 200}?"),
         Row.of(
             "duration: 2m",
             "duration: 120",
@@ -301,7 +295,7 @@ class BrokenScenarioTest {
         Row.of(
             "jitter: 200us",
             "jitter: 200us, oneWay: yes",
-            "25:70: The value (yes) is a text: expected true or false. Maybe true?"),
+            "25:70: Expected true or false, got \"yes\". Maybe true?"),
         Row.of(
             "jitter: 200us",
             "jitter: 200us, latencyMin: 2ms",
@@ -327,9 +321,7 @@ class BrokenScenarioTest {
             "interval: 500ms",
             "23:48: The timeout (1s) must be shorter than the interval (500ms). Maybe raise the interval?"),
         Row.of(
-            "duration: 2m",
-            "duration: 2m\n  seed: x",
-            "7:9: The value (x) is a text: expected a whole number."),
+            "duration: 2m", "duration: 2m\n  seed: x", "7:9: Expected a whole number, got \"x\"."),
         Row.of(
             "duration: 2m",
             "duration: 2m\n  sampling: 1h",
@@ -404,7 +396,7 @@ class BrokenScenarioTest {
             "model: service",
             "model: balancer",
             "16:9: The key (threads) is unknown. Maybe one of: healthCheck, policy, retries, timeout, upstream?",
-            "16:9: The key (upstream) is missing: expected a text.",
+            "16:9: The key (upstream) is missing: expected a string.",
             "17:9: The key (queue) is unknown. Maybe one of: healthCheck, policy, retries, timeout, upstream?",
             "18:9: The key (endpoints) is unknown. Maybe one of: healthCheck, policy, retries, timeout, upstream?",
             "44:21: There is no metric (service_threads). Maybe one of: http_client_request_duration_seconds, http_client_requests_failed, http_client_requests_total, lb_health_checks_total, lb_healthy_endpoints?"),
@@ -520,7 +512,7 @@ class BrokenScenarioTest {
         Row.of(
             "checks: rate('lb_health_checks_total', '60s')",
             "checks: [1]",
-            "48:13: This is a list: expected an expression."),
+            "48:13: Expected an expression, got a list."),
         Row.of(
             "http_client_request_duration_seconds:",
             "http_client_request_durations_seconds:",
@@ -536,7 +528,7 @@ class BrokenScenarioTest {
         Row.of(
             "['p(95)<0.2']",
             "'p(95)<0.2'",
-            "46:43: This is a text: expected a list of thresholds. Maybe ['p(95)<500ms']?"),
+            "46:43: Expected a list of thresholds, got \"p(95)<0.2\". Maybe ['p(95)<500ms']?"),
         Row.of(
             "['p(95)<0.2']",
             "[{threshold: p(95)<0.2, abortOnFail: true}]",
@@ -588,8 +580,8 @@ class BrokenScenarioTest {
         Row.of(
             "rate: 20/s",
             "rate: [20/s]\n    path: /$(rate)",
-            "9:11: This is a list: expected a rate such as 300/s. (Used at 32:13.)",
-            "10:12: The configuration (rate) is a list, which cannot be pasted into a text."),
+            "9:11: Expected a rate such as 300/s, got a list. (Used at 32:13.)",
+            "10:12: The configuration (rate) is a list, which cannot be inserted into a string."),
         Row.of(
             "topology.edge.healthCheck.interval: 9s",
             "topology.egde.healthCheck.interval: 9s",
@@ -609,11 +601,11 @@ class BrokenScenarioTest {
         Row.of(
             "topology.edge.healthCheck.interval: 9s",
             "topology.edge.retries: 9",
-            "51:36: The value (9) is a number: expected a mapping. Maybe {max: 9}?"),
+            "51:36: Expected a mapping, got 9. Maybe {max: 9}?"),
         Row.of(
             "topology.edge.healthCheck.interval: 9s",
             "topology.edge.healthCheck: 9s", // a path is missing as well
-            "51:40: The value (9s) is a text: expected a mapping."),
+            "51:40: Expected a mapping, got \"9s\"."),
         Row.of(
             "topology.edge.healthCheck.interval: 9s",
             "toplogy.edge.replicas: 9",
@@ -658,7 +650,7 @@ class BrokenScenarioTest {
         Row.of(
             "base: {quiet: holds}",
             "calmer: holds",
-            "53:13: This is a text: expected a mapping of properties."));
+            "53:13: Expected a mapping of properties, got \"holds\"."));
   }
 
   private static Stream<Row> yamlItself() {

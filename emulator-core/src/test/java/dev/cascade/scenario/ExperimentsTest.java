@@ -140,9 +140,9 @@ class ExperimentsTest {
           """
           experiments:                                 | 16:3: The section (experiments) is empty. Maybe add - name: slow-database, or remove it?
           experiments: []                              | 16:3: The section (experiments) is empty. Maybe add - name: slow-database, or remove it?
-          experiments: {a: {}}                         | 16:16: This is a mapping: expected a list.
-          experiments: [a]                             | 16:17: This is a text: expected a mapping.
-          experiments: [{title: No name}]              | 16:17: The key (name) is missing: expected a text.
+          experiments: {a: {}}                         | 16:16: Expected a list, got a mapping.
+          experiments: [a]                             | 16:17: Expected a mapping, got "a".
+          experiments: [{title: No name}]              | 16:17: The key (name) is missing: expected a string.
           experiments: [{name: a}, {name: a}]          | 16:35: The name (a) is taken by another experiment. Maybe number them?
           experiments: [{name: a, expect: {quite: holds}}] | 16:36: The property (quite) does not exist. Maybe "quiet"?
           experiments: [{name: a, expect: {quiet: no}}] | 16:43: An expectation is holds, violated

@@ -124,7 +124,7 @@ class OverlayTest {
       value = {
         "seed | --set seed: A setting is path=value. Maybe configuration.rate=200/s?",
         "sed=1 | --set sed=1: The path (sed) cannot be resolved: there is no sed. Maybe \"seed\"?",
-        "seed=x | --set seed=x: The value (x) is a text: expected a whole number.",
+        "seed=x | --set seed=x: Expected a whole number, got \"x\".",
         "configuration.clientRat=1/s | --set configuration.clientRat=1/s: The path (configuration.clientRat) cannot be resolved: the configuration has no entry (clientRat). Maybe \"clientRate\"?",
         "topology.edgy.replicas=1 | --set topology.edgy.replicas=1: The path (topology.edgy.replicas) cannot be resolved: no item is called (edgy). Maybe \"edge\"?",
         "topology.edge.polizy=random | --set topology.edge.polizy=random: The key (polizy) is unknown. Maybe \"policy\"?",
@@ -165,6 +165,6 @@ class OverlayTest {
   @Test
   void valuesFileIsToldByItsOwnLines() {
     assertThatThrownBy(() -> values("topology:\n  edge:\n    replicas: many\n"))
-        .hasMessage("values.yaml:3:15: The value (many) is a text: expected a whole number.");
+        .hasMessage("values.yaml:3:15: Expected a whole number, got \"many\".");
   }
 }

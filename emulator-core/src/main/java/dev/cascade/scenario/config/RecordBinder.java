@@ -170,7 +170,7 @@ public final class RecordBinder {
       return only == FAILED ? FAILED : make(tree, shape.creator(), only);
     }
     if (!(tree instanceof Mapping mapping)) {
-      return fail(tree, "This is " + tree.kind() + ": expected a mapping.");
+      return fail(tree, tree.mismatch("a mapping"));
     }
     String name = mapping.text(variants.key());
     if (name == null) {
@@ -324,11 +324,7 @@ public final class RecordBinder {
   }
 
   private Object wrongKind(Tree tree, JavaType type) {
-    String what =
-        tree instanceof Scalar scalar
-            ? "The value (" + scalar.shown() + ") is " + scalar.kind()
-            : "This is " + tree.kind();
-    return fail(tree, what + ": expected " + expected(type) + "." + hint(tree, type));
+    return fail(tree, tree.mismatch(expected(type)) + hint(tree, type));
   }
 
   private static String hint(Tree tree, JavaType type) {
@@ -392,6 +388,6 @@ public final class RecordBinder {
     if (type.isMapLikeType() || variants.isPresent() || RecordShape.isMapping(raw)) {
       return "a mapping";
     }
-    return Scalars.expected(raw);
+    return raw == String.class ? "a string" : Scalars.expected(raw);
   }
 }

@@ -137,7 +137,7 @@ public final class Substitution {
                 + name
                 + ") is "
                 + value.kind()
-                + ", which cannot be pasted into a text.");
+                + ", which cannot be inserted into a string.");
         return broken(scalar);
       }
       if (inner.isBroken()) {

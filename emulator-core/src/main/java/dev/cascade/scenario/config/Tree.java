@@ -17,8 +17,17 @@ public sealed interface Tree {
   /** Where the node begins. */
   Location location();
 
-  /** The node's type, for messages: {@code a list}, {@code a text}. */
+  /** The node's type, for messages: {@code a list}, {@code a string}. */
   String kind();
+
+  /** The message for a node of the wrong type: {@code Expected a number, got "250m".} */
+  default String mismatch(String expected) {
+    String found = kind();
+    if (this instanceof Scalar scalar && !scalar.isNull() && !scalar.isBroken()) {
+      found = scalar.scalarKind() == Kind.TEXT ? '"' + scalar.shown() + '"' : scalar.shown();
+    }
+    return "Expected %s, got %s.".formatted(expected, found);
+  }
 
   /** The type of a plain scalar under YAML 1.2's core schema, in which {@code yes} is a string. */
   enum Kind {
@@ -26,7 +35,7 @@ public sealed interface Tree {
     BOOLEAN("true or false"),
     INTEGER("a number"),
     DECIMAL("a number"),
-    TEXT("a text"),
+    TEXT("a string"),
     /** An unresolvable value, for which an error has already been reported. */
     BROKEN("nothing");
 

@@ -219,7 +219,7 @@ public final class YamlParser {
     for (NodeTuple tuple : node.getValue()) {
       Location keyLocation = location(tuple.getKeyNode());
       if (!(tuple.getKeyNode() instanceof ScalarNode key)) {
-        problems.error(keyLocation, "A key must be a text, not a list or mapping.");
+        problems.error(keyLocation, "A key must be a string, not a list or mapping.");
         continue;
       }
       Tree value = convert(tuple.getValueNode());

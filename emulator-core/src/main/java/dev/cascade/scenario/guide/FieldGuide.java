@@ -7,7 +7,6 @@ import dev.cascade.node.Action;
 import dev.cascade.node.EventInfo;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Model;
-import dev.cascade.node.Suggestion;
 import dev.cascade.property.Expectation;
 import dev.cascade.property.PropertySpec;
 import dev.cascade.property.SteadyState;
@@ -32,7 +31,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -43,13 +41,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FieldGuide {
   private static final String MAPPING = "a mapping";
+  private static final String LIST_OF_MAPPINGS = "a list, each " + MAPPING;
 
   /** Phrase that marks the description of a type with variants. */
-  private static final String VARIANTS = "by its ";
-
-  /** Topics whose parts are also found by their names alone. */
-  private static final List<String> GROUPS =
-      List.of("models", "faults", "actions", "expressions", "metrics", "events");
+  static final String VARIANTS = "by its ";
 
   private final ModelCatalog catalog;
   private final List<Topic> topics = new ArrayList<>();
@@ -91,8 +86,13 @@ public final class FieldGuide {
       @Nullable String defaultText,
       String description,
       Supplier<List<Topic>> parts) {
-    private Optional<Topic> part(String word) {
+    Optional<Topic> part(String word) {
       return parts.get().stream().filter(part -> part.name.equals(word)).findFirst();
+    }
+
+    /** Whether its type says no more than that it has keys, or is a list of items with keys. */
+    public boolean isJustKeys() {
+      return type.equals(MAPPING) || type.equals(LIST_OF_MAPPINGS);
     }
   }
 
@@ -107,48 +107,7 @@ public final class FieldGuide {
    * @throws IllegalArgumentException if there is none; the message suggests similar names
    */
   public Topic find(String path) {
-    String[] words = path.replaceFirst("^spec\\.", "").split("\\.", -1);
-    Topic topic = first(words[0]);
-    StringBuilder walked = new StringBuilder(words[0]);
-    for (int i = 1; i < words.length; i++) {
-      Topic next = part(topic, words[i]).orElse(null);
-      if (next == null) {
-        List<String> known = topic.parts().get().stream().map(Topic::name).toList();
-        throw new IllegalArgumentException(
-            "The topic (%s) has no part (%s).%s"
-                .formatted(walked, words[i], Suggestion.maybe(words[i], known)));
-      }
-      walked.append('.').append(words[i]);
-      topic = next;
-    }
-    return topic;
-  }
-
-  private Topic first(String word) {
-    Optional<Topic> top = topics.stream().filter(topic -> topic.name().equals(word)).findFirst();
-    List<Topic> named =
-        topics.stream()
-            .filter(topic -> GROUPS.contains(topic.name()))
-            .flatMap(topic -> topic.parts().get().stream())
-            .toList();
-    // The section load and the model of that name are one thing.
-    return top.or(() -> named.stream().filter(topic -> topic.name().equals(word)).findFirst())
-        .orElseThrow(
-            () -> {
-              TreeSet<String> known = new TreeSet<>();
-              Stream.concat(topics.stream(), named.stream())
-                  .forEach(topic -> known.add(topic.name()));
-              return new IllegalArgumentException(
-                  "There is no topic (%s).%s".formatted(word, Suggestion.maybe(word, known)));
-            });
-  }
-
-  /** A part by its name, or by that of a part of one of its variants: {@code hold.mean}. */
-  private static Optional<Topic> part(Topic topic, String word) {
-    Optional<Topic> own = topic.part(word);
-    return own.isPresent() || !topic.type().contains(VARIANTS)
-        ? own
-        : topic.parts().get().stream().flatMap(variant -> variant.part(word).stream()).findFirst();
+    return new TopicSearch(topics).find(path);
   }
 
   // ---- sections
@@ -162,7 +121,7 @@ public final class FieldGuide {
           case LINKS -> list(section.key, () -> joined(Forms.Ends.class, keys(Link.class)));
           case LOAD -> list(section.key, this::load);
           case STEADY_STATE -> of(section.key, SteadyState.class, "");
-          case METHOD, ROLLBACKS -> list(section.key, () -> keys(Forms.Step.class));
+          case METHOD, ROLLBACKS -> list(section.key, this::step);
           case PROPERTIES -> list(section.key, () -> keys(PropertySpec.class));
           case THRESHOLDS ->
               topic(
@@ -186,10 +145,10 @@ public final class FieldGuide {
         };
     String more =
         switch (section) {
-          case METHOD, ROLLBACKS -> " What a step does: faults, actions.";
-          case PROPERTIES, TIMELINE, MEASUREMENTS ->
-              " How conditions and numbers are written: expressions.";
-          case TOPOLOGY -> " What an entry can be: models.";
+          case METHOD, ROLLBACKS ->
+              " Further keys depend on the action. See also: faults, actions.";
+          case PROPERTIES, TIMELINE, MEASUREMENTS -> " See also: expressions.";
+          case TOPOLOGY -> " See also: models.";
           default -> "";
         };
     return new Topic(
@@ -207,18 +166,24 @@ public final class FieldGuide {
     return parts;
   }
 
+  /** The keys of all steps, and the one that nearly all actions add. */
+  private List<Topic> step() {
+    Topic target = of("", Fault.Crash.class, "").part("target").orElseThrow();
+    String description =
+        "Entry, host, process or load that the step acts on, by name. A fault also takes a mapping"
+            + " that selects hosts.";
+    return joined(
+        Forms.Step.class,
+        List.of(new Topic("target", target.type(), false, null, description, target.parts())));
+  }
+
   private List<Topic> experiment() {
     return keys(Forms.Experiment.class).stream()
         .map(
             key ->
                 key.name().equals("method")
                     ? new Topic(
-                        key.name(),
-                        "a list, each " + MAPPING,
-                        false,
-                        null,
-                        key.description(),
-                        () -> keys(Forms.Step.class))
+                        key.name(), LIST_OF_MAPPINGS, false, null, key.description(), this::step)
                     : key)
         .toList();
   }
@@ -272,7 +237,9 @@ public final class FieldGuide {
                     one.type(),
                     false,
                     null,
-                    one.description() + " " + other.description(),
+                    one.description().contains(action.summary())
+                        ? one.description() + " Also provided by " + model.name() + "."
+                        : one.description() + " " + other.description(),
                     () -> union(one.parts().get(), other.parts().get())));
       }
     }
@@ -338,7 +305,7 @@ public final class FieldGuide {
   }
 
   private static Topic list(String name, Supplier<List<Topic>> parts) {
-    return topic(name, "a list, each " + MAPPING, parts);
+    return topic(name, LIST_OF_MAPPINGS, parts);
   }
 
   private Topic of(String name, Class<?> type, String description) {
