@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The number that a property compares with a constant, in words.
  *
- * @param quantity such as {@code 95th percentile of http request duration}
+ * @param quantity such as {@code the 95th percentile of request latency}
  * @param demand the required relation, such as {@code below}
  * @param bound the constant
  * @param unit the unit of the quantity and the bound
@@ -175,25 +175,26 @@ public record Claim(String quantity, String demand, double bound, Unit unit) {
     return Unit.NUMBER;
   }
 
+  /** Names a metric as the scenario does, so that {@code explain} finds it. */
   private static @Nullable String words(Quantity quantity) {
     if (quantity instanceof Quantity.Ratio ratio) {
       return share(ratio.part(), ratio.whole()) + during(ratio.windowNanos());
     } else if (quantity instanceof Quantity.Rate rate) {
-      return words(rate.selector()) + " a second" + during(rate.windowNanos());
+      return "the rate of " + words(rate.selector()) + during(rate.windowNanos());
     } else if (quantity instanceof Quantity.Increase increase) {
-      return words(increase.selector()) + during(increase.windowNanos());
+      return "the count of " + words(increase.selector()) + during(increase.windowNanos());
     } else if (quantity instanceof Quantity.Count count) {
-      return "number of " + words(count.selector()) + during(count.windowNanos());
+      return "the number of samples of " + words(count.selector()) + during(count.windowNanos());
     } else if (quantity instanceof Quantity.Quantile quantile) {
-      return "%s percentile of %s"
+      return "the %s percentile of %s"
           .formatted(ordinal(100 * quantile.quantile()), words(quantile.selector()));
     } else if (quantity instanceof Quantity.Mean mean) {
-      return "average " + words(mean.selector());
+      return "the mean of " + words(mean.selector());
     } else if (quantity instanceof Quantity.Gauge gauge) {
       String how = gauge.aggregation() == null ? "" : how(gauge.aggregation().name());
       return how + words(gauge.selector());
     } else if (quantity instanceof Quantity.Gauges gauges) {
-      return "number of " + words(gauges.selector());
+      return "the number of series of " + words(gauges.selector());
     } else if (quantity instanceof Quantity.OrElse orElse) {
       return words(orElse.quantity());
     }
@@ -202,9 +203,9 @@ public record Claim(String quantity, String demand, double bound, Unit unit) {
 
   private static String how(String aggregation) {
     return switch (aggregation) {
-      case "MIN" -> "the lowest ";
-      case "MAX" -> "the highest ";
-      case "AVG" -> "the average ";
+      case "MIN" -> "the minimum of ";
+      case "MAX" -> "the maximum of ";
+      case "AVG" -> "the mean of ";
       default -> "";
     };
   }
@@ -219,7 +220,7 @@ public record Claim(String quantity, String demand, double bound, Unit unit) {
   private static String during(long windowNanos) {
     return windowNanos == Readings.WHOLE_RUN
         ? ""
-        : " in " + DurationText.format(Duration.ofNanos(windowNanos));
+        : " over " + DurationText.format(Duration.ofNanos(windowNanos));
   }
 
   private static String share(Selector part, Selector whole) {
@@ -227,10 +228,19 @@ public record Claim(String quantity, String demand, double bound, Unit unit) {
         part.matchers().stream()
             .filter(one -> whole.matchers().stream().noneMatch(other -> isSame(one, other)))
             .toList();
-    if (part.name().equals(whole.name())) {
-      return "share of %s that are %s".formatted(words(whole), values(more));
+    boolean isOneMetric = part.name().equals(whole.name());
+    if (isOneMetric && labels(more).equals("outcome=success")) {
+      return "the success rate of " + words(whole);
     }
-    return "%s as a share of %s".formatted(words(part), words(whole));
+    boolean hasSameLabels = more.isEmpty() && part.matchers().size() == whole.matchers().size();
+    if (hasSameLabels
+        && !isOneMetric
+        && part.name().equals(whole.name().replaceAll("_total$", "_failed"))) {
+      return "the failure rate of " + words(whole);
+    }
+    return isOneMetric && !more.isEmpty()
+        ? "the share of %s with %s".formatted(words(whole), labels(more))
+        : "the ratio of %s to %s".formatted(words(part), words(whole));
   }
 
   private static boolean isSame(Selector.Matcher one, Selector.Matcher other) {
@@ -240,21 +250,27 @@ public record Claim(String quantity, String demand, double bound, Unit unit) {
   }
 
   private static String words(Selector selector) {
-    String name = selector.name().replaceAll("_(total|seconds)$", "").replace('_', ' ');
+    String name =
+        switch (selector.name()) {
+          case "http_client_requests_total" -> "requests";
+          case "http_client_requests_failed" -> "failed requests";
+          case "http_client_request_duration_seconds" -> "request latency";
+          default -> selector.name();
+        };
     return selector.matchers().isEmpty()
         ? name
-        : "%s (%s)".formatted(name, values(selector.matchers()));
+        : "%s (%s)".formatted(name, labels(selector.matchers()));
   }
 
-  private static String values(List<Selector.Matcher> matchers) {
+  private static String labels(List<Selector.Matcher> matchers) {
     return String.join(
         ", ",
         matchers.stream()
             .map(
                 one ->
                     switch (one.operator()) {
-                      case EQUAL, LIKE -> one.value();
-                      case NOT_EQUAL, NOT_LIKE -> "not " + one.value();
+                      case EQUAL, LIKE -> one.label() + "=" + one.value();
+                      case NOT_EQUAL, NOT_LIKE -> one.label() + "!=" + one.value();
                     })
             .toList());
   }

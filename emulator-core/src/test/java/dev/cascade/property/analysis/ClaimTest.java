@@ -15,7 +15,8 @@ class ClaimTest {
   private static final Vocabulary VOCABULARY =
       new Vocabulary(
           List.of(
-              MetricInfo.counter("a_total", "", "x"),
+              MetricInfo.counter("a_total", "", "x", "outcome"),
+              MetricInfo.counter("http_client_requests_total", "", "path", "outcome"),
               MetricInfo.counter("a_failed", ""),
               MetricInfo.histogram("b_seconds", ""),
               MetricInfo.gauge("c", "")),
@@ -26,14 +27,15 @@ class ClaimTest {
       delimiter = '|',
       quoteCharacter = '`',
       value = {
-        "ratio('a_failed', 'a_total', '10s') < 0.05 | a failed as a share of a in 10s | below 5 %",
-        "ratio('a_total{x=\"ok\"}', 'a_total') > 0.995 | share of a that are ok | above 99.5 %",
-        "2 * 3 >= total('a_total{x!=\"ok\"}') | a (not ok) | at most 6",
-        "!(rate('a_total', '1m') > 5) | a a second in 1m | at most 5/s",
-        "quantile(0.95, 'b_seconds') < 0.1 | 95th percentile of b | below 100ms",
-        "quantile(0.92, 'b_seconds') < 0.1 | 92nd percentile of b | below 100ms",
-        "quantile(0.12, 'b_seconds') < 0.1 | 12th percentile of b | below 100ms",
-        "max(gauge('c')) >= 4 | the highest c | at least 4",
+        "ratio('a_failed', 'a_total', '10s') < 0.05 | the failure rate of a_total over 10s | below 5 %",
+        "ratio('a_total{x=\"ok\"}', 'a_total') > 0.995 | the share of a_total with x=ok | above 99.5 %",
+        "success('/cart') > 95% | the success rate of requests (path=/cart) over 10s | above 95 %",
+        "2 * 3 >= total('a_total{x!=\"ok\"}') | the count of a_total (x!=ok) | at most 6",
+        "!(rate('a_total', '1m') > 5) | the rate of a_total over 1m | at most 5/s",
+        "quantile(0.95, 'b_seconds') < 0.1 | the 95th percentile of b_seconds | below 100ms",
+        "quantile(0.92, 'b_seconds') < 0.1 | the 92nd percentile of b_seconds | below 100ms",
+        "quantile(0.12, 'b_seconds') < 0.1 | the 12th percentile of b_seconds | below 100ms",
+        "max(gauge('c')) >= 4 | the maximum of c | at least 4",
         "`seconds() < 60 || orElse(sum(gauge('c')), 0.0) >= 1` | c | at least 1",
       })
   void quantityAndBoundReadAsASentence(String expression, String quantity, String demanded) {
