@@ -2,7 +2,7 @@ apiVersion: cascade/v1alpha1
 kind: Scenario
 metadata:
   name: autoscaler-too-late
-  title: A crowd comes faster than replicas start
+  title: A traffic spike arrives faster than replicas start
   labels: {class: overload, layer: autoscaler, level: intro}
 spec:
   duration: 12m

@@ -2,7 +2,7 @@ apiVersion: cascade/v1alpha1
 kind: Scenario
 metadata:
   name: blind
-  title: A flood of errors makes the newest log line that people can read 45 minutes old
+  title: A flood of errors delays logs by 45 minutes
   labels: {class: backlog, layer: logs, level: intro}
 spec:
   duration: 3h

@@ -2,7 +2,7 @@ apiVersion: cascade/v1alpha1
 kind: Scenario
 metadata:
   name: cold-cache
-  title: A cache that was restarted is never filled again, as all who miss the hot item ask for it at once
+  title: A restarted cache never refills, as all misses of a hot item reach the database at once
   labels: {class: metastable, layer: cache, level: intro}
 spec:
   duration: 10m

@@ -2,7 +2,7 @@ apiVersion: cascade/v1alpha1
 kind: Scenario
 metadata:
   name: deep-readiness
-  title: Readiness probes that ask a database take down pages that never need it
+  title: Readiness probes that check a database take down pages that never need it
   labels: {class: cascade, layer: orchestration, level: intro}
   description: |
     Web answers home pages alone, and asks a database for carts. Its readiness probe

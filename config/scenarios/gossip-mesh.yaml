@@ -2,7 +2,7 @@ apiVersion: cascade/v1alpha1
 kind: Scenario
 metadata:
   name: gossip-mesh
-  title: A hundred agents learn within a second who joined, and within fifteen who died
+  title: A hundred agents learn of a join within a second, and of a crash within fifteen
   labels: {class: learning, layer: membership, level: intro}
 spec:
   duration: 6m

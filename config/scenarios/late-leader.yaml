@@ -2,7 +2,7 @@ apiVersion: cascade/v1alpha1
 kind: Scenario
 metadata:
   name: late-leader
-  title: etcd elects its leader seconds after boot, and machines wait a minute for keys of their own
+  title: etcd elects its leader seconds after boot, and machines take a minute to register
   labels: {class: circular-dependency, layer: orchestration, level: intro}
   description: |
     A cluster boots. Each fleetd registers its machine in etcd, which has no leader yet, and gives up after a second; etcd

@@ -2,7 +2,7 @@ apiVersion: cascade/v1alpha1
 kind: Scenario
 metadata:
   name: lifeguard-interval
-  title: Members that stall again and again take healthy ones for dead, unless they doubt themselves
+  title: Members that stall repeatedly declare healthy ones dead, unless they track their own health
   labels: {class: gray-failure, layer: membership, level: intro}
 # the interval experiment of arXiv 1707.00788, section V-D
 spec:

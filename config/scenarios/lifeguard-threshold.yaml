@@ -2,7 +2,7 @@ apiVersion: cascade/v1alpha1
 kind: Scenario
 metadata:
   name: lifeguard-threshold
-  title: Doubt in oneself does not make the death of others known later
+  title: Lifeguard's local health checks do not delay the detection of real failures
   labels: {class: learning, layer: membership, level: intro}
 # the threshold experiment of arXiv 1707.00788, section V-D
 spec:

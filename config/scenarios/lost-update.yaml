@@ -2,7 +2,7 @@ apiVersion: cascade/v1alpha1
 kind: Scenario
 metadata:
   name: lost-update
-  title: Two workers change one allocation, and the slower one takes back what the faster has done
+  title: Two workers change one allocation, and the slower one overwrites the faster one's update
   labels: {class: race, layer: coordination, level: intro}
 spec:
   duration: 8m

@@ -2,7 +2,7 @@ apiVersion: cascade/v1alpha1
 kind: Scenario
 metadata:
   name: rebalance-storm
-  title: Consumers with a backlog do the same records again and again, as a full batch takes longer than they may
+  title: Consumers with a backlog reprocess the same records, as a full batch exceeds the poll interval
   labels: {class: livelock, layer: broker, level: intro}
 spec:
   duration: 4h

@@ -3,7 +3,7 @@ kind: Scenario
 metadata:
   name: retry-storm
   labels: {class: metastable, layer: service, level: intro}
-  title: Users who send again keep a server overloaded after it was stopped for 30 s
+  title: Retries keep a server overloaded after a pause of 30 s
 spec:
   duration: 40m
 

@@ -2,7 +2,7 @@ apiVersion: cascade/v1alpha1
 kind: Scenario
 metadata:
   name: slow-call-in-transaction
-  title: A slow payment inside a transaction takes the database away from all pages
+  title: A slow payment inside a transaction exhausts the connection pool of all pages
   labels: {class: cascade, layer: service, level: intro}
 spec:
   duration: 6m

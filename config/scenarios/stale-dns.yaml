@@ -2,7 +2,7 @@ apiVersion: cascade/v1alpha1
 kind: Scenario
 metadata:
   name: stale-dns
-  title: Proxies that resolve a name once go on asking replicas that were replaced
+  title: Proxies that resolve a name once keep calling replicas that were replaced
   labels: {class: failover, layer: network, level: intro}
   description: |
     Three replicas of a shop die one after the other, as spot instances do, and each is

@@ -2,7 +2,7 @@ apiVersion: cascade/v1alpha1
 kind: Scenario
 metadata:
   name: torn-read
-  title: "Jobs write a file in place, and who reads it meanwhile may believe a part of it"
+  title: Jobs write a file in place, and a concurrent reader may accept a partial copy
   labels: {class: race, layer: files, level: intro}
 spec:
   duration: 10m

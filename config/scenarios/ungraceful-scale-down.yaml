@@ -2,7 +2,7 @@ apiVersion: cascade/v1alpha1
 kind: Scenario
 metadata:
   name: ungraceful-scale-down
-  title: A workload shrinks without a word, and gossip forgets it within a minute, before an upgrade as after it
+  title: A workload scales down without leave messages, and gossip forgets it within a minute, before and after an upgrade
   labels: {class: learning, layer: membership, level: advanced}
   description: |
     One workload grows from 2 pods to 100 and shrinks again. Its agents of Consul

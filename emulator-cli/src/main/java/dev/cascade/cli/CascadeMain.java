@@ -252,7 +252,7 @@ public final class CascadeMain implements Callable<Integer> {
       err.println("cascade: " + thrown.getMessage());
       code = ExitCode.USAGE;
     } else {
-      err.println("cascade: this should not have happened: " + thrown);
+      err.println("cascade: internal error: " + thrown);
       err.println(verbose ? "" : "  Maybe repeat it with -v, and report the output.");
     }
     if (verbose) {

@@ -219,7 +219,7 @@ class CommandsTest {
     Cli.Said said = cli.keeping("run", other, "-q");
 
     assertThat(said.code()).isEqualTo(1);
-    assertThat(said.out()).contains("✗ quick", "verdict  fail");
+    assertThat(said.out()).contains("✗ quick", "verdict  fail: 1 property violated");
   }
 
   @Test
@@ -235,7 +235,7 @@ class CommandsTest {
     Cli.Said said = cli.keeping("run", sick, "-q");
 
     assertThat(said.code()).as(said.out() + said.err()).isEqualTo(3);
-    assertThat(said.out()).contains("the method was not begun", "virtual_time").contains(": 20s");
+    assertThat(said.out()).contains("so no step ran", "virtual_time").contains(": 20s");
   }
 
   @Test
@@ -258,7 +258,7 @@ class CommandsTest {
     Cli.Said said = cli.keeping("run", bad);
 
     assertThat(said.code()).isEqualTo(2);
-    assertThat(said.err()).contains("bad.yaml:6:3").contains("duration").contains("(lots)");
+    assertThat(said.err()).contains("bad.yaml:6:3").contains("duration").contains("\"lots\"");
     assertThat(cli.runs()).doesNotExist();
   }
 

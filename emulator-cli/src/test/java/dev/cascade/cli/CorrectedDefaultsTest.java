@@ -98,6 +98,24 @@ class CorrectedDefaultsTest {
   }
 
   @Test
+  void fileWithoutExpectationsGetsOneLine() {
+    Cli cli = new Cli(folder);
+    String file = cli.file("new.yaml", RETRIES.replaceFirst("(?s)  expect:.*", ""));
+
+    assertThat(cli.keeping("run", file, "--no-report").out())
+        .contains("-o json lists 1 corrected default", "misspelt")
+        .doesNotContain("CORRECTED DEFAULTS");
+  }
+
+  @Test
+  void lateResponsesDoNotDependOnSynRetransmissions() {
+    Scenario scenario = read(Path.of(new Cli(folder).queue()));
+
+    assertThat(CorrectedDefaults.of(scenario, List.of("late"))).isEmpty();
+    assertThat(CorrectedDefaults.of(scenario, List.of("late", "full"))).hasSize(1);
+  }
+
+  @Test
   void namesOnlyWhatTheFileHasAndLeavesUnset() {
     Path scenarios = Released.unpack(Released.FIRST, "scenarios", folder);
     Scenario journald =

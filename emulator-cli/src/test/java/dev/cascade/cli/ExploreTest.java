@@ -124,7 +124,7 @@ class ExploreTest {
     Cli.Said said = explore("--time", "0s");
 
     assertThat(said.code()).as(said.err()).isEqualTo(ExitCode.INCONCLUSIVE.code);
-    assertThat(said.out()).contains("No run came to its end").doesNotContain("jitter");
+    assertThat(said.out()).contains("No run finished").doesNotContain("jitter");
   }
 
   @Test

@@ -94,7 +94,7 @@ class HandlingTest {
 
     Cli.Said refused = cli.call("init", "shop", "--dir", folder.toString());
     assertThat(refused.code()).isEqualTo(2);
-    assertThat(refused.err()).contains("There is a file (" + file + ") already", "--force");
+    assertThat(refused.err()).contains("The file (" + file + ") already exists", "--force");
     assertThat(file).hasContent("mine");
 
     assertThat(cli.call("init", "shop", "--dir", folder.toString(), "--force").code()).isZero();

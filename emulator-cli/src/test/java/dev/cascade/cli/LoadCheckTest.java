@@ -23,12 +23,11 @@ class LoadCheckTest {
   @Test
   void planChecksTheLoadOnTheBackOfAnEnvelope() throws IOException {
     assertThat(cli.call("plan", cli.queue()).out())
-        .contains("✓ shop is asked 5/s of the 10/s that it can serve: 50 % of its threads");
+        .contains("✓ shop: load 5/s, capacity 10/s, 50 % of its threads");
     assertThat(cli.call("plan", cli.queue(), "--set", "configuration.rate=12/s").out())
-        .contains("✗ shop is asked 12/s of the 10/s that it can serve: 120 % of its threads");
+        .contains("✗ shop: load 12/s, capacity 10/s, 120 % of its threads");
     assertThat(cli.call("plan", cli.queue(), "--set", "load.users.retries={max: 2}").out())
-        .contains(
-            "? shop is asked 5/s of the 10/s that it can serve: 50 % of its threads, at worst 150 %");
+        .contains("? shop: load 5/s, capacity 10/s, 50 % of its threads, at worst 150 %");
     JsonNode json = RunJson.MAPPER.readTree(cli.call("plan", cli.queue(), "-o", "json").out());
     assertThat(json.path("loadCheck").path(0).path("capacityPerSecond").asDouble()).isEqualTo(10);
   }
@@ -65,22 +64,21 @@ class LoadCheckTest {
           load: [{name: users, executor: constant-arrival-rate, target: shop, path: /buy, rate: 5/s, timeout: 1s}]
         """;
     assertThat(cli.call("plan", cli.file("shop.yaml", shop)).out())
-        .contains(
-            "? bank is asked 2.75/s of the 5/s that it can serve: 55 % of its threads, at worst 220 %");
+        .contains("? bank: load 2.75/s, capacity 5/s, 55 % of its threads, at worst 220 %");
   }
 
   /** 40 queries a second of 40 ms each need 1.6 cores. */
   @Test
   void databaseIsCheckedByItsCores() {
     assertThat(plan("cpu: 1ms, calls: [{name: q, target: data, timeout: 1s}]", DATABASE))
-        .contains("✗ data is asked 40/s of the 25/s that it can serve: 160 % of its cores");
+        .contains("✗ data: load 40/s, capacity 25/s, 160 % of its cores");
   }
 
   /** A thread is occupied for 1 ms of its own and 40 ms of the database: 50 serve 1,220/s. */
   @Test
   void threadsAreOccupiedWhileTheirCallsAreAnswered() {
     assertThat(plan("cpu: 1ms, calls: [{name: q, target: data, timeout: 1s}]", DATABASE))
-        .contains("✓ web is asked 40/s of the 1220/s that it can serve: 3 % of its threads");
+        .contains("✓ web: load 40/s, capacity 1220/s, 3 % of its threads");
   }
 
   @Test
@@ -88,8 +86,8 @@ class LoadCheckTest {
     String calls = "calls: [{name: q, target: data, timeout: 1s, cache: {target: items}}]";
 
     assertThat(plan(calls, DATABASE + "\n    - {name: items, model: cache}"))
-        .contains("? data is asked up to 40/s of the 25/s that it can serve: 160 % of its cores")
-        .contains("✓ items is asked 40/s");
+        .contains("? data: load up to 40/s, capacity 25/s, 160 % of its cores")
+        .contains("✓ items: load 40/s");
   }
 
   /** 1,000 shippers with 5 lines/s, of 1 kB each, on a disk of 2.5 MB/s. */
@@ -103,7 +101,7 @@ class LoadCheckTest {
         """;
 
     assertThat(plan("cpu: 1ms", shippers.stripTrailing()))
-        .contains("✗ kafka is asked 5000/s of the 2500/s that it can serve: 200 % of its disks");
+        .contains("✗ kafka: load 5000/s, capacity 2500/s, 200 % of its disks");
   }
 
   @Test

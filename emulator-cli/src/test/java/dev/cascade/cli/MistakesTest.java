@@ -98,7 +98,7 @@ class MistakesTest {
     Cli.Said said = keeps ? cli.keeping(typed) : cli.call(typed);
 
     assertThat(said.code()).as(said.out() + said.err()).isEqualTo(2);
-    assertThat(said.err()).contains(row.told()).doesNotContain("should not have happened");
+    assertThat(said.err()).contains(row.told()).doesNotContain("internal error");
     assertThat(said.err().lines()).hasSizeLessThanOrEqualTo(3);
     assertThat(said.out()).isEmpty();
     assertThat(cli.runs()).doesNotExist();

@@ -52,10 +52,10 @@ class ReleasedFilesTest {
     Path run = Released.unpack(release, "crash", folder);
 
     assertThat(call("why", run.toString(), "quick"))
-        .contains("quick was violated first at 26s", "power-cut")
+        .contains("quick was first violated at 26s", "power-cut")
         .doesNotContain("not in the causal chain");
     assertThat(call("report", run.toString(), "--why", "--messages")).endsWith("report.html");
-    assertThat(run.resolve("report.html")).content().contains("HOW IT CAME");
+    assertThat(run.resolve("report.html")).content().contains("CAUSAL CHAIN");
   }
 
   @Test
@@ -113,7 +113,7 @@ class ReleasedFilesTest {
     assertThat(run.resolve("report.html"))
         .content()
         .contains("quick")
-        .doesNotContain("HOW IT CAME");
+        .doesNotContain("CAUSAL CHAIN");
   }
 
   @Tag("incident") // starts three JVMs

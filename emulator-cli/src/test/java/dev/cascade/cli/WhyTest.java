@@ -30,7 +30,7 @@ class WhyTest {
   void run() {
     cli = new Cli(folder);
     Cli.Said said = cli.keeping("run", cli.queue(), "-q");
-    assertThat(said.out()).contains("WORK", "answered....", "of CPU");
+    assertThat(said.out()).contains("WORK BY OUTCOME", "CPU time", "answered (in time)");
   }
 
   private Path latest() {
@@ -42,12 +42,13 @@ class WhyTest {
     Cli.Said said = cli.keeping("why", "queue", "quick");
 
     assertThat(said.code()).as(said.err()).isZero();
-    assertThat(said.out()).contains("quick was violated first at", "HOW IT CAME", "ON THE WAY");
     assertThat(said.out())
-        .contains("20s  power-cut: crash shop-1  (step 1, affected processes of step 3)")
-        .containsPattern(" 1  power-cut: crash shop-1\\R +at 20s\\R")
-        .containsPattern(" 2  \\S+ runs on its own timers")
-        .containsPattern("follows 2 and 1\\s+\\(state\\)");
+        .contains("quick was first violated at", "CAUSAL CHAIN", "QUEUES AND WORK");
+    assertThat(said.out())
+        .contains("20s  power-cut: crash shop-1  (#1, affected the processes of #3)")
+        .containsPattern(" #1  power-cut: crash shop-1\\R +at 20s\\R")
+        .containsPattern(" #2  timers of \\S+")
+        .containsPattern("follows\\s+#2\\s+and\\s+#1\\s+\\(by\\s+state\\)");
     assertThat(said.out()).contains("background load");
   }
 
@@ -60,9 +61,9 @@ class WhyTest {
 
     String said = cli.keeping("why", "shop", "pages-work").out();
 
-    assertThat(said).containsPattern("outcome=\"(?!success)\\w+\".* changed");
-    assertThat(said).doesNotContainPattern("outcome=\"success\".* changed");
-    assertThat(said.lines()).allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(100));
+    assertThat(said).containsPattern("outcome=\"(?!success)\\w+\".*\\s+changed");
+    assertThat(said).doesNotContainPattern("outcome=\"success\".*\\s+changed");
+    assertThat(said.lines()).allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(80));
   }
 
   /** A crash is not a message, but the health check that detects it is, and leads to the event. */
@@ -89,8 +90,11 @@ class WhyTest {
 
     assertThat(cli.keeping("why", "checked", "all-well").out())
         .contains(
-            "event('upstream-unhealthy')", "is refused by app/server", "down: crash app-1/server")
-        .doesNotContain("not in the causal chain", "No message led there");
+            "event('upstream-unhealthy')",
+            "to app/server",
+            "was refused",
+            "down: crash app-1/server")
+        .doesNotContain("not in the causal chain", "There is no chain");
   }
 
   @Test
@@ -149,7 +153,8 @@ class WhyTest {
 
     String page = Files.readString(latest().resolve("report.html"));
     assertThat(page).contains("<summary>why quick</summary>").doesNotContain("./cascade why");
-    assertThat(told.lines().filter(line -> line.contains("led here"))).allMatch(page::contains);
+    assertThat(told.lines().filter(line -> line.contains("in the chain ")))
+        .allMatch(page::contains);
     assertThat(cli.keeping("run", cli.queue(), "--why", "--no-report").err())
         .contains("--why adds to the report, so it cannot be used with --no-report.");
   }

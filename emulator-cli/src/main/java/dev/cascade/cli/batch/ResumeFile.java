@@ -42,7 +42,9 @@ final class ResumeFile {
     boolean hasRuns = Files.exists(path) && Files.size(path) > 0;
     this.log = ResultLog.open(path, Version.of() + Models.fingerprint(), resume.isGiven);
     if (resume.isGiven && !hasRuns) {
-      tell("There is nothing to resume for this command in %s; starting anew.".formatted(folder));
+      tell(
+          "There is nothing to resume for this command in %s; starting from the beginning."
+              .formatted(folder));
     } else if (!resume.isGiven && hasRuns && !output.quiet) {
       tell("An earlier attempt has finished some of these runs; --resume would skip them.");
     }

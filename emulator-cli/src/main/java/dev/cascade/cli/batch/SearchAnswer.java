@@ -128,14 +128,14 @@ public record SearchAnswer(
       out.println("    not judged   " + Figures.count(tally.unjudged(), "run"));
     }
     if (tally.runs() == 0) {
-      out.println("    inconclusive No run came to its end. Maybe allow more --time?");
+      out.println("    inconclusive No run finished. Maybe allow more --time?");
     } else if (!tally.controlledSomething() && tally.hits().isEmpty()) {
       out.println(
           "    inconclusive "
               + (tally.choices() == 0
                   ? "There was nothing to choose: no two messages are in flight at once, or"
                       + " their links allow only one order. Maybe give links a jitter?"
-                  : "All runs were the same schedule: whatever was chosen made no difference."));
+                  : "All runs had the same schedule: the choices made no difference."));
     }
     Look hit = tally.hits().isEmpty() ? null : tally.hits().get(0);
     if (hit != null && first != null) {

@@ -9,6 +9,7 @@ import dev.cascade.cli.option.OutputOptions;
 import dev.cascade.cli.option.RunsOption;
 import dev.cascade.cli.text.Figures;
 import dev.cascade.cli.text.Screen;
+import dev.cascade.cli.text.Wrapping;
 import dev.cascade.run.result.RunJson;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -30,7 +31,7 @@ import picocli.CommandLine.Mixin;
     description = "Checks Java, memory, cores, folders and terminal, and gives advice.",
     mixinStandardHelpOptions = true,
     sortOptions = false,
-    footer = {"", "Exit codes: 0 all is well or could be better (!), 1 something is broken (✗)."})
+    footer = {"", "Exit codes: 0 usable, perhaps with warnings (!); 1 something is broken (✗)."})
 public final class DoctorCommand implements Callable<Integer> {
   private static final long MEBI = 1L << 20;
 
@@ -93,7 +94,7 @@ public final class DoctorCommand implements Callable<Integer> {
           };
       out.println("  %s %-10s %s".formatted(mark, check.what(), check.found()));
       if (!check.advice().isEmpty()) {
-        out.println("      " + check.advice());
+        Wrapping.of("      " + check.advice(), 6).forEach(out::println);
       }
     }
     out.flush();
@@ -132,7 +133,7 @@ public final class DoctorCommand implements Callable<Integer> {
         cores > 1,
         "cores",
         Integer.toString(cores),
-        "compare makes its runs one by one, and --shards gains nothing.");
+        "Batches run on one core, and --shards gains nothing.");
   }
 
   private static Check collector() {
@@ -158,7 +159,7 @@ public final class DoctorCommand implements Callable<Integer> {
         Files.isReadable(Path.of(archive)) && !archive.isEmpty(),
         "start",
         archive.isEmpty() ? "without a class data sharing archive" : "with " + archive,
-        "Maybe let ./cascade write to its folder or ~/.cache: it then starts faster.");
+        "./cascade starts faster if it may write to its folder or to ~/.cache.");
   }
 
   private Check folder() {
@@ -211,6 +212,6 @@ public final class DoctorCommand implements Callable<Integer> {
         !Home.scenarioNames().isEmpty(),
         "scenarios",
         String.join(", ", found),
-        "None came with Cascade. Maybe start it as ./cascade or bin/cascade.");
+        "No bundled scenarios were found. Maybe start it as ./cascade or bin/cascade.");
   }
 }

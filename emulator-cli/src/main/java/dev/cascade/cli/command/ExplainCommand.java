@@ -7,6 +7,7 @@ import dev.cascade.cli.Models;
 import dev.cascade.cli.UsageException;
 import dev.cascade.cli.option.OutputOptions;
 import dev.cascade.cli.text.Paint;
+import dev.cascade.cli.text.Wrapping;
 import dev.cascade.run.result.RunJson;
 import dev.cascade.scenario.guide.FieldGuide;
 import dev.cascade.scenario.guide.FieldGuide.Topic;
@@ -23,7 +24,7 @@ import picocli.CommandLine.Parameters;
 /** Documentation of scenario files, in the manner of {@code kubectl explain}. */
 @Command(
     name = "explain",
-    description = "Explains what scenario files can say: type, unit, default, meaning.",
+    description = "Describes a key of scenario files: type, unit, default, meaning.",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     footer = {
@@ -33,9 +34,7 @@ import picocli.CommandLine.Parameters;
       "  ./cascade explain http_client_requests_total"
     })
 public final class ExplainCommand implements Callable<Integer> {
-  /** Fits a terminal of default width. */
-  private static final int COLUMNS = 79;
-
+  private static final int KEYS_SHOWN = 8;
   private static final String INDENT = "    ";
 
   /** Shell completion candidates. */
@@ -67,7 +66,13 @@ public final class ExplainCommand implements Callable<Integer> {
     try {
       topic =
           path == null
-              ? new Topic("scenario", "", false, null, "Topics of explain.", guide::topics)
+              ? new Topic(
+                  "scenario",
+                  "",
+                  false,
+                  null,
+                  "The keys of a scenario's spec, then further topics. ./cascade explain NAME describes one.",
+                  guide::topics)
               : guide.find(path);
     } catch (IllegalArgumentException unknown) {
       throw new UsageException(String.valueOf(unknown.getMessage()));
@@ -97,7 +102,7 @@ public final class ExplainCommand implements Callable<Integer> {
     PrintWriter out = output.screen().out();
     Paint paint = output.paint();
     out.println(paint.bold(path == null ? topic.name() : path));
-    facts(topic).forEach(line -> out.println("  " + line));
+    wrapped(facts(topic, false), "  ").forEach(out::println);
     wrapped(topic.description(), "  ").forEach(out::println);
     List<Topic> parts = topic.parts().get();
     if (!parts.isEmpty()) {
@@ -105,35 +110,39 @@ public final class ExplainCommand implements Callable<Integer> {
     }
     for (Topic part : parts) {
       out.println("  " + paint.bold(part.name()));
-      List<String> facts = facts(part);
-      facts.forEach(line -> out.println(paint.dim(INDENT + line)));
+      wrapped(facts(part, true), INDENT).forEach(line -> out.println(paint.dim(line)));
       wrapped(part.description(), INDENT).forEach(out::println);
     }
     out.flush();
   }
 
-  private static List<String> facts(Topic topic) {
-    String optional =
-        topic.required()
-            ? "; required"
-            : topic.defaultText() == null ? "" : "; default " + topic.defaultText();
-    return topic.type().isEmpty() ? List.of() : wrapped(topic.type() + optional, "");
+  /** A topic's type and default; for a mapping its keys, unless they are listed below it anyway. */
+  private static String facts(Topic topic, boolean withKeys) {
+    List<String> facts = new ArrayList<>();
+    boolean isList = topic.type().startsWith("a list");
+    if (!topic.isJustKeys()) {
+      facts.add(topic.type().replace("a text", "a string"));
+    } else if (withKeys) {
+      List<String> keys = topic.parts().get().stream().map(Topic::name).toList();
+      String shown = String.join(", ", keys.subList(0, Math.min(keys.size(), KEYS_SHOWN)));
+      facts.add(
+          keys.isEmpty()
+              ? "no keys"
+              : (isList ? "a list with the keys " : "keys: ")
+                  + shown
+                  + (keys.size() > KEYS_SHOWN ? " …" : ""));
+    } else if (isList) {
+      facts.add("a list");
+    }
+    if (topic.required()) {
+      facts.add("required");
+    } else if (topic.defaultText() != null) {
+      facts.add("default " + topic.defaultText());
+    }
+    return String.join("; ", facts);
   }
 
-  /** Lines that fit a terminal. */
   private static List<String> wrapped(String text, String indent) {
-    List<String> lines = new ArrayList<>();
-    StringBuilder line = new StringBuilder(indent);
-    for (String word : text.split(" ", -1)) {
-      if (line.length() > indent.length() && line.length() + 1 + word.length() > COLUMNS - 4) {
-        lines.add(line.toString());
-        line = new StringBuilder(indent);
-      }
-      line.append(line.length() > indent.length() ? " " : "").append(word);
-    }
-    if (!line.toString().isBlank()) {
-      lines.add(line.toString());
-    }
-    return lines;
+    return text.isBlank() ? List.of() : Wrapping.of(indent + text, indent.length());
   }
 }

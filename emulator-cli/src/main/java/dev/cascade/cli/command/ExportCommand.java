@@ -17,8 +17,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "export",
     description =
-        "Writes a run's metrics.csv (spreadsheets, data frames) and metrics.om (Prometheus) into its"
-            + " folder, where --no-metric-files left them out.",
+        "Writes a run's metrics.csv and metrics.om (for Prometheus), if --no-metric-files left them out.",
     mixinStandardHelpOptions = true,
     sortOptions = false)
 public final class ExportCommand implements Callable<Integer> {
@@ -27,8 +26,7 @@ public final class ExportCommand implements Callable<Integer> {
   @Option(
       names = "--dated",
       description =
-          "Dates metrics.om from when the run was made, not from 1970: a Prometheus that has other"
-              + " data deletes what is older than its retention.")
+          "Starts the timestamps of metrics.om at the time of the run, not in 1970, so that Prometheus's retention does not delete them.")
   boolean dated;
 
   @Mixin OutputOptions output = new OutputOptions();

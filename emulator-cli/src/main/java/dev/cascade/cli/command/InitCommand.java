@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
 /** Writes a starter scenario. */
 @Command(
     name = "init",
-    description = "Writes a scenario to begin with: three services, a fault, properties.",
+    description = "Writes a starter scenario: three services, a fault, properties.",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     footer = {
@@ -44,20 +44,20 @@ public final class InitCommand implements Callable<Integer> {
 
   @Parameters(
       paramLabel = "NAME",
-      description = "Name of the scenario: words of a-z and 0-9, joined by -.")
+      description = "Name of the scenario: lower-case letters, digits and hyphens.")
   String name = "";
 
   @Option(names = "--junit", description = "Writes a folder NAME with a Maven project and a test.")
   boolean junit;
 
-  @Option(names = "--force", description = "Replaces files that are there already.")
+  @Option(names = "--force", description = "Overwrites existing files.")
   boolean force;
 
   @Option(
       names = "--dir",
       defaultValue = ".",
       paramLabel = "DIR",
-      description = "Where to write it: the current folder if absent.")
+      description = "Output folder; the current one by default.")
   Path folder = Path.of(".");
 
   @Mixin OutputOptions output = new OutputOptions();
@@ -66,14 +66,14 @@ public final class InitCommand implements Callable<Integer> {
   public Integer call() {
     if (!name.matches(NAME)) {
       throw new UsageException(
-          "The name (%s) must be words of a-z and 0-9 with - between them: it names files. Maybe shop?"
-              .formatted(name));
+          "The name (%s) must be lower-case letters and digits, with single hyphens between words. Maybe shop?%s"
+              .formatted(name, name.contains("/") ? " Choose the folder with --dir." : ""));
     }
     Map<Path, String> files = junit ? project() : scenario(folder);
     List<Path> taken = files.keySet().stream().filter(Files::exists).toList();
     if (!taken.isEmpty() && !force) {
       throw new UsageException(
-          "There is a file (%s) already. Maybe another name, or --force to replace it?"
+          "The file (%s) already exists. Maybe another name, or --force to overwrite it?"
               .formatted(taken.get(0)));
     }
     files.forEach(InitCommand::write);

@@ -90,7 +90,10 @@ public final class ListCommand implements Callable<Integer> {
     if (output.isText()) {
       Table table = new Table();
       rows.forEach(row -> table.row(List.copyOf(row.values())));
-      output.screen().out().print(table.text(""));
+      // In a pipe each item keeps to one line, for grep.
+      boolean wraps = output.screen().outIsTerminal() && kind != Kind.runs;
+      int columns = output.screen().errColumns();
+      output.screen().out().print(wraps ? table.wrapped("", columns) : table.text(""));
       output.screen().out().flush();
     } else {
       ArrayNode json = RunJson.MAPPER.createArrayNode();

@@ -57,13 +57,13 @@ public final class NodeCommand implements Callable<Integer> {
       names = "--keys",
       paramLabel = "DIR",
       description =
-          "Folder with the cluster's keys: encrypts, and lets in only those who have them.")
+          "Folder with the cluster's keys: encrypts traffic, and admits only nodes with the same keys.")
   @Nullable Path keys;
 
   @Option(
       names = "--make-keys",
       paramLabel = "DIR",
-      description = "Makes keys for a new cluster in this folder, and ends.")
+      description = "Generates keys for a new cluster in this folder, and exits.")
   @Nullable Path newKeys;
 
   @Override
@@ -102,7 +102,7 @@ public final class NodeCommand implements Callable<Integer> {
     try (Cluster cluster = EmulationWorker.join(settings)) {
       Interrupts interrupts = Interrupts.onFirst(stopped::countDown);
       PrintWriter out = spec.commandLine().getOut();
-      out.println("This machine works for others at " + cluster.address() + " until Ctrl-C.");
+      out.println("This machine is a worker at " + cluster.address() + " until Ctrl-C.");
       if (join == null) {
         out.println("Others join with: " + commandToJoin(cluster.address()));
         out.println("Use it with: " + commandToUse(cluster.address()));

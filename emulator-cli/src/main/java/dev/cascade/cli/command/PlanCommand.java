@@ -11,6 +11,7 @@ import dev.cascade.cli.text.Figures;
 import dev.cascade.cli.text.Paint;
 import dev.cascade.cli.text.StepText;
 import dev.cascade.cli.text.Table;
+import dev.cascade.cli.text.Wrapping;
 import dev.cascade.node.HostInfo;
 import dev.cascade.property.Result;
 import dev.cascade.random.DurationText;
@@ -21,6 +22,7 @@ import dev.cascade.scenario.MethodStep;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.TopologyEntry;
 import java.io.PrintWriter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -29,7 +31,7 @@ import picocli.CommandLine.Mixin;
 /** Shows what a run would do, and does nothing. */
 @Command(
     name = "plan",
-    description = "Shows what a run would do: topology, timeline, expected load. Runs nothing.",
+    description = "Shows topology, timeline and expected load without running.",
     mixinStandardHelpOptions = true,
     sortOptions = false)
 public final class PlanCommand implements Callable<Integer> {
@@ -62,7 +64,7 @@ public final class PlanCommand implements Callable<Integer> {
       topology.row(
           "+ " + entry.name(),
           entry.model().name(),
-          "replicas " + entry.replicas(),
+          Figures.count(entry.replicas(), "replica"),
           Figures.count(hosts(entry, blueprint), "host"),
           entry.zones().isEmpty() ? "" : "zones " + String.join(", ", entry.zones()));
     }
@@ -70,7 +72,7 @@ public final class PlanCommand implements Callable<Integer> {
     timeline(scenario, paint, out);
     estimates(scenario, paint, out);
     out.println();
-    out.println(
+    wrap(
         "  Plan: %s, %s, %s, %s, %s; %s of virtual time, seed %d."
             .formatted(
                 Figures.count(blueprint.hosts().size(), "host"),
@@ -79,8 +81,14 @@ public final class PlanCommand implements Callable<Integer> {
                 Figures.count(scenario.measurements().size(), "measurement"),
                 Figures.count(scenario.mitigations().size(), "mitigation"),
                 DurationText.format(scenario.timing().duration()),
-                scenario.timing().seed()));
+                scenario.timing().seed()),
+        8,
+        out);
     out.flush();
+  }
+
+  private static void wrap(String line, int hang, PrintWriter out) {
+    Wrapping.of(line, hang).forEach(out::println);
   }
 
   private static long hosts(TopologyEntry<?> entry, Blueprint blueprint) {
@@ -94,12 +102,12 @@ public final class PlanCommand implements Callable<Integer> {
     out.println();
     out.println("  " + paint.bold("TIMELINE"));
     Table table = new Table();
-    List<MethodStep> steps = new java.util.ArrayList<>(scenario.method());
+    List<MethodStep> steps = new ArrayList<>(scenario.method());
     steps.addAll(scenario.rollbacks());
     for (MethodStep step : steps) {
       table.row("~ " + when(step), step.name(), StepText.words(step));
     }
-    out.print(table.text("    "));
+    out.print(table.wrapped("    ", Wrapping.COLUMNS));
   }
 
   private static String when(MethodStep step) {
@@ -115,7 +123,7 @@ public final class PlanCommand implements Callable<Integer> {
     if (!sentences.isEmpty()) {
       out.println();
       out.println("  " + paint.bold("EXPECTED LOAD"));
-      sentences.forEach(sentence -> out.println("    - " + sentence));
+      sentences.forEach(sentence -> wrap("    - " + sentence, 6, out));
     }
     LoadCheck.Result load = LoadCheck.of(scenario);
     if (!load.checks().isEmpty()) {
@@ -123,10 +131,10 @@ public final class PlanCommand implements Callable<Integer> {
       out.println(
           "  "
               + paint.bold("LOAD CHECK")
-              + "  (at worst: all attempts fail, caches are empty; longer waits not counted)");
-      load.checks().forEach(check -> out.println("    " + sentence(check, paint)));
+              + "  (worst case: all retries, empty caches; ignores slower calls)");
+      load.checks().forEach(check -> wrap("    " + sentence(check, paint), 6, out));
       if (!load.unchecked().isEmpty()) {
-        out.println("    not checked: " + String.join(", ", load.unchecked()));
+        wrap("    not checked: " + String.join(", ", load.unchecked()), 6, out);
       }
     }
   }
@@ -145,7 +153,7 @@ public final class PlanCommand implements Callable<Integer> {
                 && !percent(check.shareAtWorst()).equals(percent(check.busiest().share()))
             ? ", at worst %s".formatted(percent(check.shareAtWorst()))
             : "";
-    return "%s %s is asked %s of the %s/s that it can serve: %s of its %s%s"
+    return "%s %s: load %s, capacity %s/s, %s of its %s%s"
         .formatted(
             paint.mark(fits),
             check.entry(),

@@ -6,6 +6,7 @@ import dev.cascade.cli.ExitCode;
 import dev.cascade.cli.Models;
 import dev.cascade.cli.option.OutputOptions;
 import dev.cascade.cli.option.RunArgument;
+import dev.cascade.cli.text.Figures;
 import dev.cascade.engine.HandledMessage;
 import dev.cascade.random.DurationText;
 import dev.cascade.run.Replay;
@@ -171,7 +172,8 @@ public final class ReplayCommand implements Callable<Integer> {
     }
     PrintWriter console = output.screen().out();
     console.println(
-        "  fails    after %d checkpoints that agree: %s".formatted(checkpoints, failure));
+        "  fails    after %s: %s"
+            .formatted(Figures.count(checkpoints, "matching checkpoint"), failure));
     printBuilds(folder, console);
     console.println("  results  " + folder.path());
     console.flush();

@@ -49,14 +49,14 @@ public final class ReportCommand implements Callable<Integer> {
   @Option(
       names = "--out",
       paramLabel = "FILE",
-      description = "Where to write it; report.html in the run's folder if absent.")
+      description = "Output file; report.html in the run's folder if absent.")
   @Nullable Path file;
 
   @Option(
       names = "--runs",
       defaultValue = "runs",
       paramLabel = "DIR",
-      description = "Where runs are kept: ${DEFAULT-VALUE}.")
+      description = "Folder of saved runs. Default: ${DEFAULT-VALUE}.")
   Path runs = Path.of("runs");
 
   @Mixin OutputOptions output = new OutputOptions();

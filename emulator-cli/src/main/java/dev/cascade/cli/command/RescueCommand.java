@@ -54,8 +54,8 @@ import picocli.CommandLine.Option;
 @Command(
     name = "rescue",
     description = {
-      "Applies the mitigations of a run that went wrong in the middle of it, at several moments:",
-      "finds the last moment at which each still helps."
+      "Finds how late each mitigation still ends the outage of a run.",
+      "Repeats the run, applying each mitigation at several times."
     },
     mixinStandardHelpOptions = true,
     sortOptions = false)
@@ -71,7 +71,7 @@ public final class RescueCommand implements Callable<Integer> {
       names = "--seeds",
       paramLabel = "SEEDS",
       converter = ManyRuns.Counted.class,
-      description = "How many runs of each moment: 10 is 1..10; also 3..8 or 3,5,8. Default: 3.")
+      description = "Seeds for each time: 10 is 1..10; also 3..8 or 3,5,8. Default: 3.")
   SeedList seeds = ManyRuns.Counted.upTo(3);
 
   @Option(
@@ -151,7 +151,7 @@ public final class RescueCommand implements Callable<Integer> {
     if (!plan.recovery()
         .isNeededAfter(UserImpact.of(series.store(), series.infos(), timing.warmup()))) {
       throw new UsageException(
-          ("There is nothing to rescue in %s: no property was violated that could be true again,"
+          ("There is nothing to rescue in %s: no property that could recover was violated,"
                   + " and no more than 1 %% of the users' requests failed. Maybe another run?")
               .formatted(run.path()));
     }
@@ -278,7 +278,7 @@ public final class RescueCommand implements Callable<Integer> {
       output
           .screen()
           .err()
-          .println("cascade: The answer cannot be kept in %s.".formatted(run.path()));
+          .println("cascade: The results cannot be saved in %s.".formatted(run.path()));
       return null;
     }
   }

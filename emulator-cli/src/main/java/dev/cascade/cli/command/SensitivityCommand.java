@@ -210,7 +210,7 @@ public final class SensitivityCommand implements Callable<Integer> {
       out.println();
     }
     if (!idle.isEmpty()) {
-      out.println("    Half or double, nothing changes beyond noise:");
+      out.println("    No effect beyond noise when halved or doubled:");
       idle.forEach(path -> out.println("      " + path));
       out.println();
     }

@@ -35,7 +35,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "serve",
     description =
-        "Runs a scenario live in a browser: pause it, break it, cure it, save what you did.",
+        "Runs a scenario live in a browser: pause it, inject faults, apply remedies, save the steps.",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     footer = {"", "  ./cascade serve retry-storm", "  Ctrl-C ends it. See docs/serve.md."})

@@ -22,8 +22,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "shrink",
     description = {
-      "Looks for a smaller scenario in which the property of a run is violated, too:",
-      "fewer faults, weaker, earlier; fewer entries and replicas; shorter."
+      "Reduces a failing run to a smaller scenario that still fails.",
+      "Tries fewer, weaker and earlier faults, fewer entries and replicas, and a shorter duration."
     },
     mixinStandardHelpOptions = true,
     sortOptions = false)

@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
 /** Checks scenario files without running them. */
 @Command(
     name = "validate",
-    description = "Checks scenario files and reports each problem with file:line:column.",
+    description = "Checks scenario files and reports each problem by line and column.",
     mixinStandardHelpOptions = true,
     sortOptions = false)
 public final class ValidateCommand implements Callable<Integer> {

@@ -84,7 +84,7 @@ public final class JvmsOption {
         return Jvms.start(jvms, workerCommand(), line -> warn(line, output));
       }
       if (cluster != null && awaitNodes > 1) {
-        tell("Waiting up to a minute for %d nodes.".formatted(awaitNodes), output);
+        tell("Waiting up to a minute for %s.".formatted(Figures.count(awaitNodes, "node")), output);
       }
       return cluster == null ? null : Jvms.join(settings(output), awaitNodes, WAIT_FOR_NODES);
     } catch (ClusterException wrong) {

@@ -19,7 +19,7 @@ public final class ManyRuns {
       names = "--seeds",
       paramLabel = "SEEDS",
       converter = Counted.class,
-      description = "How many runs of each kind: 10 is 1..10; also 3..8 or 3,5,8. Default: 5.")
+      description = "Seeds for each variant: 10 is 1..10; also 3..8 or 3,5,8. Default: 5.")
   public SeedList seeds = Counted.upTo(5);
 
   @Mixin private MitigationsOption mitigations = new MitigationsOption();

@@ -37,7 +37,7 @@ public final class OutputOptions {
       names = {"-o", "--output"},
       defaultValue = "text",
       paramLabel = "FORM",
-      description = "How results are printed: ${COMPLETION-CANDIDATES}.")
+      description = "Output format: ${COMPLETION-CANDIDATES}.")
   public Format format = Format.text;
 
   @Option(

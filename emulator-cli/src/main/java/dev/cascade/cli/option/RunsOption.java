@@ -11,7 +11,7 @@ public final class RunsOption {
       names = "--out",
       defaultValue = "runs",
       paramLabel = "DIR",
-      description = "Where runs are kept: ${DEFAULT-VALUE}.")
+      description = "Folder of saved runs. Default: ${DEFAULT-VALUE}.")
   private Path out = Path.of("runs");
 
   /** The folder of a scenario's runs. */

@@ -10,7 +10,7 @@ public final class SavedRunsOption {
       names = {"--runs", "--out"},
       defaultValue = "runs",
       paramLabel = "DIR",
-      description = "Where runs are kept: ${DEFAULT-VALUE}.")
+      description = "Folder of saved runs. Default: ${DEFAULT-VALUE}.")
   private Path runs = Path.of("runs");
 
   public Path folder() {

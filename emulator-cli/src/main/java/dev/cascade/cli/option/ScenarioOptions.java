@@ -39,14 +39,14 @@ public final class ScenarioOptions {
   @Option(
       names = "--duration",
       paramLabel = "TIME",
-      description = "How long the run lasts in emulated time: 6m.")
+      description = "Length of the run in emulated time, such as 6m.")
   public @Nullable String duration;
 
   @Option(
       names = "--experiment",
       paramLabel = "NAME",
       completionCandidates = ExperimentNames.class,
-      description = "One of the scenario's experiments; without it, run does all of them.")
+      description = "One of the scenario's experiments; run executes all of them by default.")
   public @Nullable String experiment;
 
   /** The file with the user's changes, checked. */

@@ -69,29 +69,27 @@ public final class SearchOptions {
       split = ",",
       paramLabel = "NAME",
       description =
-          "Seeks a violation of this, expected or not; may be repeated."
-              + " If absent, any property that deviates from what is expected.")
+          "Searches for a violation of this property, expected or not; may be repeated. By default, for any result that deviates from its expectation.")
   List<String> properties = new ArrayList<>();
 
   @Option(
       names = "--deviations",
       defaultValue = "1",
       paramLabel = "N",
-      description =
-          "Ends after this number of runs that deviate; 0 for never. Default: ${DEFAULT-VALUE}.")
+      description = "Stops after this many deviating runs; 0 for never. Default: ${DEFAULT-VALUE}.")
   public int deviations = 1;
 
   @Option(
       names = "--runs",
       defaultValue = "1000",
       paramLabel = "N",
-      description = "Ends after this number of runs. Default: ${DEFAULT-VALUE}.")
+      description = "Stops after this many runs. Default: ${DEFAULT-VALUE}.")
   public int runsMax = 1000;
 
   @Option(
       names = "--time",
       paramLabel = "TIME",
-      description = "Ends after this much wall-clock time: 10m.")
+      description = "Stops after this much wall-clock time, such as 10m.")
   public @Nullable String time;
 
   @Option(

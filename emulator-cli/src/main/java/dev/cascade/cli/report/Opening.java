@@ -38,12 +38,7 @@ final class Opening {
     html.open("header").open("p", "class", "verdict");
     Marks.badge(html, style(), verdict(run));
     boolean isPlain = run.results().verdict() == Verdict.PASS;
-    String reason =
-        Reasons.of(
-            run.results().ending(),
-            run.results().verdict(),
-            run.results().missedFaults(),
-            variant());
+    String reason = Reasons.of(run.results());
     html.element("span", isPlain ? mitigated() : reason, "class", "reason").close("p");
     html.element("h1", run.results().heading());
     Answer answer = run.results().answer();
@@ -106,10 +101,6 @@ final class Opening {
     return run.about().mitigations().isEmpty()
         ? "without mitigations"
         : "with " + run.mitigations();
-  }
-
-  private String variant() {
-    return run.about().mitigations().isEmpty() ? "the base" : run.mitigations();
   }
 
   private void failure() {

@@ -89,7 +89,8 @@ public final class CorrectedDefaults {
                     entry(entry.model().name(), section.equals("load") ? item : item.config()));
       }
     }
-    if (!dropReasons.isEmpty()) {
+    // A response that came too late is no lost request.
+    if (dropReasons.stream().anyMatch(reason -> !reason.equals("late"))) {
       unset(
           spec.get("network").get("synRetransmits"),
           "[1s,3s,7s]",

@@ -40,7 +40,7 @@ public final class FailureReport {
       case FOREIGN_THREAD -> "a foreign thread";
       case STUCK -> "a turn does not end";
       case MEMORY -> "out of memory";
-      case CONSERVATION -> "the accounts of messages do not balance";
+      case CONSERVATION -> "the message counts do not balance";
       case INTERNAL -> "a defect of the engine";
     };
   }

@@ -1,12 +1,15 @@
 package dev.cascade.cli.text;
 
 import dev.cascade.analysis.UserImpact;
+import dev.cascade.engine.MessageCounts;
 import dev.cascade.random.DurationText;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /** Formats numbers for display. */
 public final class Figures {
@@ -46,6 +49,22 @@ public final class Figures {
             ? thing.replaceFirst("y$", "ies")
             : thing + (thing.endsWith("s") ? "es" : "s");
     return count + " " + (count == 1 ? thing : several);
+  }
+
+  /** The most frequent drops: {@code 255 HttpRequest at web/server/queue (full)}. */
+  static String drops(Map<MessageCounts.Drop, Long> drops, int most) {
+    return drops.entrySet().stream()
+        .sorted(Map.Entry.<MessageCounts.Drop, Long>comparingByValue().reversed())
+        .limit(most)
+        .map(
+            drop ->
+                "%d %s at %s (%s)"
+                    .formatted(
+                        drop.getValue(),
+                        drop.getKey().type(),
+                        drop.getKey().place(),
+                        drop.getKey().reason()))
+        .collect(Collectors.joining(", "));
   }
 
   /** The share of users' requests that failed; empty without requests. */

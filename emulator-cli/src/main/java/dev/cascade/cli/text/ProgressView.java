@@ -118,7 +118,7 @@ public final class ProgressView implements RunListener {
     double part = (double) progress.time().toNanos() / progress.duration().toNanos();
     int full = (int) Math.min(BAR, Math.round(part * BAR));
     block.append(
-        "  cascade  %s%s%n  [%s>%s]  %s / %s  %s  %s events/s  %d hosts%n"
+        "  cascade  %s%s%n  [%s>%s]  %s / %s  %s  %s events/s  %s%n"
             .formatted(
                 title,
                 progress.control() ? "  (control run)" : "",
@@ -128,7 +128,7 @@ public final class ProgressView implements RunListener {
                 brief(progress.duration()),
                 factor(progress, now),
                 count(rate),
-                progress.hosts()));
+                Figures.count(progress.hosts(), "host")));
     if (progress.eventsOfJvms().size() > 1) {
       block.append("  jvms       %s events%n".formatted(shares(progress)));
     }
@@ -176,9 +176,10 @@ public final class ProgressView implements RunListener {
             .filter(entry -> entry.getValue() == MonitorState.VIOLATED)
             .map(Map.Entry::getKey)
             .toList();
-    return violated.isEmpty()
-        ? ""
-        : ", violated: " + violated.stream().collect(Collectors.joining(" "));
+    if (violated.size() > 1) {
+      return ", %d properties violated".formatted(violated.size());
+    }
+    return violated.isEmpty() ? "" : ", violated: " + violated.get(0);
   }
 
   private static String word(MonitorState state) {

@@ -33,7 +33,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Prints a run summary in the style of k6. */
@@ -43,6 +42,8 @@ public final class Summary {
 
   /** Size of a run's metric files from which the summary says how to do without them. */
   private static final long LARGE_METRIC_FILES_BYTES = 20_000_000;
+
+  private static final int DROPS_SHOWN = 3;
 
   private final RunResult result;
   private final List<CorrectedDefaults.Correction> corrections;
@@ -76,6 +77,7 @@ public final class Summary {
     summary.work();
     summary.corrections();
     summary.verdict(answer);
+    summary.noteCorrections();
     out.flush();
   }
 
@@ -127,7 +129,7 @@ public final class Summary {
           8);
       for (String note : property.result().notes()) {
         // A corrected default is a likelier cause than the note's guess.
-        String shown = corrections.isEmpty() ? note : note.replaceFirst(" Maybe a label.*", "");
+        String shown = !listsCorrections() ? note : note.replaceFirst(" Maybe a label.*", "");
         Wrapping.of("        " + shown, 8, TERMINAL_COLUMNS)
             .forEach(line -> out.println(paint.dim(line)));
       }
@@ -277,7 +279,8 @@ public final class Summary {
     line("messages_sent", width, count(messages.sent(), seconds));
     line("messages_accounted", width, account(messages));
     if (messages.droppedTotal() > 0) {
-      line("messages_dropped", width, count(messages.droppedTotal(), seconds) + mostDropped());
+      String most = Figures.drops(messages.dropped(), DROPS_SHOWN);
+      line("messages_dropped", width, count(messages.droppedTotal(), seconds) + "; most: " + most);
     }
     line("virtual_time", width, DurationText.format(result.end().virtualTime()));
     line(
@@ -291,28 +294,37 @@ public final class Summary {
   }
 
   private void work() {
-    List<WorkLines.Line> lines = WorkLines.of(result.recording().work());
-    heading("WORK");
-    int width = width(lines.stream().map(WorkLines.Line::name).toList());
-    lines.forEach(line -> line(line.name(), width, line.value()));
+    heading("WORK BY OUTCOME");
+    WorkLines.of(result.recording().work()).forEach(out::println);
     out.println();
   }
 
+  /** A file without expectations is most likely new, and a violation in it no surprise. */
+  private boolean listsCorrections() {
+    return !corrections.isEmpty() && !result.scenario().expect().isEmpty();
+  }
+
   private void corrections() {
-    if (corrections.isEmpty()) {
+    if (!listsCorrections()) {
       return;
     }
     heading("CORRECTED DEFAULTS");
-    println(
-        "    The file relies on these defaults, which changed after 0.1. If it was written for"
-            + " 0.1, they may be why it deviates; the options restore the old behavior.",
-        4);
+    out.println("    Only for a file written for 0.1: these changes may be why it deviates.");
     for (CorrectedDefaults.Correction correction : corrections) {
       boolean isFixed = correction.restoredBy().isEmpty();
       println("    - " + correction.change() + (isFixed ? " No setting restores it." : ""), 6);
       correction.restoredBy().forEach(one -> out.println("        --set " + Shell.quoted(one)));
     }
     out.println();
+  }
+
+  private void noteCorrections() {
+    if (!corrections.isEmpty() && !listsCorrections()) {
+      out.println(
+          paint.dim(
+              "  note     written for 0.1? -o json lists %s"
+                  .formatted(Figures.count(corrections.size(), "corrected default"))));
+    }
   }
 
   /** Formats the message balance; both sides are equal unless the run failed. */
@@ -326,21 +338,6 @@ public final class Summary {
             messages.lostInCrashes(),
             messages.queued(),
             messages.inFlight());
-  }
-
-  private String mostDropped() {
-    return result.recording().messages().dropped().entrySet().stream()
-        .sorted(Map.Entry.<MessageCounts.Drop, Long>comparingByValue().reversed())
-        .limit(3)
-        .map(
-            drop ->
-                "%s %s %s at %s"
-                    .formatted(
-                        drop.getValue(),
-                        drop.getKey().type(),
-                        drop.getKey().reason(),
-                        drop.getKey().place()))
-        .collect(Collectors.joining(", ", "  (", ")"));
   }
 
   private static String count(long count, double seconds) {
@@ -390,9 +387,6 @@ public final class Summary {
     if (failure != null) {
       return; // reported on stderr
     }
-    String why =
-        Reasons.of(
-            result.end().ending(), result.verdict(), result.findings().missedFaults(), variant());
     Match match =
         switch (result.verdict()) {
           case PASS -> Match.MET;
@@ -403,21 +397,13 @@ public final class Summary {
         result.verdict() == Verdict.PASS
             && result.findings().properties().stream()
                 .anyMatch(property -> property.result().result() == Result.VIOLATED);
-    String verdict = paint.of(match, result.verdict().word());
+    String word = result.verdict().word();
+    String reproduced = (answer.harm() == null ? "violation" : "outage") + " reproduced, ";
+    String line =
+        "  verdict  %s: %s%s".formatted(word, isReproduced ? reproduced : "", Reasons.of(result));
     out.println(
-        isReproduced
-            ? "  verdict  %s: %s reproduced, %s"
-                .formatted(
-                    verdict,
-                    answer.harm() == null ? "violation" : "outage",
-                    result.scenario().active().isEmpty() ? "as expected" : why)
-            : String.join(
-                    System.lineSeparator(),
-                    Wrapping.of(
-                        "  verdict  %s (%s)".formatted(result.verdict().word(), why),
-                        11,
-                        TERMINAL_COLUMNS))
-                .replaceFirst(result.verdict().word(), verdict));
+        String.join(System.lineSeparator(), Wrapping.of(line, 11, TERMINAL_COLUMNS))
+            .replaceFirst(word, paint.of(match, word)));
     long seed = result.scenario().timing().seed();
     List<String> jvms = TeamworkWords.of(result);
     for (int i = 0; i < jvms.size(); i++) {
@@ -437,11 +423,6 @@ public final class Summary {
     String lag = RealTimeWords.lag(result);
     Wrapping.of("  time     " + RealTimeWords.NOTE, 11, TERMINAL_COLUMNS).forEach(out::println);
     Wrapping.of("           " + lag, 11, TERMINAL_COLUMNS).forEach(out::println);
-  }
-
-  private String variant() {
-    List<String> active = result.scenario().active();
-    return active.isEmpty() ? "the base" : String.join("+", active);
   }
 
   private void heading(String text) {

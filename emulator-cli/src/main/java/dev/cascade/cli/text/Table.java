@@ -23,6 +23,14 @@ public final class Table {
 
   /** The rows as lines, each after an indent. */
   public String text(String indent) {
+    return wrapped(indent, Integer.MAX_VALUE);
+  }
+
+  /**
+   * The same for a last column of prose, which wraps within its column, or below the row if the
+   * other columns take more than half of the width.
+   */
+  public String wrapped(String indent, int columns) {
     List<Integer> widths = new ArrayList<>();
     for (List<String> row : rows) {
       for (int i = 0; i < row.size(); i++) {
@@ -38,8 +46,26 @@ public final class Table {
       for (int i = 0; i < row.size(); i++) {
         line.append(row.get(i)).append(" ".repeat(widths.get(i) - width(row.get(i)) + 2));
       }
-      text.append(line.toString().stripTrailing()).append('\n');
+      for (String part : fitted(line.toString().stripTrailing(), row, indent, columns)) {
+        text.append(part).append('\n');
+      }
     }
     return text.toString();
+  }
+
+  private static List<String> fitted(String line, List<String> row, String indent, int columns) {
+    if (width(line) <= columns) {
+      return List.of(line);
+    }
+    String prose = row.get(row.size() - 1).stripTrailing();
+    int start = line.length() - prose.length();
+    if (start <= columns / 2) {
+      return Wrapping.of(line, start, columns);
+    }
+    List<String> lines = new ArrayList<>();
+    String head = indent + String.join("  ", row.subList(0, row.size() - 1)).stripTrailing();
+    lines.addAll(Wrapping.of(head, indent.length() + 2, columns));
+    lines.addAll(Wrapping.of(indent + "    " + prose, indent.length() + 4, columns));
+    return lines;
   }
 }

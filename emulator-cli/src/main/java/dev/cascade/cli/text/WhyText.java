@@ -1,6 +1,5 @@
 package dev.cascade.cli.text;
 
-import dev.cascade.engine.MessageCounts;
 import dev.cascade.random.DurationText;
 import dev.cascade.run.why.Why;
 import dev.cascade.run.why.WhyChain.Step;
@@ -32,24 +31,24 @@ public final class WhyText {
   public static List<String> lines(Why why, Paint paint) {
     List<String> out = new ArrayList<>();
     out.add(
-        "  %s was violated first at %s"
+        "  %s was first violated at %s"
             .formatted(paint.bold(why.property().name()), DurationText.instant(why.violation())));
     wrap(out, "    %s  %s".formatted(mode(why), why.property().expression()), 6);
     if (why.changes() > 0) {
       Double before = why.perSecondBefore();
       wrap(
           out,
-          "    %s changed %s%s; its last %d changes are explained"
+          "    %s changed %s%s; the chain explains its last %s"
               .formatted(
                   why.seed(),
                   before == null ? "" : WhyWords.rate(before) + " → ",
                   WhyWords.rate(why.perSecondAfter()),
-                  why.changes()),
+                  why.changes() == 1 ? "change" : why.changes() + " changes"),
           6);
     }
     out.add("");
     if (!why.deeds().isEmpty()) {
-      out.add("  " + paint.bold("WHAT WAS DONE"));
+      out.add("  " + paint.bold("FAULTS AND ACTIONS"));
       for (Why.Deed deed : why.deeds()) {
         wrap(
             out,
@@ -62,42 +61,47 @@ public final class WhyText {
     }
     if (why.steps().size() > STEPS_AT_A_GLANCE && why.path().size() > 2) {
       out.add(
-          "  " + paint.bold("IN SHORT") + "  " + paint.dim("(one path through the steps below)"));
+          "  " + paint.bold("IN SHORT") + "  " + paint.dim("(one path through the chain below)"));
       for (int number : why.path()) {
         wrap(out, "    → " + WhyWords.of(why.steps().get(number - 1).kind()), 8);
       }
       wrap(out, "    → " + why.property().name() + " is violated", 8);
       out.add("");
     }
-    out.add("  " + paint.bold("HOW IT CAME") + "  " + paint.dim("(before → since)"));
+    out.add(
+        "  "
+            + paint.bold("CAUSAL CHAIN")
+            + "  "
+            + paint.dim("(figures: before → after the first step)"));
     for (Step step : why.steps()) {
-      wrap(out, "   %2d  %s".formatted(step.number(), WhyWords.of(step.kind())), 9);
+      wrap(out, "   %3s  %s".formatted("#" + step.number(), WhyWords.of(step.kind())), 10);
       String numbers = WhyWords.numbers(step);
       if (!numbers.isEmpty()) {
-        Wrapping.of("       " + numbers, 7).forEach(line -> out.add(paint.dim(line)));
+        Wrapping.of("        " + numbers, 8).forEach(line -> out.add(paint.dim(line)));
       }
     }
     wrap(out, "    " + WhyWords.beginning(why), 4);
     if (why.forgotten() > 0) {
-      out.add(
-          "    The run is too long to keep all of it: its first %d turns are not looked at."
-              .formatted(why.forgotten()));
+      wrap(
+          out,
+          "    The run is too long to trace in full: its first %d messages are left out."
+              .formatted(why.forgotten()),
+          4);
     }
     out.add("");
-    out.add("  " + paint.bold("ON THE WAY"));
-    String inHand = inHand(why);
-    if (!inHand.isEmpty()) {
-      wrap(out, "    in hand    " + inHand, 15);
+    out.add("  " + paint.bold("QUEUES AND WORK"));
+    String inFlight = inFlight(why);
+    if (!inFlight.isEmpty()) {
+      wrap(out, "    in flight  " + inFlight, 15);
     }
     if (!why.drops().isEmpty()) {
-      wrap(out, "    dropped    " + drops(why), 15);
+      wrap(out, "    dropped    " + Figures.drops(why.drops(), DROPS_SHOWN), 15);
     }
     if (!why.events().isEmpty()) {
       wrap(out, "    events     " + events(why), 15);
     }
-    WorkLines.of(why.work())
-        .forEach(
-            line -> wrap(out, "    work       %s: %s".formatted(line.name(), line.value()), 15));
+    out.add("");
+    out.addAll(WorkLines.of(why.work()));
     return out;
   }
 
@@ -109,7 +113,7 @@ public final class WhyText {
     return why.property().mode().name().toLowerCase(Locale.ROOT);
   }
 
-  private static String inHand(Why why) {
+  private static String inFlight(Why why) {
     Map<String, Long> before = new TreeMap<>(why.inHandBefore());
     return why.inHand().entrySet().stream()
         .filter(one -> one.getValue() > 0 || before.getOrDefault(one.getKey(), 0L) > 0)
@@ -119,21 +123,6 @@ public final class WhyText {
             one ->
                 "%s %d → %d"
                     .formatted(one.getKey(), before.getOrDefault(one.getKey(), 0L), one.getValue()))
-        .collect(Collectors.joining(", "));
-  }
-
-  private static String drops(Why why) {
-    return why.drops().entrySet().stream()
-        .sorted(Map.Entry.<MessageCounts.Drop, Long>comparingByValue().reversed())
-        .limit(DROPS_SHOWN)
-        .map(
-            drop ->
-                "%d %s %s at %s"
-                    .formatted(
-                        drop.getValue(),
-                        drop.getKey().type(),
-                        drop.getKey().reason(),
-                        drop.getKey().place()))
         .collect(Collectors.joining(", "));
   }
 

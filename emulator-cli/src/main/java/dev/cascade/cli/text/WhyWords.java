@@ -18,21 +18,22 @@ public final class WhyWords {
   /** Describes one step of the causal chain. */
   public static String of(Kind kind) {
     String about = " (" + kind.subject() + purpose(kind.purpose()) + ")";
+    String request = "request from " + kind.at() + " to " + kind.other() + about;
     return switch (kind.what()) {
       case STEP ->
           kind.subject().isEmpty()
               ? "step " + kind.at() + " of the method"
               : kind.at() + ": " + kind.subject();
-      case START -> kind.at() + " runs on its own timers since it started";
-      case LOCAL -> kind.at() + " goes on";
-      case LAUNCHED -> "a host of " + kind.at() + " appears";
-      case RECORDED -> kind.at() + " records " + kind.subject();
-      case SENT -> kind.other() + " sends " + kind.at() + about;
-      case ASKED -> kind.other() + " asks " + kind.at() + about;
-      case ANSWERED -> kind.other() + " answers " + kind.at() + about;
-      case TIMED_OUT -> kind.at() + " gives up waiting for " + kind.other() + about;
-      case REFUSED -> kind.at() + " is refused by " + kind.other() + about;
-      case RESET -> kind.at() + " is cut off by " + kind.other() + about;
+      case START -> "timers of " + kind.at();
+      case LOCAL -> "local work at " + kind.at();
+      case LAUNCHED -> "new host of " + kind.at();
+      case RECORDED -> "event " + kind.subject() + " at " + kind.at();
+      case SENT -> "message from " + kind.other() + " to " + kind.at() + about;
+      case ASKED -> "request from " + kind.other() + " to " + kind.at() + about;
+      case ANSWERED -> "response from " + kind.other() + " to " + kind.at() + about;
+      case TIMED_OUT -> request + " timed out";
+      case REFUSED -> request + " was refused";
+      case RESET -> request + " was reset";
     };
   }
 
@@ -70,8 +71,8 @@ public final class WhyWords {
     if (first != null && last != null) {
       parts.add(
           first.equals(last)
-              ? "led here at " + time(first)
-              : "led here from " + time(first) + " to " + time(last));
+              ? "in the chain at " + time(first)
+              : "in the chain from " + time(first) + " to " + time(last));
     }
     List<Integer> after = new ArrayList<>(step.after());
     after.removeAll(step.behind());
@@ -80,13 +81,13 @@ public final class WhyWords {
       before.add(numbers(after));
     }
     if (!step.byState().isEmpty()) {
-      before.add(numbers(step.byState()) + " (state)");
+      before.add(numbers(step.byState()) + " (by state)");
     }
     if (!before.isEmpty()) {
       parts.add("follows " + String.join(" and ", before));
     }
     if (!step.behind().isEmpty()) {
-      parts.add("held up behind " + numbers(step.behind()));
+      parts.add("queued behind " + numbers(step.behind()));
     }
     return String.join(", ", parts);
   }
@@ -95,27 +96,23 @@ public final class WhyWords {
   public static String relation(Why.Deed deed) {
     List<String> parts = new ArrayList<>();
     if (!deed.leadsTo().isEmpty()) {
-      parts.add("its messages are step " + numbers(deed.leadsTo()));
+      parts.add("its messages are " + numbers(deed.leadsTo()));
     }
-    String own = deed.number() == 0 ? "" : "step %d, ".formatted(deed.number());
+    String own = deed.number() == 0 ? "" : "#%d, ".formatted(deed.number());
     if (!deed.strikes().isEmpty()) {
-      parts.add(own + "affected processes of " + steps(deed.strikes()));
+      parts.add(own + "affected the processes of " + numbers(deed.strikes()));
     }
     if (!deed.touches().isEmpty()) {
-      parts.add(own + "had sent messages to processes of " + steps(deed.touches()));
+      parts.add(own + "had sent messages to the processes of " + numbers(deed.touches()));
     }
     return parts.isEmpty() ? "not in the causal chain" : String.join("; ", parts);
-  }
-
-  private static String steps(List<Integer> numbers) {
-    return (numbers.size() == 1 ? "step " : "steps ") + numbers(numbers);
   }
 
   /** Describes where the causal chain begins. */
   public static String beginning(Why why) {
     boolean byMessages = why.deeds().stream().anyMatch(deed -> !deed.leadsTo().isEmpty());
     if (why.steps().isEmpty()) {
-      return "No message led there: nothing that the property looks at changed before.";
+      return "There is no chain: no series that the property reads changed before the violation.";
     }
     List<Integer> struck =
         why.deeds().stream().map(Why.Deed::number).filter(number -> number > 0).toList();
@@ -125,8 +122,8 @@ public final class WhyWords {
     return "Messages lead back to background load, not to a step of the method."
         + (struck.isEmpty()
             ? ""
-            : " %s %s affected them through process state: compare before → since."
-                .formatted(struck.size() == 1 ? "Step" : "Steps", numbers(struck)));
+            : " %s may have affected them through process state: compare the figures before and after."
+                .formatted(numbers(struck)));
   }
 
   /** Formats a list, collapsing three or more consecutive numbers into a range. */
@@ -139,7 +136,7 @@ public final class WhyWords {
         last++;
       }
       boolean isRow = last >= i + 2;
-      parts.add(isRow ? first + " to " + numbers.get(last) : String.valueOf(first));
+      parts.add(isRow ? "#" + first + " to #" + numbers.get(last) : "#" + first);
       i = isRow ? last : i;
     }
     return String.join(", ", parts);

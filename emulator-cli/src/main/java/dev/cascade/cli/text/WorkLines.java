@@ -5,66 +5,59 @@ import dev.cascade.engine.WorkCounts.Amount;
 import dev.cascade.engine.WorkCounts.Cause;
 import dev.cascade.engine.WorkCounts.End;
 import dev.cascade.node.Purpose;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Formats the work ledger as shares of CPU time and of messages. */
-public final class WorkLines {
-  /**
-   * One line.
-   *
-   * @param name the category of work
-   * @param value its shares
-   */
-  public record Line(String name, String value) {}
-
+/** Formats the work ledger as a table of shares of CPU time and of messages. */
+final class WorkLines {
   private final Amount total;
-  private final List<Line> lines = new ArrayList<>();
+  private final Table table = new Table().row("", "CPU time", "messages", "requests");
 
   private WorkLines(WorkCounts work) {
     this.total = work.total();
     for (End end : End.values()) {
-      add(end.word(), work.of(end));
+      add(end.word() + meaning(end), work.of(end));
     }
     add(WorkCounts.UNFINISHED, work.unfinished());
-    add(WorkCounts.OWN, work.own());
+    add(WorkCounts.OWN + " (timers, background work)", work.own());
     Map<Cause, Amount> causes = new TreeMap<>();
     work.accounts().forEach((key, amount) -> causes.merge(key.cause(), amount, Amount::plus));
     causes.forEach(
         (cause, amount) -> {
           if (cause.purpose() != Purpose.REQUEST) {
-            add("thereof " + cause.purpose().word() + "{from=" + cause.origin() + "}", amount);
+            add("of which " + cause.purpose().word() + " from " + cause.origin(), amount);
           }
         });
   }
 
-  /** Returns a line for each non-empty category of work. */
-  public static List<Line> of(WorkCounts work) {
-    return List.copyOf(new WorkLines(work).lines);
+  /** Returns a heading, and a line for each non-empty category of work. */
+  static List<String> of(WorkCounts work) {
+    return new WorkLines(work).table.text("    ").lines().toList();
+  }
+
+  private static String meaning(End end) {
+    return switch (end) {
+      case ANSWERED -> " (in time)";
+      case GIVEN_UP -> " (answered too late)";
+      case SHED -> " (refused or dropped)";
+      case LOST -> " (on a link or in a crash)";
+    };
   }
 
   private void add(String name, Amount amount) {
     if (!amount.equals(Amount.NONE)) {
-      lines.add(
-          new Line(
-              name,
-              "%s of CPU, %s of messages%s"
-                  .formatted(
-                      share(amount.cpuNanos(), total.cpuNanos()),
-                      share(amount.messages(), total.messages()),
-                      amount.requests() == 0 ? "" : ", " + requests(amount.requests()))));
+      table.row(
+          name,
+          "%8s".formatted(share(amount.cpuNanos(), total.cpuNanos())),
+          "%8s".formatted(share(amount.messages(), total.messages())),
+          amount.requests() == 0 ? "" : "%8s".formatted(amount.requests()));
     }
-  }
-
-  private static String requests(long count) {
-    return Figures.count(count, "request");
   }
 
   /** With one digit after the point, so that the lines add up to 100 but for rounding. */
   private static String share(long part, long whole) {
-    return whole == 0 ? "-" : String.format(Locale.ROOT, "%.1f%%", 100.0 * part / whole);
+    return whole == 0 ? "-" : String.format(Locale.ROOT, "%.1f %%", 100.0 * part / whole);
   }
 }

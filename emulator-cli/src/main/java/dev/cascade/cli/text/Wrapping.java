@@ -5,8 +5,8 @@ import java.util.List;
 
 /** Wraps lines to the terminal's width. */
 public final class Wrapping {
-  /** Default width, as in the source code: two pages fit side by side on a wide screen. */
-  static final int COLUMNS = 100;
+  /** The usual width of a terminal. */
+  public static final int COLUMNS = 80;
 
   private Wrapping() {}
 

@@ -1,31 +1,31 @@
 @SCHEMA@# Three services that call each other, and a fault in the last one.
 #
-#   ./cascade validate @NAME@.yaml     what is wrong with it, by line and column
-#   ./cascade plan @NAME@.yaml         what would happen, and whether the load fits
-#   ./cascade run @NAME@.yaml          runs it, judges it, writes a report
+#   ./cascade validate @NAME@.yaml     reports errors by line and column
+#   ./cascade plan @NAME@.yaml         shows the timeline, and load against capacity
+#   ./cascade run @NAME@.yaml          runs it, checks its properties, writes a report
 #   ./cascade compare @NAME@.yaml      the base and every mitigation side by side
 #   ./cascade explain service.endpoints    what a key means; also: explain faults, explain expressions
 apiVersion: cascade/v1alpha1
 kind: Scenario
 metadata:
   name: @NAME@
-  title: A slow database, and who suffers from it
+  title: A slow database makes pages fail
 spec:
   seed: 1          # every random draw derives from it: the same seed is the same run
   duration: 6m     # emulated time; it runs as fast as your machine can
-  warmup: 30s      # not judged
+  warmup: 30s      # left out of statistics and properties
 
   configuration:   # values that --set configuration.rate=80/s changes, and sweeps vary
     rate: 50/s
     patience: 2s
 
-  topology:        # what there is; ./cascade list models
+  topology:        # the services; ./cascade list models
     - name: frontend
       model: service
       replicas: 2
       config:
-        threads: 20                # requests in work at once; more wait in the queue
-        queue: {capacity: 50}      # and more than that are refused
+        threads: 20                # concurrent requests; more wait in the queue
+        queue: {capacity: 50}      # a full queue drops further requests
         endpoints:
           - name: page
             path: /
@@ -51,16 +51,16 @@ spec:
         endpoints:
           - {name: query, path: /query, cpu: {distribution: exponential, mean: 10ms}}
 
-  load:            # who asks; the words are k6's
+  load:            # client traffic, in k6's terms
     - name: users
       executor: constant-arrival-rate
       target: frontend
       path: /
       rate: $(rate)
       timeout: 3s
-      retries: {max: 2}            # users click again when nothing comes
+      retries: {max: 2}            # users retry after a failure
 
-  method:          # what happens to it; ./cascade list faults
+  method:          # the timeline of faults; ./cascade list faults
     - {name: database-slows-down, at: 2m, action: cpu, target: database, percent: 60%, duration: 1m}   # 40 queries a second are left
 
   properties:      # what must hold, and when; ./cascade explain properties
@@ -72,22 +72,22 @@ spec:
       within: 2m
       holdsFor: 1m
 
-  thresholds:      # k6's, over the whole measured part of the run
+  thresholds:      # as in k6, over the whole run after the warm-up
     http_client_request_duration_seconds: ['med<100ms', 'p(99)<10s']
 
-  measurements:    # numbers to look at and to compare
+  measurements:    # values to report and compare
     requests_per_second: sum(rate('http_client_requests_total'))
     attempts_per_request: sum(rate('http_client_attempts_total')) / sum(rate('http_client_requests_total'))
 
-  mitigations:     # what might help: overlays that --mitigation and compare switch on
+  mitigations:     # possible fixes: overlays that --mitigation and compare switch on
     - name: no-retries
-      description: users do not click again
+      description: users do not retry
       set: {load.users.retries.max: 0}
     - name: more-replicas
       description: a second database behind the same name
       set: {topology.database.replicas: 2}
 
-  expect:          # a run passes when it comes out as this says; an outage may be what you expect
+  expect:          # a run passes if its results match these, so an expected outage passes
     base: {pages-work: violated, "*": holds}
     no-retries: {pages-work: violated, "*": holds}
     more-replicas: {"*": holds}
