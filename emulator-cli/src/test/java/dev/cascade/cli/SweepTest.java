@@ -51,9 +51,10 @@ class SweepTest {
 
     assertThat(said.code()).as(said.err()).isZero();
     assertThat(said.out())
-        .contains("2/s  4/s  6/s  8/s", "quick", "p50_seconds", "●", "95 %", "mean")
+        .containsPattern("2/s +4/s +6/s +8/s")
+        .contains("quick", "p50_seconds", "●", "95 %", "mean")
         .contains("edge     quick: none in this range, it is violated")
-        .contains("knee     p50_seconds: 4 levels are too few to tell");
+        .contains("knee     p50_seconds: too few levels to tell (4, and 5 are needed)");
     assertThat(said.out().lines()).allMatch(line -> line.length() <= 80 || line.contains("/sweep"));
     assertThat(said.err()).as("whichever came last").contains("12 of 12 runs done: configuration.");
     Path page =

@@ -29,15 +29,15 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * Runs a scenario over a range of values and reports curves, their knees, and where property
- * results change.
+ * Runs a scenario over a range of values and reports the best one, curves, their knees, and where
+ * property results change.
  */
 @Command(
     name = "sweep",
     description = {
-      "Tries many values of a setting: a curve, its knee, and where property results change.",
-      "A --set may give a range (4..40:4, 2/s..10/s:1/s, 100ms..1s:100ms, 25..400:x2) or a list",
-      "(fifo,lifo); one makes a curve, two make a map."
+      "Tries many values of a setting: finds the best one, and where property results change.",
+      "A --set may give a range (4..40:4, 2/s..10/s:1/s, 100ms..1s:100ms, 25..400:x2) or a list"
+          + " (fifo,lifo). One makes a curve, two make a map."
     },
     mixinStandardHelpOptions = true,
     sortOptions = false)

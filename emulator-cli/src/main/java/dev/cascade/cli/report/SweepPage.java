@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.cascade.cli.report.Chart.Line;
 import dev.cascade.cli.sweep.Answers;
+import dev.cascade.cli.sweep.BestSentences;
 import dev.cascade.cli.sweep.TextMap;
 import dev.cascade.property.MeanInterval;
 import dev.cascade.run.result.RunJson;
@@ -21,6 +22,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.DoubleFunction;
 import java.util.function.ToDoubleFunction;
@@ -30,6 +32,8 @@ import org.jspecify.annotations.Nullable;
 public final class SweepPage {
   /** The file's name. */
   public static final String FILE = "sweep.html";
+
+  private static final String FAILED = "failed requests";
 
   private final Sweep sweep;
   private final Html html = new Html();
@@ -47,6 +51,9 @@ public final class SweepPage {
   private String text() {
     header();
     if (sweep.isMap()) {
+      if (sweep.hasRequests()) {
+        failedMap();
+      }
       sweep.asked().properties().forEach(this::propertyMap);
       sweep.asked().measures().forEach(this::measureMap);
       emptyNumbers();
@@ -64,19 +71,32 @@ public final class SweepPage {
     html.open("header").open("p", "class", "verdict");
     html.element(
         "span",
-        "%s varied, %d runs, %s".formatted(sweep.axis(), sweep.runs(), Answers.seeds(sweep)),
+        "%s varied, %s, %s"
+            .formatted(
+                sweep.axis(),
+                sweep.runs() == 1 ? "1 run" : sweep.runs() + " runs",
+                Answers.seeds(sweep)),
         "class",
         "reason");
     html.close("p").element("h1", sweep.asked().title());
+    List<String> best = BestSentences.of(sweep);
+    if (!best.isEmpty()) {
+      html.open("p", "class", "answer");
+      best.forEach(sentence -> html.element("span", sentence).text(" "));
+      html.close("p");
+    }
     html.open("p", "class", "repeat").element("code", sweep.asked().command()).close("p");
     if (!sweep.isComplete()) {
-      html.element("p", "It was ended early: not all runs were made.", "class", "quiet");
+      html.element("p", "The sweep ended early: not all runs were made.", "class", "quiet");
     }
     html.close("header").open("main");
   }
 
   private void answers() {
-    html.open("section", "id", "answers").element("h2", "What it says");
+    if (Answers.of(sweep).isEmpty()) {
+      return;
+    }
+    html.open("section", "id", "answers").element("h2", "Findings");
     html.open("ul", "class", "answers");
     for (Answers.Answer answer : Answers.of(sweep)) {
       html.open("li").element("b", answer.word()).text(" " + answer.text()).close("li");
@@ -115,6 +135,9 @@ public final class SweepPage {
     }
     for (String property : sweep.asked().properties()) {
       shown.add(share(property, tracks));
+    }
+    if (sweep.hasRequests()) {
+      shown.add(failed(tracks));
     }
     charts.grid(shown);
     html.close("section");
@@ -201,6 +224,17 @@ public final class SweepPage {
     return new Line(label, track, Sampler.VALUE, true);
   }
 
+  private Chart failed(Tracks tracks) {
+    double[] shares = sweep.points().stream().mapToDouble(SweepPage::failed).toArray();
+    int track = tracks.add("", MetricUnits.RATIO, Sampler.columns(shares));
+    return new Chart(
+        FAILED, "", MetricUnits.RATIO, List.of(new Line("mean", track, Sampler.VALUE, false)));
+  }
+
+  private static double failed(Point point) {
+    return Objects.requireNonNullElse(point.failedShare(), Double.NaN);
+  }
+
   private Chart share(String property, Tracks tracks) {
     List<Line> lines = new ArrayList<>();
     lines.add(shares(sweep.isHysteresis() ? "up" : "violated", sweep.points(), property, tracks));
@@ -237,6 +271,9 @@ public final class SweepPage {
       sweep.asked().properties().forEach(name -> html.element("th", name + way, "scope", "col"));
       sweep.asked().measures().forEach(name -> html.element("th", name + way, "scope", "col"));
     }
+    if (sweep.hasRequests()) {
+      html.element("th", FAILED, "scope", "col");
+    }
     html.close("tr").close("thead").open("tbody");
     for (int i = 0; i < sweep.points().size(); i++) {
       html.open("tr").element("th", sweep.points().get(i).level().text(), "scope", "row");
@@ -244,6 +281,10 @@ public final class SweepPage {
         Point point = points.get(i);
         sweep.asked().properties().forEach(name -> html.element("td", words(point.votes(name))));
         sweep.asked().measures().forEach(name -> html.element("td", words(name, point.band(name))));
+      }
+      if (sweep.hasRequests()) {
+        Double share = sweep.points().get(i).failedShare();
+        html.element("td", share == null ? "no data" : Amounts.of(share, MetricUnits.RATIO));
       }
       html.close("tr");
     }
@@ -272,6 +313,22 @@ public final class SweepPage {
   }
 
   // ---- maps
+
+  private void failedMap() {
+    double most =
+        sweep.points().stream()
+            .mapToDouble(SweepPage::failed)
+            .filter(Double::isFinite)
+            .max()
+            .orElse(0);
+    map(
+        FAILED,
+        "Means over the seeds; darker is more.",
+        SweepPage::failed,
+        share -> Amounts.of(share, MetricUnits.RATIO),
+        0,
+        most);
+  }
 
   private void propertyMap(String property) {
     map(

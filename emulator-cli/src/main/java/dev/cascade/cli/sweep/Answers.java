@@ -87,7 +87,7 @@ public final class Answers {
 
   private String noKnee(String measure) {
     return sweep.points().size() < Knee.LEVELS_MIN
-        ? "%s: %d levels are too few to tell (%d are needed)"
+        ? "%s: too few levels to tell (%d, and %d are needed)"
             .formatted(measure, sweep.points().size(), Knee.LEVELS_MIN)
         : measure + ": no bend that stands out of the noise";
   }
@@ -102,7 +102,8 @@ public final class Answers {
       line("edge", said(property, edge));
     }
     if (edges.size() > 1) {
-      line("", "%s is not monotonic: it turns %d times".formatted(property, edges.size()));
+      line(
+          "", "%s is not monotonic: its result changes %d times".formatted(property, edges.size()));
     }
   }
 
@@ -146,7 +147,8 @@ public final class Answers {
               : said(property, up.get(0)) + ", on the way up");
       line("returns", returns(property, down));
       if (up.size() > 1 || down.size() > 1) {
-        line("", property + " is not monotonic: it turns more than once on one way");
+        line(
+            "", property + " is not monotonic: its result changes more than once in one direction");
       }
     }
   }

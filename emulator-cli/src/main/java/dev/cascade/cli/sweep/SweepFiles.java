@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.cascade.property.MeanInterval;
 import dev.cascade.property.Result;
 import dev.cascade.run.result.RunJson;
+import dev.cascade.study.sweep.BestSetting;
 import dev.cascade.study.sweep.Edge;
 import dev.cascade.study.sweep.Knee;
 import dev.cascade.study.sweep.Point;
@@ -35,6 +36,7 @@ public final class SweepFiles {
       json.put("until", asked.until());
       json.put("gridRuns", asked.gridRuns());
     }
+    json.set("best", best(sweep));
     json.set("points", points(sweep, sweep.points()));
     if (sweep.isHysteresis()) {
       json.set("down", points(sweep, sweep.down()));
@@ -49,14 +51,43 @@ public final class SweepFiles {
     return json;
   }
 
+  private static @Nullable ObjectNode best(Sweep sweep) {
+    BestSetting best = sweep.best();
+    if (best == null) {
+      return null;
+    }
+    ObjectNode json = RunJson.MAPPER.createObjectNode();
+    Point point = best.first().point();
+    json.set("at", levels(point));
+    best.settings().stream().map(sweep.asked().paths()::get).forEach(json.putArray("ranked")::add);
+    json.put("failedShare", share(point));
+    best.first().row().violated().forEach(json.putArray("violated")::add);
+    json.put("seeds", best.first().row().runs());
+    best.tied().stream().map(SweepFiles::levels).forEach(json.putArray("tied")::add);
+    best.close().stream().map(SweepFiles::levels).forEach(json.putArray("close")::add);
+    BestSentences.of(sweep).forEach(json.putArray("sentences")::add);
+    return json;
+  }
+
+  private static ArrayNode levels(Point point) {
+    ArrayNode json = RunJson.MAPPER.createArrayNode();
+    point.at().forEach(level -> json.add(level.text()));
+    return json;
+  }
+
+  private static @Nullable BigDecimal share(Point point) {
+    Double share = point.failedShare();
+    return share == null ? null : number(share);
+  }
+
   private static ArrayNode points(Sweep sweep, List<Point> points) {
     ArrayNode json = RunJson.MAPPER.createArrayNode();
     for (Point point : points) {
       ObjectNode node = json.addObject();
-      ArrayNode at = node.putArray("at");
-      point.at().forEach(level -> at.add(level.text()));
+      node.set("at", levels(point));
       ArrayNode values = node.putArray("values");
       point.at().forEach(level -> values.add(number(level.value())));
+      node.put("failedShare", share(point));
       ObjectNode properties = node.putObject("properties");
       for (String property : sweep.asked().properties()) {
         properties.set(property, votes(point.votes(property)));

@@ -3,7 +3,9 @@ package dev.cascade.cli.sweep;
 import dev.cascade.cli.sweep.TextChart.Curve;
 import dev.cascade.cli.text.Figures;
 import dev.cascade.cli.text.Paint;
+import dev.cascade.cli.text.RankingText;
 import dev.cascade.cli.text.Table;
+import dev.cascade.cli.text.Wrapping;
 import dev.cascade.property.MeanInterval;
 import dev.cascade.study.sweep.Point;
 import dev.cascade.study.sweep.Sweep;
@@ -11,13 +13,17 @@ import dev.cascade.study.sweep.SweptValue;
 import dev.cascade.study.sweep.Votes;
 import java.io.PrintWriter;
 import java.util.ArrayList;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
+import java.util.function.DoubleFunction;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Prints a sweep as text: properties by level, curves, edges and knees. */
+/** Prints a sweep as text: its best setting, edges and knees, then tables and curves. */
 public final class SweepText {
   private static final char UP = '●';
   private static final char DOWN = '○';
+  private static final String FAILED = "failed requests";
 
   private final Sweep sweep;
   private final Paint paint;
@@ -35,12 +41,17 @@ public final class SweepText {
     if (sweep.points().isEmpty()) {
       return;
     }
+    List<String> best = BestSentences.of(sweep);
+    if (!best.isEmpty()) {
+      Wrapping.of("  " + String.join(" ", best), 2, columns).forEach(out::println);
+      out.println();
+    }
     if (sweep.isMap()) {
       maps();
     } else {
+      answers();
       properties();
       sweep.asked().measures().forEach(this::curve);
-      answers();
     }
   }
 
@@ -51,15 +62,17 @@ public final class SweepText {
   // ---- properties
 
   private void properties() {
-    if (sweep.asked().properties().isEmpty()) {
+    boolean hasProperties = !sweep.asked().properties().isEmpty();
+    if (!hasProperties && !sweep.hasRequests()) {
       return;
     }
-    out.println("  " + paint.bold("PROPERTIES") + "  " + about());
+    out.println("  " + paint.bold(hasProperties ? "PROPERTIES" : "REQUESTS") + "  " + about());
     int margin = 4 + sweep.asked().properties().stream().mapToInt(String::length).max().orElse(0);
+    margin = sweep.hasRequests() ? Math.max(margin, 4 + FAILED.length()) : margin;
     margin += sweep.isHysteresis() ? 6 : 0;
     int cell = 2;
     for (Point point : sweep.points()) {
-      cell = Math.max(cell, point.level().text().length() + 2);
+      cell = Math.max(cell, Math.max(point.level().text().length(), failed(point).length()) + 2);
     }
     int perBlock = Math.max(1, (columns - margin - 2) / cell);
     for (int from = 0; from < sweep.points().size(); from += perBlock) {
@@ -71,11 +84,13 @@ public final class SweepText {
                 point ->
                     sweep.asked().properties().stream()
                         .anyMatch(name -> !point.votes(name).isUnanimous()));
-    out.println(
-        paint.dim(
-            "    ✓ holds, ✗ violated"
-                + (split ? ", 2/5 violated in two runs of five" : "")
-                + (sweep.isHysteresis() ? "; at the end of each level" : "")));
+    if (hasProperties) {
+      out.println(
+          paint.dim(
+              "    ✓ holds, ✗ violated"
+                  + (split ? ", 2/5 violated in two runs of five" : "")
+                  + (sweep.isHysteresis() ? "; at the end of each level" : "")));
+    }
     out.println();
   }
 
@@ -98,7 +113,21 @@ public final class SweepText {
                 sweep.down().subList(from, to)));
       }
     }
+    if (sweep.hasRequests()) {
+      List<String> row = new ArrayList<>(List.of(FAILED));
+      sweep.points().subList(from, to).forEach(point -> row.add(failed(point)));
+      table.row(row);
+    }
     out.print(table.text("    "));
+  }
+
+  private static String failed(Point point) {
+    Double share = point.failedShare();
+    return share == null ? "-" : percent(share);
+  }
+
+  private static String percent(double share) {
+    return RankingText.percent(share).replace("under ", "<");
   }
 
   private static List<String> row(String name, String property, List<Point> points) {
@@ -161,9 +190,13 @@ public final class SweepText {
   // ---- findings
 
   private void answers() {
-    for (Answers.Answer answer : Answers.of(sweep)) {
-      String word = answer.word();
-      out.println("  %s %s".formatted(word + " ".repeat(8 - word.length()), answer.text()));
+    List<Answers.Answer> answers = Answers.of(sweep);
+    for (Answers.Answer answer : answers) {
+      Wrapping.of("  %-8s %s".formatted(answer.word(), answer.text()), 11, columns)
+          .forEach(out::println);
+    }
+    if (!answers.isEmpty()) {
+      out.println();
     }
   }
 
@@ -172,6 +205,9 @@ public final class SweepText {
   private void maps() {
     List<SweptValue> across = sweep.levels(0);
     List<SweptValue> up = sweep.levels(1);
+    if (sweep.hasRequests()) {
+      measured(FAILED, Point::failedShare, SweepText::percent);
+    }
     for (String property : sweep.asked().properties()) {
       List<List<@Nullable Double>> shares = new ArrayList<>();
       for (SweptValue row : up) {
@@ -186,37 +222,52 @@ public final class SweepText {
       }
       map(property, across, up, shares, "· holds, █ violated in all runs, between in some");
     }
-    sweep.asked().measures().forEach(measure -> measured(measure, across, up));
+    for (String measure : sweep.asked().measures()) {
+      measured(measure, point -> mean(point.band(measure)), Figures::of);
+    }
   }
 
-  private void measured(String measure, List<SweptValue> across, List<SweptValue> up) {
-    double low = Double.POSITIVE_INFINITY;
-    double high = Double.NEGATIVE_INFINITY;
+  private static @Nullable Double mean(@Nullable MeanInterval band) {
+    return band == null ? null : (Double) band.mean();
+  }
+
+  /** Prints a number as a map, and as a table with its rows in the same order. */
+  private void measured(
+      String title, Function<Point, @Nullable Double> number, DoubleFunction<String> words) {
+    List<SweptValue> across = sweep.levels(0);
+    List<SweptValue> up = sweep.levels(1);
+    DoubleSummaryStatistics range = new DoubleSummaryStatistics();
     for (Point point : sweep.points()) {
-      MeanInterval band = point.band(measure);
-      if (band != null) {
-        low = Math.min(low, band.mean());
-        high = Math.max(high, band.mean());
+      Double value = number.apply(point);
+      if (value != null) {
+        range.accept(value);
       }
     }
+    double low = range.getMin();
+    double high = range.getMax();
     List<List<@Nullable Double>> shares = new ArrayList<>();
-    Table table = new Table();
-    List<String> heading = new ArrayList<>(List.of(""));
-    across.forEach(level -> heading.add(level.text()));
-    table.row(heading);
+    List<List<String>> rows = new ArrayList<>();
     for (SweptValue row : up) {
       List<@Nullable Double> line = new ArrayList<>();
       List<String> cells = new ArrayList<>(List.of(row.text()));
       for (SweptValue column : across) {
-        MeanInterval band = sweep.at(column, row).map(point -> point.band(measure)).orElse(null);
-        double share = band == null || high == low ? 0 : (band.mean() - low) / (high - low);
-        line.add(band == null ? null : (Double) share);
-        cells.add(band == null ? "-" : Figures.of(band.mean()));
+        Point point = sweep.at(column, row).orElse(null);
+        Double value = point == null ? null : number.apply(point);
+        line.add(value == null ? null : (Double) (high == low ? 0 : (value - low) / (high - low)));
+        cells.add(value == null ? "-" : words.apply(value));
       }
       shares.add(line);
-      table.row(cells);
+      rows.add(0, cells);
     }
-    map(measure, across, up, shares, "· %s, █ %s".formatted(Figures.of(low), Figures.of(high)));
+    List<String> heading = new ArrayList<>(List.of(""));
+    across.forEach(level -> heading.add(level.text()));
+    Table table = new Table().row(heading);
+    rows.forEach(table::row);
+    String legend =
+        range.getCount() == 0
+            ? "no data"
+            : "· %s, █ %s".formatted(words.apply(low), words.apply(high));
+    map(title, across, up, shares, legend);
     out.print(table.text("    "));
     out.println();
   }
@@ -227,13 +278,10 @@ public final class SweepText {
       List<SweptValue> up,
       List<List<@Nullable Double>> shares,
       String legend) {
-    out.println(
-        "  %s  (across: %s, upwards: %s, %s)"
-            .formatted(
-                paint.bold(title),
-                sweep.asked().paths().get(0),
-                sweep.asked().paths().get(1),
-                Answers.seeds(sweep)));
+    List<String> paths = sweep.asked().paths();
+    out.println("  %s  (%s)".formatted(paint.bold(title), Answers.seeds(sweep)));
+    Wrapping.of("    across: %s, upwards: %s".formatted(paths.get(0), paths.get(1)), 4, columns)
+        .forEach(out::println);
     TextMap.lines(across, up, shares, columns - 4).forEach(line -> out.println("    " + line));
     out.println(paint.dim("    " + legend));
     out.println();

@@ -2,6 +2,7 @@ package dev.cascade.study.sweep;
 
 import dev.cascade.property.MeanInterval;
 import dev.cascade.property.Result;
+import dev.cascade.run.result.Toll;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +38,19 @@ public record Point(List<SweptValue> at, List<RunOutcome> outcomes) {
             .filter(
                 outcome -> outcome.properties().getOrDefault(property, Result.UNKNOWN) == result)
             .count();
+  }
+
+  /** The mean share of the users' requests that failed, 0 to 1; null without requests. */
+  public @Nullable Double failedShare() {
+    List<Double> shares = new ArrayList<>();
+    for (RunOutcome outcome : outcomes) {
+      Toll toll = outcome.toll();
+      Double share = toll == null ? null : toll.failedShare();
+      if (share != null) {
+        shares.add(share);
+      }
+    }
+    return shares.isEmpty() ? null : (Double) MeanInterval.of(shares).mean();
   }
 
   /** The numbers of a measurement, of the runs that have one. */

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A sweep's parameters and results.
@@ -15,9 +16,15 @@ import java.util.Optional;
  * @param down the same levels on the way down within the same runs; empty if that was not asked
  * @param runs how many runs that took
  * @param isComplete whether all planned runs finished
+ * @param best the best setting; null if only the load or a fault is varied, or there are no users
  */
 public record Sweep(
-    Asked asked, List<Point> points, List<Point> down, int runs, boolean isComplete) {
+    Asked asked,
+    List<Point> points,
+    List<Point> down,
+    int runs,
+    boolean isComplete,
+    @Nullable BestSetting best) {
   /**
    * The parameters of a sweep.
    *
@@ -102,8 +109,16 @@ public record Sweep(
     return knees;
   }
 
-  /** Whether any requested measurement or property has a result. */
+  /** Whether users sent requests at any level. */
+  public boolean hasRequests() {
+    return points.stream().anyMatch(point -> point.failedShare() != null);
+  }
+
+  /** Whether a requested measurement or property has a result or, if none was, users' requests. */
   public boolean hasAnswer() {
+    if (asked.measures().isEmpty() && asked.properties().isEmpty()) {
+      return hasRequests();
+    }
     return points.stream()
         .anyMatch(
             point ->

@@ -1,11 +1,14 @@
 package dev.cascade.study.sweep;
 
+import dev.cascade.analysis.Tolls;
+import dev.cascade.node.SteppedLoad;
 import dev.cascade.property.PropertySpec;
 import dev.cascade.random.DurationText;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.batch.Evaluation;
 import dev.cascade.run.batch.Runner;
 import dev.cascade.run.batch.Variant;
+import dev.cascade.run.result.Toll;
 import dev.cascade.scenario.Metadata;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.Timing;
@@ -16,6 +19,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Does the runs of a {@link SweepPlan}: a grid, a search for edges, or a staircase. */
 public final class Sweeper {
@@ -60,7 +64,10 @@ public final class Sweeper {
       List<String> states = Staircase.judged(scenario).stream().map(PropertySpec::name).toList();
       asked = asked.stream().filter(states::contains).toList();
     }
-    if (asked.isEmpty() && (plan.measures().isEmpty() || plan.until() != null)) {
+    boolean hasUsers =
+        !plan.down()
+            && scenario.topology().stream().anyMatch(entry -> entry.model() instanceof SteppedLoad);
+    if (asked.isEmpty() && ((plan.measures().isEmpty() && !hasUsers) || plan.until() != null)) {
       throw new StudyException(
           "The scenario has no property to judge%s. Maybe --measure?%s"
               .formatted(
@@ -107,9 +114,9 @@ public final class Sweeper {
         runner.run(
             variants,
             plan.seeds(),
-            Evaluation.VERDICT,
+            Evaluation.of(Toll.class, (variant, result) -> Tolls.of(result)),
             run -> {
-              RunOutcome outcome = RunOutcome.of(run.result());
+              RunOutcome outcome = RunOutcome.of(run.result(), run.value());
               finished(List.of(new Point(grid.get(run.index()), List.of(outcome))), List.of());
               return outcome;
             });
@@ -167,11 +174,25 @@ public final class Sweeper {
 
   private void finished(List<Point> points, List<Point> down) {
     runs++;
-    onRun.accept(new Sweep(asked(0), points, down, 1, false));
+    onRun.accept(new Sweep(asked(0), points, down, 1, false, null));
   }
 
   private Sweep sweep(List<Point> points, List<Point> down, long gridRuns, Runner runner) {
-    return new Sweep(asked(gridRuns), points, down, runs, runs == planned && !runner.isStopped());
+    boolean isComplete = runs == planned && !runner.isStopped();
+    return new Sweep(asked(gridRuns), points, down, runs, isComplete, best(points));
+  }
+
+  private @Nullable BestSetting best(List<Point> points) {
+    Conditions conditions = new Conditions(points);
+    if (points.size() < 2 || !conditions.hasLoads()) {
+      return null;
+    }
+    List<Integer> settings =
+        IntStream.range(0, plan.varied().size())
+            .filter(parameter -> !conditions.areChangedBy(parameter, this::scenario))
+            .boxed()
+            .toList();
+    return settings.isEmpty() ? null : BestSetting.of(points, settings, properties);
   }
 
   private Sweep.Asked asked(long gridRuns) {
