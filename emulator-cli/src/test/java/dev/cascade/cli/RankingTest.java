@@ -21,7 +21,7 @@ class RankingTest {
   private final Map<String, List<RemedyResult>> variants = new LinkedHashMap<>();
 
   private static Toll.Load load(String name, long requests, long failed) {
-    return new Toll.Load(name, requests, failed, requests, 0, 0, 0, List.of());
+    return new Toll.Load(name, requests, failed, requests, 0, null, 0, 0, List.of());
   }
 
   private static RemedyResult run(Result works, @Nullable Duration lasted, Toll.Load... loads) {
@@ -107,14 +107,30 @@ class RankingTest {
     variants.put(
         "base",
         List.of(
-            run(Result.VIOLATED, null, new Toll.Load("users", 1000, 400, 1000L, 0, 0, 0, even))));
+            run(
+                Result.VIOLATED,
+                null,
+                new Toll.Load("users", 1000, 400, 1000L, 0, null, 0, 0, even))));
     variants.put(
         "late",
-        List.of(run(Result.HOLDS, HOUR, new Toll.Load("users", 1000, 0, 1000L, 0, 2, 0, late))));
+        List.of(
+            run(Result.HOLDS, HOUR, new Toll.Load("users", 1000, 0, 1000L, 0, null, 2, 0, late))));
 
     assertThat(order()).containsExactly("base", "late");
     assertThat(RankingText.lasted(Ranking.of(variants).rows().get(1)))
         .isEqualTo("throttled for a time");
+  }
+
+  /** In the base an operator throttles the users; with the fix, the alert never comes. */
+  @Test
+  void throttlingByAnOperatorCountsAgainstTheBase() {
+    Toll.Load throttled =
+        new Toll.Load("users", 500, 100, 500L, 0, null, 1, 1, List.of(400L, 100L));
+    Toll.Load whole = new Toll.Load("users", 1000, 0, 1000L, 0, null, 0, 0, List.of(500L, 500L));
+    variants.put("base", List.of(run(Result.VIOLATED, HOUR, throttled)));
+    variants.put("fix", List.of(run(Result.HOLDS, Duration.ZERO, whole)));
+
+    assertThat(sentence()).contains("0 % of requests not served, without it 60 %");
   }
 
   @Test

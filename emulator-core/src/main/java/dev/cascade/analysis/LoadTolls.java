@@ -3,6 +3,8 @@ package dev.cascade.analysis;
 import dev.cascade.metrics.CounterSeries;
 import dev.cascade.metrics.GaugeSeries;
 import dev.cascade.metrics.MetricIndex;
+import dev.cascade.metrics.Readings;
+import dev.cascade.metrics.Selector;
 import dev.cascade.metrics.Series;
 import dev.cascade.metrics.SeriesStore;
 import dev.cascade.node.MetricInfo.Role;
@@ -36,6 +38,8 @@ final class LoadTolls {
   private final MetricIndex metrics;
   private final int first;
   private final int last;
+  private final int calmAfter;
+  private final int calmUntil;
 
   /** Counts from a time to the end of the run. The result must still contain its series. */
   LoadTolls(RunResult result, Duration from) {
@@ -44,6 +48,8 @@ final class LoadTolls {
     this.metrics = new MetricIndex(result.recording().metrics());
     this.last = store.ticks() - 1;
     this.first = Math.min(last, tickOf(from));
+    this.calmAfter = Math.min(last, tickOf(result.scenario().timing().warmup()));
+    this.calmUntil = Math.max(calmAfter, store.tickAtOrBefore(firstStepNanos()));
   }
 
   private int tickOf(Duration time) {
@@ -65,12 +71,20 @@ final class LoadTolls {
       tenths.add(requests.ended(endOfPart(i), endOfPart(i + 1)));
     }
     List<MethodStep> steps = operations(load);
+    Double pace = pace(requests, users);
+    Long demand = null;
+    if (userSeconds == 0) {
+      demand = ended + unsent(load);
+    } else if (pace != null) {
+      demand = demandOfUsers(requests, users, pace);
+    }
     return new Toll.Load(
         load,
         ended,
         requests.failed(first, last),
-        userSeconds == 0 ? (Long) (ended + unsent(load)) : demandOfUsers(requests, users),
+        demand,
         userSeconds,
+        pace == null ? null : thinkSeconds(load, pace),
         steps.size(),
         (int) steps.stream().filter(step -> step.trigger() instanceof MethodStep.When).count(),
         tenths);
@@ -107,19 +121,30 @@ final class LoadTolls {
     return sum;
   }
 
+  /** Requests per second of one virtual user before the first step; null if it was not healthy. */
+  private @Nullable Double pace(UserRequests requests, List<Series> users) {
+    long calm = requests.ended(calmAfter, calmUntil);
+    double seconds = userSeconds(users, calmAfter, calmUntil);
+    return seconds == 0 || requests.failed(calmAfter, calmUntil) >= CALM_FAILED_MAX * calm
+        ? null
+        : (Double) (calm / seconds);
+  }
+
+  /** A user's cycle is a pause and a request. */
+  private @Nullable Double thinkSeconds(String load, double pace) {
+    Selector durations = UserRequests.durations(store, metrics, load);
+    long window = store.timeNanos(calmUntil) - store.timeNanos(calmAfter);
+    Double waiting =
+        durations == null ? null : new Readings(store, 0).meanSeconds(durations, calmUntil, window);
+    return waiting == null ? null : (Double) Math.max(0, 1 / pace - waiting);
+  }
+
   /**
    * The requests that ended, if chance explains their distance from the estimate; otherwise the
    * lower bound of the estimate, so that harm is never overstated.
    */
-  private @Nullable Long demandOfUsers(UserRequests requests, List<Series> users) {
-    int calmAfter = Math.min(last, tickOf(result.scenario().timing().warmup()));
-    int calmUntil = Math.max(calmAfter, store.tickAtOrBefore(firstStepNanos()));
+  private long demandOfUsers(UserRequests requests, List<Series> users, double pace) {
     long calm = requests.ended(calmAfter, calmUntil);
-    double calmSeconds = userSeconds(users, calmAfter, calmUntil);
-    if (calmSeconds == 0 || requests.failed(calmAfter, calmUntil) >= CALM_FAILED_MAX * calm) {
-      return null;
-    }
-    double pace = calm / calmSeconds;
     double estimate = pace * userSeconds(users, first, last);
     double chance = DEVIATIONS * Math.sqrt(estimate * estimate / calm + estimate);
     long ended = requests.ended(first, last);

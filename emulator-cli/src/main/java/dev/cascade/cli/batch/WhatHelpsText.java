@@ -43,7 +43,7 @@ public final class WhatHelpsText {
    * @param command the command that repeats the run
    */
   public Answer addTo(Answer answer, ScenarioFile file, RunResult result, String command) {
-    if (answer.harm() == null && answer.violated() == null) {
+    if (answer.harm() == null && answer.violated() == null && answer.toll().failed() == 0) {
       return answer;
     }
     if (answer.untried().isEmpty()) {

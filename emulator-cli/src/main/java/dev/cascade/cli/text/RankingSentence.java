@@ -77,7 +77,7 @@ final class RankingSentence {
     List<String> violated = row.violated();
     if (!violated.isEmpty()) {
       facts.add(
-          "violates "
+          (ranking.brokenBy(row).equals(violated) ? "newly violates " : "violates ")
               + (violated.size() == 1
                   ? violated.get(0)
                   : Figures.count(violated.size(), "property")));
@@ -107,7 +107,7 @@ final class RankingSentence {
       costs.add("shifts harm to " + list(harmed));
     }
     List<String> broken = ranking.brokenBy(row);
-    if (!broken.isEmpty()) {
+    if (!broken.isEmpty() && !broken.equals(row.violated())) {
       costs.add("newly violates " + list(broken));
     }
     return costs.stream().map(cost -> "%s %s.".formatted(row.variant(), cost)).toList();

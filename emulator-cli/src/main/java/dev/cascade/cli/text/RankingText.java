@@ -8,6 +8,7 @@ import dev.cascade.property.MeanInterval;
 import dev.cascade.property.Result;
 import dev.cascade.random.DurationText;
 import dev.cascade.scenario.Scenario;
+import dev.cascade.study.compare.Lead;
 import dev.cascade.study.compare.Ranking;
 import dev.cascade.study.compare.Ranking.Row;
 import dev.cascade.study.compare.Score;
@@ -127,7 +128,9 @@ public final class RankingText {
       return "throttled for a time";
     }
     if (lasted != null) {
-      return lasted.isZero() ? "no outage" : DurationText.rounded(lasted);
+      boolean isHarmed = row.mean(Lead.Criterion.UNSERVED) >= Ranking.TIE;
+      String none = isHarmed ? "no distinct outage" : "no outage";
+      return lasted.isZero() ? none : DurationText.rounded(lasted);
     }
     return row.runs() == 1 || row.ended() == 0
         ? "to the end"
@@ -162,7 +165,9 @@ public final class RankingText {
     for (int i = 0; i < rows.size(); i++) {
       Row row = rows.get(i);
       out.println(lines.get(i + 1));
-      String interval = isTooWide && row.runs() > 1 ? harm(row) : "";
+      String low = percent(row.harm().low());
+      String high = percent(row.harm().high());
+      String interval = isTooWide && !low.equals(high) ? "interval: " + low + " to " + high : "";
       for (String note : List.of(interval, note(row))) {
         if (!note.isEmpty()) {
           Wrapping.of(" ".repeat(NOTE_INDENT) + note, NOTE_INDENT, COLUMNS)

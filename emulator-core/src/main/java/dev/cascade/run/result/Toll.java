@@ -39,6 +39,7 @@ public record Toll(
    * @param demand number of requests that it would have sent to a healthy system; null for virtual
    *     users who never saw a healthy one
    * @param userSeconds the time for which its virtual users were active, summed; 0 for an open load
+   * @param thinkSeconds their mean pause between requests to a healthy system; null if unknown
    * @param steps number of operator actions on it
    * @param reactions number of those actions that had waited for a condition
    * @param requestsByTenth number of requests that ended in each tenth of the time
@@ -49,6 +50,7 @@ public record Toll(
       long failed,
       @Nullable Long demand,
       long userSeconds,
+      @Nullable Double thinkSeconds,
       int steps,
       int reactions,
       List<Long> requestsByTenth) {

@@ -28,8 +28,8 @@ public record LoadHarm(String load, double unserved, double turnedDown, boolean 
   private static final double DEVIATIONS_OPERATED = 2;
 
   /**
-   * Least drop in the pace of virtual users that counts as turning them down. Both paces are
-   * estimates, so a smaller drop may be their error; it still counts as harm.
+   * Least drop in the pace of virtual users, by longer pauses, that counts as turning them down.
+   * Both paces are estimates, so a smaller drop may be their error; it still counts as harm.
    */
   private static final double PACE_DROP_MIN = 0.25;
 
@@ -119,10 +119,20 @@ public record LoadHarm(String load, double unserved, double turnedDown, boolean 
         wanted = Math.max(wanted, other.served());
       }
     }
-    long demand = own.asked() + beyondChance(wanted, own.asked(), DEVIATIONS);
-    double slower = own.demand() == null || known == 0 ? 0 : 1 - (double) own.asked() / known;
+    boolean isShort = beyondChance(wanted, Math.min(own.requests(), own.asked()), DEVIATIONS) > 0;
+    long demand = isShort ? Math.max(wanted, own.asked()) : own.asked();
+    double slower = longerPause(own, original);
     double turnedDown = Math.max(isFewer ? 1 - present : 0, slower >= PACE_DROP_MIN ? slower : 0);
     return new LoadHarm(own.name(), 1 - (double) own.served() / demand, turnedDown, turnedDown > 0);
+  }
+
+  /** The share of its cycle by which a user pauses longer; waiting for answers is no pause. */
+  private static double longerPause(Toll.Load own, Toll.Load original) {
+    Double pause = own.thinkSeconds();
+    Double usual = original.thinkSeconds();
+    return pause == null || usual == null
+        ? 0
+        : Math.min(1, (pause - usual) * own.asked() / own.userSeconds());
   }
 
   /** How many requests are missing; 0 if two Poisson counts may differ by that much. */
