@@ -2,21 +2,13 @@ package dev.cascade.scenario;
 
 import dev.cascade.fault.Fault;
 import dev.cascade.fault.Target;
-import dev.cascade.node.Address;
-import dev.cascade.node.Dependency;
 import dev.cascade.node.Facility;
 import dev.cascade.node.HostInfo;
-import dev.cascade.node.Reference;
 import dev.cascade.node.Suggestion;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.SortedMap;
-import java.util.SortedSet;
-import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -29,12 +21,7 @@ public final class FaultReach {
   /** Names in one message; more are counted. */
   private static final int NAMES_SHOWN = 3;
 
-  private final SortedMap<String, TopologyEntry<?>> entries;
-
-  /** Each entry as it starts, and as each {@code configure} step leaves it. */
-  private final List<TopologyEntry<?>> versions;
-
-  private final Map<String, PlacementSketch<?>> sketches = new TreeMap<>();
+  private final TopologySketch topology;
 
   /**
    * Why a fault reaches nothing.
@@ -46,15 +33,7 @@ public final class FaultReach {
 
   /** Prepares for a scenario whose entries can all be placed. */
   public FaultReach(Scenario scenario) {
-    entries = Neighbours.byName(scenario.topology());
-    versions = new ArrayList<>(scenario.topology());
-    for (List<MethodStep> steps : List.of(scenario.method(), scenario.rollbacks())) {
-      for (MethodStep step : steps) {
-        if (step.deed() instanceof MethodStep.Configure configure) {
-          versions.add(configure.entry());
-        }
-      }
-    }
+    topology = new TopologySketch(scenario);
   }
 
   /** Why the fault cannot affect anything, whatever happens in the run; null if it may. */
@@ -67,7 +46,7 @@ public final class FaultReach {
     }
     if (fault instanceof Fault.OnHosts onHosts) {
       Miss miss = asPattern(onHosts.target());
-      return miss != null ? miss : unused(fault, selected(onHosts.target()));
+      return miss != null ? miss : unused(fault, topology.selected(onHosts.target()));
     }
     return fault instanceof Fault.OnLinks links ? ofLinks(links) : null;
   }
@@ -87,7 +66,7 @@ public final class FaultReach {
   }
 
   /** The targets of a fault: none, one, or the two ends of links. */
-  static List<Target> sides(Fault fault) {
+  private static List<Target> sides(Fault fault) {
     if (fault instanceof Fault.OnLinks links) {
       Target against = links.against();
       return against == null ? List.of(links.target()) : List.of(links.target(), against);
@@ -97,45 +76,22 @@ public final class FaultReach {
 
   // ---- hosts
 
-  /** The entries whose hosts a target may select, now or after they are launched. */
-  private List<String> selected(Target target) {
-    String name = target.name();
-    return entries.values().stream()
-        .filter(entry -> entry.labels().entrySet().containsAll(target.labels().entrySet()))
-        .map(TopologyEntry::name)
-        .filter(
-            entry ->
-                name == null
-                    || name.equals(entry)
-                    || (!entries.containsKey(name) && TopologyEntry.owns(entry, name))
-                    || hosts(entry).anyMatch(host -> host.name().equals(name)))
-        .toList();
-  }
-
-  private PlacementSketch<?> sketch(String entry) {
-    return sketches.computeIfAbsent(
-        entry, name -> PlacementSketch.of(Objects.requireNonNull(entries.get(name))));
-  }
-
-  private Stream<HostInfo> hosts(String entry) {
-    return sketch(entry).hosts().stream();
-  }
-
   private @Nullable Miss withoutHosts(Fault fault, Target target) {
-    List<String> selected = selected(target);
+    List<String> selected = topology.selected(target);
     if (selected.isEmpty()) {
       return new Miss("no entry has all that its target asks for", "Maybe remove a label?");
     }
-    if (selected.stream().anyMatch(entry -> !sketch(entry).templates().isEmpty())) {
+    if (selected.stream().anyMatch(topology::canHaveHosts)) {
       return null;
     }
     String guest = selected.get(0);
     List<String> instead = new ArrayList<>();
     boolean ofProcesses = takesProcesses(fault);
-    for (String neighbour : sketch(guest).neighbours()) {
-      hosts(neighbour)
+    for (String neighbour : topology.of(guest).neighbours()) {
+      topology
+          .hosts(neighbour)
           .limit(ofProcesses ? 1 : 0)
-          .flatMap(host -> sketch(guest).bootBeside(host, this::addresses).stream())
+          .flatMap(host -> topology.processesBeside(guest, host).stream())
           .forEach(process -> instead.add(neighbour + "/" + process));
       instead.add(neighbour);
     }
@@ -150,16 +106,16 @@ public final class FaultReach {
   }
 
   private @Nullable Miss unknownHost(Target target) {
-    List<HostInfo> all = selected(target).stream().flatMap(this::hosts).toList();
+    List<HostInfo> all = topology.selected(target).stream().flatMap(topology::hosts).toList();
     if (all.stream().anyMatch(host -> target.matches(host, target.labels()))) {
       return null;
     }
     String name = target.name();
     List<String> names = all.stream().map(HostInfo::name).toList();
-    if (name != null && !entries.containsKey(name) && !names.contains(name)) {
+    if (name != null && !topology.names().contains(name) && !names.contains(name)) {
       return new Miss(
           "the host `%s` does not exist at the start".formatted(name),
-          ("It must be launched in time." + Suggestion.maybe(name, names)));
+          "It must be launched in time." + Suggestion.maybe(name, names));
     }
     List<String> zones =
         all.stream().map(HostInfo::zone).filter(zone -> !zone.isEmpty()).distinct().toList();
@@ -187,34 +143,23 @@ public final class FaultReach {
       return null;
     }
     String top = process.replaceFirst("/.*", "");
-    List<String> selected = selected(target);
+    List<String> selected = topology.selected(target);
     boolean mayRun =
-        selected.stream().allMatch(entry -> numbered(entry).isEmpty())
-            || selected.stream()
-                .anyMatch(
-                    entry ->
-                        hosts(entry).anyMatch(host -> boots(host, top))
-                            || sketch(entry).startedLater().stream().anyMatch(top::startsWith)
-                                && (numbered(entry).isEmpty()
-                                    || numbered(entry).stream()
-                                        .anyMatch(stem -> isNumbered(top, stem))));
+        selected.stream().allMatch(entry -> topology.numbered(entry).isEmpty())
+            || selected.stream().anyMatch(entry -> mayRun(entry, top));
     return mayRun
         ? null
         : new Miss("no process is called `%s`".formatted(process), adviceOn(target));
   }
 
-  private static boolean isNumbered(String process, String stem) {
-    return process.startsWith(stem) && process.substring(stem.length()).matches("[0-9]+([.].*)?");
-  }
-
-  private SortedSet<String> numbered(String entry) {
-    SortedSet<String> stems = new TreeSet<>();
-    versionsOf(entry).forEach(version -> stems.addAll(numbered(version)));
-    return stems;
-  }
-
-  private <C> List<String> numbered(TopologyEntry<C> entry) {
-    return entry.model().numberedProcesses(entry.name(), entry.config(), surroundings());
+  private boolean mayRun(String entry, String process) {
+    List<String> stems = topology.numbered(entry);
+    boolean mayStartLater =
+        stems.isEmpty()
+            ? topology.of(entry).startedLater().stream().anyMatch(process::startsWith)
+            : stems.stream()
+                .anyMatch(stem -> process.matches(Pattern.quote(stem) + "[0-9]+([.].*)?"));
+    return mayStartLater || topology.hosts(entry).anyMatch(host -> topology.boots(host, process));
   }
 
   /** Advice for a target that selects no process or host. */
@@ -225,8 +170,8 @@ public final class FaultReach {
     }
     String wanted = process.replaceFirst("[-*?\\[0-9]*$", "");
     List<String> instead = new ArrayList<>();
-    for (String entry : selected(target)) {
-      numbered(entry).forEach(stem -> instead.add(entry + "/" + stem + 1));
+    for (String entry : topology.selected(target)) {
+      topology.numbered(entry).forEach(stem -> instead.add(entry + "/" + stem + 1));
     }
     List<String> alike = instead.stream().filter(name -> name.contains(wanted)).toList();
     return instead.isEmpty()
@@ -236,21 +181,7 @@ public final class FaultReach {
 
   /** Whether a host starts a process, or its parent, when it boots. */
   public boolean boots(HostInfo host, String process) {
-    String top = process.replaceFirst("/.*", "");
-    try {
-      return sketch(host.entry()).boot(host, this::addresses).contains(top)
-          || guestsOf(host.entry())
-              .anyMatch(guest -> sketch(guest).bootBeside(host, this::addresses).contains(top));
-    } catch (IllegalArgumentException | IllegalStateException needsItsLaunchArguments) {
-      return true;
-    }
-  }
-
-  private List<Address> addresses(String name) {
-    String owner = Reference.owner(name);
-    return entries.containsKey(owner)
-        ? sketch(owner).addresses(Reference.service(name))
-        : List.of();
+    return topology.boots(host, process);
   }
 
   // ---- facilities
@@ -263,7 +194,7 @@ public final class FaultReach {
     Facility facility = fault.impairs();
     if (facility == null
         || hostEntries.isEmpty()
-        || hostEntries.stream().anyMatch(entry -> isUsedOn(entry, facility))) {
+        || hostEntries.stream().anyMatch(entry -> topology.isUsedOn(entry, facility))) {
       return null;
     }
     String what =
@@ -274,8 +205,8 @@ public final class FaultReach {
           case DATAGRAMS -> "sends datagrams, and requests are never duplicated";
         };
     List<String> users =
-        entries.keySet().stream()
-            .filter(entry -> !sketch(entry).templates().isEmpty() && isUsedOn(entry, facility))
+        topology.names().stream()
+            .filter(entry -> topology.canHaveHosts(entry) && topology.isUsedOn(entry, facility))
             .toList();
     String otherFault =
         switch (facility) {
@@ -289,25 +220,6 @@ public final class FaultReach {
             : "%s The fault can affect %s.".formatted(otherFault, listed(users, "and")));
   }
 
-  /** Whether the entry, or one that runs beside it, may use the facility. */
-  private boolean isUsedOn(String entry, Facility facility) {
-    return Stream.concat(Stream.of(entry), guestsOf(entry))
-        .flatMap(this::versionsOf)
-        .anyMatch(version -> uses(version, facility));
-  }
-
-  private <C> boolean uses(TopologyEntry<C> entry, Facility facility) {
-    return !entry.model().unused(entry.name(), entry.config(), surroundings()).contains(facility);
-  }
-
-  private Stream<String> guestsOf(String entry) {
-    return entries.keySet().stream().filter(other -> sketch(other).neighbours().contains(entry));
-  }
-
-  private Stream<TopologyEntry<?>> versionsOf(String entry) {
-    return versions.stream().filter(version -> version.name().equals(entry));
-  }
-
   // ---- links
 
   private @Nullable Miss ofLinks(Fault.OnLinks links) {
@@ -319,40 +231,21 @@ public final class FaultReach {
           "without `against` it affects the links to all other hosts, and there are none",
           "Maybe add `against: {mode: all}`?");
     }
-    if (sparesPeers(links) && versionsOf(name).flatMap(this::named).allMatch(name::equals)) {
+    if (sparesPeers(links) && topology.named(name).isEmpty()) {
       return withinEntry(name);
     }
     if (links.impairs() == null) {
       return null;
     }
     Target against = links.against();
-    SortedSet<String> ends = new TreeSet<>(selected(target));
-    if (against == null) {
-      addConnected(ends);
-    } else {
-      ends.addAll(selected(against));
-    }
-    return unused(links, ends);
-  }
-
-  /** Adds the entries that these may talk to: those connected with them, in any direction. */
-  private void addConnected(SortedSet<String> group) {
-    List<List<String>> ties =
-        versions.stream()
-            .map(
-                entry ->
-                    Stream.concat(Stream.of(entry.name()), named(entry))
-                        .filter(entries::containsKey)
-                        .toList())
-            .toList();
-    for (int known = 0; known < group.size(); ) {
-      known = group.size();
-      for (List<String> tied : ties) {
-        if (tied.stream().anyMatch(group::contains)) {
-          group.addAll(tied);
-        }
-      }
-    }
+    List<String> side = topology.selected(target);
+    return unused(
+        links,
+        against == null
+            ? topology.connected(side)
+            : Stream.concat(side.stream(), topology.selected(against).stream())
+                .distinct()
+                .toList());
   }
 
   private static boolean isBetweenSides(Fault.OnLinks links) {
@@ -364,33 +257,11 @@ public final class FaultReach {
     Target target = links.target();
     String name = target.name();
     return name != null
-        && entries.containsKey(name)
         && isBetweenSides(links)
         && links.against() == null
         && target.meansAll()
         && target.zones().isEmpty()
-        && versionsOf(name).allMatch(FaultReach::talksToPeers)
-        && versions.stream()
-            .filter(other -> !other.name().equals(name))
-            .flatMap(this::named)
-            .noneMatch(name::equals);
-  }
-
-  private static <C> boolean talksToPeers(TopologyEntry<C> entry) {
-    return entry.model().talksMainlyToPeers(entry.config());
-  }
-
-  /** The entries that an entry refers to, calls or controls. */
-  private <C> Stream<String> named(TopologyEntry<C> entry) {
-    return Stream.concat(
-            entry.model().references(entry.config()).stream().map(Reference::entry),
-            entry.model().dependencies(entry.name(), entry.config(), surroundings()).stream()
-                .map(Dependency::to))
-        .map(Reference::owner);
-  }
-
-  private Neighbours surroundings() {
-    return new Neighbours(entries, (entry, where, message) -> {});
+        && topology.isClosedGroup(name);
   }
 
   private static Miss withinEntry(String entry) {

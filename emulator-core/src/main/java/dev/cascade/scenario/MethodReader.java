@@ -127,6 +127,9 @@ final class MethodReader {
   private <C, P> Optional<Deed> operate(Mapping item, Target target, Action<C, P> action) {
     List<String> taken = new ArrayList<>(STEP_KEYS);
     taken.add("target");
+    if (RecordShape.of(action.parameters()).names().contains("optional")) {
+      taken.remove("optional"); // an action may have had this key before steps did
+    }
     return spec.binder()
         .bindRest(item, action.parameters(), taken)
         .map(parameters -> new MethodStep.Operate<>(target, action, parameters));

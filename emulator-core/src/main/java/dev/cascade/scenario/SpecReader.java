@@ -171,8 +171,8 @@ final class SpecReader {
     Optional<List<Limit>> limits =
         binder.make(sequence, () -> Threshold.limits(key, metric, thresholds, vocabulary));
     for (int i = 0; limits.isPresent() && i < thresholds.size(); i++) {
-      // Nobody means a fraction of a millisecond by p(95)<0.2.
-      if (limits.get().get(i).lacksUnit() && thresholds.get(i).bound().doubleValue() >= 1) {
+      // Nobody means less than a millisecond by p(95)<0.2 or p(99)<1.
+      if (limits.get().get(i).lacksUnit() && thresholds.get(i).bound().doubleValue() > 1) {
         problems.notice(sequence.items().get(i).location(), thresholds.get(i).withoutUnit());
       }
     }

@@ -196,8 +196,8 @@ public final class Method {
     } else if (step.deed() instanceof MethodStep.Operate<?, ?> operate) {
       operate(now, step, operate);
     } else if (step.deed() instanceof MethodStep.Configure configure) {
-      List<String> restarted = configure(now, step, configure);
-      noteStep(now, step, MethodStep.Configure.ACTION, restarted, null);
+      List<String> configured = configure(now, step, configure);
+      noteStep(now, step, MethodStep.Configure.ACTION, configured, null);
     }
     events.accept(new Occurrence(now, step.name(), new TreeMap<>(), ""));
   }
@@ -220,7 +220,7 @@ public final class Method {
     running.forEach(host -> stoppages.forget(host, null));
     running.forEach(engine::shutDownHost);
     running.forEach(engine::bootHost);
-    return running;
+    return chosen; // those that are down have it at their next boot
   }
 
   private void inject(long now, MethodStep step, Fault fault) {
