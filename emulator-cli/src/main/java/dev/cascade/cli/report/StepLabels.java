@@ -22,7 +22,7 @@ final class StepLabels {
 
   private static final Pattern REFERENCE = Pattern.compile("\\$\\(([^()\\s]+)\\)");
   private static final List<String> NO_DETAILS =
-      List.of("name", "at", "when", "after", "target", "duration", "enabled", "gap");
+      List.of("name", "at", "when", "after", "target", "duration", "enabled", "optional", "gap");
 
   /** Values of the configuration may refer to each other, but not without end. */
   private static final int DEPTH_MAX = 10;
