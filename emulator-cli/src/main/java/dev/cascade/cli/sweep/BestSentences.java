@@ -61,7 +61,10 @@ public final class BestSentences {
             "%s cannot tell it from %s."
                 .formatted(Figures.count(seeds, "seed"), list(best.close())));
       }
-      sentences.add("Worst: %s (%s).".formatted(levels(best.last().point()), facts(best.last())));
+      Point last = best.last().point();
+      if (!best.tied().contains(last) && !best.close().contains(last)) {
+        sentences.add("Worst: %s (%s).".formatted(levels(last), facts(best.last())));
+      }
     }
     if (seeds == 1) {
       sentences.add("Only one seed was compared.");
