@@ -187,9 +187,9 @@ class ReportIT {
   void sweepDrawsItsCurvesAndAsksNobodyForAnything() {
     open(sweep);
 
-    drawAll();
-    assertThat(canvases().path("figures").asInt()).isEqualTo(3); // a measurement, two properties
-    assertThat(canvases().path("seen").asInt()).isEqualTo(3);
+    drawAll(); // a measurement, two properties, failed requests
+    assertThat(canvases().path("figures").asInt()).isEqualTo(4);
+    assertThat(canvases().path("seen").asInt()).isEqualTo(4);
     assertThat(canvases().path("blank").asInt()).isZero();
     assertThat(browser.errors()).isEmpty();
     assertThat(browser.requests()).isNotEmpty().allMatch(url -> url.startsWith("file://"));
