@@ -20,7 +20,7 @@ public enum RequestOutcome {
   public static RequestOutcome of(SeriesKey key) {
     String word = word(key);
     return switch (word) {
-      case "sent" -> UNKNOWN;
+      case "sent", "forwarded" -> UNKNOWN;
       case "timeout" -> TIMED_OUT;
       default -> SUCCESS.matcher(word).matches() ? SUCCEEDED : FAILED;
     };

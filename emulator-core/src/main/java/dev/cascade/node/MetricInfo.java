@@ -75,7 +75,9 @@ public record MetricInfo(
     CALL_LATENCY("http_client_call_duration_seconds"),
     /** Counts the retries of calls, with the same labels. */
     CALL_RETRIES("http_client_call_retries_total"),
-    /** Counts the requests that a proxy has passed on, by outcome. */
+    /**
+     * Counts the requests that a proxy has passed on; a label {@code target} may name the callee.
+     */
     FORWARDED(null),
     /** The size of a process's pool of workers. */
     WORKERS("_threads"),
@@ -94,7 +96,9 @@ public record MetricInfo(
     /** Counts the seconds in which hosts had no free core. */
     CPU_SATURATION(null),
     /** Counts the lookups of a cache, with the outcome {@code hit} or {@code miss}. */
-    CACHE_LOOKUPS("cache_gets_total");
+    CACHE_LOOKUPS("cache_gets_total"),
+    /** Counts the health checks that an entry sends. */
+    HEALTH_CHECKS("_health_checks_total");
 
     private final @Nullable String usualEnding;
 

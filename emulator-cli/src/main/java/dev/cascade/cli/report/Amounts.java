@@ -38,6 +38,11 @@ public final class Amounts {
     return time(BigDecimal.valueOf(time.toNanos(), 9));
   }
 
+  /** Formats a run time given in seconds. */
+  static String time(double seconds) {
+    return time(new BigDecimal(seconds));
+  }
+
   /** A time as the number of seconds that charts use. */
   static double seconds(Duration time) {
     return time.toNanos() / 1e9;

@@ -4,20 +4,27 @@ import dev.cascade.metrics.MetricIndex;
 import dev.cascade.metrics.SeriesFile;
 import dev.cascade.property.Conclusion.Match;
 import dev.cascade.property.Result;
+import dev.cascade.run.MetricVocabulary;
 import dev.cascade.run.Shell;
 import dev.cascade.run.folder.RunFolder;
 import dev.cascade.run.result.Answer;
 import dev.cascade.run.result.PropertyReport;
 import dev.cascade.run.result.Results;
 import dev.cascade.run.result.RunInfo;
+import dev.cascade.scenario.ModelCatalog;
+import dev.cascade.scenario.Scenario;
+import dev.cascade.scenario.ScenarioException;
+import dev.cascade.scenario.ScenarioReader;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The data of a run folder that the report page needs.
  *
  * @param about {@code run.json}
  * @param results {@code results.json}
+ * @param scenario {@code scenario.yaml}; null if today's models cannot read it
  * @param series all numbers
  * @param metrics the declarations of the series
  * @param history the journal
@@ -26,6 +33,7 @@ import java.util.Objects;
 record FinishedRun(
     RunInfo about,
     Results results,
+    @Nullable Scenario scenario,
     SeriesFile.Content series,
     MetricIndex metrics,
     History history,
@@ -36,10 +44,22 @@ record FinishedRun(
     return new FinishedRun(
         folder.about(),
         results,
+        scenario(folder),
         series,
         new MetricIndex(series.infos()),
         new History(folder.journal(), results.virtualTime()),
         Shell.quoted(folder.argument()));
+  }
+
+  /** Reads a run's scenario; null if today's models cannot. */
+  static @Nullable Scenario scenario(RunFolder folder) {
+    try {
+      ModelCatalog models =
+          ModelCatalog.load().withBuiltIns(MetricVocabulary.ENGINE_METRICS, List.of());
+      return new ScenarioReader(models).read(folder.scenarioFile()).scenario();
+    } catch (ScenarioException unreadable) {
+      return null;
+    }
   }
 
   /** When it ended, in seconds. */

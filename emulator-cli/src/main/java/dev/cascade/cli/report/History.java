@@ -13,11 +13,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The steps, events and property states of a run, in the order of its journal. */
 final class History {
   private static final Set<String> FAULTS = Variants.of(Fault.class).orElseThrow().types().keySet();
+
+  /** Ends a list of targets that is too long for the journal. */
+  private static final String MORE = "…";
 
   private final List<JournalEntry> journal;
   private final double end;
@@ -44,6 +48,21 @@ final class History {
     /** Returns the action with its target. */
     String what() {
       return target.isEmpty() ? action : action + " " + target;
+    }
+
+    /** The hosts, processes or links that the journal lists for it. */
+    List<String> places() {
+      return Stream.of(target.split(", ", -1)).filter(place -> !place.startsWith(MORE)).toList();
+    }
+
+    /** Whether the journal lists only the first of many places. */
+    boolean isAbridged() {
+      return target.contains(MORE);
+    }
+
+    /** Whether it was not yet undone at a time. */
+    boolean lastsAt(double seconds) {
+      return to == null || seconds <= to;
     }
 
     /** Adds it to what the charts shade. */

@@ -16,7 +16,7 @@ import java.util.Base64;
  */
 final class HtmlPage {
   private static final String STYLE =
-      resource("uPlot.min.css") + resource("report.css") + MessagesSvg.STYLE;
+      resource("uPlot.min.css") + resource("report.css") + resource("map.css") + MessagesSvg.STYLE;
   private static final String CHARTS = resource("uPlot.iife.min.js");
   private static final String SCRIPT =
       resource("numbers.js") + resource("report.js") + resource("playback.js");

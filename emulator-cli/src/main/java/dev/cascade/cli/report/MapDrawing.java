@@ -1,200 +1,200 @@
 package dev.cascade.cli.report;
 
-import dev.cascade.cli.report.MapLayout.Places;
-import dev.cascade.cli.report.MapLayout.Spot;
+import dev.cascade.cli.report.MapCells.Cell;
+import dev.cascade.cli.report.MapPlaces.Point;
+import dev.cascade.cli.report.MapPlaces.Route;
+import dev.cascade.cli.report.MapPlaces.Spot;
 import java.util.List;
 import java.util.Locale;
 
-/** Draws the system map's boxes and arrows for one layout and one moment. */
+/** Writes the system map as SVG, for one layout and one moment. */
 final class MapDrawing {
-  private static final double LINE = 15;
-  private static final double NAME = 17;
-  private static final double BAR = 5;
-  private static final double INSET = 9;
-  private static final double HEAD = 7;
 
-  /** Upper estimate of a character's width, in pixels. */
-  private static final double LETTER = 7.2;
+  private static final double CORNER = 6;
+
+  /** From the middle of a line of text to its baseline. */
+  private static final double BASELINE = 4;
 
   private final Html html;
-  private final Places places;
+  private final List<MapBox> boxes;
+  private final List<MapArrow> arrows;
+  private final MapPlaces places;
+  private final int moment;
 
-  /**
-   * A box as it is drawn.
-   *
-   * @param name the box's name
-   * @param title the tooltip
-   * @param style {@code user} or empty
-   * @param lines the lines of text
-   * @param full the share of its threads that are busy; NaN if it has none
-   * @param mark label of the step applied to it; empty if none
-   * @param markStyle CSS class of that label
-   */
-  record Box(
-      String name,
-      String title,
-      String style,
-      List<Text> lines,
-      double full,
-      String mark,
-      String markStyle) {}
-
-  /** A line in a box, and whether it reports harm. */
-  record Text(String words, boolean isHurt) {}
-
-  /**
-   * An arrow as it is drawn.
-   *
-   * @param title the tooltip
-   * @param from index of the calling box
-   * @param to index of the called box
-   * @param rate request rate label; may be empty
-   * @param failed failure label
-   * @param style {@code failing}, {@code idle}, {@code control} or empty
-   */
-  record Arrow(String title, int from, int to, String rate, String failed, String style) {}
-
-  MapDrawing(Html html, Places places) {
+  MapDrawing(Html html, List<MapBox> boxes, List<MapArrow> arrows, MapPlaces places, int moment) {
     this.html = html;
+    this.boxes = boxes;
+    this.arrows = arrows;
     this.places = places;
+    this.moment = moment;
   }
 
-  /** Returns the height of a box with the given number of lines and an optional bar. */
-  static double height(int lines, boolean hasBar) {
-    return NAME + lines * LINE + (hasBar ? BAR + 12 : 8);
-  }
-
-  void draw(String words, List<Box> boxes, List<Arrow> arrows) {
-    String size = "0 0 %s %s".formatted(number(places.width()), number(places.height()));
+  /** Writes the picture, with a description for screen readers. */
+  void draw(String description) {
     html.open(
         "svg",
         "class",
         places.isAcross() ? "map across" : "map down",
         "viewBox",
-        size,
+        "0 0 %s %s".formatted(number(places.width()), number(places.height())),
         "width",
         number(places.width()),
         "role",
         "img",
         "aria-label",
-        words);
+        description);
     for (int i = 0; i < arrows.size(); i++) {
-      arrow(i, arrows.get(i));
+      arrow(i);
     }
     for (int i = 0; i < boxes.size(); i++) {
-      box(i, boxes.get(i));
+      box(i);
     }
     html.close("svg");
   }
 
-  private void box(int place, Box box) {
+  private void box(int place) {
+    MapBox box = boxes.get(place);
     Spot spot = places.spots().get(place);
-    double x = spot.x();
-    double y = spot.y();
-    double width = places.boxWidth();
-    html.open("g", "class", ("box " + box.style()).strip(), "data-box", Integer.toString(place));
+    double left = spot.x() + MapBox.INSET;
+    double room = spot.width() - 2 * MapBox.INSET;
+    html.open("g", box.look().attributes(moment, "data-box", Integer.toString(place)));
     html.element("title", box.title());
-    double height = spot.height();
-    rect("frame", x, y, width, height, 7);
-    if (!Double.isNaN(box.full())) {
-      rect("room", x + INSET, y + height - BAR - 5, width - 2 * INSET, BAR, 2);
-      rect("busy", x + INSET, y + height - BAR - 5, (width - 2 * INSET) * box.full(), BAR, 2);
-    }
-    text("name", x + INSET, y + NAME, shortened(box.name(), width - 2 * INSET));
+    frame(spot);
+    html.element(
+        "text",
+        TextWidth.fitted(box.name(), room, TextWidth::ofName),
+        "class",
+        "name",
+        "x",
+        number(left),
+        "y",
+        number(spot.y() + MapBox.NAME));
     for (int i = 0; i < box.lines().size(); i++) {
-      Text line = box.lines().get(i);
-      text(
-          line.isHurt() ? "line hurt" : "line", x + INSET, y + NAME + (i + 1) * LINE, line.words());
+      text("line", left, spot.y() + MapBox.NAME + (i + 1) * MapBox.LINE, box.lines().get(i));
     }
-    text(("mark " + box.markStyle()).strip(), x + 2, y - 5, box.mark());
+    Cell bar = box.bar();
+    if (bar != null) {
+      String line = "M%sh%s".formatted(point(left, spot.y() + box.body() - 1), number(room));
+      html.open("path", "class", "room", "d", line).close("path");
+      String dashes = bar.at(moment).text();
+      html.open(
+          "path",
+          bar.attributes(moment, "d", line, "pathLength", "100", "stroke-dasharray", dashes));
+      html.close("path");
+    }
+    if (box.mark() != null) {
+      text("step", spot.x() + 1, spot.y() - BASELINE, List.of(box.mark()));
+    }
+    for (int i = 0; i < arrows.size(); i++) {
+      if (arrows.get(i).from() == place && places.routes().get(i).hasLabel()) {
+        label(arrows.get(i), spot, places.routes().get(i).points().get(0));
+      }
+    }
     html.close("g");
   }
 
-  private static String shortened(String name, double width) {
-    int most = (int) (width / LETTER);
-    return name.length() <= most ? name : name.substring(0, most - 1) + "…";
-  }
-
-  /** A curve from an edge of one box to the opposite edge of another. */
-  private void arrow(int place, Arrow arrow) {
-    Spot from = places.spots().get(arrow.from());
-    Spot to = places.spots().get(arrow.to());
-    double width = places.boxWidth();
-    boolean sideways =
-        places.isAcross() ? Math.abs(from.x() - to.x()) > 1 : Math.abs(from.y() - to.y()) < 1;
-    double[] start;
-    double[] end;
-    if (sideways) {
-      boolean right = to.x() > from.x();
-      start = new double[] {from.x() + (right ? width : 0), from.y() + from.height() / 2};
-      end = new double[] {to.x() + (right ? 0 : width), to.y() + to.height() / 2};
-    } else {
-      boolean down = to.y() > from.y();
-      start = new double[] {from.x() + width / 2, from.y() + (down ? from.height() : 0)};
-      end = new double[] {to.x() + width / 2, to.y() + (down ? 0 : to.height())};
-    }
-    double bendX = sideways ? (end[0] - start[0]) / 2 : 0;
-    double bendY = sideways ? 0 : (end[1] - start[1]) / 2;
-    html.open(
-        "g", "class", ("arrow " + arrow.style()).strip(), "data-arrow", Integer.toString(place));
-    html.element("title", arrow.title());
-    path(
-        "way",
-        "M%s %sC%s %s %s %s %s %s",
-        start[0],
-        start[1],
-        start[0] + bendX,
-        start[1] + bendY,
-        end[0] - bendX,
-        end[1] - bendY,
-        end[0],
-        end[1]);
-    double back = HEAD * Math.signum(sideways ? bendX : bendY);
-    double half = HEAD / 2;
-    path(
-        "head",
-        "M%s %sL%s %sL%s %sZ",
-        end[0],
-        end[1],
-        sideways ? end[0] - back : end[0] - half,
-        sideways ? end[1] - half : end[1] - back,
-        sideways ? end[0] - back : end[0] + half,
-        sideways ? end[1] + half : end[1] - back);
-    double x = (start[0] + end[0]) / 2 + (sideways ? 0 : 6);
-    double y = (start[1] + end[1]) / 2;
-    text("rate", x, sideways ? y - 5 : y, arrow.rate());
-    text("failed", x, y + 13, arrow.failed());
-    html.close("g");
-  }
-
-  private void rect(String style, double x, double y, double width, double height, double round) {
+  private void frame(Spot spot) {
     html.open(
         "rect",
         "class",
-        style,
+        "frame",
         "x",
-        number(x),
+        number(spot.x()),
         "y",
-        number(y),
+        number(spot.y()),
         "width",
-        number(width),
+        number(spot.width()),
         "height",
-        number(height),
+        number(spot.height()),
         "rx",
-        number(round));
+        number(CORNER));
     html.close("rect");
   }
 
-  private void text(String style, double x, double y, String text) {
-    html.element("text", text, "class", style, "x", number(x), "y", number(y));
+  /** Writes an arrow's traffic where it starts; in the narrow layout also its callee's name. */
+  private void label(MapArrow arrow, Spot spot, Point start) {
+    double y = start.y() + BASELINE;
+    boolean isLeft = start.x() <= spot.x();
+    double x = start.x() + (isLeft ? MapBox.INSET : -MapBox.INSET);
+    List<Cell> traffic = arrow.label() == null ? List.of() : List.of(arrow.label());
+    if (!traffic.isEmpty()) {
+      text(isLeft ? "traffic" : "traffic right", x, y, traffic);
+    }
+    if (!places.isAcross()) {
+      double taken = traffic.isEmpty() ? 0 : TextWidth.widest(traffic) + MapBox.INSET;
+      String verb = arrow.kind() == MapArrow.Kind.CONTROLS ? "controls " : "→ ";
+      String callee = verb + boxes.get(arrow.to()).name();
+      html.element(
+          "text",
+          TextWidth.fitted(callee, spot.width() - 2 * MapBox.INSET - taken, TextWidth::ofLine),
+          "class",
+          "traffic",
+          "x",
+          number(spot.x() + MapBox.INSET),
+          "y",
+          number(y));
+    }
   }
 
-  private void path(String style, String pattern, double... numbers) {
-    Object[] texts = new Object[numbers.length];
-    for (int i = 0; i < numbers.length; i++) {
-      texts[i] = number(numbers[i]);
+  private void text(String style, double x, double y, List<Cell> pieces) {
+    html.open("text", "class", style, "x", number(x), "y", number(y));
+    pieces.forEach(
+        piece -> html.element("tspan", piece.at(moment).text(), piece.attributes(moment)));
+    html.close("text");
+  }
+
+  private void arrow(int place) {
+    MapArrow arrow = arrows.get(place);
+    Route route = places.routes().get(place);
+    List<Point> points = route.points();
+    Point tip = points.get(points.size() - 1);
+    double back =
+        tip.x() + Math.copySign(MapPlaces.HEAD, points.get(points.size() - 2).x() - tip.x());
+    String way = places.isAcross() ? curves(points, back) : corners(points, back);
+    String head =
+        "M%sL%sL%sZ"
+            .formatted(
+                point(tip.x(), tip.y()),
+                point(back, tip.y() - MapPlaces.HEAD / 2),
+                point(back, tip.y() + MapPlaces.HEAD / 2));
+    html.open("g", arrow.look().attributes(moment, "data-arrow", Integer.toString(place)));
+    html.element("title", arrow.title());
+    html.open("path", "class", "way", "d", way).close("path");
+    html.open("path", "class", "head", "d", head).close("path").close("g");
+  }
+
+  /** Joins points with curves that leave and arrive horizontally; the last ends at the head. */
+  private static String curves(List<Point> points, double head) {
+    StringBuilder path = new StringBuilder("M" + point(points.get(0).x(), points.get(0).y()));
+    for (int i = 1; i < points.size(); i++) {
+      Point from = points.get(i - 1);
+      double x = i == points.size() - 1 ? head : points.get(i).x();
+      double y = points.get(i).y();
+      double between = (from.x() + x) / 2;
+      path.append("C%s %s %s".formatted(point(between, from.y()), point(between, y), point(x, y)));
     }
-    html.open("path", "class", style, "d", pattern.formatted(texts)).close("path");
+    return path.toString();
+  }
+
+  /** Goes out to a lane, along it and back, with round corners. */
+  private static String corners(List<Point> points, double head) {
+    Point start = points.get(0);
+    Point turn = points.get(2);
+    double bend = Math.copySign(CORNER, turn.y() - start.y());
+    return "M%sH%sQ%s %sV%sQ%s %sH%s"
+        .formatted(
+            point(start.x(), start.y()),
+            number(turn.x() - CORNER),
+            point(turn.x(), start.y()),
+            point(turn.x(), start.y() + bend),
+            number(turn.y() - bend),
+            point(turn.x(), turn.y()),
+            point(turn.x() - CORNER, turn.y()),
+            number(head));
+  }
+
+  private static String point(double x, double y) {
+    return number(x) + " " + number(y);
   }
 
   private static String number(double value) {

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,29 +21,37 @@ import org.jspecify.annotations.Nullable;
  */
 record MapMark(String words, String style, double from, double to, boolean isTrigger) {
   /** Approximate width of a box, in characters. */
-  private static final int WORDS_MAX = 26;
+  private static final int WORDS_MAX = 22;
 
-  /** The steps after the warm-up, by the boxes that they were done to. */
-  static Map<String, List<MapMark>> byBox(SystemGraph graph, StepLabels labels, FinishedRun run) {
+  /**
+   * Returns the marks of steps by the boxes that they were done to.
+   *
+   * @param isTrigger whether a step may have triggered the incident
+   */
+  static Map<String, List<MapMark>> byBox(
+      SystemGraph graph,
+      StepLabels labels,
+      List<History.Step> steps,
+      Predicate<History.Step> isTrigger) {
     Map<String, List<MapMark>> marks = new LinkedHashMap<>();
-    for (History.Step step : run.history().steps()) {
-      SystemGraph.Node entry = graph.ownerOf(step.target().replaceFirst("[,/].*", ""));
+    for (History.Step step : steps) {
+      MapMark mark =
+          new MapMark(
+              words(step, labels.deed(step.name())),
+              step.kind(),
+              step.from(),
+              Objects.requireNonNullElse(step.to(), step.from()),
+              isTrigger.test(step));
       String workload = labels.workload(step.name());
-      SystemGraph.Node target =
-          entry == null || workload == null
-              ? entry
-              : graph.node(Reference.name(entry.name(), workload));
-      if (target != null && step.from() >= run.warmup()) {
-        marks
-            .computeIfAbsent(target.name(), none -> new ArrayList<>())
-            .add(
-                new MapMark(
-                    words(step, labels.deed(step.name())),
-                    step.kind(),
-                    step.from(),
-                    Objects.requireNonNullElse(step.to(), step.from()),
-                    run.isTrigger(step)));
-      }
+      step.places().stream()
+          .map(place -> graph.ownerOf(place.replaceFirst("/.*", "")))
+          .filter(Objects::nonNull)
+          .map(
+              entry ->
+                  workload == null ? entry : graph.node(Reference.name(entry.name(), workload)))
+          .filter(Objects::nonNull)
+          .distinct()
+          .forEach(box -> marks.computeIfAbsent(box.name(), none -> new ArrayList<>()).add(mark));
     }
     return marks;
   }
@@ -50,9 +59,11 @@ record MapMark(String words, String style, double from, double to, boolean isTri
   /** With the step's name, if there is room for it. */
   private static String words(History.Step step, String deed) {
     String all = "%d %s: %s".formatted(step.number(), step.name(), deed);
-    return all.length() <= WORDS_MAX && !deed.equals(step.name())
-        ? all
-        : "%d %s".formatted(step.number(), deed);
+    String words =
+        all.length() <= WORDS_MAX && !deed.equals(step.name())
+            ? all
+            : "%d %s".formatted(step.number(), deed);
+    return words.length() <= WORDS_MAX ? words : words.substring(0, WORDS_MAX - 1) + "…";
   }
 
   /**

@@ -1,8 +1,11 @@
 package dev.cascade.cli.report;
 
 import dev.cascade.analysis.RequestOutcome;
+import dev.cascade.cli.report.MapCells.Look;
 import dev.cascade.metrics.CounterSeries;
+import dev.cascade.metrics.DurationQuantiles;
 import dev.cascade.metrics.GaugeSeries;
+import dev.cascade.metrics.HistogramSeries;
 import dev.cascade.metrics.MetricIndex;
 import dev.cascade.metrics.Series;
 import dev.cascade.metrics.SeriesKey;
@@ -18,11 +21,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The numbers that the boxes and arrows of the picture show, one for each of its moments. */
@@ -35,57 +38,52 @@ final class MapNumbers {
       new TreeSet<>(
           List.of("target", "upstream", "of", "about", "client", "call", "path", "place", "host"));
 
+  /** Styles of lines that report harm, and of those that warn. */
+  static final String HURT = "hurt";
+
+  static final String STRAINED = "strained";
+
+  private static final int VITALS_MAX = 3;
+
+  /**
+   * Health checks come in bursts, and so do the queues and rejections that they cause. These are
+   * read over a window that the usual intervals divide.
+   */
+  private static final double BURST_SECONDS = 30;
+
+  /** Length from which a queue that has drained again is worth a mention. */
+  private static final int PEAK_MIN = 10;
+
   private final SystemGraph graph;
   private final MetricIndex metrics;
-  private final Grid grid;
+  private final int warmupTick;
+  private final Moments moments;
+  private final Moments bursts;
   private final Map<String, Map<String, List<Series>>> byBox = new TreeMap<>();
 
-  /**
-   * A text template with values over time.
-   *
-   * @param words the template, with {@code #} for each number
-   * @param unit unit of all numbers
-   * @param columns one column per number
-   * @param harm whether a first number above 0 is harm
-   */
-  record Line(String words, String unit, List<double[]> columns, boolean harm) {
-    /** The words at a moment; empty while there are no numbers. */
-    String at(int moment) {
-      String text = words;
-      for (double[] column : columns) {
-        if (!Double.isFinite(column[moment])) {
-          return "";
-        }
-        text = text.replaceFirst("#", Amounts.brief(column[moment], unit));
-      }
-      return text;
-    }
-
-    /** The first number at a moment; 0 while there is none. */
-    double value(int moment) {
-      double value = columns.get(0)[moment];
-      return Double.isFinite(value) ? value : 0;
-    }
+  /** A line of a box. */
+  interface Line {
+    Look at(int moment);
   }
 
   /**
-   * Requests on their way from one box to another.
+   * Requests on their way from one box to another, at each moment.
    *
-   * @param rate requests per second
+   * @param metric the metric that counts them; others may count other things, such as batches
+   * @param rates requests per second
    * @param failed the ratio of them that failed; NaN without requests
+   * @param hasFailed whether any failed after the warm-up
    */
-  record Traffic(Line rate, Line failed) {
-    Traffic(double[] rate, double[] failed) {
-      this(
-          new Line("#", MetricUnits.PER_SECOND, List.of(rate), false),
-          new Line("# fail", MetricUnits.RATIO, List.of(failed), true));
-    }
-  }
+  @SuppressWarnings("ArrayRecordComponent") // columns of numbers, never compared
+  record Traffic(String metric, double[] rates, double[] failed, boolean hasFailed) {}
 
-  MapNumbers(SystemGraph graph, SeriesStore store, MetricIndex metrics, Grid grid) {
-    this.graph = graph;
-    this.metrics = metrics;
-    this.grid = grid;
+  MapNumbers(MapSource source, Moments moments) {
+    SeriesStore store = source.store();
+    this.graph = source.graph();
+    this.metrics = source.metrics();
+    this.warmupTick = store.tickAtOrBefore(Math.round(source.warmup() * 1e9));
+    this.moments = moments;
+    this.bursts = moments.widened(BURST_SECONDS);
     for (Series series : store.series()) {
       Node owner = owner(series);
       if (owner != null) {
@@ -134,6 +132,18 @@ final class MapNumbers {
     return byBox.getOrDefault(box, Map.of());
   }
 
+  /** All gauges of a box. */
+  List<GaugeSeries> gaugesOf(String box) {
+    return gauges(of(box).values().stream().flatMap(List::stream).toList());
+  }
+
+  private static List<GaugeSeries> gauges(List<Series> series) {
+    return series.stream()
+        .filter(GaugeSeries.class::isInstance)
+        .map(GaugeSeries.class::cast)
+        .toList();
+  }
+
   /** Whether the box has any series other than gauges that stay at 0. */
   boolean isSeen(String box) {
     return of(box).values().stream().flatMap(List::stream).anyMatch(MapNumbers::isAlive);
@@ -157,30 +167,21 @@ final class MapNumbers {
   }
 
   private double[] sum(String box, Role role) {
-    return gauges(of(box, role), Way.SUM);
+    return joined(of(box, role), Way.SUM);
   }
 
-  /**
-   * Returns a box's lines of text.
-   *
-   * @param most maximum number of lines
-   * @param isBrief whether threads and queue share a line
-   */
-  List<Line> lines(String box, int most, boolean isBrief) {
+  /** Returns a box's lines: threads, queue and rejections if it ever had any, and vitals. */
+  List<Line> lines(String box) {
     List<Line> lines = new ArrayList<>();
     if (!of(box, Role.WORKERS_BUSY).isEmpty()) {
       double[] busy = sum(box, Role.WORKERS_BUSY);
       double[] threads = sum(box, Role.WORKERS);
-      boolean hasQueue = !of(box, Role.WORKER_QUEUE).isEmpty();
-      double[] queue = sum(box, Role.WORKER_QUEUE);
-      if (isBrief && hasQueue) {
-        lines.add(new Line("# of # busy, # wait", "", List.of(busy, threads, queue), false));
-      } else {
-        lines.add(new Line("# of # busy", "", List.of(busy, threads), false));
-      }
-      if (!isBrief && hasQueue) {
-        lines.add(new Line("# waiting", "", List.of(queue), false));
-      }
+      lines.add(at -> new Look(text(text("# of # busy", busy[at], ""), threads[at], ""), ""));
+    }
+    List<GaugeSeries> queues = gauges(of(box, Role.WORKER_QUEUE));
+    if (peak(queues, warmupTick, moments.lastTick()) > 1) {
+      double[] waiting = sum(box, Role.WORKER_QUEUE);
+      lines.add(at -> queue(waiting[at], peak(queues, bursts.after(at), bursts.until(at))));
     }
     Map<Integer, List<Line>> byRank = new TreeMap<>();
     for (List<Series> family : of(box).values()) {
@@ -190,37 +191,83 @@ final class MapNumbers {
         byRank
             .computeIfAbsent(vital.rank(), none -> new ArrayList<>())
             .add(
-                new Line(
+                line(
                     vital.words(),
                     MetricUnits.of(info, vital),
-                    List.of(column(family, vital)),
+                    column(family, vital),
                     vital.harm()));
       }
     }
-    byRank.values().stream().flatMap(List::stream).limit(most - lines.size()).forEach(lines::add);
+    byRank.values().stream()
+        .flatMap(List::stream)
+        .limit(VITALS_MAX - lines.size())
+        .forEach(lines::add);
+    List<Series> rejections = of(box, Role.REJECTIONS);
+    if (hasGrown(rejections)) {
+      lines.add(line("# rejected", MetricUnits.PER_SECOND, rate(rejections, bursts), true));
+    }
     return lines;
   }
 
-  /**
-   * Returns the lines of a box without callers: request rate, failures if any follow the warm-up,
-   * and latency.
-   */
-  List<Line> ofUser(String box, Traffic own, double warmup) {
-    double[] times = grid.times();
-    List<Line> lines = new ArrayList<>();
-    lines.add(new Line("# requests", MetricUnits.PER_SECOND, own.rate().columns(), false));
-    if (IntStream.range(0, times.length)
-        .anyMatch(at -> times[at] >= warmup && own.failed().value(at) > 0)) {
-      lines.add(own.failed());
-    }
-    List<Series> durations = of(box, Role.USER_LATENCY);
-    if (!durations.isEmpty()) {
-      double[] most = Objects.requireNonNull(new Sampler(grid).columns(durations).get("p95"));
-      for (int at = 0; at < most.length; at++) {
-        // Errors may return fast, so latency is misleading when most requests fail.
-        most[at] = own.failed().value(at) > MOST ? Double.NaN : most[at];
+  private static Look queue(double waiting, double peak) {
+    return peak >= PEAK_MIN && peak > 2 * waiting
+        ? new Look(text("queue peak: #", peak, ""), STRAINED)
+        : new Look(text("# waiting", waiting, ""), "");
+  }
+
+  private static Line line(String words, String unit, double[] column, boolean isHarm) {
+    return at -> new Look(text(words, column[at], unit), isHarm && column[at] > 0 ? HURT : "");
+  }
+
+  /** Puts a number in the place of the first {@code #}; a dash if there is no number. */
+  private static String text(String words, double value, String unit) {
+    return words.replaceFirst("#", Double.isFinite(value) ? Amounts.brief(value, unit) : "–");
+  }
+
+  /** The greatest value that one of the gauges took within some ticks. */
+  private static double peak(List<GaugeSeries> gauges, int afterTick, int untilTick) {
+    double peak = 0;
+    for (GaugeSeries gauge : gauges) {
+      int last = gauge.changeAt(untilTick);
+      for (int change = gauge.changeAt(afterTick) + 1; change <= last; change++) {
+        double value = gauge.maxAt(gauge.tickOf(change));
+        peak = value > peak ? value : peak;
       }
-      lines.add(new Line("95 % within #", MetricUnits.SECONDS, List.of(most), false));
+    }
+    return peak;
+  }
+
+  /** Whether a counter has grown between the warm-up and the last moment. */
+  private boolean hasGrown(List<Series> counters) {
+    return counters.stream()
+        .anyMatch(
+            series ->
+                series instanceof CounterSeries counter
+                    && counter.totalAt(moments.lastTick()) > counter.totalAt(warmupTick));
+  }
+
+  /** Returns the lines of a load: request rate, failures if it ever had any, and latency. */
+  List<Line> ofUser(String box, Traffic own) {
+    List<Line> lines = new ArrayList<>();
+    String words = of(box, Role.USER_DATA).isEmpty() ? "# requests" : "# sent";
+    lines.add(line(words, MetricUnits.PER_SECOND, own.rates(), false));
+    if (own.hasFailed()) {
+      lines.add(line("# fail", MetricUnits.RATIO, own.failed(), true));
+    }
+    List<HistogramSeries> histograms =
+        of(box, Role.USER_LATENCY).stream()
+            .filter(HistogramSeries.class::isInstance)
+            .map(HistogramSeries.class::cast)
+            .toList();
+    if (!histograms.isEmpty()) {
+      DurationQuantiles durations = new DurationQuantiles(histograms);
+      double[] slowest = new double[moments.count()];
+      for (int at = 0; at < slowest.length; at++) {
+        boolean hasAny = durations.moveTo(moments.after(at), moments.until(at)) > 0;
+        // Errors may return fast, so latency is misleading when most requests fail.
+        slowest[at] = !hasAny || own.failed()[at] > MOST ? Double.NaN : durations.seconds(0.95);
+      }
+      lines.add(line("p95: #", MetricUnits.SECONDS, slowest, false));
     }
     return lines;
   }
@@ -228,10 +275,10 @@ final class MapNumbers {
   private double[] column(List<Series> family, Vital vital) {
     List<Series> part = family.stream().filter(one -> has(one.key(), vital.part())).toList();
     return switch (vital.way()) {
-      case RATE -> rate(part);
+      case RATE -> rate(part, moments);
       case TOTAL -> total(part);
-      case SHARE -> share(rate(part), rate(family));
-      default -> gauges(part, vital.way());
+      case SHARE -> share(rate(part, moments), rate(family, moments));
+      default -> joined(part, vital.way());
     };
   }
 
@@ -246,38 +293,93 @@ final class MapNumbers {
     return share;
   }
 
-  /** Returns an arrow's traffic; null if no metric counts it. */
+  /**
+   * Returns an arrow's traffic; null if no metric counts it.
+   *
+   * @param isOnly whether its caller calls nothing else
+   */
   @Nullable Traffic traffic(Edge arrow, boolean isOnly) {
-    List<Series> counted = new ArrayList<>(of(arrow.from(), Role.CALLS));
-    counted.removeIf(series -> !leadsAlong(series.key(), arrow));
+    List<Series> counted = counted(arrow, isOnly);
+    if (counted.isEmpty()) {
+      // A proxy that counts what it passes on has sent nothing this way.
+      boolean isIdle =
+          of(arrow.from(), Role.FORWARDED).stream()
+              .anyMatch(one -> isOnly || callee(arrow.from(), one) != null);
+      if (!isIdle) {
+        return null;
+      }
+    }
+    List<Series> failures =
+        counted.stream().filter(series -> RequestOutcome.of(series.key()).isFailure()).toList();
+    double[] all = rate(counted, moments);
+    String metric = counted.isEmpty() ? "" : counted.get(0).key().name();
+    return new Traffic(metric, all, share(rate(failures, moments), all), hasGrown(failures));
+  }
+
+  private List<Series> counted(Edge arrow, boolean isOnly) {
+    List<Series> counted = new ArrayList<>(sent(arrow.from()));
+    counted.removeIf(series -> !arrow.to().equals(callee(arrow.from(), series)));
     for (Role role : List.of(Role.USER_REQUESTS, Role.USER_DATA, Role.FORWARDED)) {
       if (isOnly && counted.isEmpty()) {
         counted.addAll(of(arrow.from(), role));
       }
     }
-    if (counted.isEmpty()) {
-      return null;
+    counted.removeIf(this::isLostInBox);
+    return counted;
+  }
+
+  /** Whether the box's own line reports these requests as lost: they never took the arrow. */
+  private boolean isLostInBox(Series series) {
+    MetricInfo info = metrics.of(series);
+    Vital vital = info.vital();
+    return info.role() == Role.FORWARDED
+        && vital != null
+        && vital.harm()
+        && !vital.part().isEmpty()
+        && has(series.key(), vital.part());
+  }
+
+  private List<Series> sent(String box) {
+    return Stream.concat(of(box, Role.CALLS).stream(), of(box, Role.FORWARDED).stream()).toList();
+  }
+
+  /** The boxes to which a box has sent requests, whether its model declares them or not. */
+  Set<String> callees(String box) {
+    Set<String> callees = new TreeSet<>();
+    for (Series series : sent(box)) {
+      String callee = callee(box, series);
+      if (callee != null && series.changeAt(moments.lastTick()) >= 0) {
+        callees.add(callee);
+      }
     }
-    double[] all = rate(counted);
-    counted.removeIf(series -> !RequestOutcome.of(series.key()).isFailure());
-    return new Traffic(all, share(rate(counted), all));
+    return callees;
   }
 
-  private boolean leadsAlong(SeriesKey calls, Edge arrow) {
-    String target = calls.label("target") == null ? calls.label("cache") : calls.label("target");
-    Node callee = target == null ? null : graph.callee(arrow.from(), target);
-    return callee != null && callee.name().equals(arrow.to());
+  private @Nullable String callee(String box, Series calls) {
+    SeriesKey key = calls.key();
+    String target = key.label("target") == null ? key.label("cache") : key.label("target");
+    Node callee = target == null ? null : graph.callee(box, target);
+    return callee == null ? null : callee.name();
   }
 
-  private double[] rate(List<Series> counters) {
-    double[] rate = new double[grid.points()];
+  /** The health checks that a box sends each second; null if it sends none. */
+  double @Nullable [] checks(String box) {
+    List<Series> checks = of(box, Role.HEALTH_CHECKS);
+    return checks.isEmpty() ? null : rate(checks, bursts);
+  }
+
+  /** The requests per second over a caller's only arrow, in the same windows as its checks. */
+  double[] steadyRequests(Edge arrow) {
+    return rate(counted(arrow, true), bursts);
+  }
+
+  private static double[] rate(List<Series> counters, Moments windows) {
+    double[] rate = new double[windows.count()];
     for (Series series : counters) {
       if (series instanceof CounterSeries counter) {
-        for (int point = 0; point < rate.length; point++) {
-          int after = grid.after(point);
-          int until = grid.until(point);
-          long before = after < 0 ? 0 : counter.totalAt(after);
-          rate[point] += (counter.totalAt(until) - before) / grid.secondsBetween(after, until);
+        for (int at = 0; at < rate.length; at++) {
+          long increase = counter.totalAt(windows.until(at)) - counter.totalAt(windows.after(at));
+          rate[at] += increase / windows.windowSeconds(at);
         }
       }
     }
@@ -285,24 +387,24 @@ final class MapNumbers {
   }
 
   private double[] total(List<Series> counters) {
-    double[] total = new double[grid.points()];
+    double[] total = new double[moments.count()];
     for (Series series : counters) {
       if (series instanceof CounterSeries counter) {
         for (int point = 0; point < total.length; point++) {
-          total[point] += counter.totalAt(grid.until(point));
+          total[point] += counter.totalAt(moments.until(point));
         }
       }
     }
     return total;
   }
 
-  private double[] gauges(List<Series> gauges, Way way) {
-    double[] column = new double[grid.points()];
+  private double[] joined(List<Series> gauges, Way way) {
+    double[] column = new double[moments.count()];
     int[] counts = new int[column.length];
     for (Series series : gauges) {
       if (series instanceof GaugeSeries gauge) {
         for (int point = 0; point < column.length; point++) {
-          double value = gauge.lastAt(grid.until(point));
+          double value = gauge.lastAt(moments.until(point));
           if (!Double.isNaN(value)) {
             column[point] = counts[point]++ == 0 ? value : joined(way, column[point], value);
           }

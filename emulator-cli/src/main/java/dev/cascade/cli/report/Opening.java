@@ -34,7 +34,7 @@ final class Opening {
     return isHarmless ? "violation reproduced" : "outage reproduced";
   }
 
-  void write(@Nullable SystemMap map) {
+  void write(@Nullable MapPlayer map) {
     html.open("header").open("p", "class", "verdict");
     Marks.badge(html, style(), verdict(run));
     boolean isPlain = run.results().verdict() == Verdict.PASS;
@@ -56,7 +56,7 @@ final class Opening {
           "There is no map: the run saved none, and its scenario.yaml cannot be read. Maybe name its models with --models?",
           "class",
           "notice");
-    } else if (!map.isEmpty()) {
+    } else {
       map.write(html);
     }
   }

@@ -2,14 +2,11 @@ package dev.cascade.cli.report;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.cascade.metrics.SeriesFile;
-import dev.cascade.run.MetricVocabulary;
+import dev.cascade.run.Blueprint;
 import dev.cascade.run.folder.RunFolder;
-import dev.cascade.run.result.Results;
 import dev.cascade.run.result.RunJson;
 import dev.cascade.run.why.SpaceTime;
-import dev.cascade.scenario.ModelCatalog;
-import dev.cascade.scenario.ScenarioException;
-import dev.cascade.scenario.ScenarioReader;
+import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.graph.SystemGraph;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -31,7 +28,7 @@ public final class RunPage {
   public static final String FILE = "report.html";
 
   private final FinishedRun run;
-  private final @Nullable SystemMap map;
+  private final @Nullable MapPlayer map;
   private final List<String> files;
   private final String prefix;
   private final Map<String, List<String>> whys;
@@ -48,32 +45,34 @@ public final class RunPage {
     this.whys = whys;
     this.around = around;
     this.run = FinishedRun.of(folder, series);
-    SystemGraph graph = graph(run.results(), folder);
-    this.map =
-        graph == null
-            ? null
-            : new SystemMap(
-                graph, MapMark.byBox(graph, StepLabels.of(folder.scenarioFile()), run), run);
+    this.map = map(run, folder);
     this.files = filesOf(folder.path());
     this.prefix = prefix(file, folder.path());
   }
 
   /**
-   * The graph that the run saved. Earlier versions saved none, so today's models declare it for
-   * their scenario; null if they cannot read that.
+   * The picture of the graph that the run saved. Earlier versions saved none, so today's models
+   * declare it for their scenario; null if they cannot read that.
    */
-  private static @Nullable SystemGraph graph(Results results, RunFolder folder) {
-    try {
-      return results.graph() != null
-          ? results.graph()
-          : SystemGraph.of(
-              new ScenarioReader(
-                      ModelCatalog.load().withBuiltIns(MetricVocabulary.ENGINE_METRICS, List.of()))
-                  .read(folder.scenarioFile())
-                  .scenario());
-    } catch (ScenarioException unreadable) {
+  private static @Nullable MapPlayer map(FinishedRun run, RunFolder folder) {
+    Scenario scenario = run.scenario();
+    SystemGraph saved = run.results().graph();
+    SystemGraph graph = saved != null || scenario == null ? saved : SystemGraph.of(scenario);
+    if (graph == null) {
       return null;
     }
+    List<History.Step> steps = run.history().steps();
+    List<History.Step> marked = steps.stream().filter(step -> step.from() >= run.warmup()).toList();
+    MapSource source =
+        new MapSource(
+            graph,
+            scenario == null ? List.of() : Blueprint.of(scenario).hosts(),
+            run.series().store(),
+            run.metrics(),
+            steps,
+            MapMark.byBox(graph, StepLabels.of(folder.scenarioFile()), marked, run::isTrigger),
+            run.warmup());
+    return new MapPlayer(source, run);
   }
 
   /** Returns the link prefix from the page to the run folder; usually empty. */

@@ -76,18 +76,5 @@ const Numbers = (function () {
     return text;
   }
 
-  /**
-   * A number where there is little room, as Amounts.brief writes it.
-   * @param {number} value
-   * @param {string} unit
-   */
-  function brief(value, unit) {
-    const short = (/** @type {number} */ number) => (Math.abs(number) >= 10 ? String(Math.round(number)) : String(Number(number.toPrecision(2))));
-    if (unit === 'ratio') return short(100 * value) + ' %';
-    if (unit === 's') return time(value);
-    if (value >= 1e6) return short(value / 1e6) + 'M' + unit;
-    return (value >= 1e4 ? short(value / 1e3) + 'k' : short(value)) + unit;
-  }
-
-  return {unpack, digits, scaleOf, amount, time, brief};
+  return {unpack, digits, scaleOf, amount, time};
 })();

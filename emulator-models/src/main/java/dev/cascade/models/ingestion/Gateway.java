@@ -31,6 +31,7 @@ final class Gateway extends AbstractBehavior<WireMessage> {
                   "Batches that reached a node, by result: forwarded, or swallowed by its firewall.",
                   "gateway",
                   "result")
+              .role(MetricInfo.Role.FORWARDED)
               .vital(Vital.of(Vital.Way.SHARE, "swallowed: #").part("result=swallowed").harmful()),
           MetricInfo.counter(
               "gateway_datagrams_lost_total",

@@ -27,6 +27,12 @@ final class VirtualIp extends AbstractBehavior<WireMessage> {
                   "vip",
                   "result")
               .vital(Vital.of(Vital.Way.SHARE, "swallowed: #").part("result=swallowed").harmful()),
+          MetricInfo.counter(
+                  "vip_forwarded_total",
+                  "Connections and datagrams forwarded, by the entry that the address led to.",
+                  "vip",
+                  "target")
+              .role(MetricInfo.Role.FORWARDED),
           MetricInfo.gauge(
                   "vip_away",
                   "1 while a virtual address leads to a host outside its target entry.",
@@ -40,6 +46,7 @@ final class VirtualIp extends AbstractBehavior<WireMessage> {
   private final Metrics.Gauge away;
 
   private Address target;
+  private Metrics.Counter toTarget;
   private long swallowsUntilNanos;
 
   private VirtualIp(Env<WireMessage> env, List<Address> targets) {
@@ -54,6 +61,13 @@ final class VirtualIp extends AbstractBehavior<WireMessage> {
     swallowed = env.metrics().counter("vip_messages_total", "vip", entry, "result", "swallowed");
     away = env.metrics().gauge("vip_away", "vip", entry);
     away.set(0);
+    toTarget = counterOf(env, target);
+  }
+
+  /** Hosts are named after their entry and their number. */
+  private static Metrics.Counter counterOf(Env<WireMessage> env, Address target) {
+    String entry = target.host().replaceFirst("-\\d+$", "");
+    return env.metrics().counter("vip_forwarded_total", "vip", env.host().entry(), "target", entry);
   }
 
   static ProcessSpec<WireMessage> spec(List<Address> targets) {
@@ -76,6 +90,7 @@ final class VirtualIp extends AbstractBehavior<WireMessage> {
 
   private Behavior<WireMessage> onSetRoute(RouterCall.SetRoute set) {
     target = set.to();
+    toTarget = counterOf(env, target);
     swallowsUntilNanos = env.monotonicNanos() + set.swallowNanos();
     away.set(first.contains(target.host()) ? 0 : 1);
     env.event("vip-moved", "vip", env.host().name(), "to", target.host());
@@ -86,6 +101,9 @@ final class VirtualIp extends AbstractBehavior<WireMessage> {
   private Behavior<WireMessage> onTraffic(WireMessage message) {
     boolean swallows = env.monotonicNanos() < swallowsUntilNanos;
     (swallows ? swallowed : forwarded).increment();
+    if (!swallows) {
+      toTarget.increment();
+    }
     if (message instanceof WireRequest request) {
       if (swallows) {
         env.discard(request, "moving");
