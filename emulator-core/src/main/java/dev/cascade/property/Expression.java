@@ -181,6 +181,15 @@ public final class Expression {
     return condition;
   }
 
+  /** The tree of a numeric expression. */
+  public Quantity quantity() {
+    Quantity quantity = parsed.quantity();
+    if (quantity == null) {
+      throw new IllegalStateException("The expression (%s) is true or false.".formatted(text));
+    }
+    return quantity;
+  }
+
   /** Whether it is made of events alone, so that it can be judged when they happen. */
   public boolean isOfEvents() {
     return isOfEvents(condition());

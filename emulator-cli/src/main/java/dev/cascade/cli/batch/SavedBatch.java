@@ -207,6 +207,7 @@ final class SavedBatch {
             command,
             seedWords(),
             comparison.seeds().get(0),
+            comparison.ranking(),
             new RankingText(comparison.ranking()).block(),
             text.propertyBlocks(),
             text.measurementBlocks());

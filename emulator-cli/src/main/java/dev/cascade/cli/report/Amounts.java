@@ -1,6 +1,5 @@
 package dev.cascade.cli.report;
 
-import dev.cascade.metrics.MetricIndex;
 import dev.cascade.random.DurationText;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -12,6 +11,7 @@ public final class Amounts {
   private static final MathContext DIGITS = new MathContext(4);
   private static final MathContext TIME_DIGITS = new MathContext(3);
   private static final int SECONDS_PER_MINUTE = 60;
+  private static final double EXACT = 1e15;
   private static final double TEN = 10;
   private static final double THOUSAND = 1e3;
   private static final double MANY = 1e4;
@@ -83,14 +83,15 @@ public final class Amounts {
     return Duration.ofNanos(seconds.movePointRight(9).longValue());
   }
 
-  /** A number of a measurement, in the unit that its name ends in. */
-  public static String ofMeasurement(String name, double value) {
-    return of(value, MetricUnits.ofMeasurement(name));
-  }
-
-  /** A number that a property judges, in the unit that its expression has. */
-  public static String ofExpression(String expression, double value) {
-    return of(value, MetricUnits.ofExpression(expression, MetricIndex.NONE));
+  /** Formats a number with four significant digits; integers keep all digits. */
+  public static String plain(double value) {
+    if (!Double.isFinite(value)) {
+      return Double.toString(value);
+    }
+    if (value == Math.rint(value) && Math.abs(value) < EXACT) {
+      return Long.toString((long) value);
+    }
+    return new BigDecimal(value).round(DIGITS).stripTrailingZeros().toPlainString();
   }
 
   /** A number in its unit. */
@@ -101,6 +102,10 @@ public final class Amounts {
     BigDecimal exact = new BigDecimal(value);
     if (unit.equals(MetricUnits.SECONDS)) {
       return inSeconds(exact);
+    } else if (unit.equals(MetricUnits.CPU_TIME)) {
+      return inSeconds(exact.movePointLeft(9));
+    } else if (unit.equals(MetricUnits.CPU_RATE)) {
+      return number(exact.movePointLeft(9)) + "\u202Fcores";
     } else if (unit.equals(MetricUnits.RATIO)) {
       return number(exact.movePointRight(2).round(DIGITS)) + " %";
     }

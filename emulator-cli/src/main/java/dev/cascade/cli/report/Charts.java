@@ -12,6 +12,8 @@ import java.util.List;
  * JavaScript.
  */
 final class Charts {
+  private static final int UNFOLDED_MAX = 4;
+
   private final Html html;
   private final Tracks tracks;
   private final ArrayNode charts;
@@ -45,8 +47,17 @@ final class Charts {
 
   private static final String[] CLOSED = {"class", "group"};
 
-  private static String count(int charts) {
+  static String count(int charts) {
     return charts == 1 ? "1 chart" : charts + " charts";
+  }
+
+  /** Writes the first charts side by side, and folds the rest. */
+  void first(List<Chart> all) {
+    int shown = all.size() <= UNFOLDED_MAX + 1 ? all.size() : UNFOLDED_MAX;
+    grid(all.subList(0, shown));
+    if (shown < all.size()) {
+      group(new Group("Other properties", false, all.subList(shown, all.size())));
+    }
   }
 
   /** Charts side by side. */

@@ -14,6 +14,7 @@ import dev.cascade.run.folder.RunFolder;
 import dev.cascade.run.result.PropertyReport;
 import dev.cascade.run.result.Results;
 import dev.cascade.run.result.RunJson;
+import dev.cascade.study.compare.Ranking;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,8 +25,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code compare.html}: the base and its mitigations side by side. Tables show each variant's
- * results over all seeds; charts show one seed of all variants on a shared time axis.
+ * {@code compare.html}: the base and its mitigations side by side. Bars and tables show each
+ * variant's results over all seeds; charts show one seed of all variants on a shared time axis.
  */
 public final class ComparePage {
   /** The file's name. */
@@ -89,6 +90,7 @@ public final class ComparePage {
    * @param seeds description of the seeds
    * @param shownSeed the seed shown in the charts
    * @param ranking all variants, the best first
+   * @param ranked the ranking in words
    * @param properties one block each
    * @param measurements one block each
    */
@@ -99,7 +101,8 @@ public final class ComparePage {
       String command,
       String seeds,
       long shownSeed,
-      Block ranking,
+      Ranking ranking,
+      Block ranked,
       List<Block> properties,
       List<Block> measurements) {
     public Findings {
@@ -146,11 +149,15 @@ public final class ComparePage {
   private String text() {
     ObjectNode numbers = RunJson.MAPPER.createObjectNode();
     header();
-    blocks("ranking", "The best first", List.of(findings.ranking()));
+    new RankedBars(html, findings.ranking(), findings.ranked(), shown).write();
+    Tracks tracks = tracks(numbers);
+    Charts charts = new Charts(html, tracks, numbers.putArray("charts"));
+    curves(charts, tracks);
     blocks("properties", "Properties", findings.properties());
     blocks("measurements", "Measurements", findings.measurements());
     timeline();
-    charts(numbers);
+    others(charts, tracks);
+    numbers.set("tracks", tracks.json());
     runs();
     html.close("main");
     return HtmlPage.of(title() + " · compared", html, numbers);
@@ -164,17 +171,12 @@ public final class ComparePage {
   }
 
   private void header() {
-    html.open("header").open("p", "class", "verdict");
+    html.list("answer", "Answer");
+    html.open("header", "id", "answer").open("p", "class", "verdict");
     Marks.verdict(html, findings.verdict());
     String variants = shown.size() == 1 ? "1 variant" : shown.size() + " variants";
     html.element("span", variants + ", " + findings.seeds(), "class", "reason").close("p");
     html.element("h1", title()).element("p", findings.answer(), "class", "answer");
-    html.open("dl", "class", "facts");
-    fact("scenario", results.get(0).scenario());
-    fact("variants", String.join(", ", shown.stream().map(Shown::variant).toList()));
-    html.close("dl");
-    html.open("p", "class", "repeat").element("span", "repeat with", "class", "quiet").text(" ");
-    html.element("code", findings.command()).close("p");
     html.close("header").open("main");
   }
 
@@ -186,9 +188,10 @@ public final class ComparePage {
     if (blocks.isEmpty()) {
       return;
     }
-    html.open("section", "id", id).element("h2", title);
+    html.section(id, title);
+    html.open("div", "class", "blocks");
     for (Block block : blocks) {
-      html.element("h3", block.name());
+      html.open("div").element("h3", block.name());
       if (!block.note().isEmpty()) {
         html.element("p", "measured: " + block.note(), "class", "quiet");
       }
@@ -212,13 +215,13 @@ public final class ComparePage {
         row.cells().forEach(cell -> html.element("td", cell));
         html.close("tr");
       }
-      html.close("tbody").close("table").close("div");
+      html.close("tbody").close("table").close("div").close("div");
     }
-    html.close("section");
+    html.close("div").close("section");
   }
 
   private void timeline() {
-    html.open("section", "id", "timeline").element("h2", "When they were violated");
+    html.section("timeline", "Timeline of violations", "Timeline");
     html.element("p", "Seed " + findings.shownSeed() + ".", "class", "quiet");
     Timeline timeline = new Timeline(html, end).open("When each variant violated each property");
     for (PropertyReport property : results.get(0).properties()) {
@@ -241,7 +244,8 @@ public final class ComparePage {
 
   // ---- charts
 
-  private void charts(ObjectNode numbers) {
+  /** Adds what all charts share, and returns the store of their lines. */
+  private Tracks tracks(ObjectNode numbers) {
     Shown longest = shown.get(0);
     for (Shown one : shown) {
       if (one.series().store().ticks() > longest.series().store().ticks()) {
@@ -256,28 +260,33 @@ public final class ComparePage {
     numbers.putObject("violations");
     ArrayNode marks = numbers.putArray("marks");
     histories.get(0).steps().forEach(step -> step.addTo(marks));
-    Charts charts = new Charts(html, tracks, numbers.putArray("charts"));
-    html.open("section", "id", "charts").element("h2", "Charts");
+    return tracks;
+  }
+
+  private void curves(Charts charts, Tracks tracks) {
+    html.section("curves", "Curves");
     html.element(
         "p",
-        "Seed %d, rates and 95th percentiles. Vertical bands: faults and operators of the base."
-                .formatted(findings.shownSeed())
+        "Seed %d. Vertical bands: faults and operators of %s."
+                .formatted(findings.shownSeed(), shown.get(0).variant())
             + " Drag to zoom all charts; a name below a chart hides its line.",
         "class",
         "quiet");
     html.open("p", "class", "controls", "hidden", "");
     html.element("output", "", "id", "range", "aria-live", "polite");
     html.element("button", "show all", "type", "button", "id", "all").close("p");
-    List<Chart> judged = judged(tracks);
-    if (!judged.isEmpty()) {
-      html.element("h3", "What the properties judge");
-      charts.grid(judged);
-    }
+    List<Chart> first = new ArrayList<>(UserCurves.of(shown, ticksEach, tracks));
+    first.addAll(judged(tracks));
+    charts.first(first);
+    html.close("section");
+  }
+
+  private void others(Charts charts, Tracks tracks) {
+    html.fold("charts", "All charts", "rates and 95th percentiles of seed " + findings.shownSeed());
     String rules = rules();
     ChartChoice.arranged(placed(tracks), name -> rules.contains("\"" + name + "\""))
         .forEach(charts::section);
-    html.close("section");
-    numbers.set("tracks", tracks.json());
+    html.endFold();
   }
 
   private String rules() {
@@ -368,7 +377,14 @@ public final class ComparePage {
   }
 
   private void runs() {
-    html.open("section", "id", "runs").element("h2", "Runs shown");
+    html.section("runs", "Runs");
+    html.open("dl", "class", "facts");
+    fact("scenario", results.get(0).scenario());
+    fact("variants", String.join(", ", shown.stream().map(Shown::variant).toList()));
+    html.close("dl");
+    html.open("p", "class", "repeat").element("span", "repeat with", "class", "quiet").text(" ");
+    html.element("code", findings.command()).close("p");
+    html.element("p", "The reports of seed %d:".formatted(findings.shownSeed()), "class", "quiet");
     html.open("ul", "class", "files");
     Path here = file.toAbsolutePath().normalize().getParent();
     for (Shown one : shown) {

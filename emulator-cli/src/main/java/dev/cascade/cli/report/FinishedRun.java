@@ -4,10 +4,12 @@ import dev.cascade.metrics.MetricIndex;
 import dev.cascade.metrics.SeriesFile;
 import dev.cascade.property.Conclusion.Match;
 import dev.cascade.property.Result;
+import dev.cascade.property.Vocabulary;
 import dev.cascade.run.MetricVocabulary;
 import dev.cascade.run.Shell;
 import dev.cascade.run.folder.RunFolder;
 import dev.cascade.run.result.Answer;
+import dev.cascade.run.result.Episode;
 import dev.cascade.run.result.PropertyReport;
 import dev.cascade.run.result.Results;
 import dev.cascade.run.result.RunInfo;
@@ -25,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param about {@code run.json}
  * @param results {@code results.json}
  * @param scenario {@code scenario.yaml}; null if today's models cannot read it
+ * @param units writes the values of its expressions
  * @param series all numbers
  * @param metrics the declarations of the series
  * @param history the journal
@@ -34,6 +37,7 @@ record FinishedRun(
     RunInfo about,
     Results results,
     @Nullable Scenario scenario,
+    ScenarioUnits units,
     SeriesFile.Content series,
     MetricIndex metrics,
     History history,
@@ -41,10 +45,14 @@ record FinishedRun(
 
   static FinishedRun of(RunFolder folder, SeriesFile.Content series) {
     Results results = folder.results();
+    Scenario scenario = scenario(folder);
     return new FinishedRun(
         folder.about(),
         results,
-        scenario(folder),
+        scenario,
+        scenario == null
+            ? ScenarioUnits.of(new Vocabulary(series.infos(), List.of()))
+            : ScenarioUnits.of(scenario),
         series,
         new MetricIndex(series.infos()),
         new History(folder.journal(), results.virtualTime()),
@@ -52,7 +60,7 @@ record FinishedRun(
   }
 
   /** Reads a run's scenario; null if today's models cannot. */
-  static @Nullable Scenario scenario(RunFolder folder) {
+  private static @Nullable Scenario scenario(RunFolder folder) {
     try {
       ModelCatalog models =
           ModelCatalog.load().withBuiltIns(MetricVocabulary.ENGINE_METRICS, List.of());
@@ -74,6 +82,11 @@ record FinishedRun(
 
   List<PropertyReport> properties() {
     return results.properties();
+  }
+
+  /** The answer's episodes, the worst first; none in folders of earlier versions. */
+  List<Episode> episodes() {
+    return results.answer() == null ? List.of() : results.answer().episodes();
   }
 
   /** Whether properties were violated, and were expected to be. */

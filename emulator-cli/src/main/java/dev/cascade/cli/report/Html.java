@@ -1,5 +1,9 @@
 package dev.cascade.cli.report;
 
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
 /**
  * Writes HTML. Text and attribute values are escaped here and nowhere else, so an untrusted
  * scenario cannot inject markup. Tag and attribute names are trusted.
@@ -8,6 +12,7 @@ final class Html {
   private static final char REPLACEMENT = '\uFFFD';
 
   private final StringBuilder out = new StringBuilder();
+  private final Map<String, String> contents = new LinkedHashMap<>();
 
   /** Begins an element, with keys and values of its attributes in turn. */
   Html open(String tag, String... attributes) {
@@ -83,7 +88,34 @@ final class Html {
 
   /** Begins a part of the page. */
   void section(String id, String title) {
+    section(id, title, title);
+  }
+
+  /** Begins a part of the page that has a shorter name in the contents. */
+  void section(String id, String title, String name) {
+    list(id, name);
     open("section", "id", id).element("h2", title);
+  }
+
+  /** Begins a part of the page that is folded, with a note on what it holds. */
+  void fold(String id, String title, String note) {
+    list(id, title);
+    open("section", "id", id).open("details", "class", "fold").open("summary");
+    element("h2", title).element("span", note, "class", "quiet").close("summary");
+  }
+
+  void endFold() {
+    close("details").close("section");
+  }
+
+  /** Adds the element with this id to the page's contents. */
+  void list(String id, String name) {
+    contents.put(id, name);
+  }
+
+  /** The names of the page's parts by id, in their order. */
+  Map<String, String> contents() {
+    return Collections.unmodifiableMap(contents);
   }
 
   /** Writes a table head; a leading equals sign marks a right-aligned numeric column. */

@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
+import java.util.Map;
 
 /**
  * A self-contained page: styles, scripts and data are inline, and its Content Security Policy
@@ -19,11 +20,17 @@ final class HtmlPage {
       resource("uPlot.min.css") + resource("report.css") + resource("map.css") + MessagesSvg.STYLE;
   private static final String CHARTS = resource("uPlot.iife.min.js");
   private static final String SCRIPT =
-      resource("numbers.js") + resource("report.js") + resource("playback.js");
+      resource("numbers.js")
+          + resource("report.js")
+          + resource("playback.js")
+          + resource("contents.js");
 
   private static final String POLICY =
       "default-src 'none'; script-src %s %s; style-src %s; img-src data:; base-uri 'none'; form-action 'none'"
           .formatted(hash(CHARTS), hash(SCRIPT), hash(STYLE));
+
+  /** A page of fewer parts needs no contents. */
+  private static final int PARTS_MIN = 3;
 
   private HtmlPage() {}
 
@@ -37,12 +44,22 @@ final class HtmlPage {
     page.open("meta", "name", "generator", "content", "cascade").text("\n");
     page.element("title", title).text("\n");
     page.trusted("<style>" + STYLE + "</style>\n</head>\n<body>\n");
+    contents(page, content.contents());
     page.trusted(content.toString());
     page.open("script", "type", "application/json", "id", "numbers");
     page.trusted(SafeJson.text(numbers)).close("script");
     page.trusted("<script>" + CHARTS + "</script>\n");
     page.trusted("<script>" + SCRIPT + "</script>\n</body>\n</html>\n");
     return page.toString();
+  }
+
+  /** Writes the bar of links that stays at the top of the window. */
+  private static void contents(Html page, Map<String, String> parts) {
+    if (parts.size() >= PARTS_MIN) {
+      page.open("nav", "class", "contents", "aria-label", "Contents");
+      parts.forEach((id, name) -> page.element("a", name, "href", "#" + id));
+      page.close("nav");
+    }
   }
 
   private static String resource(String name) {

@@ -13,6 +13,7 @@ import dev.cascade.metrics.SeveralSeriesException;
 import dev.cascade.property.ExpressionException;
 import dev.cascade.property.Vocabulary;
 import dev.cascade.property.analysis.Measured;
+import dev.cascade.property.analysis.Units;
 import dev.cascade.run.result.PropertyReport;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -95,7 +96,7 @@ final class JudgedCharts {
       if (measured == null || store.ticks() == 0) {
         return null;
       }
-      String unit = MetricUnits.ofExpression(expression, metrics);
+      String unit = MetricUnits.of(new Units(vocabulary).of(expression));
       String name = property.name();
       int track = tracks.add("", unit, columns(measured, everyTick));
       List<Line> lines = new ArrayList<>();

@@ -1,6 +1,7 @@
 package dev.cascade.cli.report;
 
 import dev.cascade.analysis.UserRequests;
+import dev.cascade.run.result.Episode;
 import dev.cascade.run.result.PropertyReport;
 import java.util.Arrays;
 import java.util.List;
@@ -37,12 +38,18 @@ record MapDamage(String words, double[] shares, List<List<String>> violated, int
         IntStream.range(0, failed.length).mapToObj(at -> violated(run, moments, at)).toList();
     double[] violated = new double[failed.length];
     Arrays.setAll(violated, at -> names.get(at).size() / Math.max(1.0, run.properties().size()));
+    // The answer's worst episode, which its first paragraph tells; else all after the warm-up.
+    List<Episode> episodes = run.episodes();
+    double from = episodes.isEmpty() ? run.warmup() : Amounts.seconds(episodes.get(0).from());
+    double to = episodes.isEmpty() ? run.end() : Amounts.seconds(episodes.get(0).to());
     int worst = 0;
-    double most = 0;
+    double most = -1;
     for (int at = 0; at < failed.length; at++) {
       double score =
           failed[at] + VIOLATED_WEIGHT * violated[at] + STRAIN_WEIGHT * strain.applyAsDouble(at);
-      if (moments.time(at) >= run.warmup() && score > most + 1e-9) {
+      if (moments.time(at) >= from
+          && (at == 0 || moments.time(at - 1) < to)
+          && score > most + 1e-9) {
         worst = at;
         most = score;
       }

@@ -176,7 +176,13 @@ final class MapNumbers {
     if (!of(box, Role.WORKERS_BUSY).isEmpty()) {
       double[] busy = sum(box, Role.WORKERS_BUSY);
       double[] threads = sum(box, Role.WORKERS);
-      lines.add(at -> new Look(text(text("# of # busy", busy[at], ""), threads[at], ""), ""));
+      lines.add(
+          at ->
+              new Look(
+                  threads[at] > 0
+                      ? text(text("# of # busy", busy[at], ""), threads[at], "")
+                      : "no threads run",
+                  ""));
     }
     List<GaugeSeries> queues = gauges(of(box, Role.WORKER_QUEUE));
     if (peak(queues, warmupTick, moments.lastTick()) > 1) {

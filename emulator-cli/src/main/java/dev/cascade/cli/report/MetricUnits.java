@@ -1,15 +1,13 @@
 package dev.cascade.cli.report;
 
-import dev.cascade.metrics.MetricIndex;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Vital;
-import java.util.regex.Matcher;
+import dev.cascade.property.analysis.Claim.Unit;
+import dev.cascade.property.analysis.Units;
 import java.util.regex.Pattern;
 
 /** The units in which pages show metrics, expressions and measurements. */
 final class MetricUnits {
-  private static final Pattern GAUGE = Pattern.compile("gauge\\(\\s*['\"](\\w+)");
-
   private static final Pattern DURATION = Pattern.compile("(?<!per)_seconds(_|$)");
 
   static final String SECONDS = "s";
@@ -17,12 +15,21 @@ final class MetricUnits {
   static final String RATIO = "ratio";
   static final String PER_SECOND = "/s";
 
+  /** CPU time in nanoseconds, which is shown in seconds. */
+  static final String CPU_TIME = "cpu-ns";
+
+  /** CPU time in a second, which is shown as cores. */
+  static final String CPU_RATE = "cpu-ns/s";
+
   private MetricUnits() {}
 
   /** Returns the unit in which a metric is plotted. */
   static String of(MetricInfo info) {
     if (info.kind() != MetricInfo.Kind.COUNTER) {
       return symbol(info.unit());
+    }
+    if (Units.isCpuTime(info.name())) {
+      return CPU_RATE;
     }
     return info.unit() == MetricInfo.Unit.RATIO ? PER_SECOND : symbol(info.unit()) + PER_SECOND;
   }
@@ -45,25 +52,34 @@ final class MetricUnits {
     };
   }
 
-  /** The unit of a measurement, which its name ends in; empty if it says none. */
-  static String ofMeasurement(String name) {
-    if (DURATION.matcher(name).find()) {
-      return SECONDS;
-    }
-    return name.endsWith("_per_second") ? PER_SECOND : symbol(MetricInfo.Unit.ofName(name));
+  /** Returns the unit in which the value of an expression is plotted. */
+  static String of(Unit unit) {
+    return switch (unit) {
+      case NUMBER -> "";
+      case PER_SECOND -> PER_SECOND;
+      case SHARE -> RATIO;
+      case SECONDS -> SECONDS;
+      case BYTES -> BYTES;
+      case BYTES_PER_SECOND -> BYTES + PER_SECOND;
+      case CPU_NANOSECONDS -> CPU_TIME;
+      case CPU_NANOSECONDS_PER_SECOND -> CPU_RATE;
+    };
   }
 
-  /** Infers an expression's unit from its functions. */
-  static String ofExpression(String expression, MetricIndex metrics) {
-    if (expression.contains("quantile(") || expression.contains("mean(")) {
-      return SECONDS;
-    } else if (expression.contains("ratio(")) {
-      return RATIO;
+  /** The unit that a measurement's name ends in, as it is plotted; empty if it names none. */
+  static String ofMeasurement(String name) {
+    return of(ofName(name));
+  }
+
+  /** The unit that a measurement's name ends in. */
+  static Unit ofName(String name) {
+    if (DURATION.matcher(name).find()) {
+      return Unit.SECONDS;
+    } else if (name.endsWith("_per_second")) {
+      return Unit.PER_SECOND;
     }
-    Matcher gauge = GAUGE.matcher(expression);
-    if (gauge.find()) {
-      return of(metrics.of(gauge.group(1), MetricInfo.Kind.GAUGE));
-    }
-    return expression.contains("rate(") ? PER_SECOND : "";
+    return name.endsWith("_bytes")
+        ? Unit.BYTES
+        : name.endsWith("_ratio") ? Unit.SHARE : Unit.NUMBER;
   }
 }

@@ -20,7 +20,11 @@ final class Moments {
 
   /** Covers a whole run with adjoining windows. */
   static Moments over(SeriesStore store, int countMax) {
-    Grid grid = Grid.of(store, countMax);
+    return of(store, Grid.of(store, countMax));
+  }
+
+  /** The points of a grid. */
+  static Moments of(SeriesStore store, Grid grid) {
     int[] afters = new int[grid.points()];
     int[] untils = new int[afters.length];
     Arrays.setAll(afters, grid::after);

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The report's first screen: a summary and the system map. */
 final class Opening {
-  private static final int REMEDIES_MAX = 5;
+  private static final int REMEDIES_MAX = 3;
 
   private final Html html;
   private final FinishedRun run;
@@ -35,7 +35,8 @@ final class Opening {
   }
 
   void write(@Nullable MapPlayer map) {
-    html.open("header").open("p", "class", "verdict");
+    html.list("answer", "Answer");
+    html.open("header", "id", "answer").open("p", "class", "verdict");
     Marks.badge(html, style(), verdict(run));
     boolean isPlain = run.results().verdict() == Verdict.PASS;
     String reason = Reasons.of(run.results());
@@ -43,10 +44,12 @@ final class Opening {
     html.element("h1", run.results().heading());
     Answer answer = run.results().answer();
     if (answer != null && !answer.sentences().isEmpty()) {
-      html.open("p", "class", "answer");
-      answer.sentences().forEach(this::sentence);
-      remedies(answer);
-      html.close("p");
+      for (List<String> paragraph : answer.paragraphs()) {
+        html.open("p", "class", "answer");
+        paragraph.forEach(this::sentence);
+        html.close("p");
+      }
+      nextSteps(answer);
     }
     failure();
     html.close("header").open("main");
@@ -61,20 +64,33 @@ final class Opening {
     }
   }
 
-  /** Suggests mitigations if something went wrong and none was tried yet. */
-  private void remedies(Answer answer) {
-    List<String> untried = answer.untried().stream().map(name -> "`" + name + "`").toList();
+  /** Names the commands that would test the candidates for a cause, and the untried remedies. */
+  private void nextSteps(Answer answer) {
     boolean isHurt = answer.harm() != null || answer.violated() != null;
-    if (!isHurt || untried.isEmpty() || !answer.remedies().isEmpty()) {
-      return;
+    boolean hasRemedies = isHurt && !answer.untried().isEmpty() && answer.remedies().isEmpty();
+    String suggestion = answer.suggestion();
+    if (hasRemedies && suggestion != null) {
+      html.open("p", "class", "next");
+      sentence(suggestion);
+      html.close("p");
     }
-    int more = untried.size() - REMEDIES_MAX;
-    sentence(
-        "What would have helped? `%s --what-helps` tries %s%s."
-            .formatted(
-                run.about().command(),
-                String.join(", ", untried.subList(0, Math.min(REMEDIES_MAX, untried.size()))),
-                more > 0 ? " and %d more".formatted(more) : ""));
+    if (answer.hasUntestedCauses() && !run.about().isRealTime()) {
+      command("Test the causes: ", "--causes", "");
+    }
+    if (hasRemedies && !run.about().isRealTime()) {
+      List<String> untried = answer.untried();
+      int more = untried.size() - REMEDIES_MAX;
+      String names = String.join(", ", untried.subList(0, Math.min(REMEDIES_MAX, untried.size())));
+      command(
+          "Test the remedies: ",
+          "--what-helps",
+          " tries " + names + (more > 0 ? " and %d more".formatted(more) : ""));
+    }
+  }
+
+  private void command(String label, String option, String note) {
+    html.open("p", "class", "next repeat").text(label);
+    html.element("code", run.about().command() + " " + option).text(note).close("p");
   }
 
   /** Writes a sentence, rendering text between backticks as code. */
@@ -108,7 +124,7 @@ final class Opening {
     if (failure == null) {
       return;
     }
-    html.open("section", "class", "failure").element("h2", "What failed");
+    html.open("section", "class", "failure").element("h2", "The run failed");
     html.element("p", failure.message());
     html.element(
         "p",

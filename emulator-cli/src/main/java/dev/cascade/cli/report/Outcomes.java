@@ -1,7 +1,7 @@
 package dev.cascade.cli.report;
 
-import dev.cascade.metrics.MetricIndex;
 import dev.cascade.property.Result;
+import dev.cascade.property.analysis.Claim.Unit;
 import dev.cascade.random.DurationText;
 import dev.cascade.run.result.PropertyReport;
 import dev.cascade.scenario.Limit;
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** Formats the results of properties. */
 final class Outcomes {
 
-  private static final String NOTHING = "–";
+  static final String NOTHING = "–";
 
   private Outcomes() {}
 
@@ -44,25 +44,32 @@ final class Outcomes {
   }
 
   /** The worst that was measured, in the unit that its expression has. */
-  static String measured(PropertyReport property, MetricIndex metrics) {
+  static String measured(PropertyReport property, ScenarioUnits units) {
     Double measured = property.measured();
-    return measured == null
-        ? NOTHING
-        : Amounts.of(measured, MetricUnits.ofExpression(property.expression(), metrics));
+    if (measured == null) {
+      return NOTHING;
+    }
+    return property.thresholds().stream()
+        .filter(threshold -> measured.equals(threshold.measured()))
+        .findFirst()
+        .map(threshold -> unit(threshold).write(measured))
+        .orElseGet(() -> units.judged(property.expression(), measured));
+  }
+
+  private static Unit unit(PropertyReport.Threshold threshold) {
+    return threshold.measure() == Limit.Measure.SECONDS
+        ? Unit.SECONDS
+        : threshold.measure() == Limit.Measure.SHARE ? Unit.SHARE : Unit.NUMBER;
   }
 
   /** Formats a threshold with its result and measured value. */
   static String threshold(PropertyReport.Threshold threshold) {
     Double measured = threshold.measured();
-    String unit =
-        threshold.measure() == Limit.Measure.SECONDS
-            ? MetricUnits.SECONDS
-            : threshold.measure() == Limit.Measure.SHARE ? MetricUnits.RATIO : "";
     return "%s: %s, %s"
         .formatted(
             Limit.withUnit(threshold.threshold(), threshold.measure()),
             threshold.result().word(),
-            measured == null ? "no data" : "measured " + Amounts.of(measured, unit));
+            measured == null ? "no data" : "measured " + unit(threshold).write(measured));
   }
 
   /** How long the longest violation lasted. */
@@ -77,13 +84,7 @@ final class Outcomes {
     return time == null ? NOTHING : Amounts.time(time);
   }
 
-  /** A measurement, whose unit is in its name if it has one. */
-  static String measurement(String name, @Nullable Double number) {
-    return number == null ? "no data" : Amounts.ofMeasurement(name, number);
-  }
-
-  /** A number in base units. */
-  static String number(@Nullable Double number) {
+  private static String number(@Nullable Double number) {
     return number == null ? "no data" : Amounts.number(BigDecimal.valueOf(number));
   }
 }

@@ -51,7 +51,7 @@ final class PropertyTable {
           "span", Marks.words(property.conclusion()), "class", "note " + Marks.style(property));
       html.close("td");
       cell("expected", Outcomes.expected(property), "");
-      cell("measured", Outcomes.measured(property, run.metrics()), "number");
+      cell("measured", Outcomes.measured(property, run.units()), "number");
       cell("first violation", Outcomes.time(property.firstViolation()), "number");
       cell("longest", Outcomes.longest(property), "number");
       html.close("tr");
@@ -62,7 +62,13 @@ final class PropertyTable {
 
   /** Writes a cell that carries its own heading for narrow screens. */
   private void cell(String heading, String text, String style) {
-    html.element("td", text, "class", style, "data-head", heading);
+    html.element(
+        "td",
+        text,
+        "class",
+        text.equals(Outcomes.NOTHING) ? style + " none" : style,
+        "data-head",
+        heading);
   }
 
   /** Writes the command that explains the first violation, if the run can be repeated. */

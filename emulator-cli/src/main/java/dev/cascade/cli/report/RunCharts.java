@@ -6,6 +6,7 @@ import dev.cascade.analysis.SaturationSearch;
 import dev.cascade.cli.report.Chart.Group;
 import dev.cascade.cli.report.ChartChoice.Placed;
 import dev.cascade.metrics.Series;
+import dev.cascade.property.Result;
 import dev.cascade.run.result.JsonNumbers;
 import dev.cascade.run.result.PropertyReport;
 import java.math.BigDecimal;
@@ -64,8 +65,16 @@ final class RunCharts {
     List<Chart> judged =
         new JudgedCharts(run.series(), run.warmup(), grid, tracks, choice).of(run.properties());
     if (!judged.isEmpty()) {
-      html.element("h3", "What the properties judge");
-      charts.grid(judged);
+      html.element("h3", "Values that the properties check");
+      List<String> violated =
+          run.properties().stream()
+              .filter(one -> one.result() == Result.VIOLATED)
+              .map(PropertyReport::name)
+              .toList();
+      charts.first(
+          judged.stream()
+              .sorted(Comparator.comparing(chart -> !violated.contains(chart.judged())))
+              .toList());
     }
     List<Placed> all = choice.placed();
     TurningPoint turn = TurningPoint.of(run, grid);
@@ -77,8 +86,10 @@ final class RunCharts {
     List<Placed> others = all.stream().filter(one -> !changed.contains(one)).toList();
 
     if (!others.isEmpty()) {
-      html.element("h3", "All others, by entry");
+      html.open("details", "class", "fold").open("summary").element("h3", "All others, by entry");
+      html.element("span", Charts.count(others.size()), "class", "quiet").close("summary");
       groups(others).forEach(charts::group);
+      html.close("details");
     }
     constant();
     picker();
@@ -103,7 +114,7 @@ final class RunCharts {
                   name,
                   false,
                   its,
-                  since == null ? "" : "ran out of threads at " + Amounts.time(since)));
+                  since == null ? "" : "all threads busy at " + Amounts.time(since)));
         });
     groups.sort(
         Comparator.comparing(
@@ -190,7 +201,8 @@ final class RunCharts {
         left++;
       }
     }
-    html.open("div", "id", "picker", "hidden", "").element("h3", "Other series");
+    html.open("details", "id", "picker", "class", "fold", "hidden", "");
+    html.open("summary").element("h3", "Find a series").close("summary");
     html.open("label").text("Find ").open("input", "type", "search", "id", "find", "size", "30");
     html.close("label");
     html.element("p", "", "id", "found", "class", "quiet", "aria-live", "polite");
@@ -203,7 +215,7 @@ final class RunCharts {
           "class",
           "quiet");
     }
-    html.close("div");
+    html.close("details");
   }
 
   /** Formats a run time. */

@@ -16,7 +16,7 @@ final class RunFacts {
   void write() {
     RunInfo about = run.about();
     Results results = run.results();
-    html.section("run", "What was run");
+    html.section("run", "Scenario");
     String description = results.description();
     if (description != null && !description.isBlank()) {
       // Single line breaks are only wrapping; blank lines separate paragraphs.

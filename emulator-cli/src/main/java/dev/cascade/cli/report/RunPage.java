@@ -70,7 +70,11 @@ public final class RunPage {
             run.series().store(),
             run.metrics(),
             steps,
-            MapMark.byBox(graph, StepLabels.of(folder.scenarioFile()), marked, run::isTrigger),
+            MapMark.byBox(
+                graph,
+                new StepLabels(SavedSpec.read(folder.scenarioFile())),
+                marked,
+                run::isTrigger),
             run.warmup());
     return new MapPlayer(source, run);
   }
@@ -134,14 +138,13 @@ public final class RunPage {
 
   private String text() {
     ObjectNode numbers = RunJson.MAPPER.createObjectNode();
-    html.element("a", "Skip to the properties", "class", "skip", "href", "#properties");
     new Opening(html, run).write(map);
     new RunFacts(html, run).write();
     new RunTimeline(html, run).write();
     new PropertyTable(html, run, whys).write();
     messagesAround();
     new RunCharts(html, run, files.contains("metrics.csv")).write(numbers);
-    new RunTables(html, run.results()).write(run.history().milestones());
+    new RunTables(html, run.results(), run.units()).write(run.history().milestones());
     files();
     html.close("main");
     footer();
@@ -150,8 +153,10 @@ public final class RunPage {
 
   private void messagesAround() {
     if (around != null) {
-      html.open("section", "id", "messages-around");
-      html.element("h2", "Messages around the first violation of " + around.property());
+      html.section(
+          "messages-around",
+          "Messages around the first violation of " + around.property(),
+          "Message diagram");
       html.element(
           "p",
           "Time runs downwards; row spacing is logarithmic in time. Blue arrows led to the"
@@ -165,13 +170,13 @@ public final class RunPage {
   }
 
   private void files() {
-    html.section("files", "Files");
+    html.fold("files", "Files", files.size() + " in the run's folder");
     html.open("ul", "class", "files");
     for (String file : files) {
       html.open("li").element("a", file, "href", prefix + file);
       html.element("span", FileWords.of(file), "class", "quiet").close("li");
     }
-    html.close("ul").close("section");
+    html.close("ul").endFold();
   }
 
   private void footer() {

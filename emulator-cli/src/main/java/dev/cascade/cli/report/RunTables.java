@@ -21,8 +21,10 @@ final class RunTables {
   private final Html html;
 
   private final Results results;
+  private final ScenarioUnits units;
 
-  RunTables(Html html, Results results) {
+  RunTables(Html html, Results results, ScenarioUnits units) {
+    this.units = units;
     this.html = html;
 
     this.results = results;
@@ -48,7 +50,13 @@ final class RunTables {
       measurements.forEach(
           (name, value) -> {
             html.open("tr").element("th", name, "scope", "row");
-            html.element("td", Outcomes.measurement(name, value), "class", "number");
+            html.element(
+                "td",
+                value == null
+                    ? results.unmeasured().getOrDefault(name, "no data")
+                    : units.measurement(name, value),
+                "class",
+                "number");
             html.close("tr");
           });
       html.close("tbody").close("table").close("div").close("section");
@@ -63,7 +71,12 @@ final class RunTables {
           Marks.write(html, probe.result(), Marks.match(probe.result()));
           html.close("td").element("th", probe.name(), "scope", "row");
           html.element("td", when).element("td", probe.result().word());
-          html.element("td", Outcomes.number(probe.measured()), "class", "number");
+          Double measured = probe.measured();
+          html.element(
+              "td",
+              measured == null ? "no data" : units.probe(probe.name(), measured),
+              "class",
+              "number");
           html.close("tr");
         }
       }
@@ -74,22 +87,22 @@ final class RunTables {
   private void work() {
     Work work = results.work();
     if (work != null) { // runs of earlier versions have none
-      html.section("work", "Work: whom it served");
+      html.fold("work", "Work", "CPU time and messages by outcome");
       new WorkTable(html, work).write();
-      html.close("section");
+      html.endFold();
     }
   }
 
   private void drops() {
-    html.section("drops", "Drops");
     List<Results.Drop> drops = new ArrayList<>(results.drops());
     drops.sort((one, other) -> Long.compare(other.count(), one.count()));
+    html.fold("drops", "Drops", Amounts.number(results.messages().dropped()) + " messages");
     if (drops.isEmpty()) {
-      html.element("p", "No message was dropped.", "class", "quiet").close("section");
+      html.element("p", "No message was dropped.", "class", "quiet").endFold();
       return;
     }
     html.open("div", "class", "wide").open("table");
-    html.head("place", "message", "why", "=count");
+    html.head("place", "message", "reason", "=count");
     for (Results.Drop drop : drops.subList(0, Math.min(DROPS_MAX, drops.size()))) {
       html.open("tr").element("th", drop.place(), "scope", "row");
       html.element("td", drop.type());
@@ -102,7 +115,7 @@ final class RunTables {
       String more = "and %d more kinds, in results.json".formatted(drops.size() - DROPS_MAX);
       html.element("p", more, "class", "quiet");
     }
-    html.close("section");
+    html.endFold();
   }
 
   private void guesses() {
@@ -110,10 +123,10 @@ final class RunTables {
     if (guesses.isEmpty()) {
       return; // none, or a run of an earlier version
     }
-    html.section("guesses", "Guesses");
+    html.fold("guesses", "Guesses", "unmeasured defaults: " + guesses.size());
     html.element(
         "p",
-        "Defaults that nobody has measured, and that the scenario leaves as they are. Which of them matter:",
+        "The scenario uses these defaults, which nobody has measured. To find those that matter:",
         "class",
         "quiet");
     html.open("p", "class", "repeat");
@@ -125,24 +138,24 @@ final class RunTables {
       html.element("td", guess.value());
       html.element("td", guess.note()).close("tr");
     }
-    html.close("tbody").close("table").close("div").close("section");
+    html.close("tbody").close("table").close("div").endFold();
   }
 
   private void messages() {
-    html.section("messages", "Messages");
-    html.element("p", "Message counts by outcome.", "class", "quiet");
+    html.fold(
+        "messages", "Messages", Amounts.number(results.messages().sent()) + " sent, by outcome");
     html.open("div", "class", "accounts");
     Results.Messages all = results.messages();
-    account("came", List.of("sent", "duplicated"), all.sent(), all.duplicated());
+    account("sent", List.of("sent", "duplicated"), all.sent(), all.duplicated());
     account(
-        "became",
+        "outcome",
         List.of("handled", "dropped", "lost in crashes", "queued", "in flight"),
         all.handled(),
         all.dropped(),
         all.lostInCrashes(),
         all.queued(),
         all.inFlight());
-    html.close("div").close("section");
+    html.close("div").endFold();
   }
 
   private void account(String title, List<String> parts, long... counts) {
@@ -151,7 +164,7 @@ final class RunTables {
       html.open("tr").element("th", parts.get(i), "scope", "row");
       html.element("td", Amounts.number(counts[i]), "class", "number").close("tr");
     }
-    html.close("tbody").open("tfoot").open("tr").element("th", "together", "scope", "row");
+    html.close("tbody").open("tfoot").open("tr").element("th", "total", "scope", "row");
     html.element("td", Amounts.number(Arrays.stream(counts).sum()), "class", "number")
         .close("tr")
         .close("tfoot");
@@ -162,8 +175,7 @@ final class RunTables {
     if (milestones.isEmpty()) {
       return;
     }
-    html.section("journal", "Journal");
-    html.open("details").element("summary", milestones.size() + " entries, events left out");
+    html.fold("journal", "Journal", milestones.size() + " entries, without events");
     html.open("div", "class", "wide").open("table");
     html.head("=time", "kind", "name", "");
     for (JournalEntry entry : milestones.subList(0, Math.min(MILESTONES_MAX, milestones.size()))) {
@@ -175,8 +187,7 @@ final class RunTables {
       html.element("td", fields(entry)).close("tr");
     }
     html.close("tbody").close("table").close("div");
-    html.element("p", "All of it is in journal.jsonl.", "class", "quiet").close("details");
-    html.close("section");
+    html.element("p", "All of it is in journal.jsonl.", "class", "quiet").endFold();
   }
 
   private static String fields(JournalEntry entry) {

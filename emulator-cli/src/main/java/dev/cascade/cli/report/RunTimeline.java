@@ -1,8 +1,10 @@
 package dev.cascade.cli.report;
 
+import dev.cascade.run.result.Episode;
 import dev.cascade.run.result.PropertyReport;
 import dev.cascade.run.result.TimelineReport;
 import java.math.BigDecimal;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -24,6 +26,7 @@ final class RunTimeline {
   void write() {
     html.section("timeline", "Timeline");
     Timeline timeline = new Timeline(html, run.end()).open("What happened when");
+    episodes(timeline);
     List<History.Step> steps = history.steps();
     if (!steps.isEmpty()) {
       timeline.heading("Faults and operators");
@@ -35,7 +38,7 @@ final class RunTimeline {
       timeline.endRow();
     }
     if (!run.properties().isEmpty()) {
-      timeline.heading("Properties: when they were violated");
+      timeline.heading("Violations");
     }
     Map<String, List<History.Stretch>> pending = history.pending();
     for (PropertyReport property : run.properties()) {
@@ -48,10 +51,43 @@ final class RunTimeline {
     postMortem();
   }
 
+  /** A row for each episode, in the order of time. Only a proved cause is called one. */
+  private void episodes(Timeline timeline) {
+    List<Episode> episodes = run.episodes();
+    if (!episodes.isEmpty()) {
+      timeline.heading("Episodes");
+    }
+    for (Episode episode : episodes.stream().sorted(Comparator.comparing(Episode::from)).toList()) {
+      String harm =
+          switch (episode.kind()) {
+            case ERRORS -> "errors";
+            case TIMEOUTS -> "time-outs";
+            case LATENCY -> "slow requests";
+            case VIOLATION -> "violation";
+          };
+      boolean isWorst = episodes.size() > 1 && episode.equals(episodes.get(0));
+      String label = harm + (isWorst ? " (worst)" : "") + causes(episode);
+      double from = Amounts.seconds(episode.from());
+      double to = Amounts.seconds(episode.to());
+      String words = "%s, from %s to %s".formatted(label, time(from), time(to));
+      timeline.row("", "", label, words).bar("episode", from, to, words).endRow();
+    }
+  }
+
+  private static String causes(Episode episode) {
+    if (!episode.proved() || episode.causes().isEmpty()) {
+      return "";
+    }
+    String all =
+        String.join(episode.needs() == Episode.Needs.ALL ? " and " : " or ", episode.causes());
+    String besides = String.join(" or ", episode.alsoOneOf());
+    return ", caused by " + all + (besides.isEmpty() ? "" : " with " + besides);
+  }
+
   private void postMortem() {
     List<TimelineReport> entries = run.results().timeline();
     if (!entries.isEmpty()) {
-      html.section("post-mortem", "Beside the post-mortem");
+      html.section("post-mortem", "Beside the post-mortem", "Post-mortem");
       PostMortemTable.write(html, entries);
       html.close("section");
     }
@@ -103,7 +139,8 @@ final class RunTimeline {
   private void legend() {
     html.open("ul", "class", "legend");
     String drawn = html.toString();
-    for (String kind : List.of("fault", "operator", "action", "violated", "pending", "event")) {
+    for (String kind :
+        List.of("episode", "fault", "operator", "action", "violated", "pending", "event")) {
       if (!drawn.contains("<g class=\"" + kind + "\">")) {
         continue;
       }

@@ -1,12 +1,6 @@
 package dev.cascade.cli.report;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import dev.cascade.scenario.ScenarioSource;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +9,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.yaml.snakeyaml.LoaderOptions;
 
 /** The steps of a scenario in the words of its file, which are short enough for the map. */
 final class StepLabels {
@@ -29,7 +22,8 @@ final class StepLabels {
 
   private final Map<String, Map<String, String>> steps = new TreeMap<>();
 
-  private StepLabels(JsonNode spec) {
+  /** The labels of the steps in a scenario's {@code spec}; their names if it is missing. */
+  StepLabels(JsonNode spec) {
     for (JsonNode step : spec.path("method")) {
       Map<String, String> values = new LinkedHashMap<>();
       for (Map.Entry<String, JsonNode> key : step.properties()) {
@@ -41,18 +35,6 @@ final class StepLabels {
       if (!"false".equals(values.get("enabled"))) {
         steps.putIfAbsent(values.getOrDefault("name", ""), values);
       }
-    }
-  }
-
-  /** The labels of a file's steps; their names if it cannot be read. */
-  static StepLabels of(Path scenario) {
-    try {
-      LoaderOptions options = new LoaderOptions();
-      options.setCodePointLimit(ScenarioSource.MAX_BYTES + 1);
-      YAMLMapper mapper = new YAMLMapper(YAMLFactory.builder().loaderOptions(options).build());
-      return new StepLabels(mapper.readTree(scenario.toFile()).path("spec"));
-    } catch (IOException unreadable) {
-      return new StepLabels(MissingNode.getInstance()); // the rest of the page still works
     }
   }
 

@@ -255,9 +255,12 @@ final class SystemMap {
   void legend(Html html) {
     boolean hasReplicas =
         boxes.stream().flatMap(box -> box.lines().stream()).anyMatch(line -> line.size() > 1);
+    boolean hasZones = source.hosts().stream().anyMatch(host -> !host.zone().isEmpty());
     if (hasReplicas) {
-      html.open("span", "class", "quiet").text("replicas by zone: ● up ");
-      html.element("span", "○", "class", "dead").text(" down").close("span");
+      html.open("span", "class", "quiet").text("replicas: ● up, ");
+      html.element("span", "○", "class", "dead")
+          .text(" down" + (hasZones ? ", by zone" : ""))
+          .close("span");
     }
     if (choice.leftOut() > 0) {
       html.element("span", choice.leftOut() + " others are left out", "class", "quiet");

@@ -25,8 +25,8 @@ final class WorkTable {
   /** Writes the table. */
   void write() {
     html.open("div", "class", "wide").open("table", "class", "work");
-    html.open("thead").open("tr").element("th", "end", "scope", "col");
-    html.element("th", "for", "scope", "col");
+    html.open("thead").open("tr").element("th", "outcome", "scope", "col");
+    html.element("th", "purpose", "scope", "col");
     for (String heading : List.of("requests", "messages", "CPU", "share")) {
       html.element("th", heading, "scope", "col", "class", "number");
     }
@@ -38,7 +38,7 @@ final class WorkTable {
     }
     row(WorkCounts.UNFINISHED, "", work.unfinished());
     row(WorkCounts.OWN, "", work.own());
-    html.close("tbody").open("tfoot").open("tr").element("th", "together", "scope", "row");
+    html.close("tbody").open("tfoot").open("tr").element("th", "total", "scope", "row");
     html.open("td").close("td");
     numbers(work.total());
     html.open("td").close("td").close("tr").close("tfoot").close("table").close("div");
@@ -75,10 +75,10 @@ final class WorkTable {
     return switch (end) {
       case "answered" -> "the caller still waited";
       case "given-up" -> "the caller had given up";
-      case "shed" -> "turned away, or dropped by a full queue";
+      case "shed" -> "rejected, or dropped by a full queue";
       case "lost" -> "lost on a link, or with its server";
       case WorkCounts.UNFINISHED -> "may still be answered";
-      default -> "no request: timers, gossip, control, the clients' own";
+      default -> "no request: timers, gossip, control, clients";
     };
   }
 }

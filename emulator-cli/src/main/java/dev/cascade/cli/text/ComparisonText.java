@@ -1,8 +1,8 @@
 package dev.cascade.cli.text;
 
-import dev.cascade.cli.report.Amounts;
 import dev.cascade.cli.report.ComparePage;
 import dev.cascade.cli.report.Marks;
+import dev.cascade.cli.report.ScenarioUnits;
 import dev.cascade.property.ClopperPearson;
 import dev.cascade.property.CompiledProperty;
 import dev.cascade.property.Conclusion;
@@ -221,16 +221,13 @@ public final class ComparisonText {
 
   /** Returns a formatter for a property's values in their unit. */
   private DoubleFunction<String> inUnit(String property, VariantResult results) {
-    Claim claim = claims.get(property);
-    if (claim != null) {
-      return claim.unit()::write;
-    }
     String expression =
         results.verdicts(property).stream()
             .findFirst()
             .map(found -> found.spec().expression())
             .orElse("");
-    return value -> Amounts.ofExpression(expression, value);
+    ScenarioUnits units = ScenarioUnits.of(results.scenario());
+    return value -> units.judged(expression, value);
   }
 
   /** The measurements, for a page. */
@@ -240,13 +237,7 @@ public final class ComparisonText {
       List<ComparePage.Row> rows = new ArrayList<>();
       runs.forEach(
           (variant, results) ->
-              rows.add(
-                  new ComparePage.Row(
-                      variant,
-                      numbers(
-                          measurement,
-                          results,
-                          value -> Amounts.ofMeasurement(measurement, value)))));
+              rows.add(new ComparePage.Row(variant, numbers(measurement, results))));
       List<String> headings = List.of(several() ? "mean" : "value", several() ? "extremes" : "");
       blocks.add(new ComparePage.Block(measurement, "", headings, rows));
     }
@@ -314,15 +305,16 @@ public final class ComparisonText {
     Table table = new Table();
     runs.forEach(
         (variant, results) -> {
-          List<String> cells = numbers(measurement, results, Figures::of);
+          List<String> cells = numbers(measurement, results);
           table.row("", variant, cells.get(0), cells.get(1));
         });
     return table;
   }
 
   /** Mean and extremes. */
-  private static List<String> numbers(
-      String measurement, VariantResult results, DoubleFunction<String> figure) {
+  private static List<String> numbers(String measurement, VariantResult results) {
+    ScenarioUnits units = ScenarioUnits.of(results.scenario());
+    DoubleFunction<String> figure = value -> units.measurement(measurement, value);
     List<Double> numbers =
         results.findings().stream()
             .map(findings -> findings.measurements().get(measurement))

@@ -2,6 +2,7 @@ package dev.cascade.cli.text;
 
 import dev.cascade.analysis.UserImpact;
 import dev.cascade.engine.MessageCounts;
+import dev.cascade.cli.report.Amounts;
 import dev.cascade.random.DurationText;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -13,20 +14,12 @@ import java.util.stream.Collectors;
 
 /** Formats numbers for display. */
 public final class Figures {
-  private static final MathContext DIGITS = new MathContext(4);
-  private static final double EXACT = 1e15;
 
   private Figures() {}
 
   /** Formats a number with four significant digits; integers keep all digits. */
   public static String of(double value) {
-    if (!Double.isFinite(value)) {
-      return Double.toString(value);
-    }
-    if (value == Math.rint(value) && Math.abs(value) < EXACT) {
-      return Long.toString((long) value);
-    }
-    return new BigDecimal(value).round(DIGITS).stripTrailingZeros().toPlainString();
+    return Amounts.plain(value);
   }
 
   /** A share with three digits after the point at most. */

@@ -4,12 +4,12 @@ import dev.cascade.cli.batch.SavedRun;
 import dev.cascade.cli.report.Marks;
 import dev.cascade.cli.report.RealTimeWords;
 import dev.cascade.cli.report.Reasons;
+import dev.cascade.cli.report.ScenarioUnits;
 import dev.cascade.cli.report.TeamworkWords;
 import dev.cascade.engine.MessageCounts;
 import dev.cascade.engine.RunFailure;
 import dev.cascade.metrics.Readings;
 import dev.cascade.node.MetricInfo;
-import dev.cascade.property.CompiledProperty;
 import dev.cascade.property.Conclusion.Match;
 import dev.cascade.property.Expression;
 import dev.cascade.property.ProbeResult;
@@ -17,6 +17,7 @@ import dev.cascade.property.PropertyResult;
 import dev.cascade.property.Result;
 import dev.cascade.property.Vocabulary;
 import dev.cascade.property.analysis.Claim;
+import dev.cascade.property.analysis.Units;
 import dev.cascade.random.DurationText;
 import dev.cascade.run.MetricVocabulary;
 import dev.cascade.run.PropertyVerdict;
@@ -50,12 +51,14 @@ public final class Summary {
   private final Paint paint;
   private final PrintWriter out;
   private final Vocabulary vocabulary;
+  private final ScenarioUnits units;
 
   private Summary(RunResult result, Paint paint, PrintWriter out) {
     this.result = result;
     this.corrections = CorrectedDefaults.of(result);
     this.paint = paint;
     this.out = out;
+    this.units = ScenarioUnits.of(result.scenario());
     this.vocabulary = MetricVocabulary.vocabulary(result.scenario());
   }
 
@@ -154,8 +157,7 @@ public final class Summary {
     if (measured == null || !ComparisonText.isTold(property.spec())) {
       return "";
     }
-    Claim claim = Claim.of(CompiledProperty.of(property.spec(), vocabulary));
-    return "  measured: " + (claim == null ? Figures.of(measured) : claim.unit().write(measured));
+    return "  measured: " + units.judged(property.spec().expression(), measured);
   }
 
   /** Prints thresholds as k6 does: by metric, each with its measured value. */
@@ -235,7 +237,7 @@ public final class Summary {
                   probe.result().word(),
                   measured == null
                       ? probe.reason() == null ? "" : "  " + probe.reason()
-                      : "  measured: " + Figures.of(measured)));
+                      : "  measured: " + units.probe(probe.name(), measured)));
     }
   }
 
@@ -253,7 +255,7 @@ public final class Summary {
                 width,
                 value == null
                     ? result.findings().unmeasured().getOrDefault(name, "no data")
-                    : Figures.of(value)));
+                    : units.measurement(name, value)));
     out.println();
   }
 
@@ -350,8 +352,13 @@ public final class Summary {
       case COUNTER -> {
         Double total = number("sum(total('" + name + "'))");
         Double rate = number("sum(rate('" + name + "'))");
-        yield total == null || rate == null
-            ? null
+        if (total == null || rate == null) {
+          yield null;
+        }
+        yield Units.isCpuTime(name)
+            ? Claim.Unit.CPU_NANOSECONDS.write(total)
+                + "  "
+                + Claim.Unit.CPU_NANOSECONDS_PER_SECOND.write(rate)
             : Figures.of(total) + "  " + Figures.of(rate) + "/s";
       }
       case HISTOGRAM -> {

@@ -39,6 +39,8 @@ const Numbers = (function () {
     const size = Math.abs(greatest);
     if (unit === 's') return size >= 1 || size === 0 ? [1, ' s'] : size >= 1e-3 ? [1e-3, ' ms'] : [1e-6, ' µs'];
     if (unit === 'ratio') return [0.01, ' %'];
+    if (unit === 'cpu-ns') return [1e9, ' s'];
+    if (unit === 'cpu-ns/s') return [1e9, ' cores'];
     const bytes = unit.startsWith('B');
     const rest = bytes ? unit : unit === '' ? '' : ' ' + unit;
     const names = bytes ? [' ', ' k', ' M', ' G'] : ['', ' k', ' M', ' G'];

@@ -236,7 +236,7 @@
         {...axis, size: 26, space: 64, values: (_, splits) => splits.map(place),
           incrs: data.x !== undefined ? undefined : [1e-3, 2e-3, 5e-3, 1e-2, 2e-2, 5e-2, 0.1, 0.2, 0.5, 1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1800,
             3600, 7200, 14400, 21600, 43200, 86400, 172800, 604800]},
-        {...axis, size: 58, space: 32, values: (u, splits) => {
+        {...axis, size: chart.unit === 'cpu-ns/s' ? 76 : 58, space: 32, values: (u, splits) => {
           const [one, name] = scaleOf(chart.unit, u.scales.y.max);
           return splits.map(value => digits(value / one, 4) + name);
         }},
@@ -363,7 +363,7 @@
   dark.addEventListener('change', () => plots.forEach(plot => plot.refit()));
   window.addEventListener('beforeprint', () => {
     figures.filter(figure => !isFolded(figure)).forEach(ensure);
-    document.querySelectorAll('.why details:not([open])').forEach(fold => {
+    document.querySelectorAll('.why details:not([open]), .fold:not([open], #journal *)').forEach(fold => {
       fold.open = true;
       fold.dataset.folded = '';
     });
@@ -372,7 +372,7 @@
   });
   window.addEventListener('afterprint', () => {
     printing = false;
-    document.querySelectorAll('.why details[data-folded]').forEach(fold => {
+    document.querySelectorAll('details[data-folded]').forEach(fold => {
       fold.open = false;
       delete fold.dataset.folded;
     });
@@ -407,7 +407,7 @@
         const figure = document.createElement('figure');
         figure.className = 'chart';
         const caption = document.createElement('figcaption');
-        caption.textContent = unit === 's' ? 'seconds; p95 of durations' : unit === '' ? 'counts' : unit;
+        caption.textContent = unit === 's' ? 'seconds; p95 of durations' : unit === '' ? 'counts' : scaleOf(unit, 1)[1].trim();
         const holder = document.createElement('div');
         holder.className = 'plot';
         figure.append(caption, holder);

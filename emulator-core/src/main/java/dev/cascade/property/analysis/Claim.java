@@ -29,7 +29,12 @@ public record Claim(String quantity, String demand, double bound, Unit unit) {
     PER_SECOND,
     /** 0 to 1. */
     SHARE,
-    SECONDS;
+    SECONDS,
+    BYTES,
+    BYTES_PER_SECOND,
+    CPU_NANOSECONDS,
+    /** Written as cores. */
+    CPU_NANOSECONDS_PER_SECOND;
 
     /** Formats a value in this unit for display: {@code 4.2 %}, {@code 90.7ms}. */
     public String write(double value) {
@@ -38,8 +43,18 @@ public record Claim(String quantity, String demand, double bound, Unit unit) {
         case SECONDS -> DurationText.brief(Duration.ofNanos(Math.round(value * 1e9)));
         case PER_SECOND -> rounded(value, 3) + "/s";
         case NUMBER -> rounded(value, 3);
+        case BYTES -> bytes(value);
+        case BYTES_PER_SECOND -> bytes(value) + "/s";
+        case CPU_NANOSECONDS -> SECONDS.write(value / 1e9);
+        case CPU_NANOSECONDS_PER_SECOND -> rounded(value / 1e9, 3) + " cores";
       };
     }
+  }
+
+  private static String bytes(double bytes) {
+    List<String> units = List.of("B", "kB", "MB", "GB", "TB");
+    int power = (int) Math.min(units.size() - 1, Math.log10(Math.max(1, Math.abs(bytes))) / 3);
+    return rounded(bytes / Math.pow(1000, power), 3) + " " + units.get(power);
   }
 
   /** Three significant figures; above 99, enough to distinguish the value from 100. */
@@ -101,7 +116,7 @@ public record Claim(String quantity, String demand, double bound, Unit unit) {
     }
     Condition.Relation relation = turned ? turned(comparison.relation()) : comparison.relation();
     String demand = demand(mustBe ? relation : opposite(relation));
-    return new Claim(words, demand, bound, unit(quantity));
+    return new Claim(words, demand, bound, Units.BY_NAME.of(quantity));
   }
 
   private static String demand(Condition.Relation relation) {
@@ -158,21 +173,6 @@ public record Claim(String quantity, String demand, double bound, Unit unit) {
       };
     }
     return null;
-  }
-
-  private static Unit unit(Quantity quantity) {
-    if (quantity instanceof Quantity.Ratio) {
-      return Unit.SHARE;
-    } else if (quantity instanceof Quantity.Quantile || quantity instanceof Quantity.Mean) {
-      return Unit.SECONDS;
-    } else if (quantity instanceof Quantity.Rate) {
-      return Unit.PER_SECOND;
-    } else if (quantity instanceof Quantity.Gauge gauge) {
-      return gauge.selector().name().endsWith("_seconds") ? Unit.SECONDS : Unit.NUMBER;
-    } else if (quantity instanceof Quantity.OrElse orElse) {
-      return unit(orElse.quantity());
-    }
-    return Unit.NUMBER;
   }
 
   /** Names a metric as the scenario does, so that {@code explain} finds it. */

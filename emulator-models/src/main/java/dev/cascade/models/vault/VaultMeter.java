@@ -12,7 +12,7 @@ final class VaultMeter {
   static final List<MetricInfo> METRICS =
       List.of(
           MetricInfo.gauge("vault_sealed", "1 while a server is sealed.", "entry")
-              .vital(Vital.of(Vital.Way.SUM, "sealed servers: #")),
+              .vital(Vital.of(Vital.Way.SUM, "sealed servers: #").harmful()),
           MetricInfo.gauge("vault_active", "1 while a server is active.", "entry")
               .vital(Vital.of(Vital.Way.SUM, "active servers: #")),
           MetricInfo.counter(
