@@ -41,6 +41,7 @@
       <outputDirectory>docs</outputDirectory>
       <includes>
         <include>**/*.md</include>
+        <include>**/*.png</include>
       </includes>
     </fileSet>
     <fileSet>

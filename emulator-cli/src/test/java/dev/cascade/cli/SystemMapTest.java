@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The report's map shows the calls that the models declare. */
+/** The report's map shows calls, traffic, health checks and replicas. */
 class SystemMapTest {
 
   /** The transaction and the pool have the name of a service that nobody calls. */
@@ -70,8 +70,82 @@ class SystemMapTest {
         .doesNotContain("data-arrow=\"0\"");
   }
 
+  @Test
+  void showsDeadReplicasByZoneAndHealthChecks() throws IOException {
+    String page =
+        page(
+            """
+            topology:
+              - {name: lb, model: balancer, zones: [b], config: {target: web, healthCheck: {path: /, interval: 100ms}}}
+              - name: web
+                model: service
+                replicas: 6
+                zones: [a, b, c]
+                config: {threads: 8, queue: {capacity: 10}, endpoints: [{path: /, cpu: 1ms}]}
+            load:
+              - {name: users, executor: constant-arrival-rate, target: lb, path: /, rate: 10/s, timeout: 1s}
+            method: [{name: loss, at: 35s, action: crash, target: {zones: [a], name: web}}]
+            """);
+
+    assertThat(box(page, "web")).contains("a ○○ b ●● c ●●", "1 loss: crash");
+    assertThat(page).contains(">zone a: 2 hosts down<");
+    assertThat(arrows(page)).contains("lb → web", "lb checks web");
+    // Six replicas, each checked ten times a second, outnumber the users' 10/s.
+    assertThat(box(page, "lb")).containsPattern("[56]\\d checks/s");
+    assertThat(page).contains("class=\"arrow checks storm\"");
+  }
+
+  @Test
+  void countsDeadReplicasBeyondThoseThatTheJournalLists() throws IOException {
+    String page =
+        page(
+            """
+            topology:
+              - name: web
+                model: service
+                replicas: 40
+                zones: [a, b]
+                config: {threads: 8, queue: {capacity: 10}, endpoints: [{path: /, cpu: 1ms}]}
+            load:
+              - {name: users, executor: constant-arrival-rate, target: web, path: /, rate: 10/s, timeout: 1s}
+            method: [{name: loss, at: 20s, action: crash, target: {zones: [b], name: web}}]
+            """);
+
+    assertThat(box(page, "web")).contains("a 20● b 20○");
+  }
+
+  @Test
+  void arrowsFollowTheTrafficToWhereAnAddressWasMoved() throws IOException {
+    Cli cli = new Cli(folder);
+    Path file = Path.of("..", "config", "scenarios", "torn-classifier.yaml");
+    cli.keeping(
+        "run", file.toString(), "--duration", "6m", "--no-metric-files", "--no-why", "--no-causes");
+    String page = Files.readString(cli.runs().resolve("torn-classifier/latest/report.html"));
+
+    assertThat(page).containsPattern("class=\"arrow flowing[^>]*><title>vips → lb-core<");
+    assertThat(page).containsPattern("class=\"arrow idle[^>]*><title>lb-core → ingestion<");
+    assertThat(box(page, "lb-core")).contains("swallowed: 100 %");
+  }
+
+  private String page(String spec) throws IOException {
+    Cli cli = new Cli(folder);
+    String head = SCENARIO.substring(0, SCENARIO.indexOf("  duration"));
+    String file = cli.file("map.yaml", head + ("duration: 50s\n" + spec).indent(2));
+    Cli.Said said = cli.keeping("run", file, "--no-metric-files", "--no-causes");
+    assertThat(said.code()).as(said.err()).isZero();
+    return Files.readString(cli.runs().resolve("map/latest/report.html"));
+  }
+
+  /** The text of a box at the worst moment. */
+  private static String box(String page, String name) {
+    int start = page.indexOf("<title>" + name + " (");
+    return page.substring(start, page.indexOf("</g>", start))
+        .replaceAll("<[^>]*>", "")
+        .replaceAll("\u00A0+", " ");
+  }
+
   private static List<String> arrows(String page) {
-    return Pattern.compile("data-arrow=\"\\d+\"><title>([^<]*)")
+    return Pattern.compile("data-arrow=\"\\d+\"[^>]*><title>([^<]*)")
         .matcher(page)
         .results()
         .map(found -> found.group(1))

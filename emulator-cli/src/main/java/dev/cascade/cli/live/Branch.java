@@ -1,15 +1,19 @@
 package dev.cascade.cli.live;
 
 import dev.cascade.analysis.AnswerSearch;
+import dev.cascade.cli.report.LiveMap;
+import dev.cascade.metrics.SeriesStore;
 import dev.cascade.property.MonitorState;
 import dev.cascade.run.JournalEntry;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.result.Answer;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.edit.PlayedScenario;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +34,11 @@ final class Branch {
   private @Nullable Answer answer;
   private Map<String, MonitorState> properties = new LinkedHashMap<>();
   private long nowNanos;
+
+  /** The series of its latest run, which outlive that run for the picture. */
+  private SeriesStore series = new SeriesStore();
+
+  private @Nullable LiveMap map;
 
   /**
    * Where a branch comes from.
@@ -95,6 +104,16 @@ final class Branch {
     return answer;
   }
 
+  /** Draws the picture of a moment; only the session thread may call this. */
+  String map(Duration at, Predicate<String> isShown) {
+    if (map == null) {
+      map = new LiveMap(scenario);
+    }
+    // A run that was handed over goes on with another history.
+    Duration reached = Duration.ofNanos(Math.min(at.toNanos(), nowNanos));
+    return map.draw(series, recording.notes(), reached, isShown);
+  }
+
   /** Whether the branch has an active run. */
   boolean isLive() {
     return run != null;
@@ -114,6 +133,7 @@ final class Branch {
     next.takeJournal();
     synchronized (lock) {
       run = next;
+      series = next.readings().store();
       properties = next.properties();
       nowNanos = next.nowNanos();
     }

@@ -13,6 +13,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -52,16 +53,18 @@ public final class LiveServer implements AutoCloseable {
 
   /** Static files by URL path: resource name and content type. */
   private static final Map<String, List<String>> FILES =
-      Map.of(
-          "/", List.of("live.html", "text/html"),
-          "/live.css", List.of("live.css", "text/css"),
-          "/live.js", List.of("live.js", "text/javascript"),
-          "/text.js", List.of("text.js", "text/javascript"),
-          "/charts.js", List.of("charts.js", "text/javascript"),
-          "/remedies.js", List.of("remedies.js", "text/javascript"),
-          "/report.css", List.of("/dev/cascade/cli/report/report.css", "text/css"),
-          "/uPlot.css", List.of("/dev/cascade/cli/report/uPlot.min.css", "text/css"),
-          "/uPlot.js", List.of("/dev/cascade/cli/report/uPlot.iife.min.js", "text/javascript"));
+      Map.ofEntries(
+          file("/", "live.html", "text/html"),
+          file("/live.css", "live.css", "text/css"),
+          file("/live.js", "live.js", "text/javascript"),
+          file("/text.js", "text.js", "text/javascript"),
+          file("/charts.js", "charts.js", "text/javascript"),
+          file("/remedies.js", "remedies.js", "text/javascript"),
+          file("/map.js", "map.js", "text/javascript"),
+          file("/map.css", "/dev/cascade/cli/report/map.css", "text/css"),
+          file("/report.css", "/dev/cascade/cli/report/report.css", "text/css"),
+          file("/uPlot.css", "/dev/cascade/cli/report/uPlot.min.css", "text/css"),
+          file("/uPlot.js", "/dev/cascade/cli/report/uPlot.iife.min.js", "text/javascript"));
 
   private static final String POLICY =
       "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; img-src data:;"
@@ -98,6 +101,10 @@ public final class LiveServer implements AutoCloseable {
     server.setExecutor(threads);
     server.createContext("/", this::handle);
     server.start();
+  }
+
+  private static Map.Entry<String, List<String>> file(String path, String resource, String type) {
+    return Map.entry(path, List.of(resource, type));
   }
 
   private static String newToken() {
@@ -139,6 +146,10 @@ public final class LiveServer implements AutoCloseable {
             checkMethod(exchange, "GET");
             send(exchange, 200, "application/yaml", bytes(session.saved()));
           }
+          case "/map" -> {
+            checkMethod(exchange, "GET");
+            send(exchange, 200, "text/html", bytes(session.map(moment(exchange))));
+          }
           case "/commands" -> {
             checkMethod(exchange, "POST");
             commands.perform(body(exchange));
@@ -153,6 +164,15 @@ public final class LiveServer implements AutoCloseable {
         refuse(exchange, 500, "This should not have happened: " + failed);
       }
     }
+  }
+
+  /** Reads the query {@code at=SECONDS}. */
+  private static Duration moment(HttpExchange exchange) {
+    String query = String.valueOf(exchange.getRequestURI().getQuery());
+    if (!query.matches("at=\\d{1,9}(\\.\\d{1,9})?")) {
+      throw new RefusedException(400, "Expected a moment in seconds, as in /map?at=90.");
+    }
+    return Duration.parse("PT" + query.substring("at=".length()) + "S");
   }
 
   private static void refuse(HttpExchange exchange, int status, String why) throws IOException {

@@ -375,6 +375,13 @@ public final class Session implements AutoCloseable {
         });
   }
 
+  /**
+   * Returns the picture of the current branch at a moment; a drill's faults are not written on it.
+   */
+  String map(Duration at) {
+    return orders.give(() -> current.map(at, step -> !isHidden() || !isOriginal(step)));
+  }
+
   /** Returns a standalone scenario file that reproduces the current branch. */
   String saved() {
     return orders.give(

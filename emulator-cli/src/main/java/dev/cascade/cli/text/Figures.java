@@ -1,8 +1,8 @@
 package dev.cascade.cli.text;
 
 import dev.cascade.analysis.UserImpact;
-import dev.cascade.engine.MessageCounts;
 import dev.cascade.cli.report.Amounts;
+import dev.cascade.engine.MessageCounts;
 import dev.cascade.random.DurationText;
 import java.math.BigDecimal;
 import java.math.MathContext;

@@ -1,5 +1,5 @@
 'use strict';
-/* global LiveText, LiveCharts, LiveRemedies */
+/* global LiveText, LiveCharts, LiveRemedies, LiveMap */
 // The live page: it keeps all numbers that the server sends, so that looking back needs no server.
 
 const {h, fill, time, number} = LiveText;
@@ -103,6 +103,7 @@ function draw() {
     if (!state.scenario) return;
     drawTime();
     drawDrill();
+    LiveMap.show([state.current, shownTime(), state.replayingTo && current().now, isHidden()], () => ask('/map?at=' + shownTime().toFixed(3)));
     const column = selected(current());
     for (const group of Object.keys(HEADS)) drawTable(group, column);
     drawCharts(column);

@@ -49,6 +49,20 @@ class DrillTest {
   }
 
   @Test
+  void pictureShowsTheSymptomsAndNamesTheFaultOnlyAtTheEnd() throws InterruptedException {
+    Live.rest(session);
+    Duration paged = Duration.ofNanos(drill.pagedNanos());
+
+    assertThat(session.map(paged)).contains("% fail").doesNotContain("by-fault");
+    assertThat(session.map(Duration.ofSeconds(30))).contains("users").doesNotContain("% fail");
+
+    session.play(Double.POSITIVE_INFINITY, Duration.ofHours(1));
+    Live.rest(session);
+
+    assertThat(session.map(paged)).contains("% fail", "by-fault");
+  }
+
+  @Test
   void endTellsTheCauseAndComparesWithEachMitigation() throws InterruptedException {
     Live.rest(session);
     session.act(null, RELIEF);

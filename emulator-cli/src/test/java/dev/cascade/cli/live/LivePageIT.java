@@ -113,6 +113,18 @@ class LivePageIT {
   }
 
   @Test
+  void pictureFollowsTheMomentThatIsShown() {
+    playToEnd();
+    until("$('system-map').textContent.includes('% fail')");
+
+    lookBackTo(30);
+
+    until("$('system-map').querySelector('svg').ariaLabel === 'The system at 30s'");
+    assertThat(text("$('system-map').textContent")).contains("users").doesNotContain("% fail");
+    assertThat(browser.errors()).isEmpty();
+  }
+
+  @Test
   void outageIsCuredByClicksAndTheSavedFileRepeatsIt() throws IOException, InterruptedException {
     browser.call(
         "Page.setDownloadBehavior", "behavior", "allow", "downloadPath", folder.toString());

@@ -54,7 +54,17 @@ class LiveServerIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"/", "/live.js", "/live.css", "/report.css", "/uPlot.js", "/uPlot.css"})
+  @ValueSource(
+      strings = {
+        "/",
+        "/live.js",
+        "/live.css",
+        "/map.js",
+        "/map.css",
+        "/report.css",
+        "/uPlot.js",
+        "/uPlot.css"
+      })
   void filesOfThePageNeedNoToken(String path) throws IOException, InterruptedException {
     HttpResponse<String> answer = client.send(request(path).build(), BodyHandlers.ofString());
 
@@ -65,7 +75,8 @@ class LiveServerIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"/events", "/events?token=wrong", "/scenario", "/commands", "/other"})
+  @ValueSource(
+      strings = {"/events", "/events?token=wrong", "/scenario", "/commands", "/map?at=1", "/other"})
   void allElseNeedsTheToken(String path) throws IOException, InterruptedException {
     HttpResponse<String> answer = client.send(request(path).build(), BodyHandlers.ofString());
 

@@ -255,7 +255,7 @@ class ReportIT {
     browser.evaluate(
         "window.focused = []; document.addEventListener('focusin', e => focused.push(e.target))");
 
-    for (int i = 0; i < 12; i++) {
+    for (int i = 0; i < 30; i++) {
       browser.press("Tab");
     }
 
@@ -267,7 +267,7 @@ class ReportIT {
                 .asBoolean())
         .isTrue();
     assertThat(words("focused.map(e => e.className || e.tagName)"))
-        .startsWith("skip")
+        .startsWith("A")
         .contains("plot", "BUTTON");
   }
 
@@ -387,13 +387,14 @@ class ReportIT {
 
     assertThat(text(".facts")).contains("report", "base, no-cut");
     assertThat(text(".repeat code")).startsWith("./cascade compare ").endsWith("--seed 42");
-    assertThat(text("#measurements")).containsPattern("[0-9]\\u202Fm?s");
+    assertThat(text("#measurements")).containsPattern("[0-9]m?s");
   }
 
   @Test
   void pickedSeriesAreDrawn() {
     open(report);
 
+    browser.evaluate("document.querySelector('#picker summary').click()");
     browser.evaluate("document.querySelector('#picks input').click()");
     browser.settle();
 
@@ -418,6 +419,39 @@ class ReportIT {
     assertThat(first).isNotEqualTo(worst).doesNotContain("crash");
     assertThat(browser.evaluate(picture).asText()).isEqualTo(worst);
     assertThat(text("#moment")).isEqualTo(moment);
+    assertThat(browser.errors()).isEmpty();
+  }
+
+  /** The layout only estimates the widths of texts. */
+  @Test
+  void textsOfThePictureStayClearOfTheirFrames() {
+    open(report);
+    for (int width : List.of(1280, 390)) {
+      browser.size(width, 900);
+
+      JsonNode margins =
+          browser.evaluate(
+              """
+              [...document.querySelectorAll('svg.map .box')].filter(box => box.checkVisibility()).flatMap(box => {
+                const frame = box.querySelector('.frame').getBBox();
+                return [...box.querySelectorAll('text:not(.step)')].map(text => text.getBBox()).filter(text => text.width > 0)
+                  .map(text => Math.min(text.x - frame.x, frame.x + frame.width - text.x - text.width));
+              })
+              """);
+
+      assertThat(margins).isNotEmpty().allMatch(margin -> margin.asDouble() >= 5);
+    }
+  }
+
+  @Test
+  void linkOfTheContentsOpensAFoldedSection() {
+    open(report);
+    String isShown = "document.querySelector('#work table').checkVisibility()";
+    assertThat(browser.evaluate(isShown).asBoolean()).isFalse();
+
+    browser.evaluate("document.querySelector('.contents a[href$=work]').click()");
+
+    assertThat(browser.evaluate(isShown).asBoolean()).isTrue();
     assertThat(browser.errors()).isEmpty();
   }
 
