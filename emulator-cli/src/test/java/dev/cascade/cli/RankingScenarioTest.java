@@ -104,6 +104,8 @@ class RankingScenarioTest {
     assertThat(rows.get("move").get("mean").asDouble()).isZero();
     assertThat(rows.get("base").get("mean").asDouble()).isCloseTo(1 / 3.0, within(0.02));
     assertThat(rows.get("half-the-users").get("mean").asDouble()).isCloseTo(2 / 3.0, within(0.02));
+    assertThat(rows.get("long-pauses").at("/loads/0/turnedDown").asDouble())
+        .isCloseTo(0.8, within(0.02)); // a cycle of 1 s in place of 200 ms
     assertThat(rows.keySet())
         .filteredOn(variant -> rows.get(variant).get("locksOut").asBoolean())
         .containsExactly("half-the-users", "long-pauses");

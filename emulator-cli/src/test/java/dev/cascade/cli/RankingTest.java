@@ -134,6 +134,19 @@ class RankingTest {
   }
 
   @Test
+  void runThatEndsBeforeTheOutageIsNoRemedy() {
+    Toll brief = new Toll(10, 0, Duration.ofMinutes(1), Duration.ZERO, List.of(), List.of());
+    variants.put("base", List.of(failed(400, null)));
+    variants.put("brief", List.of(new RemedyResult("", brief, Duration.ZERO)));
+    variants.put("useless", List.of(failed(410, null)));
+
+    assertThat(order()).containsExactly("base", "useless", "brief");
+    assertThat(sentence())
+        .isEqualTo(
+            "Helps: none of those compared. Not compared, as the run's length differs: brief.");
+  }
+
+  @Test
   void saysWhatTheSeedsCannotTellApart() {
     variants.put("base", List.of(failed(400, null), failed(410, null)));
     variants.put("one", List.of(failed(100, null), failed(120, null)));

@@ -36,8 +36,12 @@ final class RankingSentence {
       return "unknown, as each mitigation changes the length of the run.";
     }
     List<Row> named = ranking.helpful().stream().limit(NAMED_MAX).toList();
+    List<String> apart = names(others.stream().filter(row -> !row.isComparable()));
+    String uncompared =
+        apart.isEmpty() ? "" : " Not compared, as the run's length differs: " + list(apart) + ".";
     if (named.isEmpty()) {
-      return "none of the scenario's mitigations.";
+      return (apart.isEmpty() ? "none of the scenario's mitigations." : "none of those compared.")
+          + uncompared;
     }
     List<String> sentences = new ArrayList<>();
     sentences.add(
@@ -48,7 +52,7 @@ final class RankingSentence {
             + ".");
     named.forEach(row -> sentences.addAll(costs(row)));
     sentences.addAll(doubts(named));
-    return String.join(" ", sentences);
+    return String.join(" ", sentences) + uncompared;
   }
 
   private String facts(Row row, boolean isBest) {

@@ -126,13 +126,15 @@ public record LoadHarm(String load, double unserved, double turnedDown, boolean 
     return new LoadHarm(own.name(), 1 - (double) own.served() / demand, turnedDown, turnedDown > 0);
   }
 
-  /** The share of its cycle by which a user pauses longer; waiting for answers is no pause. */
+  /** The share of its requests that a user loses to longer pauses; waiting is no pause. */
   private static double longerPause(Toll.Load own, Toll.Load original) {
     Double pause = own.thinkSeconds();
     Double usual = original.thinkSeconds();
-    return pause == null || usual == null
-        ? 0
-        : Math.min(1, (pause - usual) * own.asked() / own.userSeconds());
+    if (pause == null || usual == null || pause <= usual) {
+      return 0;
+    }
+    double cycle = (double) original.userSeconds() / original.asked();
+    return (pause - usual) / (cycle + pause - usual);
   }
 
   /** How many requests are missing; 0 if two Poisson counts may differ by that much. */
