@@ -120,9 +120,11 @@ public final class ExplainCommand implements Callable<Integer> {
   private static String facts(Topic topic, boolean withKeys) {
     List<String> facts = new ArrayList<>();
     boolean isList = topic.type().startsWith("a list");
-    if (!topic.isJustKeys()) {
+    if (topic.type().isEmpty()) {
+      return "";
+    } else if (!topic.isJustKeys() || !withKeys) {
       facts.add(topic.type().replace("a text", "a string"));
-    } else if (withKeys) {
+    } else {
       List<String> keys = topic.parts().get().stream().map(Topic::name).toList();
       String shown = String.join(", ", keys.subList(0, Math.min(keys.size(), KEYS_SHOWN)));
       facts.add(
@@ -131,8 +133,6 @@ public final class ExplainCommand implements Callable<Integer> {
               : (isList ? "a list with the keys " : "keys: ")
                   + shown
                   + (keys.size() > KEYS_SHOWN ? " …" : ""));
-    } else if (isList) {
-      facts.add("a list");
     }
     if (topic.required()) {
       facts.add("required");
