@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param violatedShare share of the time in which a property was violated
  * @param lasted total duration of the incident; null if it lasted to the end, or users were kept
  *     out
- * @param throttles whether the incident seems to end, but users were kept out at some time
+ * @param throttles whether users were kept out at some time
  * @param locksOut whether users are still kept out at the end
  */
 public record Score(
@@ -73,7 +73,7 @@ public record Score(
         loads,
         throttles ? Math.max(toll.violatedShare(), base.violatedShare()) : toll.violatedShare(),
         throttles ? null : run.lasted(),
-        throttles && run.lasted() != null,
+        throttles,
         LoadHarm.locksOut(before, loads));
   }
 
