@@ -304,7 +304,7 @@ class CommandsTest {
         .doesNotContain("\tat ");
     assertThat(cli.keeping("run", faulty, "-q", "-v").err()).contains("\tat ");
     Path page = cli.runs().resolve("faulty").resolve("latest").resolve("report.html");
-    assertThat(page).content().contains("What failed", "third time unlucky", "bug-1/worker");
+    assertThat(page).content().contains("The run failed", "third time unlucky", "bug-1/worker");
   }
 
   @Test
