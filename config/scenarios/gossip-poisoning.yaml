@@ -289,6 +289,7 @@ spec:
   # Warnings are links in the chain; the others are damage.
   properties:
     - name: vault-stays-open
+      symptom: "all {} Vault servers were sealed"
       description: At least one of Vault's three servers is unsealed.
       always: sum(gauge('vault_sealed')) < 3
     # Ten times the 2 ms a second that the shippers of a workload usually take.
@@ -296,9 +297,11 @@ spec:
       severity: warn
       always: sum(rate('shipper_cpu_nanoseconds_total', '10s')) < 2e7 * ($(quiet) + $(chatty))
     - name: nodes-stay-ready
+      symptom: "development's ready nodes fell, to {} at worst"
       severity: warn
       always: orElse(gauge('kubernetes_nodes_ready{host="development-control"}'), $(nodes)) > 0.85 * $(nodes)
     - name: workloads-stay
+      symptom: "Kubernetes kept replacing workloads: {} new pods in all"
       description: Kubernetes replaces each workload at most once on average
       always: total('scheduler_pods_bound_total') <= $(quiet) + $(chatty)
     - name: production-stays
@@ -308,11 +311,14 @@ spec:
       severity: warn
       always: orElse(sum(increase('gossip_news_dropped_total', '1m')), 0) < 1000
     - name: dead-stay-dead
+      symptom: "gossip brought dead Consul members back to life, {} times in all"
       severity: warn
       always: total('gossip_resurrections_total{entry="consul"}') < 100
     - name: consul-answers
+      symptom: "Consul took up to {} to answer Vault"
       always: orElse(quantile(0.99, 'vault_storage_seconds', '1m'), 0) < 10
     - name: deployments-succeed
+      symptom: "deployments failed, up to {} in ten minutes"
       always: orElse(sum(increase('deployments_failed_total', '10m')), 0) < 20   # of some 40
     - name: new-key-cures
       description: The Consul servers know only members with the key.
@@ -356,6 +362,7 @@ spec:
       set: {configuration.nodes: 16, configuration.cores: 8}
     - name: log-files
       description: Shippers read log files, without the container daemon.
+      recommended: true
       set: {configuration.readLine: 0s}
     - name: shared-shippers
       description: Each node of development has one shipper of metrics, and one that reads all log files.

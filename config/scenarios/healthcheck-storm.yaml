@@ -217,13 +217,16 @@ spec:
 
   properties:
     - name: small-service-is-not-slowed
+      symptom: "requests to cart waited up to {} for a worker (95th percentile)"
       description: Requests to the smallest service find a free worker.
       always: orElse(quantile(0.95, 'http_server_request_queueing_seconds{service="cart",path="/cart"}', '5m'), 0) < 0.05
       for: 1m
     - name: small-service-loses-no-connection
+      symptom: "cart's listen queue overflowed, dropping up to {} connections a minute"
       description: The smallest service takes every connection, of users and of health checks.
       always: orElse(increase('service_rejected_total{service="cart",reason="full"}', '1m'), 0) < 1
     - name: checks-do-not-follow-the-cluster
+      symptom: "health checks of the small service cart multiplied, up to {}"
       always: orElse(sum(rate('lb_health_checks_total{load_balancer="alb-cart"}', '30s')), 0) < 20
       for: 1m
     - name: large-service-is-not-slowed
@@ -272,6 +275,7 @@ spec:
   mitigations:
     - name: ingress-group
       description: only a scaling group of exactly four nodes is registered
+      recommended: true
       set: {topology.workers.loadBalancers: []}
     - name: longer-interval
       description: checks every 30 s

@@ -219,6 +219,7 @@ spec:
       eventually: "min(gauge('journald_cpu_cores')) < 0.1"
     # (2) Then four daemons in five die within ten minutes of the last restart, each at its tenth line, and take the containers with them.
     - name: daemons-live
+      symptom: "ten or more Docker daemons had died of SIGPIPE"
       always: "seconds() > 1480 || orElse(sum(total('systemd_unit_exits_total{unit=\"docker\",code=\"141\"}')), 0.0) < 10.0"
     - name: the-tenth-write-kills
       never: "event('killed-by-sigpipe') && !event('killed-by-sigpipe', 'writes', '10')"
@@ -229,10 +230,13 @@ spec:
       name: a-tenth-of-the-containers-live
       description: The earlier name of a-tenth-of-the-applications-live.
     # (3) Half of the servers' starts and more end with 125: docker run found the name taken. Nobody leads for longer than a forced removal takes.
-    - {name: names-are-free, always: "orElse(sum(total('docker_name_conflicts_total')), 0.0) < 1.0"}
+    - name: names-are-free
+      symptom: "containers could not start because their names were taken"
+      always: "orElse(sum(total('docker_name_conflicts_total')), 0.0) < 1.0"
     - name: consul-starts-again
       always: "orElse(ratio('systemd_unit_exits_total{unit=\"consul\",code=\"125\"}', 'systemd_unit_starts_total{unit=\"consul\"}'), 0.0) < 0.5"
     - name: consul-has-a-leader
+      symptom: "Consul had no leader"
       always: "seconds() < 60 || orElse(sum(gauge('raft_leader{service=\"consul\"}')), 0.0) >= 1.0"
       for: 2m
     # (4) Who leads again has no key. While nobody leads, nobody can tell.
@@ -243,11 +247,13 @@ spec:
     - name: no-registry-without-consul
       never: "event('registry-serves') && orElse(sum(gauge('raft_leader{service=\"consul\"}')), 0.0) < 1.0"
     - name: registry-gets-its-settings
+      symptom: "the registry exited at its start"
       always: "orElse(ratio('docker_container_exits_total{image=\"registry\",code=\"1\"}', 'docker_container_starts_total{image=\"registry\"}'), 0.0) < 0.75"
     # (6) No unit is given to another machine: fleet 0.11 takes its machine's key over when it is back, 10 s after its end. Each start
     # begins with a pull, so that four in five fail where the images are, too.
     - {name: units-stay, always: "orElse(sum(total('fleet_schedules_total')), 0.0) < 18.0"}
     - name: images-can-be-pulled
+      symptom: "up to {} of image pulls failed"
       always: "orElse(ratio('docker_pulls_total{result=\"failed\"}', 'docker_pulls_total', '5m'), 0.0) < 0.8"
     # (7) to (9)
     - name: three-nines-are-served
@@ -370,23 +376,24 @@ spec:
       description: "people take twice as long"
       set: {configuration.diagnosis: 40m, configuration.handling: 2m, duration: 100m}
     - name: new-machines
-      description: "(a) machines with the fix take the place of the others"
+      description: "machines with the fix take the place of the others"
+      recommended: true
       set:
         configuration.pilot: false
         configuration.rollOut: false
         configuration.replace: true
         configuration.runbook: false
     - name: bake-time
-      description: "(b) a quarter of an hour between two machines"
+      description: "a quarter of an hour between two machines"
       set: {configuration.rollOut: false, configuration.bake: true, configuration.runbook: false}
     - name: third-party-registry
-      description: "(c) images come from somebody else's registry"
+      description: "images come from somebody else's registry"
       set: {configuration.pull: hub, configuration.runbook: false}
     - name: forced-removal
-      description: "(d) a leftover container is removed before each start"
+      description: "a leftover container is removed before each start"
       set: {configuration.clean: true, configuration.runbook: false}
     - name: consul-on-the-machine
-      description: "(e) Consul without docker and fleet"
+      description: "Consul without docker and fleet"
       set:
         configuration.consulInDocker: false
         configuration.consulEnabled: true
@@ -397,22 +404,22 @@ spec:
         configuration.fix: ["rm -rf /var/log/journal/*", systemctl restart systemd-journald]
         configuration.runbook: false
     - name: later-docker
-      description: "(f) docker 1.12, whose daemon survives SIGPIPE"
+      description: "docker 1.12, whose daemon survives SIGPIPE"
       set: {configuration.ignoresSigpipe: true, configuration.fatalWrite: first, configuration.runbook: false}
     - name: removal-by-the-daemon
-      description: "(f) docker 1.13 but for SIGPIPE; the daemon removes containers itself"
+      description: "docker 1.13 but for SIGPIPE; the daemon removes containers itself"
       set: {configuration.removeBy: daemon, configuration.runbook: false}
     - name: later-fleet
       description: "fleet 0.13, whose units move when a fleetd has died"
       set: {configuration.takesOverKey: false}
     - name: live-restore
-      description: "(f) containers outlive their daemon"
+      description: "containers outlive their daemon"
       set: {configuration.liveRestore: true, configuration.runbook: false}
     - name: settings-elsewhere
-      description: "(g) the registry does not need Consul"
+      description: "the registry does not need Consul"
       set: {configuration.settingsInConsul: false, configuration.runbook: false}
     - name: patient-units
-      description: "(h) RestartSec=20s and no limit"
+      description: "RestartSec=20s and no limit"
       set: {configuration.restartSec: 20s, configuration.startLimit: {burst: 0}}
 
   expect:

@@ -102,8 +102,12 @@ spec:
     - {name: node-dies, at: 5m, enabled: $(deadNode), action: crash, target: lb-ingest-2}
 
   properties:
-    - {name: no-torn-copy-is-believed, never: "event('classifier-loaded', 'profile', 'core')"}
-    - {name: addresses-stay, always: "sum(gauge('vip_away')) < 1"}
+    - name: no-torn-copy-is-believed
+      symptom: "the automation believed a half-written classifier"
+      never: "event('classifier-loaded', 'profile', 'core')"
+    - name: addresses-stay
+      symptom: "up to {} addresses were moved away from their nodes"
+      always: "sum(gauge('vip_away')) < 1"
     - {name: at-most-two-move, always: "sum(gauge('vip_away')) <= 2"}
     - {name: one-move-at-a-time, always: "max(gauge('provider_moves_open')) <= 1"}
     - name: ingestion-works
@@ -119,6 +123,7 @@ spec:
       always: "ratio('sender_points_total{result=\"failed\"}', 'sender_points_total{result=~\"ok|failed\"}', '30s') < 0.05"
       for: 15m
     - name: people-are-told-in-time
+      symptom: "nobody was paged for two minutes or more"
       always: "sum(gauge('vip_away')) < 1 || orElse(sum(total('monitoring_pages_total')), 0.0) >= 1.0"
       for: 2m
     - name: people-are-told-at-last
@@ -164,7 +169,7 @@ spec:
     moves: total('automation_moves_total')
 
   mitigations:
-    - {name: lock, description: every path takes the lock, set: {configuration.lockReads: true}}
+    - {name: lock, recommended: true, description: every path takes the lock, set: {configuration.lockReads: true}}
     - name: rename
       description: jobs write a new file and rename it; the load still takes no lock
       set: {configuration.writeBy: rename}

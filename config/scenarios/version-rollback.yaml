@@ -345,13 +345,18 @@ spec:
 
   properties:
     - name: no-version-decreases
+      symptom: "Sparta published an older allocation than before"
       description: Sparta never publishes an older allocation than before
       never: event('version-decreased')
     - name: no-client-is-told-an-older-version
       description: no client hears of an older allocation than it knows
       never: event('older-version-seen')
-    - {name: no-two-dozen-alarms, always: "max(gauge('alarms_firing')) < 24"}
-    - {name: a-fifth-stays-in-the-ring, always: "avg(gauge('spartan_in_ring')) >= 0.2"}
+    - name: no-two-dozen-alarms
+      symptom: "up to {} alarms fired"
+      always: "max(gauge('alarms_firing')) < 24"
+    - name: a-fifth-stays-in-the-ring
+      symptom: "more than four in five services were out of the ring"
+      always: "avg(gauge('spartan_in_ring')) >= 0.2"
     - name: heals-by-itself         # within half an hour of the alarms
       when: "max(gauge('alarms_firing')) >= 24"
       within: 30m
@@ -368,7 +373,9 @@ spec:
       always: "sum(gauge('sparta_sessions')) < 6 * count(gauge('spartan_in_ring'))"
     - name: logs-come-no-faster-than-they-are-read   # four readers share 2 MB/s of a shard
       always: "rate('kinesis_incoming_bytes_total', '10m') < 1.5 * 500000 * $(shards)"
-    - {name: people-can-see, always: "orElse(max(gauge('log_newest_visible_age_seconds')), 0) < 1800"}
+    - name: people-can-see
+      symptom: "logs were up to {} behind"
+      always: "orElse(max(gauge('log_newest_visible_age_seconds')), 0) < 1800"
     - name: blocked-traffic-heals-the-sessions
       when: event('block-traffic')
       within: 30m
@@ -470,6 +477,7 @@ spec:
     # In the first act.
     - name: compare-and-set
       description: only what was worked out from the latest version is committed
+      recommended: true
       combine: [first-act]
       set: {configuration.commit: compare-and-set}
     - name: single-writer

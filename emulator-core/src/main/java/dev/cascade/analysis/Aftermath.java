@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Measures what went on after the causes of an episode had ended, and what changed at its end. */
@@ -30,11 +31,14 @@ final class Aftermath {
   /** Rise in the share of misses above which a cache counts as cold. */
   private static final double MISSES_MIN = 0.1;
 
-  /** Share of the usual rate below which users count as locked out. */
-  private static final double LOCKED_OUT = 0.5;
+  /** Share of the usual rate below which the load counts as stopped. */
+  private static final double STOPPED = 0.1;
 
-  /** Share of the episode's highest rate below which the load counts as fallen. */
+  /** Share of an earlier rate below which the load counts as fallen. */
   private static final double FALLEN = 0.7;
+
+  /** Share of the usual rate at which the load counts as back. */
+  private static final double BACK = 0.9;
 
   /** Length of the periods over which rates are compared. */
   private static final long RATE_SECONDS = 15;
@@ -170,7 +174,8 @@ final class Aftermath {
     }
     End last =
         changes.stream().max(Comparator.comparing(End::proved).thenComparing(End::at)).orElse(null);
-    if (isLockedOut()) {
+    Episode.LoadCut cut = loadCut();
+    if (cut != null && cut.shareLeft() < STOPPED) {
       return last != null && last.kind() == End.Kind.STEP
           ? new End(End.Kind.LOAD_STOPPED, last.name(), last.at(), null, last.proved())
           : End.of(End.Kind.LOAD_STOPPED);
@@ -187,20 +192,45 @@ final class Aftermath {
     return run.span(episode.to(), episode.to().plusSeconds(RATE_SECONDS));
   }
 
-  private boolean isLockedOut() {
-    double usual = rate(calm.ticks() > 0 ? calm : span);
-    double expected = usual * run.seconds(afterwards());
-    double missing = expected - rate(afterwards()) * run.seconds(afterwards());
+  /** Whether far fewer requests were sent in a period than at a rate, beyond chance. */
+  private boolean isFarBelow(double rate, Span period) {
+    double expected = rate * run.seconds(period);
     return !episode.loads().isEmpty()
-        && rate(afterwards()) < LOCKED_OUT * usual
-        && missing > 3 * Math.sqrt(expected);
+        && rate(period) < FALLEN * rate
+        && (rate - rate(period)) * run.seconds(period) > 3 * Math.sqrt(expected);
   }
 
   private boolean hasLoadFallen() {
-    double requests = rate(span) * run.seconds(afterwards());
-    return !episode.loads().isEmpty()
-        && rate(afterwards()) < FALLEN * rate(span)
-        && (1 - FALLEN) * requests > 2 * Math.sqrt(requests);
+    return isFarBelow(rate(span), afterwards());
+  }
+
+  /** The load that was missing when the harm ended; null if it was as usual. */
+  Episode.@Nullable LoadCut loadCut() {
+    double usual = calm.ticks() > 0 ? rate(calm) : rate(span);
+    if (episode.lastsToEnd()
+        || !isFarBelow(usual, afterwards())
+        || !(rate(afterwards()) < STOPPED * usual || (calm.ticks() > 0 && wasRateSet()))) {
+      return null;
+    }
+    double shareLeft = rate(afterwards()) / usual;
+    int width = run.ticksIn(RATE_SECONDS);
+    for (int after = span.last(); after + width <= run.measured().last(); after++) {
+      if (rate(new Span(after, after + width)) >= BACK * usual) {
+        return new Episode.LoadCut(shareLeft, run.time(after));
+      }
+    }
+    return new Episode.LoadCut(shareLeft, null);
+  }
+
+  /**
+   * Whether an operator acted on a harmed load; one that falls by its own schedule keeps nobody
+   * out.
+   */
+  private boolean wasRateSet() {
+    return reach.near(episode.loads()).stream()
+        .filter(step -> step.at().compareTo(episode.from()) >= 0 && isByTheEnd(step.at()))
+        .anyMatch(
+            step -> step.isWithin(new TreeSet<>(episode.loads()), run.graph()) && !step.isFault());
   }
 
   /** The last time in the episode at which a node on the path had more processes than ever. */
@@ -250,7 +280,7 @@ final class Aftermath {
             .findFirst()
             .orElse(Reference.owner(node));
     String change = "%s from %d to %d replicas".formatted(node, before, most);
-    return Optional.of(new End(End.Kind.AUTOSCALER, scaler, run.time(grownAt), change, false));
+    return Optional.of(new End(End.Kind.AUTOSCALER, scaler, run.time(grownAt - 1), change, false));
   }
 
   private static long processes(List<Series> pools, int tick) {

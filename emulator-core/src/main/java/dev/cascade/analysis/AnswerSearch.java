@@ -41,8 +41,8 @@ public final class AnswerSearch {
     this.reach = new StepReach(run);
     this.search = new EpisodeSearch(run, reach);
     this.violations = new Violations(run);
-    this.steady = search.steady();
     List<Episode> ofUsers = search.episodes();
+    this.steady = search.steady(ofUsers);
     this.violated = violations.first(!ofUsers.isEmpty() || steady != null);
     Episode violation = ofUsers.isEmpty() && violated != null ? episode(violated, reach) : null;
     this.episodes = violation == null ? ofUsers : List.of(violation);
@@ -105,6 +105,7 @@ public final class AnswerSearch {
     return EpisodeCopy.of(episode)
         .sustainedBy(aftermath.sustainers())
         .end(aftermath.end(endedIt))
+        .loadCut(aftermath.loadCut())
         .build();
   }
 
@@ -141,12 +142,12 @@ public final class AnswerSearch {
             violated,
             trigger,
             worst == null ? List.of() : saturated(worst, trigger),
-            worst != null && worst.hasRecovered() ? worst.to() : null,
+            worst == null ? null : worst.recovered(),
             told,
             steady,
             Tolls.of(result),
             untried,
-            violations.suggestion(untried),
+            AnswerWords.suggestion(result.scenario(), untried),
             List.of());
     return AnswerCopy.of(facts).sentences(AnswerWords.of(facts, run, properties)).build();
   }

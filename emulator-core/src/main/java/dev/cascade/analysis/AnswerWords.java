@@ -2,9 +2,12 @@ package dev.cascade.analysis;
 
 import dev.cascade.run.result.Answer;
 import dev.cascade.run.result.Episode;
+import dev.cascade.scenario.Mitigation;
+import dev.cascade.scenario.Scenario;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Puts the sentences of an answer in order. */
 final class AnswerWords {
@@ -43,6 +46,20 @@ final class AnswerWords {
       sentences.addAll(properties.undisturbed());
     }
     return sentences;
+  }
+
+  /** Names the first untried mitigation that the scenario recommends; null if there is none. */
+  static @Nullable String suggestion(Scenario scenario, List<String> untried) {
+    for (Mitigation mitigation : scenario.mitigations()) {
+      String description = mitigation.description();
+      if (mitigation.recommended() && untried.contains(mitigation.name())) {
+        return "Recommended remedy, not tested in this run: `%s`%s."
+            .formatted(
+                mitigation.name(),
+                description == null ? "" : " (" + Words.clause(description) + ")");
+      }
+    }
+    return null;
   }
 
   private static String others(List<Episode> episodes) {

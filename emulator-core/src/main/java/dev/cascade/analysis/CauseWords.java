@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -49,6 +48,13 @@ final class CauseWords {
     if (resource != null) {
       sentences.add(HarmWords.resource(resource));
     }
+    Episode.LoadRise rise = episode.loadRise();
+    if (rise != null && episode.causes().isEmpty()) {
+      sentences.add(
+          "The load `%s` had risen from %s/s to %s/s."
+              .formatted(
+                  rise.load(), Words.about(rise.usualPerSecond()), Words.about(rise.perSecond())));
+    }
     if (call != null && resource == null && episode.causes().isEmpty()) {
       sentences.add(HarmWords.call(call));
     }
@@ -73,13 +79,11 @@ final class CauseWords {
       sentences.add("Without that step, %s.".formatted(outcome()));
     } else if (episode.needs() == Episode.Needs.ALL) {
       sentences.add("Causes, only together: %s.".formatted(deeds(causes)));
-      sentences.add(
-          "Without %s of them, %s."
-              .formatted(causes.size() == 2 ? "either" : "any one", outcome()));
+      sentences.add("If one of them is left out, %s.".formatted(outcome()));
     } else {
       sentences.add("Causes, each enough for harm: %s.".formatted(deeds(causes)));
       sentences.add(
-          "Without %s, %s.".formatted(causes.size() == 2 ? "both" : "all of them", outcome()));
+          "If %s are left out, %s.".formatted(causes.size() == 2 ? "both" : "all", outcome()));
     }
     if (!episode.alsoOneOf().isEmpty()) {
       sentences.add("It also needs %s.".formatted(Words.names(episode.alsoOneOf(), "or")));
@@ -102,9 +106,10 @@ final class CauseWords {
     boolean isGone = trials.stream().allMatch(one -> one.harmLeft() == 0);
     return switch (episode.kind()) {
       case ERRORS, TIMEOUTS ->
-          failed == 0 ? "none fail in that time" : Words.percent(failed) + " fail in that time";
+          failed == 0 ? "no request fails then" : Words.percent(failed) + " fail then";
       case LATENCY -> isGone ? "requests are not slow then" : "requests are hardly slow then";
-      case VIOLATION -> isGone ? "the property holds then" : "the property mostly holds then";
+      case VIOLATION ->
+          "`%s` %s then".formatted(episode.property(), isGone ? "holds" : "mostly holds");
     };
   }
 
@@ -160,42 +165,41 @@ final class CauseWords {
   private String end() {
     End end = episode.end();
     Duration over = lastCause == null ? null : lastCause.over();
+    if (end.kind() == End.Kind.NONE) {
+      return lastCause == null || over == null || episode.to().minus(over).toSeconds() < 1
+          ? "It did not recover before the run ended."
+          : "It did not recover in the %s after `%s` had ended."
+              .formatted(Words.time(episode.to().minus(over)), lastCause.name());
+    }
+    Episode.LoadCut cut = episode.loadCut();
+    if (cut == null) {
+      return "It recovered %s.".formatted(when(end));
+    }
+    Duration until = cut.until();
+    return "The harm ended %s, but that was no recovery: %s of the usual requests were sent%s."
+        .formatted(
+            when(end),
+            cut.shareLeft() == 0 ? "none" : "only " + Words.percent(cut.shareLeft()),
+            until == null ? "" : ", until about " + Words.time(until));
+  }
+
+  private String when(End end) {
+    Duration at = end.at();
+    if (at == null) {
+      return end.kind() == End.Kind.UNKNOWN
+          ? "without a step or the end of a fault"
+          : "when the load fell";
+    }
+    Duration delay = episode.to().minus(at);
+    String after = delay.toSeconds() < 1 ? "as soon as" : Words.time(delay) + " after";
     return switch (end.kind()) {
-      case NONE ->
-          lastCause == null || over == null || episode.to().minus(over).toSeconds() < 1
-              ? "It did not recover before the run ended."
-              : "It did not recover in the %s after `%s` had ended."
-                  .formatted(Words.time(episode.to().minus(over)), lastCause.name());
-      case FAULT_ENDED -> "It recovered %s `%s` ended.".formatted(after(end), end.name());
-      case STEP ->
-          "It recovered %s the step `%s`%s."
-              .formatted(
-                  delay(end, "with"),
-                  end.name(),
-                  end.proved() ? ", and lasts longer without it" : "");
+      case FAULT_ENDED -> "%s `%s` ended".formatted(after, end.name());
       case AUTOSCALER ->
-          "It recovered %s %s raised %s, at %s."
-              .formatted(
-                  after(end),
-                  end.name(),
-                  end.change(),
-                  Words.time(Objects.requireNonNull(end.at())));
-      case LOAD_FELL -> "It recovered when the load fell.";
-      case LOAD_STOPPED ->
-          "That was no recovery: %s far fewer requests were sent than before the episode."
-              .formatted(
-                  end.name() == null ? "from then on" : "after the step `" + end.name() + "`,");
-      case UNKNOWN -> "It recovered without a step or the end of a fault.";
+          "%s %s raised %s, at %s".formatted(after, end.name(), end.change(), Words.time(at));
+      default ->
+          "%s the step `%s` ran%s"
+              .formatted(after, end.name(), end.proved() ? " (without it, it goes on)" : "");
     };
-  }
-
-  private String after(End end) {
-    return delay(end, "when");
-  }
-
-  private String delay(End end, String atOnce) {
-    Duration delay = episode.to().minus(Objects.requireNonNull(end.at()));
-    return delay.toSeconds() < 1 ? atOnce : Words.time(delay) + " after";
   }
 
   private Optional<String> sustainers() {

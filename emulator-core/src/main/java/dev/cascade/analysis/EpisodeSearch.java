@@ -6,6 +6,7 @@ import dev.cascade.run.result.Episode;
 import dev.cascade.run.result.Episode.Kind;
 import dev.cascade.run.result.EpisodeCopy;
 import dev.cascade.run.result.LoadRequests;
+import dev.cascade.run.result.Resource;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -13,7 +14,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Joins the periods of harm of all loads into episodes, and finds what ran out in each. */
@@ -90,7 +93,15 @@ final class EpisodeSearch {
         new Span(
             (failing == null ? whole : failing).after(),
             lastsToEnd ? run.measured().last() : whole.last());
-    List<String> names = group.stream().map(one -> one.load().name()).distinct().sorted().toList();
+    Set<String> harmed = new TreeSet<>();
+    group.forEach(period -> harmed.add(period.load().name()));
+    Set<String> path = run.pathOf(harmed);
+    for (LoadHistory load : loads.values()) {
+      if (load.failsOnlyIn(span) && !Collections.disjoint(path, run.pathOf(List.of(load.name())))) {
+        harmed.add(load.name());
+      }
+    }
+    List<String> names = List.copyOf(harmed);
     List<LoadRequests> byLoad = names.stream().map(name -> history(name).harmIn(span)).toList();
     long failed = byLoad.stream().mapToLong(LoadRequests::failed).sum();
     long timedOut = byLoad.stream().mapToLong(LoadRequests::timedOut).sum();
@@ -102,6 +113,8 @@ final class EpisodeSearch {
             names,
             run.time(span.after()),
             run.time(span.last()));
+    Span calm = calmBefore(names, whole);
+    Resource resource = new ResourceSearch(run).find(names, span, calm);
     return EpisodeCopy.of(bare)
         .lastsToEnd(lastsToEnd)
         .byLoad(byLoad)
@@ -110,9 +123,32 @@ final class EpisodeSearch {
             failing != null && whole.last() - failing.last() >= told
                 ? run.time(failing.last())
                 : null)
-        .resource(new ResourceSearch(run).find(names, span, calmBefore(names, whole)))
+        .resource(resource)
+        .loadRise(resource == null ? null : loadRise(resource, span, calm))
         .failingCall(failing == null ? null : FailingCalls.find(run, names, failing))
         .build();
+  }
+
+  /** The load on a resource that grew by most requests, if by a third and beyond chance. */
+  private Episode.@Nullable LoadRise loadRise(Resource resource, Span span, Span calm) {
+    int width = run.ticksIn(TOLD_SECONDS);
+    Span early = new Span(calm.after(), Math.min(calm.last(), calm.after() + 2 * width));
+    Span start = new Span(span.after(), Math.min(span.last(), span.after() + width));
+    List<Episode.LoadRise> rises = new ArrayList<>();
+    for (String load : loads.keySet()) {
+      UserRequests requests = run.requests(List.of(load));
+      double usual = requests.ended(early.after(), early.last()) / run.seconds(early);
+      double expected = usual * run.seconds(start);
+      long ended = requests.ended(start.after(), start.last());
+      if (early.ticks() > 0
+          && run.pathOf(List.of(load)).contains(resource.entry())
+          && ended > Math.max(expected * 4 / 3, expected + 5 * Math.sqrt(expected + 1))) {
+        rises.add(new Episode.LoadRise(load, usual, ended / run.seconds(start)));
+      }
+    }
+    return rises.stream()
+        .max(Comparator.comparing(rise -> rise.perSecond() - rise.usualPerSecond()))
+        .orElse(null);
   }
 
   /** An episode with its candidates. If no step came before its end, it needs none. */
@@ -135,8 +171,10 @@ final class EpisodeSearch {
         List.of(),
         null,
         null,
+        null,
         List.of(),
         Episode.End.of(Episode.End.Kind.UNKNOWN),
+        null,
         List.of());
   }
 
@@ -144,13 +182,19 @@ final class EpisodeSearch {
     return Objects.requireNonNull(loads.get(load));
   }
 
-  /** The first calm span of the loads before a span, ending with their first step; may be empty. */
+  /**
+   * The calm before the loads' first step or first harm; may be empty. Trouble builds up before
+   * requests fail, so only the first half of the time up to the harm counts.
+   */
   Span calmBefore(List<String> names, Span span) {
     int after = run.measured().after();
-    int last = span.after();
+    int harmed = span.after();
     for (String name : names) {
-      last = Math.min(last, history(name).periods().get(0).whole().after());
+      for (Period period : history(name).periods()) {
+        harmed = Math.min(harmed, period.whole().after());
+      }
     }
+    int last = after + (harmed - after) / 2;
     for (DoneStep step : reach.near(names)) {
       int tick = run.tick(step.at().minusNanos(1));
       last = tick > after ? Math.min(last, tick) : last;
@@ -159,9 +203,12 @@ final class EpisodeSearch {
   }
 
   /** The failures outside of episodes; null if there were none. */
-  Answer.@Nullable Steady steady() {
+  Answer.@Nullable Steady steady(List<Episode> episodes) {
     List<LoadRequests> byLoad =
-        loads.values().stream().map(LoadHistory::calmHarm).filter(one -> one.failed() > 0).toList();
+        loads.values().stream()
+            .map(load -> load.harmIn(calmSpans(load, episodes)))
+            .filter(one -> one.failed() > 0)
+            .toList();
     if (byLoad.isEmpty()) {
       return null;
     }
@@ -170,12 +217,21 @@ final class EpisodeSearch {
     UserRequests requests = run.requests(names);
     Span span =
         Collections.max(
-            history(worst.load()).calmSpans(),
+            calmSpans(history(worst.load()), episodes),
             Comparator.comparing(one -> requests.failed(one.after(), one.last())));
     return new Answer.Steady(
         byLoad,
         FailingCalls.find(run, names, span),
         new ResourceSearch(run).find(names, span, new Span(0, 0)));
+  }
+
+  private List<Span> calmSpans(LoadHistory load, List<Episode> episodes) {
+    List<Span> harmed = new ArrayList<>();
+    load.periods().forEach(period -> harmed.add(period.whole()));
+    episodes.stream()
+        .filter(episode -> episode.loads().contains(load.name()))
+        .forEach(episode -> harmed.add(run.span(episode.from(), episode.to())));
+    return run.measured().without(harmed);
   }
 
   /** The requests of some loads in a period, added up. */

@@ -12,13 +12,18 @@ import org.jspecify.annotations.Nullable;
 /** The usual state of one load, and the periods in which its requests failed or were slow. */
 final class LoadHistory {
   /** Harm that returns within this time is the same episode. */
-  static final long GAP_SECONDS = 9;
+  private static final long GAP_SECONDS = 9;
 
   /** Harm that begins this soon after a step may be the step's own. */
   private static final Duration AT_ONCE = Duration.ofSeconds(10);
 
   /** Harm that has lasted this long before a step is an episode of its own. */
   private static final Duration ESTABLISHED = Duration.ofSeconds(15);
+
+  /** A calm of this length and this many requests separates the harm of two steps. */
+  private static final long CALM_SECONDS = 5;
+
+  private static final long CALM_REQUESTS = 10;
 
   /** A steady share of failures that is put down to a step in the warm-up, if there is one. */
   private static final double HARMFUL_SHARE = 0.05;
@@ -96,12 +101,16 @@ final class LoadHistory {
   private boolean areAllRightAfter(DoneStep step, Span failures) {
     Span measured = run.measured();
     int after = run.tick(step.at().minusNanos(1));
-    double part =
-        (double) requests.ended(after, failures.last())
-            / requests.ended(measured.after(), measured.last());
-    return after <= failures.after()
-        && StrictMath.pow(part, (double) requests.failed(failures.after(), failures.last()))
-            < CHANCE;
+    long all = requests.ended(measured.after(), measured.last());
+    long within = requests.ended(after, failures.last());
+    long failed = requests.failed(failures.after(), failures.last());
+    // Two upper bounds of the hypergeometric probability: for few failures, and for many.
+    double chance =
+        Math.min(
+            StrictMath.pow((double) within / all, (double) failed),
+            StrictMath.pow(1 - (double) failed / all, (double) (all - within)));
+    boolean isDistinct = 4 * within <= all || failed >= FailureLevels.FEW_FAILURES * within;
+    return after <= failures.after() && isDistinct && chance < CHANCE;
   }
 
   private List<Period> findPeriods() {
@@ -148,8 +157,52 @@ final class LoadHistory {
         joined.add(period);
       }
     }
-    joined.replaceAll(one -> isMostlySlow(one) ? new Period(this, one.whole(), null) : one);
-    return joined;
+    return joined.stream()
+        .flatMap(period -> splitAtSteps(period).stream())
+        .map(one -> isMostlySlow(one) ? new Period(this, one.whole(), null) : one)
+        .toList();
+  }
+
+  /** Splits a period at each step before which requests had clearly been served as usual again. */
+  private List<Period> splitAtSteps(Period period) {
+    List<Period> parts = new ArrayList<>();
+    Span rest = period.whole();
+    double harmedShare = RunSeries.share(rest, this::isHarmed);
+    for (DoneStep step : steps) {
+      int at = run.tick(step.at());
+      int calmAfter = at;
+      while (calmAfter > rest.after() && !isHarmed(calmAfter)) {
+        calmAfter--;
+      }
+      int next = at;
+      while (next < rest.last() && !isHarmed(next + 1)) {
+        next++;
+      }
+      if (calmAfter > rest.after()
+          && next < rest.last()
+          && harmedShare >= 0.5
+          && next - calmAfter >= run.ticksIn(CALM_SECONDS)
+          && requests.ended(calmAfter, next) >= CALM_REQUESTS) {
+        parts.add(part(period, new Span(rest.after(), calmAfter)));
+        rest = new Span(next, rest.last());
+      }
+    }
+    parts.add(parts.isEmpty() ? period : part(period, rest));
+    return parts;
+  }
+
+  private Period part(Period period, Span span) {
+    boolean fails =
+        period.failing() != null
+            && period.failing().isNear(span, -1)
+            && requests.failed(span.after(), span.last()) > 0;
+    return new Period(this, span, fails ? FailureLevels.trimmed(requests, span) : null);
+  }
+
+  private boolean isHarmed(int tick) {
+    return requests.failed(tick - 1, tick) > 0
+        || (usualLatency != null
+            && LoadLatency.isSlow(latency.in(new Span(tick - 1, tick)), usualLatency));
   }
 
   private boolean isMostlySlow(Period period) {
@@ -206,31 +259,27 @@ final class LoadHistory {
         usualLatency);
   }
 
-  /** The spans between the periods of harm. */
-  List<Span> calmSpans() {
-    List<Span> calm = new ArrayList<>();
-    int after = run.measured().after();
-    for (Period period : periods) {
-      calm.add(new Span(after, period.whole().after()));
-      after = Math.max(after, period.whole().last());
-    }
-    calm.add(new Span(after, run.measured().last()));
-    calm.removeIf(span -> span.ticks() <= 0);
-    return calm;
-  }
-
-  /** The load's requests outside of the periods of harm. */
-  LoadRequests calmHarm() {
+  /** The load's requests in several spans together. */
+  LoadRequests harmIn(List<Span> spans) {
     long ended = 0;
     long failed = 0;
     long timedOut = 0;
-    for (Span span : calmSpans()) {
+    for (Span span : spans) {
       ended += requests.ended(span.after(), span.last());
       failed += requests.failed(span.after(), span.last());
       timedOut += requests.unanswered(span.after(), span.last());
     }
     return new LoadRequests(
         load, ended, failed, timedOut, null, levels.usualShare(), null, usualLatency);
+  }
+
+  /** Whether requests failed in a span, and none outside of it and the load's own periods. */
+  boolean failsOnlyIn(Span span) {
+    List<Span> harmed = new ArrayList<>(List.of(span));
+    periods.forEach(period -> harmed.add(period.whole()));
+    return periods.stream().noneMatch(period -> period.whole().isNear(span, 0))
+        && requests.failed(span.after(), span.last()) > 0
+        && harmIn(run.measured().without(harmed)).failed() == 0;
   }
 
   /** The highest 95th percentile of the windows of a span; null without durations. */

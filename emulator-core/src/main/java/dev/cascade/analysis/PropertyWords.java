@@ -36,13 +36,14 @@ final class PropertyWords {
     for (PropertyVerdict verdict : violations.all()) {
       String symptom = verdict.spec().symptom();
       if (symptom != null && sentences.size() < SYMPTOMS_TOLD) {
-        sentences.add(symptom(symptom, violations.violated(verdict)));
+        sentences.add(symptom(symptom, verdict));
       }
     }
     return sentences.isEmpty() && first != null ? List.of(violated(first)) : sentences;
   }
 
-  private static String symptom(String symptom, Violated violated) {
+  private String symptom(String symptom, PropertyVerdict verdict) {
+    Violated violated = violations.violated(verdict);
     Double worst = violated.worst();
     Claim.Unit unit = Objects.requireNonNullElse(violated.unit(), Claim.Unit.NUMBER);
     String words =
@@ -51,8 +52,13 @@ final class PropertyWords {
     if (from == null) {
       return "In the whole run, %s.".formatted(words);
     }
-    return "%s %s, %s."
-        .formatted(from.equals(violated.to()) ? "At" : "From", Words.time(from), words);
+    Duration to = violated.to();
+    if (to == null || violated.lastsToEnd() || to.equals(from)) {
+      return "%s %s, %s.".formatted(from.equals(to) ? "At" : "From", Words.time(from), words);
+    }
+    return verdict.result().violations().size() > 1
+        ? "Between %s and %s, %s.".formatted(Words.time(from), Words.time(to), words)
+        : "From %s to %s, %s.".formatted(Words.time(from), Words.time(to), words);
   }
 
   /** A sentence for a run in which no property that counts was violated, if it has properties. */

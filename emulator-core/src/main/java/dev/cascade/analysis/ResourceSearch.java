@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,8 +71,10 @@ final class ResourceSearch {
     if (isCpuSaturated(node, span) && !isCpuSaturated(node, calm)) {
       return new Resource(node, Kind.CPU, null);
     }
-    if (isQueued(of(Role.LOCK_QUEUE, node), span, calm, busy(node, span) * MOSTLY)
-        && (isWorking(node, span) || !isStopped(node, span))) {
+    // A paused process keeps the waiters that it had; behind a long holder of a lock they pile up.
+    List<Series> waiters = of(Role.LOCK_QUEUE, node);
+    if (isQueued(waiters, span, calm, busy(node, span) * MOSTLY)
+        && (isWorking(node, span) || RunSeries.mean(waiters, span) > most(waiters, calm))) {
       return new Resource(node, Kind.LOCK, null);
     }
     Resource pool = connectionPool(node, span, calm);
@@ -163,10 +166,10 @@ final class ResourceSearch {
     return changes(of(Role.WORKERS_BUSY, node), span) >= WORKING;
   }
 
-  /** Whether nothing arrived at a node's queues. A long holder of a lock stops only the workers. */
-  private boolean isStopped(String node, Span span) {
-    return changes(of(Role.WORKER_QUEUE, node), span) < WORKING
-        && RunSeries.increase(of(Role.REJECTIONS, node), span) == 0;
+  private static double most(List<Series> gauges, Span span) {
+    return IntStream.rangeClosed(span.after() + 1, span.last())
+        .mapToDouble(tick -> RunSeries.sum(gauges, tick))
+        .reduce(0, Math::max);
   }
 
   private boolean isServing(String node, Span span) {

@@ -1,6 +1,7 @@
 package dev.cascade.analysis;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /** The ticks after one, up to and including another. */
@@ -17,6 +18,19 @@ record Span(int after, int last) {
   /** The least span that covers both. */
   Span and(Span other) {
     return new Span(Math.min(after, other.after), Math.max(last, other.last));
+  }
+
+  /** The parts of this span that none of some others covers, in order. */
+  List<Span> without(List<Span> others) {
+    List<Span> parts = new ArrayList<>();
+    int from = after;
+    for (Span other : others.stream().sorted(Comparator.comparing(Span::after)).toList()) {
+      parts.add(new Span(from, Math.min(last, other.after)));
+      from = Math.max(from, other.last);
+    }
+    parts.add(new Span(from, last));
+    parts.removeIf(part -> part.ticks() <= 0);
+    return parts;
   }
 
   /** Joins spans, given in order, between which at most some ticks lie. */

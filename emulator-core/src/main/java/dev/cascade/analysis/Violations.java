@@ -2,8 +2,6 @@ package dev.cascade.analysis;
 
 import dev.cascade.node.MetricInfo.Role;
 import dev.cascade.property.CompiledProperty;
-import dev.cascade.property.Expectation;
-import dev.cascade.property.Expectations;
 import dev.cascade.property.PropertyResult;
 import dev.cascade.property.Result;
 import dev.cascade.property.Stretch;
@@ -12,7 +10,6 @@ import dev.cascade.run.MetricVocabulary;
 import dev.cascade.run.PropertyVerdict;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.result.Answer.Violated;
-import dev.cascade.scenario.Mitigation;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -97,38 +94,5 @@ final class Violations {
         ? Claim.of(
             CompiledProperty.of(verdict.spec(), MetricVocabulary.vocabulary(result.scenario())))
         : null;
-  }
-
-  /**
-   * Names the untried mitigation with which the scenario expects most of the violated properties to
-   * hold; null if it expects that of none.
-   */
-  @Nullable String suggestion(List<String> untried) {
-    List<PropertyVerdict> violated = all().stream().filter(PropertyVerdict::counts).toList();
-    Mitigation best = null;
-    long most = 0;
-    for (Mitigation mitigation : result.scenario().mitigations()) {
-      Expectations expected = result.scenario().expect().get(mitigation.name());
-      if (expected != null && untried.contains(mitigation.name())) {
-        long holding =
-            violated.stream()
-                .filter(one -> expected.of(one.name()).equals(Expectation.HOLDS))
-                .count();
-        best = holding > most ? mitigation : best;
-        most = Math.max(most, holding);
-      }
-    }
-    if (best == null) {
-      return null;
-    }
-    String description = best.description();
-    return "Remedy to try: `%s`%s. The scenario expects %s to hold with it."
-        .formatted(
-            best.name(),
-            description == null ? "" : " (" + Words.clause(description) + ")",
-            violated.size() == 1
-                ? "`" + violated.get(0).name() + "`"
-                : "%s of the %d violated properties"
-                    .formatted(most == violated.size() ? "all" : most, violated.size()));
   }
 }

@@ -19,8 +19,12 @@ final class Words {
     } else if (share < 1 && percent >= 99.5) {
       return "more than 99 %";
     }
-    BigDecimal twoDigits = BigDecimal.valueOf(percent).round(new MathContext(2));
-    return twoDigits.stripTrailingZeros().toPlainString() + " %";
+    return about(percent) + " %";
+  }
+
+  /** A number with two significant digits. */
+  static String about(double value) {
+    return BigDecimal.valueOf(value).round(new MathContext(2)).stripTrailingZeros().toPlainString();
   }
 
   static String count(long count) {

@@ -137,7 +137,10 @@ public final class Forms {
           List<String> combine,
       @JsonPropertyDescription(
               "Changes that are made in order, after those of set. They can add and remove items.")
-          List<Change> patch) {}
+          List<Change> patch,
+      @JsonPropertyDescription("Whether the answer of a run with harm proposes this mitigation.")
+          @JsonProperty(defaultValue = "false")
+          boolean recommended) {}
 
   /** One change in the patch of a mitigation. */
   public record Change(

@@ -359,7 +359,12 @@ public final class ScenarioFile {
     ScenarioPatch patch = PatchFormat.mitigation(item, problems);
     patches.put(overlay.name(), patch);
     mitigations.add(
-        new Mitigation(overlay.name(), overlay.description(), patch.paths(), overlay.combine()));
+        new Mitigation(
+            overlay.name(),
+            overlay.description(),
+            patch.paths(),
+            overlay.combine(),
+            overlay.recommended()));
   }
 
   /** The document with a mitigation, and those it combines, applied. */

@@ -9,6 +9,7 @@ import dev.cascade.run.Emulation;
 import dev.cascade.run.MetricVocabulary;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.result.Answer;
+import dev.cascade.run.result.Episode;
 import dev.cascade.scenario.Overrides;
 import dev.cascade.scenario.ScenarioFile;
 import java.time.Duration;
@@ -72,11 +73,14 @@ class AnswerScenarioTest {
     double share = told.at(harm.to(), "ratio('%s', '%s', '%ds')".formatted(FAILED, ENDED, seconds));
     assertThat(harm.failedShare()).isEqualTo(share);
     assertThat(told.text())
-        .contains("for %d %% of their requests".formatted(Math.round(100 * share)))
-        .contains("before, for none")
-        .contains("It began when the step `slow` took 80 % of the CPU of database")
-        .contains("database ran out of threads first, then orders, then frontend")
-        .contains("after the fault had ended");
+        .contains("%d %% of requests".formatted(Math.round(100 * share)))
+        .contains("(0 % failed before)")
+        .contains("Candidate cause, not tested: `slow` took 80 % of the CPU of database")
+        .contains("The bottleneck was the CPU of database")
+        .contains("after `slow` ended");
+    assertThat(told.answer().saturated())
+        .extracting(Answer.Saturation::entry)
+        .containsExactly("database", "orders", "frontend");
     assertThat(told.at(harm.from(), "total('" + FAILED + "')")).isZero();
     assertThat(told.atEnd("total('" + FAILED + "')"))
         .as("nothing failed since")
@@ -93,6 +97,8 @@ class AnswerScenarioTest {
         .isGreaterThan(0.5);
     assertThat(told.text())
         .contains("to the end of the run", "`restart` crashed items/cache", "It did not recover");
+    assertThat(told.answer().episodes().get(0).sustainedBy())
+        .contains(Episode.Sustainer.COLD_CACHE);
   }
 
   /** This scenario has no requests, so the summary reports the property's measurement. */

@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
  * @param steady failures outside of episodes; null if there were none
  * @param toll total impact over the run, used to compare runs
  * @param untried mitigations of the scenario that were not switched on
- * @param suggestion a sentence about the untried mitigation of which the scenario expects most;
- *     null if there is none
+ * @param suggestion a sentence about the untried mitigation that the scenario recommends; null if
+ *     there is none
  * @param remedies results of the same run with each untried mitigation; empty unless requested
  */
 @RecordBuilder
@@ -199,10 +199,14 @@ public record Answer(
 
   /** Total duration of the episodes; null if there was no recovery from one. */
   public @Nullable Duration lasted() {
-    return episodes.stream().allMatch(Episode::hasRecovered)
-        ? episodes.stream()
-            .map(one -> one.to().minus(one.from()))
-            .reduce(Duration.ZERO, Duration::plus)
-        : null;
+    Duration lasted = Duration.ZERO;
+    for (Episode episode : episodes) {
+      Duration recovered = episode.recovered();
+      if (recovered == null) {
+        return null;
+      }
+      lasted = lasted.plus(recovered.minus(episode.from()));
+    }
+    return lasted;
   }
 }

@@ -25,8 +25,10 @@ import org.jspecify.annotations.Nullable;
  * @param worsenedBy steps that it does not need, but without which less than half the harm is left
  * @param trials the runs without steps that decided something
  * @param resource null if none was seen to run out
+ * @param loadRise the load on the resource that had risen most; null if none had
  * @param failingCall the last call on the requests' path that failed; null if few requests failed
  * @param sustainedBy what went on after the causes had ended
+ * @param loadCut null unless far fewer requests than usual were sent when the harm ended
  * @param sentences all this in words
  */
 @RecordBuilder
@@ -47,9 +49,11 @@ public record Episode(
     List<String> worsenedBy,
     List<Trial> trials,
     @Nullable Resource resource,
+    @JsonInclude(Include.NON_NULL) @Nullable LoadRise loadRise,
     @Nullable FailingCall failingCall,
     List<Sustainer> sustainedBy,
     End end,
+    @JsonInclude(Include.NON_NULL) @Nullable LoadCut loadCut,
     List<String> sentences) {
 
   public Episode {
@@ -132,7 +136,7 @@ public record Episode(
       STEP,
       AUTOSCALER,
       LOAD_FELL,
-      /** Failures ended because far fewer requests were sent than usual: no recovery. */
+      /** Failures ended because hardly any requests were sent: no recovery. */
       LOAD_STOPPED,
       UNKNOWN,
       /** It lasted to the end of the run. */
@@ -140,9 +144,20 @@ public record Episode(
     }
   }
 
-  /** Whether users were served as usual afterwards. */
-  public boolean hasRecovered() {
-    return !lastsToEnd && end.kind() != End.Kind.LOAD_STOPPED;
+  /** The rate of a load early in the run, and at the start of the episode. */
+  public record LoadRise(String load, double usualPerSecond, double perSecond) {}
+
+  /**
+   * Users were kept out when the harm ended.
+   *
+   * @param shareLeft the rate of requests after the episode, as a share of the usual one
+   * @param until when the usual load was back; null if it never was
+   */
+  public record LoadCut(double shareLeft, @Nullable Duration until) {}
+
+  /** When the usual load was served again; null if it never was. */
+  public @Nullable Duration recovered() {
+    return lastsToEnd ? null : loadCut == null ? to : loadCut.until();
   }
 
   /** Number of requests that failed in this period. */

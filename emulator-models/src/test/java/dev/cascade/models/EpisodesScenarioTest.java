@@ -1,0 +1,435 @@
+package dev.cascade.models;
+
+import static dev.cascade.testkit.EmulationAssertions.assertThat;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
+import static org.assertj.core.api.Assertions.within;
+
+import dev.cascade.analysis.AnswerSearch;
+import dev.cascade.run.RunResult;
+import dev.cascade.run.batch.Runner;
+import dev.cascade.run.result.Answer;
+import dev.cascade.run.result.Episode;
+import dev.cascade.run.result.Episode.End;
+import dev.cascade.run.result.Episode.Kind;
+import dev.cascade.run.result.Episode.Needs;
+import dev.cascade.run.result.Episode.Sustainer;
+import dev.cascade.run.result.FailingCall;
+import dev.cascade.run.result.Resource;
+import dev.cascade.study.cause.Ablation;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** The answer for small systems whose episodes, causes and bottlenecks follow from arithmetic. */
+class EpisodesScenarioTest {
+  /** A database that serves 50 requests a second, at 20; nobody calls the wiki. */
+  private static final String SHOP =
+      """
+      duration: 4m
+      topology:
+        - name: web
+          model: service
+          config:
+            threads: 100
+            queue: {capacity: 100}
+            endpoints: [{path: /page, cpu: 1ms, calls: [{target: db, path: /q, timeout: 2s}]}]
+        - name: db
+          model: service
+          config: {threads: 200, cores: 1, queue: {capacity: 100}, endpoints: [{path: /q, cpu: 20ms}]}
+        - {name: wiki, model: service, config: {threads: 1, queue: {capacity: 1}, endpoints: [{path: /}]}}
+      """;
+
+  private static final String USERS =
+      "load: [{name: users, target: web, path: /page, timeout: 5s, executor: constant-arrival-rate, rate: 20/s}]\n";
+
+  /** One core that serves 20 requests a second, at 10. */
+  private static final String APP =
+      """
+      duration: 3m
+      topology:
+        - {name: app, model: service, config: {cores: 1, threads: 4, queue: {capacity: 100}, endpoints: [{path: /, cpu: 50ms}]}}
+        - {name: wiki, model: service, config: {threads: 1, queue: {capacity: 1}, endpoints: [{path: /}]}}
+      load: [{name: users, executor: constant-arrival-rate, target: app, path: /, rate: 10/s, timeout: 5s}]
+      """;
+
+  /** Five threads that serve 10 requests a second, at 3. */
+  private static final String POOL =
+      """
+      duration: 2m
+      topology:
+        - {name: api, model: service, config: {threads: 5, queue: {capacity: 5, overflow: reject}, endpoints: [{path: /, hold: 500ms}]}}
+      load: [{name: users, executor: constant-arrival-rate, target: api, path: /, rate: 3/s, timeout: 2s}]
+      """;
+
+  private static final String DECOY =
+      SHOP
+          + USERS
+          + method(
+              "stop-db, at: 1m, action: pause, target: db/server, duration: 1m",
+              "restart-wiki, at: 1m1s, action: crash, target: wiki, duration: 5s");
+
+  private static final String TOGETHER =
+      SHOP
+          + USERS
+          + method(
+              "backup, at: 30s, action: cpu, target: db, percent: 40%, duration: 2m",
+              "campaign, at: 90s, action: change-rate, target: users, rate: 36/s");
+
+  private static String method(String... steps) {
+    return Stream.of(steps)
+        .map(step -> "  - {name: " + step + "}\n")
+        .collect(Collectors.joining("", "method:\n", ""));
+  }
+
+  private static RunResult run(String spec, String... settings) {
+    return Scenarios.start(spec, settings).runToEnd();
+  }
+
+  private static Answer answer(String spec, String... settings) {
+    return Ablation.answer(run(spec, settings), Ablation.DEFAULT_BUDGET);
+  }
+
+  private static Episode only(Answer answer) {
+    assertThat(answer.episodes()).as(text(answer)).hasSize(1);
+    return answer.episodes().get(0);
+  }
+
+  private static String text(Answer answer) {
+    return String.join(" ", answer.sentences());
+  }
+
+  private static String trigger(Answer answer) {
+    return Objects.requireNonNull(answer.trigger()).step();
+  }
+
+  @Test
+  void blamesThePausedDatabaseAndNotTheLaterCrashOfABystander() {
+    Answer answer = answer(DECOY);
+
+    Episode episode = only(answer);
+    assertThat(episode.proved()).isTrue();
+    assertThat(episode.causes()).containsExactly("stop-db");
+    assertThat(episode.resource()).as("a pause exhausts nothing").isNull();
+    assertThat(trigger(answer)).isEqualTo("stop-db");
+    assertThat(text(answer))
+        .contains("It recovered 8s after `stop-db` ended")
+        .doesNotContain("wiki");
+  }
+
+  @Test
+  void listsOnlyCandidatesOnThePathWithoutABudget() {
+    RunResult result = run(DECOY);
+    Answer answer = Ablation.answer(result, 3 * result.recording().events());
+
+    assertThat(answer).isEqualTo(AnswerSearch.of(result));
+    assertThat(only(answer).proved()).isFalse();
+    assertThat(only(answer).causes()).containsExactly("stop-db");
+    assertThat(answer.hasUntestedCauses()).isTrue();
+    assertThat(text(answer)).contains("Candidate cause, not tested: `stop-db`");
+  }
+
+  @Test
+  void namesTheCpuThatThreadsWaitFor() {
+    Answer answer =
+        answer(
+            APP
+                + method(
+                    "neighbour, at: 1m, action: cpu, target: app, percent: 70%, duration: 1m",
+                    "wiki-restarts, at: 1m1s, action: crash, target: wiki, duration: 2s"));
+
+    assertThat(only(answer).causes()).containsExactly("neighbour");
+    assertThat(only(answer).resource()).isEqualTo(new Resource("app", Resource.Kind.CPU, null));
+    assertThat(text(answer)).contains("12s after `neighbour` ended").doesNotContain("threads");
+  }
+
+  @Test
+  void namesTheCpuWhereThereAreAsManyThreadsAsCores() {
+    Answer answer =
+        answer(
+            APP + method("crowd, at: 1m, action: change-rate, target: users, rate: 40/s"),
+            "topology.app.threads=1");
+
+    assertThat(only(answer).resource()).isEqualTo(new Resource("app", Resource.Kind.CPU, null));
+  }
+
+  @Test
+  void namesThreadsWhereMoreOfThemHelp() {
+    RunResult result =
+        run(POOL + method("crowd, at: 30s, action: change-rate, target: users, rate: 30/s"));
+
+    assertThat(result).isCausedBy("crowd").runsOutOf(Resource.Kind.THREADS, "api");
+  }
+
+  @Test
+  void followsWaitingThreadsToALockInTheDatabase() {
+    Answer answer =
+        answer(
+            """
+            duration: 110s
+            warmup: 10s
+            topology:
+              - name: db
+                model: database
+                config:
+                  queries:
+                    - {name: read, path: /read, hold: 2ms, lock: {table: parent, keys: 1}}
+                    - {name: report, path: /report, hold: 16s, lock: {table: parent, keys: 1}}
+              - {name: api, model: service, replicas: 2, config: {threads: 20, queue: {capacity: 100}, endpoints: [{path: /, cpu: 1ms, calls: [{target: db, path: /read, timeout: 30s}]}]}}
+            load:
+              - {name: users, executor: constant-arrival-rate, target: api, path: /, rate: 50/s, timeout: 2s}
+              - {name: analyst, executor: constant-vus, vus: 1, thinkTime: 60s, target: db, path: /report}
+            """);
+
+    assertThat(only(answer).resource()).isEqualTo(new Resource("db", Resource.Kind.LOCK, null));
+    assertThat(only(answer).proved()).isTrue();
+    assertThat(only(answer).causes()).isEmpty();
+  }
+
+  @Test
+  void tellsTwoOutagesSeparatelyAndTheWorseFirst() {
+    Answer answer =
+        answer(
+            SHOP
+                + USERS
+                + method(
+                    "blip, at: 30s, action: crash, target: db/server, duration: 5s",
+                    "long-outage, at: 2m30s, action: crash, target: db/server, duration: 1m"));
+
+    assertThat(answer.episodes())
+        .extracting(Episode::from, Episode::to, Episode::causes, one -> one.end().name())
+        .containsExactly(
+            tuple(ofSeconds(150), ofSeconds(210), List.of("long-outage"), "long-outage"),
+            tuple(ofSeconds(30), ofSeconds(35), List.of("blip"), "blip"));
+    assertThat(answer.paragraphs()).hasSize(3);
+    assertThat(answer.lasted()).isEqualTo(ofSeconds(65));
+    assertThat(Objects.requireNonNull(answer.harm()).failedShare()).isEqualTo(1);
+  }
+
+  @Test
+  void separatesOutagesThatAreSecondsApart() {
+    Answer answer =
+        answer(
+            APP
+                + method(
+                    "first, at: 30s, action: crash, target: app/server, duration: 20s",
+                    "second, at: 57s, action: crash, target: app/server, duration: 10s"),
+            "duration=90s");
+
+    assertThat(answer.episodes())
+        .extracting(Episode::causes)
+        .containsExactly(List.of("first"), List.of("second"));
+  }
+
+  @Test
+  void tellsSlowMinutesApartFromLaterErrors() {
+    Answer answer =
+        answer(
+            SHOP
+                + USERS
+                + method(
+                    "slow-link, at: 30s, action: latency, target: db, direction: from, latency: 1500ms, duration: 2m",
+                    "blip, at: 3m20s, action: crash, target: db/server, duration: 2s"));
+
+    assertThat(answer.episodes())
+        .extracting(Episode::kind, Episode::causes)
+        .containsExactly(
+            tuple(Kind.ERRORS, List.of("blip")), tuple(Kind.LATENCY, List.of("slow-link")));
+    assertThat(answer.episodes().get(0).from()).isEqualTo(ofSeconds(200));
+    assertThat(text(answer)).contains("the median was 1.5");
+  }
+
+  @Test
+  void namesBothStepsThatHarmOnlyTogether() {
+    Answer answer = answer(TOGETHER);
+
+    assertThat(only(answer).causes()).containsExactly("backup", "campaign");
+    assertThat(only(answer).needs()).isEqualTo(Needs.ALL);
+    assertThat(trigger(answer)).isEqualTo("campaign");
+    assertThat(text(answer)).contains("It recovered 16s after `backup` ended");
+  }
+
+  @Test
+  void namesEitherOfTwoStepsOfOneInstant() {
+    RunResult result =
+        run(
+            POOL
+                + method(
+                    "crash, at: 30s, action: crash, target: api/server, duration: 20s",
+                    "cut, at: 30s, action: partition, target: api, duration: 20s"));
+
+    assertThat(result).isCausedByAnyOf("crash", "cut");
+    assertThatThrownBy(() -> assertThat(result).isCausedBy("crash", "cut"))
+        .hasMessageContaining("Expected the cause (crash and cut), but the answer is:")
+        .hasMessageContaining("repeat:");
+    assertThat(only(AnswerSearch.of(result)).causes()).containsExactlyInAnyOrder("crash", "cut");
+  }
+
+  @Test
+  void blamesNoStepWhereTheLoadOutgrowsTheDatabase() {
+    Answer answer =
+        answer(
+            SHOP
+                + "load: [{name: users, target: web, path: /page, timeout: 5s, executor: ramping-arrival-rate, startRate: 10/s, stages: [{target: 70/s, duration: 3m}]}]\n"
+                + method("restart-wiki, at: 20s, action: crash, target: wiki, duration: 5s"));
+
+    Episode episode = only(answer);
+    assertThat(episode.from()).as("50/s are reached at 2m").isGreaterThan(ofSeconds(120));
+    assertThat(episode.slowFrom()).isLessThan(episode.from());
+    assertThat(episode.proved()).isTrue();
+    assertThat(episode.causes()).isEmpty();
+    assertThat(answer.trigger()).isNull();
+    assertThat(text(answer))
+        .contains("the CPU of db", "The load `users` had risen")
+        .doesNotContain("wiki");
+  }
+
+  @Test
+  void steadyErrorsAreNoEpisodeWithAnySeed() {
+    for (int seed = 1; seed <= 5; seed++) {
+      Answer answer =
+          answer(
+              """
+              duration: 20m
+              topology:
+                - {name: app, model: service, config: {threads: 3, queue: {capacity: 0, overflow: reject}, endpoints: [{path: /, hold: 100ms}]}}
+              load: [{name: users, executor: constant-arrival-rate, target: app, path: /, rate: 3/s}]
+              method: [{name: nudge, at: 5m, action: latency, target: app, latency: 1ms, duration: 1m}]
+              """,
+              "seed=" + seed);
+
+      assertThat(answer.episodes()).as("seed %d: %s", seed, text(answer)).isEmpty();
+      assertThat(answer.trigger()).isNull();
+      // Erlang's B for 3 servers at a load of 0.3; 3,600 requests have a deviation of 0.001.
+      assertThat(Objects.requireNonNull(answer.harm()).failedShare())
+          .isCloseTo(0.0033, within(0.003));
+    }
+  }
+
+  @Test
+  void namesTheFailingCallWhereNoStepCameFirst() {
+    Answer answer =
+        answer(
+            SHOP + USERS,
+            "duration=30s",
+            "topology.db.endpoints.0.cpu=0s",
+            "topology.db.endpoints.0.hold=3s");
+
+    assertThat(answer.episodes()).isEmpty();
+    assertThat(Objects.requireNonNull(answer.steady()).failingCall())
+        .isEqualTo(new FailingCall("web", "db", "/q", "timeout", 1));
+    assertThat(text(answer)).contains("The failing call: web to db /q");
+  }
+
+  @Test
+  void namesTheAutoscalerThatEndedAnOverload() {
+    Answer answer =
+        answer(
+            """
+            duration: 4m
+            warmup: 20s
+            topology:
+              - {name: app, model: service, replicas: 2, config: {cores: 1, threads: 4, queue: {capacity: 20, overflow: reject}, endpoints: [{path: /, cpu: 100ms}]}}
+              - {name: scaler, model: autoscaler, config: {target: app, minReplicas: 2, maxReplicas: 8, averageUtilization: 50%}}
+            load: [{name: users, executor: constant-arrival-rate, target: app, path: /, rate: 8/s}]
+            method: [{name: crowd, at: 1m, action: change-rate, target: users, rate: 26/s}]
+            """);
+
+    assertThat(only(answer).end().kind()).isEqualTo(End.Kind.AUTOSCALER);
+    assertThat(text(answer))
+        .contains("(rate: 26/s)", "13s after scaler raised app from 2 to 4 replicas, at 1m45s");
+  }
+
+  @Test
+  void provesAFaultOfTheWarmUpAsTheCauseOfAViolation() {
+    Answer answer =
+        answer(
+            """
+            duration: 1m
+            warmup: 5s
+            topology: [{name: api, model: service, config: {cores: 1, threads: 10, queue: {capacity: 10}, endpoints: [{path: /, cpu: 30ms}]}}]
+            load: [{name: users, executor: constant-vus, vus: 1, thinkTime: 1s, target: api, path: /}]
+            method: [{name: limit, at: 0s, action: cpu, target: api, cores: 0.6}]
+            properties:
+              - name: full-speed
+                symptom: requests took up to {} on average
+                always: mean('http_client_request_duration_seconds', '10s') < 0.035
+            """);
+
+    assertThat(only(answer).kind()).isEqualTo(Kind.VIOLATION);
+    assertThat(only(answer).proved()).isTrue();
+    assertThat(trigger(answer)).isEqualTo("limit");
+    assertThat(text(answer))
+        .as("30 ms on 0.4 cores, and the network")
+        .containsPattern("took up to 7[56]");
+  }
+
+  @Test
+  void turningTheLoadOffIsNoRecovery() {
+    Answer answer =
+        answer(
+            POOL
+                + method(
+                    "crash, at: 30s, action: crash, target: api/server",
+                    "lock-out, at: 1m, action: change-rate, target: users, rate: 0/s"));
+
+    assertThat(only(answer).end().kind()).isEqualTo(End.Kind.LOAD_STOPPED);
+    assertThat(answer.ended()).isNull();
+    assertThat(answer.lasted()).isNull();
+    assertThat(text(answer)).contains("no recovery").doesNotContain("recovered");
+  }
+
+  @Test
+  void creditsTheRepairAndNotALaterStepThatChangedNothing() {
+    Answer answer =
+        answer(
+            APP
+                + method(
+                    "neighbour, at: 30s, action: cpu, target: app, percent: 70%, duration: 1m",
+                    "same-rate, at: 95s, action: change-rate, target: users, rate: 10/s"));
+
+    assertThat(only(answer).end().kind()).isEqualTo(End.Kind.FAULT_ENDED);
+  }
+
+  @Test
+  void namesRetriesThatKeepAnOverloadUp() {
+    Answer answer =
+        answer(
+            APP + method("stall, at: 30s, action: pause, target: app/server, duration: 15s"),
+            "topology.app.queue.capacity=1000",
+            "load.users.timeout=1s",
+            "load.users.retries={max: 3}");
+
+    assertThat(only(answer).lastsToEnd()).isTrue();
+    assertThat(only(answer).sustainedBy()).containsExactly(Sustainer.RETRIES);
+  }
+
+  @Test
+  void blamesNoHarmlessStepForABurstThatChanceMade() {
+    String spec =
+        POOL
+            + method(
+                "nudge, at: 10s, action: loss, target: api, loss: 0.1%",
+                "same, at: 12s, action: change-rate, target: users, rate: 8/s");
+    for (int seed = 1; seed <= 8; seed++) {
+      Answer answer = answer(spec, "seed=" + seed, "load.users.rate=8/s");
+
+      assertThat(answer.episodes())
+          .as("seed %d: %s", seed, text(answer))
+          .noneMatch(episode -> episode.proved() && !episode.causes().isEmpty());
+    }
+  }
+
+  @Test
+  void answerIsTheSameOnOneThreadAndOnSeveral() {
+    RunResult result = run(TOGETHER, "duration=2m");
+    try (Runner runner = Runner.onAllCores()) {
+      assertThat(new Ablation(result, Ablation.DEFAULT_BUDGET).answer(runner))
+          .isEqualTo(Ablation.answer(result, Ablation.DEFAULT_BUDGET));
+    }
+  }
+}
