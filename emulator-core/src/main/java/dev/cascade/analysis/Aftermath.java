@@ -155,18 +155,18 @@ final class Aftermath {
    */
   End end(Map<String, Boolean> endedIt) {
     if (episode.lastsToEnd()) {
-      return End.of(End.Kind.NONE);
+      return End.of(End.Reason.NONE);
     }
     List<End> changes = new ArrayList<>();
     DoneStep cause = lastCause();
     if (cause != null && cause.undone() != null && cause.undone().equals(cause.over())) {
-      changes.add(new End(End.Kind.FAULT_ENDED, cause.name(), cause.undone(), null, false));
+      changes.add(new End(End.Reason.FAULT_ENDED, cause.name(), cause.undone(), null, false));
     }
     for (DoneStep step : reach.near(episode.loads())) {
       boolean isDuring = step.at().compareTo(episode.from()) > 0 && isByTheEnd(step.at());
       boolean isProved = endedIt.getOrDefault(step.name(), false);
       if (isDuring && (isProved || (!step.isFault() && !endedIt.containsKey(step.name())))) {
-        changes.add(new End(End.Kind.STEP, step.name(), step.at(), null, isProved));
+        changes.add(new End(End.Reason.STEP, step.name(), step.at(), null, isProved));
       }
     }
     if (changes.stream().noneMatch(End::proved)) {
@@ -176,11 +176,13 @@ final class Aftermath {
         changes.stream().max(Comparator.comparing(End::proved).thenComparing(End::at)).orElse(null);
     Episode.LoadCut cut = loadCut();
     if (cut != null && cut.shareLeft() < STOPPED) {
-      return last != null && last.kind() == End.Kind.STEP
-          ? new End(End.Kind.LOAD_STOPPED, last.name(), last.at(), null, last.proved())
-          : End.of(End.Kind.LOAD_STOPPED);
+      return last != null && last.kind() == End.Reason.STEP
+          ? new End(End.Reason.LOAD_STOPPED, last.name(), last.at(), null, last.proved())
+          : End.of(End.Reason.LOAD_STOPPED);
     }
-    return last != null ? last : End.of(hasLoadFallen() ? End.Kind.LOAD_FELL : End.Kind.UNKNOWN);
+    return last != null
+        ? last
+        : End.of(hasLoadFallen() ? End.Reason.LOAD_FELL : End.Reason.UNKNOWN);
   }
 
   private double rate(Span period) {
@@ -280,7 +282,8 @@ final class Aftermath {
             .findFirst()
             .orElse(Reference.owner(node));
     String change = "%s from %d to %d replicas".formatted(node, before, most);
-    return Optional.of(new End(End.Kind.AUTOSCALER, scaler, run.time(grownAt - 1), change, false));
+    return Optional.of(
+        new End(End.Reason.AUTOSCALER, scaler, run.time(grownAt - 1), change, false));
   }
 
   private static long processes(List<Series> pools, int tick) {

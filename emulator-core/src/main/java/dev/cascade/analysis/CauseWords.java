@@ -165,7 +165,7 @@ final class CauseWords {
   private String end() {
     End end = episode.end();
     Duration over = lastCause == null ? null : lastCause.over();
-    if (end.kind() == End.Kind.NONE) {
+    if (end.kind() == End.Reason.NONE) {
       return lastCause == null || over == null || episode.to().minus(over).toSeconds() < 1
           ? "It did not recover before the run ended."
           : "It did not recover in the %s after `%s` had ended."
@@ -186,7 +186,7 @@ final class CauseWords {
   private String when(End end) {
     Duration at = end.at();
     if (at == null) {
-      return end.kind() == End.Kind.UNKNOWN
+      return end.kind() == End.Reason.UNKNOWN
           ? "without a step or the end of a fault"
           : "when the load fell";
     }

@@ -173,7 +173,7 @@ final class EpisodeSearch {
         null,
         null,
         List.of(),
-        Episode.End.of(Episode.End.Kind.UNKNOWN),
+        Episode.End.of(Episode.End.Reason.UNKNOWN),
         null,
         List.of());
   }

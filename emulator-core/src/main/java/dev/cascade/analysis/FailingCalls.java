@@ -22,11 +22,13 @@ final class FailingCalls {
 
   private FailingCalls() {}
 
-  private record Found(FailingCall call, long failed) {}
+  /** A call, and how many failures of users came in the same ticks as its own. */
+  private record Found(FailingCall call, long explained) {}
 
   /** The failing call in a span; null if no request failed or the graph lacks its callee. */
   static @Nullable FailingCall find(RunSeries run, List<String> loads, Span span) {
-    long failed = run.requests(loads).failed(span.after(), span.last());
+    UserRequests users = run.requests(loads);
+    long failed = users.failed(span.after(), span.last());
     Set<String> path = run.pathOf(loads);
     List<Found> found = new ArrayList<>();
     for (Role role : List.of(Role.USER_REQUESTS, Role.CALLS)) {
@@ -35,15 +37,15 @@ final class FailingCalls {
               (caller, counters) -> {
                 if (path.contains(caller)) {
                   byCall(run, caller, counters)
-                      .forEach((call, its) -> add(found, caller, call, its, span));
+                      .forEach((call, its) -> add(found, caller, call, its, users, span));
                 }
               });
     }
-    found.removeIf(one -> one.failed() < EXPLAINED_MIN * failed);
+    found.removeIf(one -> one.explained() < EXPLAINED_MIN * failed);
     return found.stream()
         .min(
             Comparator.comparing((Found one) -> run.graph().calledBy(one.call().caller()).size())
-                .thenComparing(one -> -one.failed()))
+                .thenComparing(one -> -one.explained()))
         .map(Found::call)
         .orElse(null);
   }
@@ -70,7 +72,12 @@ final class FailingCalls {
   }
 
   private static void add(
-      List<Found> found, String caller, String call, List<Series> counters, Span span) {
+      List<Found> found,
+      String caller,
+      String call,
+      List<Series> counters,
+      UserRequests users,
+      Span span) {
     List<Series> failures =
         counters.stream().filter(one -> RequestOutcome.of(one.key()).isFailure()).toList();
     long failed = RunSeries.increase(failures, span);
@@ -80,6 +87,11 @@ final class FailingCalls {
     Series most =
         Collections.max(
             failures, Comparator.comparing(one -> RunSeries.increase(List.of(one), span)));
+    long explained = 0;
+    for (int tick = span.after() + 1; tick <= span.last(); tick++) {
+      long its = RunSeries.increase(failures, new Span(tick - 1, tick));
+      explained += Math.min(its, users.failed(tick - 1, tick));
+    }
     int space = call.indexOf(' ');
     found.add(
         new Found(
@@ -89,6 +101,6 @@ final class FailingCalls {
                 space + 1 == call.length() ? null : call.substring(space + 1),
                 RequestOutcome.word(most.key()),
                 (double) failed / RunSeries.increase(counters, span)),
-            failed));
+            explained));
   }
 }

@@ -22,7 +22,7 @@ record FailureLevels(double usualShare, List<Span> spans) {
   /** The same where failures also occur in calm stretches, before the dispersion is applied. */
   private static final double PENALTY_AMID_FAILURES = 9;
 
-  /** The same where few requests fail for most of the run: the rest may be a lull by chance. */
+  /** The same where few requests fail for a long time: the rest may be a lull by chance. */
   private static final double PENALTY_FOR_A_LULL = 14;
 
   /** A share of failures that a system may have all the time. */
@@ -78,9 +78,11 @@ record FailureLevels(double usualShare, List<Span> spans) {
           usual.failed() < 2
               ? PENALTY
               : PENALTY_AMID_FAILURES * dispersion(requests, calm, usual.share());
-      Stretch all = stretches.stream().reduce(Stretch::and).orElseThrow();
-      boolean isCalmRare = 2 * usual.ended() < all.ended() && all.share() < FEW_FAILURES;
-      needed = isCalmRare ? Math.max(needed, PENALTY_FOR_A_LULL) : needed;
+      boolean mayBeSteady =
+          stretches.stream()
+              .filter(one -> isWorse(one.share(), lowest) && one.share() < FEW_FAILURES)
+              .anyMatch(one -> one.span().ticks() >= USUAL_PART_MIN * measured.ticks());
+      needed = mayBeSteady ? Math.max(needed, PENALTY_FOR_A_LULL) : needed;
       if (needed <= penalty || pass == PASSES_MAX) {
         return new FailureLevels(
             usual.share(),

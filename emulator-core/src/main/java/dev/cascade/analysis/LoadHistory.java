@@ -160,7 +160,23 @@ final class LoadHistory {
     return joined.stream()
         .flatMap(period -> splitAtSteps(period).stream())
         .map(one -> isMostlySlow(one) ? new Period(this, one.whole(), null) : one)
+        .filter(one -> !isChanceQueueing(one))
         .toList();
+  }
+
+  /** Whether a period is a short, mild slowdown that no step began: busy systems have those. */
+  private boolean isChanceQueueing(Period period) {
+    Span whole = period.whole();
+    Duration from = run.time(whole.after());
+    return period.failing() == null
+        && usualLatency != null
+        && whole.ticks() < run.ticksIn(ESTABLISHED.toSeconds())
+        && !LoadLatency.isStalled(latency.in(whole), usualLatency)
+        && steps.stream()
+            .noneMatch(
+                step ->
+                    step.at().compareTo(from.plus(run.tickLength())) <= 0
+                        && step.at().plus(AT_ONCE).plus(ESTABLISHED).compareTo(from) >= 0);
   }
 
   /** Splits a period at each step before which requests had clearly been served as usual again. */

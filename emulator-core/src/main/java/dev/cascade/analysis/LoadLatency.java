@@ -114,9 +114,12 @@ final class LoadLatency {
 
   /** Whether one window is enough to tell. */
   static boolean isClearlySlow(@Nullable Latency latency, Latency usual) {
+    return latency != null && (isMedianSlow(latency, usual) || isStalled(latency, usual));
+  }
+
+  static boolean isStalled(@Nullable Latency latency, Latency usual) {
     return latency != null
-        && (isMedianSlow(latency, usual)
-            || latency.p95Seconds() > Math.max(STALL * usual.p95Seconds(), usual.p95Seconds() + 1));
+        && latency.p95Seconds() > Math.max(STALL * usual.p95Seconds(), usual.p95Seconds() + 1);
   }
 
   /** Whether most requests were slow, and slower than all but the slowest usually are. */

@@ -140,6 +140,23 @@ class AnswerScenarioTest {
   }
 
   @Test
+  void incidentIsToldWithCandidateDamageAndRemedy() {
+    Told told = Told.of("torn-classifier", "", "duration=12m");
+
+    assertThat(told.text())
+        .contains("messages failed from 3m53s", "`job` ran `change-classifier`")
+        .contains("At 3m, the automation believed a half-written classifier.");
+    assertThat(told.answer().suggestion()).contains("`lock`");
+  }
+
+  @Test
+  void shortQueueOfABusyServerIsNoEpisode() {
+    assertThat(
+            Told.of("retry-storm", "", "duration=5m10s", "method.stop.at=5m9s").answer().episodes())
+        .isEmpty();
+  }
+
+  @Test
   void answerIsTheSameInEachRun() {
     assertThat(Told.of("three-services", "timeout", BRIEF).answer())
         .isEqualTo(Told.of("three-services", "timeout", BRIEF).answer());

@@ -339,7 +339,7 @@ class EpisodesScenarioTest {
             method: [{name: crowd, at: 1m, action: change-rate, target: users, rate: 26/s}]
             """);
 
-    assertThat(only(answer).end().kind()).isEqualTo(End.Kind.AUTOSCALER);
+    assertThat(only(answer).end().kind()).isEqualTo(End.Reason.AUTOSCALER);
     assertThat(text(answer))
         .contains("(rate: 26/s)", "13s after scaler raised app from 2 to 4 replicas, at 1m45s");
   }
@@ -377,7 +377,7 @@ class EpisodesScenarioTest {
                     "crash, at: 30s, action: crash, target: api/server",
                     "lock-out, at: 1m, action: change-rate, target: users, rate: 0/s"));
 
-    assertThat(only(answer).end().kind()).isEqualTo(End.Kind.LOAD_STOPPED);
+    assertThat(only(answer).end().kind()).isEqualTo(End.Reason.LOAD_STOPPED);
     assertThat(answer.ended()).isNull();
     assertThat(answer.lasted()).isNull();
     assertThat(text(answer)).contains("no recovery").doesNotContain("recovered");
@@ -392,7 +392,7 @@ class EpisodesScenarioTest {
                     "neighbour, at: 30s, action: cpu, target: app, percent: 70%, duration: 1m",
                     "same-rate, at: 95s, action: change-rate, target: users, rate: 10/s"));
 
-    assertThat(only(answer).end().kind()).isEqualTo(End.Kind.FAULT_ENDED);
+    assertThat(only(answer).end().kind()).isEqualTo(End.Reason.FAULT_ENDED);
   }
 
   @Test

@@ -158,7 +158,7 @@ public record Answer(
    *
    * @param entry its name
    * @param at start of the saturation
-   * @param lack the symptom, such as "ran out of threads" or "restarted"
+   * @param lack the symptom, such as "had no free worker" or "restarted"
    */
   public record Saturation(String entry, Duration at, String lack) {}
 

@@ -119,19 +119,19 @@ public record Episode(
    * @param proved whether the harm goes on in a run without that step
    */
   public record End(
-      Kind kind,
+      Reason kind,
       @Nullable String name,
       @Nullable Duration at,
       @JsonInclude(Include.NON_NULL) @Nullable String change,
       boolean proved) {
 
     /** An end without a step or a time. */
-    public static End of(Kind kind) {
+    public static End of(Reason kind) {
       return new End(kind, null, null, null, false);
     }
 
     /** The kinds of change. */
-    public enum Kind {
+    public enum Reason {
       FAULT_ENDED,
       STEP,
       AUTOSCALER,
