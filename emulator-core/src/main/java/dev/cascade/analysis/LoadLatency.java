@@ -43,7 +43,7 @@ final class LoadLatency {
     Span measured = run.measured();
     long ended = Math.max(1, requests.ended(measured.after(), measured.last()));
     long forRequests = (long) WINDOW_REQUESTS_MIN * measured.ticks() / ended;
-    long forLength = measured.ticks() / WINDOWS_MAX + 1;
+    long forLength = measured.ticks() / WINDOWS_MAX + 1L;
     this.width = (int) Math.max(run.ticksIn(WINDOW_SECONDS), Math.max(forRequests, forLength));
   }
 

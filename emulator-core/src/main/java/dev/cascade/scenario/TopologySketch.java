@@ -9,10 +9,10 @@ import dev.cascade.node.Reference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -91,7 +91,7 @@ final class TopologySketch {
   }
 
   /** The processes that an entry starts on a host of another. */
-  SortedSet<String> processesBeside(String guest, HostInfo host) {
+  NavigableSet<String> processesBeside(String guest, HostInfo host) {
     return of(guest).bootBeside(host, this::addresses);
   }
 
@@ -175,12 +175,12 @@ final class TopologySketch {
   }
 
   /** These entries and all that are connected with them, in any direction. */
-  SortedSet<String> connected(List<String> some) {
+  NavigableSet<String> connected(List<String> some) {
     List<List<String>> ties =
         names().stream()
             .map(entry -> Stream.concat(Stream.of(entry), named(entry).stream()).toList())
             .toList();
-    SortedSet<String> group = new TreeSet<>(some);
+    NavigableSet<String> group = new TreeSet<>(some);
     int known = 0;
     while (known < group.size()) {
       known = group.size();
