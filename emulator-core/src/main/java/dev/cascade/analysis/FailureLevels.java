@@ -56,6 +56,16 @@ record FailureLevels(double usualShare, List<Span> spans) {
       return new Stretch(span.and(next.span), ended + next.ended, failed + next.failed);
     }
 
+    double likelihood() {
+      return term(failed, ended) + term(ended - failed, ended);
+    }
+
+    /** An outage between them parts two stretches even if chance explains their difference. */
+    boolean isWorseThan(Stretch usual) {
+      double gain = likelihood() + usual.likelihood() - and(usual).likelihood();
+      return isWorse(share(), usual.share()) && (gain > PENALTY || share() >= 0.5);
+    }
+
     /** Whether no change of level can lie between this and the next. */
     boolean isLike(Stretch next) {
       return next.ended == 0 || failed + next.failed == 0 || and(next).share() == 1;
@@ -71,8 +81,8 @@ record FailureLevels(double usualShare, List<Span> spans) {
     double penalty = PENALTY;
     for (int pass = 1; ; pass++) {
       List<Stretch> stretches = partition(blocks, penalty);
-      double lowest = lowestShare(stretches, measured);
-      List<Stretch> calm = stretches.stream().filter(one -> !isWorse(one.share(), lowest)).toList();
+      Stretch lowest = lowest(stretches, measured);
+      List<Stretch> calm = stretches.stream().filter(one -> !one.isWorseThan(lowest)).toList();
       Stretch usual = calm.stream().reduce(Stretch::and).orElseThrow();
       double needed =
           usual.failed() < 2
@@ -80,14 +90,14 @@ record FailureLevels(double usualShare, List<Span> spans) {
               : PENALTY_AMID_FAILURES * dispersion(requests, calm, usual.share());
       boolean mayBeSteady =
           stretches.stream()
-              .filter(one -> isWorse(one.share(), lowest) && one.share() < FEW_FAILURES)
+              .filter(one -> one.isWorseThan(lowest) && one.share() < FEW_FAILURES)
               .anyMatch(one -> one.span().ticks() >= USUAL_PART_MIN * measured.ticks());
       needed = mayBeSteady ? Math.max(needed, PENALTY_FOR_A_LULL) : needed;
       if (needed <= penalty || pass == PASSES_MAX) {
         return new FailureLevels(
             usual.share(),
             stretches.stream()
-                .filter(one -> isWorse(one.share(), lowest))
+                .filter(one -> one.isWorseThan(lowest))
                 .map(one -> trimmed(requests, one.span()))
                 .toList());
       }
@@ -155,11 +165,10 @@ record FailureLevels(double usualShare, List<Span> spans) {
     return some == 0 ? 0 : some * StrictMath.log((double) some / all);
   }
 
-  private static double lowestShare(List<Stretch> stretches, Span measured) {
+  private static Stretch lowest(List<Stretch> stretches, Span measured) {
     return stretches.stream()
         .filter(one -> one.span().ticks() >= USUAL_PART_MIN * measured.ticks())
-        .mapToDouble(Stretch::share)
-        .reduce(stretches.get(0).share(), Math::min);
+        .reduce(stretches.get(0), (one, other) -> other.share() < one.share() ? other : one);
   }
 
   /** The variance of failures in calm bins, relative to that of independent ones; at least 1. */

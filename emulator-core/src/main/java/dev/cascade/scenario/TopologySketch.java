@@ -13,6 +13,7 @@ import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -91,7 +92,7 @@ final class TopologySketch {
   }
 
   /** The processes that an entry starts on a host of another. */
-  NavigableSet<String> processesBeside(String guest, HostInfo host) {
+  SortedSet<String> processesBeside(String guest, HostInfo host) {
     return of(guest).bootBeside(host, this::addresses);
   }
 
