@@ -49,7 +49,7 @@ class MissedFaultsTest {
 
     assertThat(said.code()).isEqualTo(ExitCode.INCONCLUSIVE.code);
     assertThat(said.out())
-        .contains("verdict  inconclusive (the fault slow-disk reached nothing)", "p(95)<500s");
+        .contains("verdict  inconclusive: the fault slow-disk reached nothing", "p(95)<500s");
     assertThat(said.err()).contains("p(95)<500ms");
     assertThat(cli.keeping("run", file, "--set", "method.slow-disk.optional=true").code()).isZero();
   }

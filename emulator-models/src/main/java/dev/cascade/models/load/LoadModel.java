@@ -138,17 +138,13 @@ public final class LoadModel implements Model<LoadConfig>, SteppedLoad<LoadConfi
         peak > 0
             ? String.format(
                 Locale.ROOT,
-                "%s asks %s up to %.1f times a second, and %.1f if all attempts fail.",
+                "Load of %s on %s: up to %.1f/s, and %.1f/s if all attempts fail.",
                 entry,
                 config.target(),
                 peak,
                 peak * attempts)
-            : entry
-                + " asks "
-                + config.target()
-                + " by up to "
-                + config.peakUsers()
-                + " users at once.";
+            : "Load of %s on %s: up to %s users at once."
+                .formatted(entry, config.target(), config.peakUsers());
     return List.of(rate);
   }
 

@@ -83,8 +83,7 @@ class LoadConfigTest {
         LoadConfig.atRate("server", "/", 5).patience(Duration.ofSeconds(3), Retries.atOnce(4));
 
     assertThat(new LoadModel().estimates("users", config, 1))
-        .containsExactly(
-            "users asks server up to 5.0 times a second, and 25.0 if all attempts fail.");
+        .containsExactly("Load of users on server: up to 5.0/s, and 25.0/s if all attempts fail.");
   }
 
   @Test
