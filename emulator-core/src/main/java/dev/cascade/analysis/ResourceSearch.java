@@ -102,8 +102,13 @@ final class ResourceSearch {
     if (span.ticks() == 0 || RunSeries.increase(seconds, span) < MOSTLY * run.seconds(span)) {
       return false;
     }
-    return RunSeries.share(span, tick -> RunSeries.increase(seconds, new Span(tick - 1, tick)) > 0)
-        >= MOSTLY * Math.min(1, run.tickLength().toMillis() / 1000.0);
+    // Many hosts may have been saturated briefly. A host reports a second late if its jobs are
+    // long.
+    int late = run.ticksIn(2);
+    return RunSeries.share(
+            span,
+            tick -> RunSeries.increase(seconds, new Span(Math.max(-1, tick - late), tick)) > 0)
+        >= MOSTLY;
   }
 
   private double busy(String node, Span span) {

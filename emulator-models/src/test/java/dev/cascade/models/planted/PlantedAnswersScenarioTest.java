@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Scores the default answer of generated systems against their planted truth. The system property
- * {@code cascade.planted} chooses the seeds, as in {@code 1001..1300}.
+ * {@code cascade.planted} chooses the seeds, as in {@code 2001..2300}.
  */
 class PlantedAnswersScenarioTest {
   private static final String SEEDS = "cascade.planted";
@@ -51,6 +51,9 @@ class PlantedAnswersScenarioTest {
         fullCauses += score.fullCause() ? 1 : 0;
         missingResources += score.missingResources();
         omissions += score.omissions().size();
+        if (cases % 10 == 0) {
+          System.out.printf("%d cases done, up to seed %d%n", cases, seed);
+        }
       }
     }
     System.out.printf(
