@@ -111,7 +111,7 @@ class AnswerScenarioTest {
     assertThat(refuted).isPositive();
     assertThat(told.text())
         .startsWith("`nobody-is-suspected-wrongly` was violated from ")
-        .contains("gossip refutations reached %d and must be below 1".formatted(refuted))
+        .contains("gossip_refutations_total reached %d and must be below 1".formatted(refuted))
         .contains("`cut` cut off 30 % of agents")
         .doesNotContain("user", "request");
   }
@@ -136,7 +136,7 @@ class AnswerScenarioTest {
     assertThat(lost).isPositive();
     assertThat(told.text())
         .contains("`orders-are-kept` was violated")
-        .contains("database writes lost reached " + lost);
+        .contains("database_writes_lost_total reached " + lost);
   }
 
   @Test
