@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Scores the default answer of generated systems against their planted truth. The system property
- * {@code cascade.planted} chooses the seeds, as in {@code 2001..2300}.
+ * {@code cascade.planted} chooses the seeds, as in {@code 2035..2334}.
  */
 class PlantedAnswersScenarioTest {
   private static final String SEEDS = "cascade.planted";
