@@ -10,7 +10,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the commands say of a fault that reaches nothing, and of a bound without a unit. */
+/** The output for a fault that reaches nothing, and for a bound without a unit. */
 class MissedFaultsTest {
 
   private static final String FILE =

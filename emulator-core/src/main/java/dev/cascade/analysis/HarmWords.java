@@ -19,7 +19,7 @@ import java.util.Objects;
 final class HarmWords {
   private static final int LOADS_TOLD = 4;
 
-  /** Where fewer requests fail, slow ones are told beside them. */
+  /** Share of failures below which the latency is told too. */
   private static final double FEW_FAILURES = 0.1;
 
   /** Fewer failures than this are told by their number. */

@@ -117,7 +117,7 @@ final class LiveRun implements AutoCloseable {
     return cpu;
   }
 
-  /** Who calls whom. */
+  /** The edges of the graph that are calls. */
   List<SystemGraph.Edge> calls() {
     return calls;
   }

@@ -99,7 +99,7 @@ final class RankingSentence {
         .toList();
   }
 
-  /** Who pays for a mitigation. */
+  /** Sentences about the costs of a mitigation. */
   private List<String> costs(Row row) {
     List<String> costs = new ArrayList<>();
     String turnedDown = RankingText.turnedDown(row, ranking.loads());

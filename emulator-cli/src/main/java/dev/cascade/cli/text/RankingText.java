@@ -70,7 +70,7 @@ public final class RankingText {
         .formatted(Marks.sign(result), Math.max(0, row.properties() - open), row.properties());
   }
 
-  /** What the numbers of a variant hide: its harm by load, and what it costs. */
+  /** A note beside the numbers of a variant: its harm by load, and its costs. */
   public String note(Row row) {
     List<String> notes = new ArrayList<>();
     if (!row.isComparable()) {
