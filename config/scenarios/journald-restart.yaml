@@ -231,7 +231,7 @@ spec:
       description: The earlier name of a-tenth-of-the-applications-live.
     # (3) Half of the servers' starts and more end with 125: docker run found the name taken. Nobody leads for longer than a forced removal takes.
     - name: names-are-free
-      symptom: "containers could not start because their names were taken"
+      symptom: "at least one container had failed to start because its name was taken"
       always: "orElse(sum(total('docker_name_conflicts_total')), 0.0) < 1.0"
     - name: consul-starts-again
       always: "orElse(ratio('systemd_unit_exits_total{unit=\"consul\",code=\"125\"}', 'systemd_unit_starts_total{unit=\"consul\"}'), 0.0) < 0.5"
@@ -247,7 +247,7 @@ spec:
     - name: no-registry-without-consul
       never: "event('registry-serves') && orElse(sum(gauge('raft_leader{service=\"consul\"}')), 0.0) < 1.0"
     - name: registry-gets-its-settings
-      symptom: "the registry exited at its start"
+      symptom: "three in four starts of the registry so far had ended in an error"
       always: "orElse(ratio('docker_container_exits_total{image=\"registry\",code=\"1\"}', 'docker_container_starts_total{image=\"registry\"}'), 0.0) < 0.75"
     # (6) No unit is given to another machine: fleet 0.11 takes its machine's key over when it is back, 10 s after its end. Each start
     # begins with a pull, so that four in five fail where the images are, too.
