@@ -147,13 +147,21 @@ gossip: {}
 #     Capacity of the queue of member events; a full queue blocks the member. (a whole number)
 #     capacity: 1024
 
-#     Size limit of the file in bytes, beyond which it is rewritten. With more than 2,600 members
-#     every event rewrites it. (a whole number)
+#     Size limit of the file in bytes, beyond which it is rewritten. A live member takes 27 bytes
+#     and its name; if they exceed the limit, every event rewrites the file. (a whole number)
 #     limitBytes: 131072
 
-#     Time to rewrite the file and sync it to disk. The default is a guess: an fsync of 2 MB on a
-#     solid-state disk. (a duration such as 500ms)
-#     rewrite: 15ms
+#     Time to rewrite the file and sync it to disk, besides that for its lines and bytes. The
+#     default is a guess: an fsync on a solid-state disk in the network. (a duration such as 500ms)
+#     rewrite: 2ms
+
+#     CPU time of a rewrite for each live member, and 600 times for the file. Measured with Consul
+#     1.2.2's libraries. (a duration such as 500ms)
+#     lineCpu: 1370ns
+
+#     Speed at which the host's disk writes. All agents of a host share it. The default is a guess:
+#     a general-purpose cloud volume of 2018. (a bandwidth such as 1Gbit/s)
+#     throughput: 160MB/s
 
 #   Capacity of the kernel's receive buffer in datagrams. By default Linux's rmem_max of 208 KiB,
 #   which the kernel doubles: it holds about 550 small datagrams or 185 full ones. (a whole number)
@@ -180,16 +188,15 @@ gossip: {}
 #   tags. (a whole number)
 #   metadataBytes: 117
 
-#   CPU time to decode a packet. The default is a guess: a few allocations, and reflection. (a
-#   duration such as 500ms)
-#   packetCpu: 20us
+#   CPU time to decode a packet. Measured with Consul 1.2.2's libraries. (a duration such as 500ms)
+#   packetCpu: 89us
 
-#   CPU time to apply one piece of news. The default is a guess: a few allocations, and reflection.
-#   (a duration such as 500ms)
-#   newsCpu: 10us
+#   CPU time to apply one piece of news; costs.change is added if it is new. Measured with Consul
+#   1.2.2's libraries. (a duration such as 500ms)
+#   newsCpu: 33us
 
-#   CPU time to read, merge or write one member of an exchanged table. The default is a guess: a few
-#   allocations, and reflection. (a duration such as 500ms)
+#   CPU time to read or write one member of an exchanged table. Measured with Consul 1.2.2's
+#   libraries: 8us and 11us. (a duration such as 500ms)
 #   entryCpu: 10us
 
 #   Number of cores of each host. (a whole number)
@@ -203,3 +210,35 @@ gossip: {}
 #   makes them wait that long. The default is forcePreemptNS of Go's scheduler (runtime/proc.go). (a
 #   duration such as 500ms)
 #   timeSlice: 10ms
+
+#   Further CPU times, and the broadcast queue of 2018. (a mapping)
+#   costs: {}
+
+#     Further CPU time of news or a table entry that a member accepts and passes on. Measured with
+#     Consul 1.2.2's libraries. (a duration such as 500ms)
+#     change: 38us
+
+#     CPU time to compare one member of a received table with the own. Measured with Consul 1.2.2's
+#     libraries. (a duration such as 500ms)
+#     merge: 16us
+
+#     CPU time to write or merge one of Serf's statuses, which a table also has for members that
+#     failed or left. Measured with Consul 1.2.2's libraries. (a duration such as 500ms)
+#     status: 2us
+
+#     Keeps broadcasts in a list, as Consul does before 1.4.1; {} has the measured costs. Omit for
+#     today's tree, whose length costs nothing. (a mapping)
+#     listQueue:
+
+#       CPU time for each queued broadcast when another is added; beyond the first 2,000, which fit
+#       the CPU's cache, 2.9 times as much. Measured with Consul 1.2.2's libraries. (a duration such
+#       as 500ms)
+#       scan: 36ns
+
+#       CPU time for each queued broadcast when a packet is filled. Measured with Consul 1.2.2's
+#       libraries. (a duration such as 500ms)
+#       sort: 350ns
+
+#   Length of each member's name in packets, tables and the snapshot, 1 to 253; pods have 30 to 60
+#   characters. Omit for the emulated names, and 22 in the snapshot. (a whole number)
+#   nameBytes:

@@ -30,6 +30,7 @@ final class HostDisk {
   private Metrics.@Nullable Gauge writers;
   private long latencyNanos;
   private long quietFromNanos;
+  private long busyUntilNanos;
 
   HostDisk(HostRuntime host, Space space) {
     this.host = host;
@@ -209,6 +210,12 @@ final class HostDisk {
       } else if (alive.getAsBoolean()) {
         flushes.computeIfAbsent(file, Flush::new).add(() -> runIfAlive(whenSafe));
       }
+    }
+
+    @Override
+    public long occupy(long busyNanos) {
+      busyUntilNanos = Math.max(busyUntilNanos, host.nowNanos()) + busyNanos;
+      return busyUntilNanos - host.nowNanos();
     }
 
     private void runIfAlive(Runnable action) {

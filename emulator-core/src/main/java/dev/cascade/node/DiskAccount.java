@@ -46,4 +46,14 @@ public interface DiskAccount {
    *     it should only tell an actor; never after this process has ended
    */
   void flush(String file, Runnable whenSafe);
+
+  /**
+   * Queues a write that keeps the disk busy for a time. The disk does one such write at a time, in
+   * their order. The default is a disk without other writers.
+   *
+   * @return nanoseconds from now until the write is done; the caller waits that long
+   */
+  default long occupy(long busyNanos) {
+    return busyNanos;
+  }
 }

@@ -27,6 +27,8 @@ final class Agent implements Memberlist.Port {
   final Keyring keys;
   final Memberlist memberlist;
   final GossipMeter meter;
+  final Costs costs;
+  final MemberLock lock = new MemberLock();
 
   private final Env<WireMessage> socket;
   private final Handoff handoff;
@@ -35,7 +37,7 @@ final class Agent implements Memberlist.Port {
   private final List<Address> seeds;
   private final @Nullable Address log;
   private final Audience audience;
-  private final @Nullable ActorRef<WireMessage> snapshot;
+  private final @Nullable Snapshot snapshot;
   private boolean isAlone;
   private boolean isLeaving;
   private Stalls stalls = Stalls.NONE;
@@ -102,6 +104,7 @@ final class Agent implements Memberlist.Port {
   Agent(Env<WireMessage> socket, GossipConfig config, Beliefs beliefs, Pool pool) {
     this.socket = socket;
     this.config = config;
+    this.costs = new Costs(config);
     this.keys = pool.keys();
     this.meter = new GossipMeter(socket);
     this.handoff =
@@ -121,14 +124,16 @@ final class Agent implements Memberlist.Port {
             socket.self(), protocol, keys.outgoing(), beliefs, random, this, now - phase);
     this.worker = socket.spawn(Worker.NAME, Worker.spec(this));
     this.exchanges = socket.spawn(Exchanges.NAME, Exchanges.spec(this));
-    this.snapshot =
-        config.snapshot().inline() ? socket.spawn(Snapshot.NAME, Snapshot.spec(this)) : null;
+    this.snapshot = config.snapshot().inline() ? new Snapshot(socket, config, lock) : null;
     this.log = pool.log();
     this.audience = pool.audience();
     this.seeds =
         pool.members().stream().filter(other -> !other.equals(socket.self())).limit(SEEDS).toList();
     boolean knowsPool = pool.isFormed() && isFirstStart(socket.disk(Disk.Lifetime.MACHINE));
     memberlist.start(knowsPool ? pool.members() : List.of(), now);
+    if (snapshot != null) {
+      snapshot.start(memberlist.view().alive());
+    }
     isAlone = !knowsPool && !seeds.isEmpty();
     if (!knowsPool) {
       report(Report.Kind.JOINED, socket.self());
@@ -193,7 +198,9 @@ final class Agent implements Memberlist.Port {
   private void applyNext() {
     int count = Math.min(NEWS_AT_ONCE, handoff.size());
     isApplying = count > 0;
-    if (isApplying) {
+    if (isApplying && lock.isHeld()) {
+      lock.await(this::applyNext);
+    } else if (isApplying) {
       worker.tell(new Apply(count));
     }
   }
@@ -375,7 +382,7 @@ final class Agent implements Memberlist.Port {
       report(Report.Kind.FAILED, event.member());
     }
     if (snapshot != null) {
-      snapshot.tell(event);
+      snapshot.add(event.kind(), memberlist.view().alive());
     }
     if (audience.follows().test(event.member())) {
       audience.processes().forEach(process -> socket.send(process, event));

@@ -2,9 +2,11 @@ package dev.cascade.models.gossip;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import dev.cascade.node.Bandwidth;
 import dev.cascade.node.Durations;
 import dev.cascade.node.Guess;
 import dev.cascade.node.HostSpec.CpuDiscipline;
+import dev.cascade.scenario.Settings;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -112,18 +114,19 @@ public record GossipConfig(
             "Size of each member's metadata in bytes, 0 to 512. The default is the size of a"
                 + " Consul client's tags.")
         int metadataBytes,
-    @Guess("a few allocations, and reflection")
-        @JsonProperty(defaultValue = "20us")
-        @JsonPropertyDescription("CPU time to decode a packet.")
-        Duration packetCpu,
-    @Guess("a few allocations, and reflection")
-        @JsonProperty(defaultValue = "10us")
-        @JsonPropertyDescription("CPU time to apply one piece of news.")
-        Duration newsCpu,
-    @Guess("a few allocations, and reflection")
-        @JsonProperty(defaultValue = "10us")
+    @JsonProperty(defaultValue = "89us")
         @JsonPropertyDescription(
-            "CPU time to read, merge or write one member of an exchanged table.")
+            "CPU time to decode a packet. Measured with Consul 1.2.2's libraries.")
+        Duration packetCpu,
+    @JsonProperty(defaultValue = "33us")
+        @JsonPropertyDescription(
+            "CPU time to apply one piece of news; costs.change is added if it is new. Measured with"
+                + " Consul 1.2.2's libraries.")
+        Duration newsCpu,
+    @JsonProperty(defaultValue = "10us")
+        @JsonPropertyDescription(
+            "CPU time to read or write one member of an exchanged table. Measured with Consul"
+                + " 1.2.2's libraries: 8us and 11us.")
         Duration entryCpu,
     @JsonProperty(defaultValue = "4") @JsonPropertyDescription("Number of cores of each host.")
         int cores,
@@ -136,7 +139,14 @@ public record GossipConfig(
             "CPU time after which a table exchange yields to other threads; only"
                 + " first-come-first-served makes them wait that long. The default is"
                 + " forcePreemptNS of Go's scheduler (runtime/proc.go).")
-        Duration timeSlice)
+        Duration timeSlice,
+    @JsonProperty(defaultValue = "{}")
+        @JsonPropertyDescription("Further CPU times, and the broadcast queue of 2018.")
+        CostConfig costs,
+    @JsonPropertyDescription(
+            "Length of each member's name in packets, tables and the snapshot, 1 to 253; pods have"
+                + " 30 to 60 characters. Omit for the emulated names, and 22 in the snapshot.")
+        @Nullable Integer nameBytes)
     implements PoolEntry {
   /** The start phases of the members' tickers. */
   public enum Phases {
@@ -181,17 +191,40 @@ public record GossipConfig(
           int capacity,
       @JsonProperty(defaultValue = "131072")
           @JsonPropertyDescription(
-              "Size limit of the file in bytes, beyond which it is rewritten. With more than 2,600"
-                  + " members every event rewrites it.")
+              "Size limit of the file in bytes, beyond which it is rewritten. A live member takes"
+                  + " 27 bytes and its name; if they exceed the limit, every event rewrites the file.")
           int limitBytes,
-      @Guess("an fsync of 2 MB on a solid-state disk")
-          @JsonProperty(defaultValue = "15ms")
-          @JsonPropertyDescription("Time to rewrite the file and sync it to disk.")
-          Duration rewrite) {
+      @Guess("an fsync on a solid-state disk in the network")
+          @JsonProperty(defaultValue = "2ms")
+          @JsonPropertyDescription(
+              "Time to rewrite the file and sync it to disk, besides that for its lines and bytes.")
+          Duration rewrite,
+      @JsonProperty(defaultValue = "1370ns")
+          @JsonPropertyDescription(
+              "CPU time of a rewrite for each live member, and 600 times for the file. Measured"
+                  + " with Consul 1.2.2's libraries.")
+          Duration lineCpu,
+      @Guess("a general-purpose cloud volume of 2018")
+          @JsonProperty(defaultValue = "160MB/s")
+          @JsonPropertyDescription(
+              "Speed at which the host's disk writes. All agents of a host share it.")
+          Bandwidth throughput) {
     public SnapshotConfig {
       requireAtLeast(1, "capacity", capacity, 1024);
       requireAtLeast(1, "limitBytes", limitBytes, 131072);
       Durations.requirePositive("rewrite", rewrite);
+      CostConfig.requireNotNegative("lineCpu", lineCpu, "1370ns");
+    }
+
+    /** Creates settings with the default lineCpu and throughput. */
+    public SnapshotConfig(boolean inline, int capacity, int limitBytes, Duration rewrite) {
+      this(
+          inline,
+          capacity,
+          limitBytes,
+          rewrite,
+          Settings.defaultOf(SnapshotConfig.class, "lineCpu"),
+          Settings.defaultOf(SnapshotConfig.class, "throughput"));
     }
   }
 
@@ -229,6 +262,83 @@ public record GossipConfig(
       throw new IllegalArgumentException(
           "The metadataBytes (" + metadataBytes + ") can be 512 at most. Maybe 117?");
     }
+    requireAtLeast(1, "nameBytes", nameBytes, 40);
+    if (nameBytes != null && nameBytes > 253) {
+      throw new IllegalArgumentException(
+          "The nameBytes (" + nameBytes + ") can be 253 at most. Maybe 40?");
+    }
+    CostConfig.requireNotNegative("packetCpu", packetCpu, "89us");
+    CostConfig.requireNotNegative("newsCpu", newsCpu, "33us");
+    CostConfig.requireNotNegative("entryCpu", entryCpu, "10us");
+  }
+
+  /** Creates settings with the default costs and the emulated names. */
+  public GossipConfig(
+      Preset preset,
+      @Nullable Duration probeInterval,
+      @Nullable Duration probeTimeout,
+      @Nullable Integer indirectChecks,
+      @Nullable Integer suspicionMult,
+      @Nullable Integer suspicionMaxTimeoutMult,
+      @Nullable Integer retransmitMult,
+      @Nullable Duration gossipInterval,
+      @Nullable Integer gossipNodes,
+      @Nullable Duration pushPullInterval,
+      @Nullable Duration tcpTimeout,
+      boolean forgetsDead,
+      Duration reconnectInterval,
+      Detector detector,
+      Phases phases,
+      List<String> joins,
+      boolean formed,
+      @Nullable String log,
+      HandoffConfig handoff,
+      boolean intents,
+      SnapshotConfig snapshot,
+      int socketPackets,
+      int maxExchanges,
+      @Nullable Encryption encryption,
+      int metadataBytes,
+      Duration packetCpu,
+      Duration newsCpu,
+      Duration entryCpu,
+      int cores,
+      CpuDiscipline cpuDiscipline,
+      Duration timeSlice) {
+    this(
+        preset,
+        probeInterval,
+        probeTimeout,
+        indirectChecks,
+        suspicionMult,
+        suspicionMaxTimeoutMult,
+        retransmitMult,
+        gossipInterval,
+        gossipNodes,
+        pushPullInterval,
+        tcpTimeout,
+        forgetsDead,
+        reconnectInterval,
+        detector,
+        phases,
+        joins,
+        formed,
+        log,
+        handoff,
+        intents,
+        snapshot,
+        socketPackets,
+        maxExchanges,
+        encryption,
+        metadataBytes,
+        packetCpu,
+        newsCpu,
+        entryCpu,
+        cores,
+        cpuDiscipline,
+        timeSlice,
+        Settings.defaults(CostConfig.class),
+        null);
   }
 
   private static void requirePositive(String key, @Nullable Duration value) {

@@ -1,55 +1,155 @@
 package dev.cascade.models.gossip;
 
 import dev.cascade.node.Cost;
-import dev.cascade.node.Overflow;
+import dev.cascade.node.Env;
 import dev.cascade.node.ProcessSpec;
 import dev.cascade.node.WireMessage;
-import java.time.Duration;
-import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
- * Serf's snapshot file (snapshot.go before v0.8.2), written inline with member events, one line
- * each. Above a fixed size it is rewritten with one line per live member; in a large pool, every
- * event causes a rewrite. Events queue meanwhile, and a full queue blocks the thread that produces
- * them.
+ * Serf's snapshot file as in Consul 1.2.2 (snapshot.go, 4b67f2c), written inline with member
+ * events, one line each. Above a fixed size it is rewritten with one line per live member; in a
+ * large pool, every event causes a rewrite. Events queue meanwhile, and a full queue holds the
+ * {@link MemberLock}. Events are only counted, and a thread does the rewrites in batches.
  */
 final class Snapshot {
-  static final String NAME = "snapshot";
+  private static final String NAME = "snapshot";
 
-  /** "alive: ", a name of 20 letters, an address with its port, and a line end. */
-  private static final int LINE_BYTES = 49;
+  /** Assumed without the setting nameBytes. */
+  private static final int USUAL_NAME_BYTES = 22;
 
-  private final int limitBytes;
-  private final Duration rewrite;
-  private long bytes;
+  /** The line "alive: NAME 10.128.34.101:8301" without the name. */
+  private static final int ALIVE_BYTES = 27;
 
-  private Snapshot(GossipConfig.SnapshotConfig config) {
-    this.limitBytes = config.limitBytes();
-    this.rewrite = config.rewrite();
+  /** The line "not-alive: NAME" without the name. */
+  private static final int NOT_ALIVE_BYTES = 12;
+
+  /**
+   * The CPU time of creating and renaming the file, in lines: with it, 2,000 and 41,000 members
+   * take the measured 3.6 and 57 ms.
+   */
+  private static final int FIXED_LINES = 600;
+
+  /** Length of a batch. Longer ones need fewer engine events, but come in greater bursts. */
+  private static final long BATCH_NANOS = 50_000_000;
+
+  /** Rewrites for the thread, and the number of events that wait for them. */
+  private record Batch(int events, Cost cost) implements WireMessage {}
+
+  private final Env<?> env;
+  private final GossipConfig.SnapshotConfig config;
+  private final MemberLock lock;
+  private final int nameBytes;
+  private final ActorRef<Batch> thread;
+  private long fileBytes;
+  private int waitingEvents;
+  private int dueRewrites;
+  private long dueLines;
+  private boolean isWriting;
+  private boolean holdsLock;
+
+  /** Starts the thread of an agent's file. */
+  Snapshot(Env<?> agent, GossipConfig config, MemberLock lock) {
+    this.env = agent;
+    this.config = config.snapshot();
+    this.lock = lock;
+    this.nameBytes = config.nameBytes() == null ? USUAL_NAME_BYTES : config.nameBytes();
+    this.thread =
+        agent.spawn(
+            NAME,
+            ProcessSpec.<Batch>of(
+                    unused ->
+                        Behaviors.receiveMessage(
+                            batch -> {
+                              written(batch);
+                              return Behaviors.same();
+                            }))
+                .cost(Batch::cost));
   }
 
-  static ProcessSpec<WireMessage> spec(Agent agent) {
-    Snapshot file = new Snapshot(agent.config.snapshot());
-    return ProcessSpec.<WireMessage>of(
-            env -> {
-              env.costs(
-                  event ->
-                      file.isFull()
-                          ? Cost.hold(file.rewrite).plusDisk(env.diskLatency())
-                          : Cost.FREE);
-              return Behaviors.receiveMessage(event -> file.add(agent.memberlist.view().alive()));
-            })
-        .mailbox(agent.config.snapshot().capacity(), Overflow.BLOCK);
+  /** Sets the file to the size that it has for a pool that was formed before the run. */
+  void start(int alive) {
+    fileBytes = bytesOf(alive);
   }
 
-  /** Whether the next line would exceed the size limit. */
-  private boolean isFull() {
-    return bytes + LINE_BYTES > limitBytes;
+  /**
+   * Appends the line of an event.
+   *
+   * @param alive number of live members after the event
+   */
+  void add(MemberEvent.Kind event, int alive) {
+    int lineBytes =
+        switch (event) {
+          case JOINED -> ALIVE_BYTES + nameBytes;
+          case FAILED, LEFT -> NOT_ALIVE_BYTES + nameBytes;
+          case REAPED, UPDATED -> 0;
+        };
+    fileBytes += lineBytes;
+    boolean rewrites = lineBytes > 0 && fileBytes > config.limitBytes();
+    if (rewrites) {
+      fileBytes = bytesOf(alive);
+      dueRewrites++;
+      dueLines += alive;
+    }
+    if (dueRewrites > 0 || isWriting) {
+      waitingEvents++;
+      if (!isWriting && (!rewrites || dueRewrites >= batchSize())) {
+        write();
+      }
+      lockIfFull();
+    }
   }
 
-  private Behavior<WireMessage> add(int alive) {
-    bytes = isFull() ? (long) alive * LINE_BYTES : bytes + LINE_BYTES;
-    return Behaviors.same();
+  private long bytesOf(long lines) {
+    return lines * (ALIVE_BYTES + nameBytes);
+  }
+
+  private long cpuNanos(int rewrites, long lines) {
+    return ((long) rewrites * FIXED_LINES + lines) * config.lineCpu().toNanos();
+  }
+
+  /** Number of rewrites that take {@link #BATCH_NANOS}; at least one, at most half the queue. */
+  private int batchSize() {
+    long eachNanos =
+        cpuNanos(1, dueLines / dueRewrites)
+            + config.rewrite().toNanos()
+            + env.diskLatency().toNanos();
+    return (int) Math.max(1, Math.min(config.capacity() / 2, BATCH_NANOS / eachNanos));
+  }
+
+  private void write() {
+    int rewrites = Math.min(dueRewrites, batchSize());
+    long lines = dueLines * rewrites / dueRewrites;
+    int events = (int) ((long) waitingEvents * rewrites / dueRewrites);
+    dueRewrites -= rewrites;
+    dueLines -= lines;
+    long transferNanos = (long) (bytesOf(lines) * 1e9 / config.throughput().bytesPerSecond());
+    long diskNanos =
+        env.diskAccount().occupy(transferNanos) + rewrites * config.rewrite().toNanos();
+    Cost cost =
+        new Cost(cpuNanos(rewrites, lines), diskNanos, rewrites * env.diskLatency().toNanos());
+    isWriting = true;
+    thread.tell(new Batch(events, cost));
+  }
+
+  private void written(Batch batch) {
+    isWriting = false;
+    waitingEvents = dueRewrites == 0 ? 0 : waitingEvents - batch.events();
+    if (dueRewrites > 0 && (dueRewrites >= batchSize() || waitingEvents > dueRewrites)) {
+      write();
+    }
+    if (holdsLock) {
+      holdsLock = false;
+      lockIfFull();
+      lock.release();
+    }
+  }
+
+  private void lockIfFull() {
+    if (!holdsLock && waitingEvents > config.capacity()) {
+      holdsLock = true;
+      lock.take();
+    }
   }
 }
