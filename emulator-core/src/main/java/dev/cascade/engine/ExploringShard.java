@@ -83,6 +83,11 @@ class ExploringShard extends Shard {
     carry(host, parcel, drawn, new Span(sent++, earliest, latest));
   }
 
+  @Override
+  final boolean watchesArrivals() {
+    return true;
+  }
+
   private String entryOf(String host) {
     LinkEnd end = directory().end(host);
     return end == null ? "" : end.host().entry();

@@ -275,6 +275,7 @@ final class Machines {
     Address address = queue.isProcess() ? queue.address() : null;
     if (address != null) {
       processes.remove(address.key(), queue);
+      shard.inboxes().close(address.key());
     }
   }
 

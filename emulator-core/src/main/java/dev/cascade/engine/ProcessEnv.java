@@ -2,6 +2,8 @@ package dev.cascade.engine;
 
 import dev.cascade.engine.host.OwnDisk;
 import dev.cascade.node.Address;
+import dev.cascade.node.Alarm;
+import dev.cascade.node.Cost;
 import dev.cascade.node.CostFunction;
 import dev.cascade.node.Disk;
 import dev.cascade.node.DiskAccount;
@@ -11,6 +13,7 @@ import dev.cascade.node.Exit;
 import dev.cascade.node.Fleet;
 import dev.cascade.node.HostControl;
 import dev.cascade.node.HostInfo;
+import dev.cascade.node.Inbox;
 import dev.cascade.node.Memory;
 import dev.cascade.node.Metrics;
 import dev.cascade.node.Outcome;
@@ -27,6 +30,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.jspecify.annotations.Nullable;
@@ -246,6 +250,29 @@ final class ProcessEnv<C> implements Env<C>, HostControl, Fleet {
         caller.unblock();
       }
     };
+  }
+
+  @Override
+  public void spend(Cost cost) {
+    shard.guard().checkContact(queue, cost);
+    if (!cost.isFree() && isAlive()) {
+      queue.spend(cost);
+    }
+  }
+
+  @Override
+  public Alarm alarm(C message) {
+    return new ProcessAlarm(host, queue, message);
+  }
+
+  @Override
+  public Inbox inbox(Predicate<WireMessage> canWait) {
+    ProcessInbox inbox = new ProcessInbox(host, queue, canWait);
+    if (isAlive() && !shard.inboxes().open(self.key(), inbox)) {
+      throw new IllegalStateException(
+          self + " opens a second inbox. Maybe keep the first in a field?");
+    }
+    return inbox;
   }
 
   /** Returns the bill of a request that this process is serving. */

@@ -35,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  *   IDLE --head taken, costs nothing--> READY --turn--> IDLE
  *   IDLE --head taken--> SERVING --work and hold over--> READY
+ *   IDLE --time spent afterwards--> SERVING --work and hold over--> IDLE
  * </pre>
  */
 final class ProcessQueue
@@ -62,6 +63,7 @@ final class ProcessQueue
   private @Nullable FullMailbox full;
   private @Nullable ListenQueue listenQueue; // created when it first fills
   private @Nullable Service service;
+  private @Nullable Cost unpaid; // served before the next message
   private long traceKey;
   private long droppable; // messages handled and not dropped inside, of a whole process
   private int blockedOn;
@@ -262,7 +264,8 @@ final class ProcessQueue
     }
   }
 
-  private void lose(Message message) {
+  /** Counts a message that its end has left unhandled. */
+  void lose(Message message) {
     if (host == null) {
       return; // Pekko's own messages are not counted
     }
@@ -430,12 +433,26 @@ final class ProcessQueue
     if (state != State.IDLE || isHeld() || closed) {
       return;
     }
-    Message next = takeNext();
-    if (next == null) {
+    Cost spent = unpaid;
+    if (spent != null) {
+      unpaid = null;
+      serve(spent, null);
       return;
     }
-    head = next;
-    Cost price = costOf(next);
+    Message next = takeNext();
+    if (next != null) {
+      head = next;
+      serve(costOf(next), next.bill);
+    }
+  }
+
+  /** Occupies the thread for a cost that is not free, as soon as its present message is handled. */
+  void spend(Cost more) {
+    unpaid = unpaid == null ? more : unpaid.plus(more);
+    shard.submit(this);
+  }
+
+  private void serve(Cost price, @Nullable Bill bill) {
     if (price.isFree() || host == null) {
       state = State.READY;
     } else {
@@ -443,7 +460,7 @@ final class ProcessQueue
       if (service == null) {
         service = new Service(this, host);
       }
-      service.begin(price, next.bill, cpuGroup(host));
+      service.begin(price, bill, cpuGroup(host));
     }
   }
 
@@ -454,7 +471,7 @@ final class ProcessQueue
     if (full != null) {
       full.admit();
     }
-    if (state == State.IDLE && waiting() > 0 && !closed) {
+    if (state == State.IDLE && (waiting() > 0 || unpaid != null) && !closed) {
       shard.submit(this);
     }
   }
@@ -478,9 +495,9 @@ final class ProcessQueue
     }
   }
 
-  /** The head's work and hold are over. */
+  /** The work and hold of the head, or of the time spent afterwards, are over. */
   void served() {
-    state = State.READY;
+    state = head == null ? State.IDLE : State.READY;
     shard.submit(this);
   }
 

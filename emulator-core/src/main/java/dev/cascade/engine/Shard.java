@@ -5,6 +5,7 @@ import dev.cascade.engine.parallel.ShardLayout;
 import dev.cascade.network.Network;
 import dev.cascade.node.Address;
 import dev.cascade.node.Metrics;
+import dev.cascade.node.WireMessage;
 import dev.cascade.random.Hash64;
 import dev.cascade.random.RandomStream;
 import dev.cascade.time.Event;
@@ -15,6 +16,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.ObjLongConsumer;
 import org.apache.pekko.dispatch.Mailbox;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +44,7 @@ public class Shard {
   private final ProcessFaults processFaults = new ProcessFaults(this);
   private final RequestFaults requestFaults = new RequestFaults(this);
   private final Lookahead lookahead = new Lookahead(queue, machines);
+  private final Inboxes inboxes = new Inboxes();
   private final Outbox outbox;
   private final Directory directory;
   private final Transport transport;
@@ -318,6 +321,21 @@ public class Shard {
     guard.turn(process, type, message);
   }
 
+  /**
+   * Hands a datagram from an inbox to its reader. In the chains of causes that is a turn of its
+   * own, after which the current turn goes on.
+   */
+  void handleWithinTurn(
+      HostRuntime host, ProcessQueue owner, Message datagram, ObjLongConsumer<WireMessage> reader) {
+    long outerTurn = causeTurn;
+    Bill outerBill = bill;
+    causeTurn = host.nextTurn();
+    handling(owner, datagram);
+    reader.accept((WireMessage) datagram.payload, datagram.timeNanos());
+    causeTurn = outerTurn;
+    bill = outerBill;
+  }
+
   // ---- current turn
 
   /** Sets the current host for work outside a turn: a timer, an arrival or a finished CPU job. */
@@ -432,8 +450,7 @@ public class Shard {
 
   private void post(Parcel parcel, int target) {
     if (target == index) {
-      parcel.enter(this);
-      queue.add(parcel);
+      expect(parcel);
     } else {
       if (layout.isChosen()
           && parcel.timeNanos() < nowNanos + layout.distanceNanos(index, target)) {
@@ -468,8 +485,20 @@ public class Shard {
       lateMessages++;
       longestDelayNanos = Math.max(longestDelayNanos, nowNanos - parcel.timeNanos());
     }
+    expect(parcel);
+  }
+
+  /** Awaits a parcel's arrival: as an event, unless an inbox takes it now. */
+  private void expect(Parcel parcel) {
     parcel.enter(this);
-    queue.add(parcel);
+    if (watchesArrivals() || !inboxes.take(parcel)) {
+      queue.add(parcel);
+    }
+  }
+
+  /** Whether every arrival must be an event. */
+  boolean watchesArrivals() {
+    return false;
   }
 
   /** Messages of other shards that came after their time; there are none in virtual time. */
@@ -541,6 +570,10 @@ public class Shard {
     return machines;
   }
 
+  Inboxes inboxes() {
+    return inboxes;
+  }
+
   ProcessFaults processFaults() {
     return processFaults;
   }
@@ -587,11 +620,11 @@ public class Shard {
     return spans;
   }
 
-  /** Counts the in-flight messages that this shard holds. */
+  /** Counts the in-flight messages that this shard holds; those in inboxes are, until read. */
   long inFlight() {
     long[] count = new long[1];
     queue.forEach(event -> count[0] += event instanceof Message ? 1 : 0);
-    return count[0] + outbox.messages() + machines.leaving();
+    return count[0] + inboxes.held() + outbox.messages() + machines.leaving();
   }
 
   long eventCount() {

@@ -241,7 +241,9 @@ final class Transport {
     if (message.kind == Message.Kind.REPLY) {
       answer(host, message);
     } else if (message.kind != Message.Kind.REQUEST) {
-      process.accept(message);
+      if (!shard.inboxes().take(message)) {
+        process.accept(message);
+      }
     } else if (message.payload instanceof KeepaliveProbe probe) {
       handshakes.probed(host, message, probe);
     } else if (handshakes.passes(host, process, message)

@@ -3,6 +3,7 @@ package dev.cascade.node;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.cascade.random.Hash64;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Names a process: {@code host/process[/child...]}, as in {@code node-17/pod-311/consul}. It is a
@@ -18,10 +19,14 @@ public final class Address implements Comparable<Address> {
   private final long key;
   private final int hash;
 
-  private Address(String path, String host) {
+  // Computed on first use. Threads may race, as for String.hashCode: they find equal values.
+  private @Nullable String process;
+  private @Nullable String topProcess;
+
+  private Address(String path, String host, long hostKey) {
     this.path = path;
     this.host = host;
-    this.hostKey = Hash64.of(host);
+    this.hostKey = hostKey;
     this.key = Hash64.of(path);
     this.hash = path.hashCode();
   }
@@ -41,7 +46,7 @@ public final class Address implements Comparable<Address> {
       throw new IllegalArgumentException(
           "The process (" + process + ") must be one or more names separated by '/'.");
     }
-    return new Address(host + "/" + process, host);
+    return new Address(host + "/" + process, host, Hash64.of(host));
   }
 
   // No regular expressions, for speed: many messages create an address.
@@ -95,7 +100,9 @@ public final class Address implements Comparable<Address> {
 
   /** The address of a child of this process. */
   public Address child(String name) {
-    return of(host, process() + "/" + name);
+    return isProcess(name)
+        ? new Address(path + "/" + name, host, hostKey)
+        : of(host, process() + "/" + name); // throws
   }
 
   /** The host part, {@code node-17} in {@code node-17/pod-311/consul}. */
@@ -105,13 +112,23 @@ public final class Address implements Comparable<Address> {
 
   /** The path after the host, {@code pod-311/consul} in {@code node-17/pod-311/consul}. */
   public String process() {
-    return path.substring(host.length() + 1);
+    String known = process;
+    if (known == null) {
+      known = path.substring(host.length() + 1);
+      process = known;
+    }
+    return known;
   }
 
   /** The first name after the host: the process that was started on the host itself. */
   public String topProcess() {
-    int slash = path.indexOf('/', host.length() + 1);
-    return path.substring(host.length() + 1, slash < 0 ? path.length() : slash);
+    String known = topProcess;
+    if (known == null) {
+      int slash = path.indexOf('/', host.length() + 1);
+      known = path.substring(host.length() + 1, slash < 0 ? path.length() : slash);
+      topProcess = known;
+    }
+    return known;
   }
 
   /**

@@ -49,6 +49,12 @@ public record Cost(long workNanos, long holdNanos, long diskNanos) {
     return new Cost(workNanos, holdNanos, diskNanos + wait.toNanos());
   }
 
+  /** Returns the sum of two costs. */
+  public Cost plus(Cost other) {
+    return new Cost(
+        workNanos + other.workNanos, holdNanos + other.holdNanos, diskNanos + other.diskNanos);
+  }
+
   /** Whether handling takes no time at all. */
   public boolean isFree() {
     return workNanos == 0 && holdNanos == 0 && diskNanos == 0;

@@ -4,6 +4,7 @@ import dev.cascade.random.RandomStream;
 import java.time.Duration;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.jspecify.annotations.Nullable;
@@ -168,6 +169,35 @@ public interface Env<C> {
    *     no effect
    */
   Runnable block();
+
+  /**
+   * Keeps this actor's thread busy before it takes its next message, for work whose cost is known
+   * only afterwards. Any actor of the host may call it in its turn; costs add up.
+   *
+   * @throws UnsupportedOperationException by default; Cascade's own hosts implement it
+   */
+  default void spend(Cost cost) {
+    throw notImplemented("spend");
+  }
+
+  /**
+   * Returns a new alarm, not yet set, that puts a message into this actor's mailbox.
+   *
+   * @throws UnsupportedOperationException by default; Cascade's own hosts implement it
+   */
+  default Alarm alarm(C message) {
+    throw notImplemented("alarm");
+  }
+
+  /**
+   * Opens the one inbox of this actor's address.
+   *
+   * @param canWait selects the datagrams that it may hold; must depend on the datagram alone
+   * @throws UnsupportedOperationException by default; Cascade's own hosts implement it
+   */
+  default Inbox inbox(Predicate<WireMessage> canWait) {
+    throw notImplemented("inbox");
+  }
 
   /** Starts a child of this process, with an Env of its own; it dies with this process. */
   <D> ActorRef<D> spawn(String name, ProcessSpec<D> spec);

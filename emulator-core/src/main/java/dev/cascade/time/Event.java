@@ -51,7 +51,7 @@ public abstract class Event {
   }
 
   /** Whether this event comes first. */
-  final boolean precedes(Event other) {
+  public final boolean precedes(Event other) {
     if (timeNanos != other.timeNanos) {
       return timeNanos < other.timeNanos;
     }

@@ -1,0 +1,47 @@
+package dev.cascade.engine;
+
+import dev.cascade.node.Alarm;
+import dev.cascade.time.Event;
+
+/** An {@link Alarm}: one event, which is moved and used again. */
+final class ProcessAlarm extends Event implements Alarm {
+  private final Shard shard;
+  private final HostRuntime host;
+  private final ProcessQueue process;
+  private final Object message;
+  private long turn; // the turn that set it
+
+  ProcessAlarm(HostRuntime host, ProcessQueue process, Object message) {
+    this.shard = host.shard();
+    this.host = host;
+    this.process = process;
+    this.message = message;
+  }
+
+  @Override
+  public void ringAt(long monotonicNanos) {
+    shard.guard().checkContact(process, message);
+    turn = shard.causeTurn();
+    if (monotonicNanos == Long.MAX_VALUE) {
+      shard.cancel(this);
+    } else if (monotonicNanos > shard.nowNanos()) {
+      host.wakeAt(this, monotonicNanos);
+    } else {
+      shard.cancel(this);
+      ring();
+    }
+  }
+
+  @Override
+  public void fire() {
+    shard.enter(host, turn);
+    ring();
+  }
+
+  private void ring() {
+    if (!process.isDead()) {
+      shard.ledger().sent();
+      process.admit(new Message(Message.Kind.TELL, message, null, null, null, host.key(), turn));
+    }
+  }
+}
