@@ -44,6 +44,7 @@ final class Agent implements Memberlist.Port {
   private final List<Runnable> held = new ArrayList<>();
   private long armedForNanos = Long.MAX_VALUE;
   private boolean isApplying;
+  private @Nullable Rumor fallen;
 
   /**
    * The pool information that an agent starts with.
@@ -159,9 +160,8 @@ final class Agent implements Memberlist.Port {
    * Queues a packet's news and intents and drops any overflow. Message accounting counts at most
    * one drop per packet.
    */
-  void offer(List<News> news, List<Intent> intents) {
-    Rumor fallen = queue(intents, queue(news, null));
-    if (fallen != null) {
+  void offer(Packet packet) {
+    if (handoff.offer(packet, this::dropped) > 0 && fallen != null) {
       socket.dropped(fallen, "handoff full");
     }
     if (!isApplying) {
@@ -169,29 +169,14 @@ final class Agent implements Memberlist.Port {
     }
   }
 
-  /** Queues rumors; returns the last one dropped, or {@code fallenBefore} if all fit. */
-  private @Nullable Rumor queue(List<? extends Rumor> received, @Nullable Rumor fallenBefore) {
-    Rumor fallen = fallenBefore;
-    for (Rumor rumor : received) {
-      if (!handoff.offer(rumor)) {
-        meter.dropped(rumor);
-        fallen = rumor;
-      }
-    }
-    return fallen;
+  private void dropped(Rumor rumor) {
+    meter.dropped(rumor);
+    fallen = rumor;
   }
 
   /** Applies the next {@code count} queued rumors. */
   void apply(int count) {
-    long now = nowNanos();
-    for (int i = 0; i < count; i++) {
-      Rumor rumor = handoff.poll();
-      if (rumor instanceof News news) {
-        memberlist.members().hear(news, now);
-      } else if (rumor instanceof Intent intent) {
-        memberlist.members().hear(intent, now);
-      }
-    }
+    memberlist.hear(handoff, count, nowNanos());
     applyNext();
   }
 
@@ -255,26 +240,12 @@ final class Agent implements Memberlist.Port {
 
   /** Returns the full member table for an exchange. */
   Wire.Table table() {
-    View view = memberlist.view();
-    List<Intent> intents = memberlist.intents().all();
-    return new Wire.Table(
-        memberlist.members().latest(),
-        view.all(),
-        intents,
-        view.bytes()
-            + view.size() * config.metadataBytes()
-            + intents.stream().mapToInt(Sizes::knownIntent).sum(),
-        keys.outgoing());
+    return memberlist.table();
   }
 
   /** Merges another agent's table. */
   void merge(Wire.Table table) {
-    long now = nowNanos();
-    if (table.sender().state() == State.ALIVE) {
-      memberlist.members().hear(table.sender(), now);
-    }
-    memberlist.members().merge(table.members(), now);
-    memberlist.members().mergeIntents(table.intents(), now);
+    memberlist.merge(table, 0, table.entries(), nowNanos());
     wake();
   }
 
@@ -376,15 +347,16 @@ final class Agent implements Memberlist.Port {
   }
 
   @Override
-  public void changed(MemberEvent event) {
-    if (event.kind() == MemberEvent.Kind.FAILED) {
-      meter.failed(event.member());
-      report(Report.Kind.FAILED, event.member());
+  public void changed(MemberEvent.Kind kind, Address member) {
+    if (kind == MemberEvent.Kind.FAILED) {
+      meter.failed(member);
+      report(Report.Kind.FAILED, member);
     }
     if (snapshot != null) {
-      snapshot.add(event.kind(), memberlist.view().alive());
+      snapshot.add(kind, memberlist.view().alive());
     }
-    if (audience.follows().test(event.member())) {
+    if (audience.follows().test(member)) {
+      MemberEvent event = new MemberEvent(kind, member);
       audience.processes().forEach(process -> socket.send(process, event));
     }
   }

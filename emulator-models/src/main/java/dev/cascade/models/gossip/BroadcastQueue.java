@@ -42,7 +42,8 @@ final class BroadcastQueue<T> {
 
   private int[] heights = new int[0];
 
-  private long queued;
+  long queued;
+  long scanned;
   private int leastBytes = MAX_BYTES;
   private int taken;
   private int takenBytes;
@@ -89,6 +90,7 @@ final class BroadcastQueue<T> {
     } else {
       free = (int) -numbers[place] - 2;
     }
+    scanned += size;
     size++;
     rumors[place] = rumor;
     numbers[place] = ++queued;

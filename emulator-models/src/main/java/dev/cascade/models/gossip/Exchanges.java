@@ -62,7 +62,7 @@ final class Exchanges extends AbstractBehavior<WireMessage> {
   private static int entries(Exchanged exchanged) {
     return exchanged.outcome() instanceof Outcome.Reply reply
             && reply.message() instanceof Wire.Table table
-        ? table.members().size()
+        ? table.memberCount()
         : 0;
   }
 
@@ -82,7 +82,7 @@ final class Exchanges extends AbstractBehavior<WireMessage> {
       env.refuse(push, "too many exchanges");
     } else {
       long untilNanos = agent.nowNanos() + agent.config.protocol().streamTimeoutNanos();
-      work(push.table().members().size(), ownEntries(), untilNanos, push);
+      work(push.table().memberCount(), ownEntries(), untilNanos, push);
     }
     return this;
   }

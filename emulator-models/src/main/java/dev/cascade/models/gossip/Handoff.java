@@ -1,6 +1,7 @@
 package dev.cascade.models.gossip;
 
 import java.util.ArrayDeque;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +26,19 @@ final class Handoff {
     this.capacity = capacity;
     this.hasPriority = hasPriority;
     this.isNewestFirst = isNewestFirst;
+  }
+
+  /** Enqueues a packet's rumors, and returns how many it dropped for lack of room. */
+  int offer(Packet packet, Consumer<Rumor> dropped) {
+    int before = size();
+    int news = packet.news().size();
+    for (int i = 0; i < packet.rumors(); i++) {
+      Rumor rumor = i < news ? packet.news().get(i) : packet.intents().get(i - news);
+      if (!offer(rumor)) {
+        dropped.accept(rumor);
+      }
+    }
+    return before + packet.rumors() - size();
   }
 
   /** Enqueues a rumor; false if its queue is full. */

@@ -29,7 +29,7 @@ final class Intents {
   private final Address self;
   private final boolean isOn;
   private final View view;
-  private final BroadcastQueue<Intent> queue;
+  final BroadcastQueue<Intent> queue;
   private final Map<Address, Recent> recent = new LinkedHashMap<>();
   private final Set<MemberRow> left = new LinkedHashSet<>();
   private long clock = 1;

@@ -62,8 +62,8 @@ final class Listener extends AbstractBehavior<WireMessage> {
       return;
     }
     agent.memberlist.receive(packet, agent.nowNanos());
-    if (!packet.news().isEmpty() || !packet.intents().isEmpty()) {
-      agent.offer(packet.news(), packet.intents());
+    if (packet.rumors() > 0) {
+      agent.offer(packet);
     }
     agent.wake();
   }

@@ -35,6 +35,7 @@ final class Memberlist {
   private final BroadcastQueue<News> broadcasts;
   private final Intents intents;
   private final Health health = new Health();
+  private final Effort effort = new Effort();
   private final Members members;
   private final FailureDetector.Port probes = new Probes();
   private final FailureDetector prober;
@@ -212,6 +213,8 @@ final class Memberlist {
     int own = ownBytes == 0 ? 0 : ownBytes + Sizes.PART;
     int room = PACKET_BYTES - Sizes.COMPOUND - own - encryption;
     int limit = protocol.retransmitLimit(view.size());
+    effort.newsSorted += broadcasts.size();
+    effort.intentsSorted += intents.queued();
     List<News> news = broadcasts.take(room, limit);
     int taken = broadcasts.takenBytes();
     List<Intent> told = List.of();
@@ -238,6 +241,60 @@ final class Memberlist {
       case ACK -> prober.acked(packet.number());
       case NACK -> prober.nacked(packet.number());
     }
+  }
+
+  /** Applies all rumors of a packet, in their order. */
+  void hear(Packet packet, long nowNanos) {
+    packet.news().forEach(news -> hear(news, nowNanos));
+    packet.intents().forEach(intent -> hear(intent, nowNanos));
+  }
+
+  /** Applies the next {@code count} rumors of a hand-off queue. */
+  void hear(Handoff handoff, int count, long nowNanos) {
+    for (int i = 0; i < count; i++) {
+      hear(handoff.poll(), nowNanos);
+    }
+  }
+
+  private void hear(@Nullable Rumor rumor, long nowNanos) {
+    long before = broadcasts.queued + intents.queue.queued;
+    if (rumor instanceof News news) {
+      members.hear(news, nowNanos);
+      effort.newNews += broadcasts.queued + intents.queue.queued > before ? 1 : 0;
+      effort.staleNews += broadcasts.queued + intents.queue.queued > before ? 0 : 1;
+    } else if (rumor instanceof Intent intent) {
+      members.hear(intent, nowNanos);
+      effort.newIntents += broadcasts.queued + intents.queue.queued > before ? 1 : 0;
+      effort.staleIntents += broadcasts.queued + intents.queue.queued > before ? 0 : 1;
+    }
+  }
+
+  /** Returns the work done since it was last cleared. */
+  Effort effort() {
+    effort.newsScanned += broadcasts.scanned;
+    effort.intentsScanned += intents.queue.scanned;
+    broadcasts.scanned = 0;
+    intents.queue.scanned = 0;
+    return effort;
+  }
+
+  /** Returns the full member table for an exchange. */
+  Wire.Table table() {
+    List<Intent> known = intents.all();
+    int bytes = view.bytes() + view.size() * protocol.metadataBytes();
+    bytes += known.stream().mapToInt(Sizes::knownIntent).sum();
+    return new Wire.Table(members.latest(), view.all(), known, bytes, key);
+  }
+
+  /** Merges the entries {@code from} up to, but without, {@code to} of another agent's table. */
+  void merge(Wire.Table table, int from, int to, long nowNanos) {
+    if (from == 0 && to > 0 && table.sender().state() == State.ALIVE) {
+      members.hear(table.sender(), nowNanos);
+    }
+    int count = table.memberCount();
+    members.merge(table.members().subList(Math.min(from, count), Math.min(to, count)), nowNanos);
+    members.mergeIntents(
+        table.intents().subList(Math.max(0, from - count), Math.max(0, to - count)), nowNanos);
   }
 
   /** A member answered a ping over a connection. */

@@ -12,7 +12,7 @@ final class Members {
     void learnt(News news);
 
     /** A member joined, failed, left or has new metadata. */
-    default void changed(MemberEvent event) {}
+    default void changed(MemberEvent.Kind kind, Address member) {}
 
     /** A member that had failed and was forgotten counts as alive again. */
     default void resurrected() {}
@@ -202,7 +202,7 @@ final class Members {
       view.failed().remove(row);
     }
     if (kind != null) {
-      listener.changed(new MemberEvent(kind, news.member()));
+      listener.changed(kind, row.member);
     }
   }
 
@@ -218,7 +218,7 @@ final class Members {
 
   private void left(@Nullable Address member) {
     if (member != null) {
-      listener.changed(new MemberEvent(MemberEvent.Kind.LEFT, member));
+      listener.changed(MemberEvent.Kind.LEFT, member);
     }
   }
 

@@ -49,6 +49,11 @@ record Packet(
     intents = List.copyOf(intents);
   }
 
+  /** Number of news and intents. */
+  int rumors() {
+    return news.size() + intents.size();
+  }
+
   @Override
   public int sizeBytes() {
     return bytes;

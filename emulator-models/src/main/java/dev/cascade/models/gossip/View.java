@@ -29,6 +29,7 @@ final class View {
   private int next;
   private int dead;
   private int bytes;
+  private int aliveNameBytes;
 
   /** Death times of the members that still receive gossip, oldest first. */
   private final ArrayDeque<Death> deaths = new ArrayDeque<>();
@@ -98,7 +99,19 @@ final class View {
     return failed;
   }
 
-  /** Whether a member died without a leave and has not returned. */
+  /** Returns the members that are alive or only suspected, in table order. */
+  List<Address> aliveMembers() {
+    return all().stream()
+        .filter(belief -> belief.state() != State.DEAD)
+        .map(Belief::member)
+        .toList();
+  }
+
+  /** Summed length of the names of the members that are alive or only suspected. */
+  int aliveNameBytes() {
+    return aliveNameBytes;
+  }
+
   /** Whether a member is known, and alive or only suspected. */
   boolean isAlive(Address member) {
     Belief belief = of(member);
@@ -112,6 +125,8 @@ final class View {
     boolean wasDead = before != null && before.state() == State.DEAD;
     boolean isDead = belief.state() == State.DEAD;
     dead += (isDead ? 1 : 0) - (wasDead ? 1 : 0);
+    int arrived = (isDead ? 0 : 1) - (before == null || wasDead ? 0 : 1);
+    aliveNameBytes += arrived * Agents.name(row.member).length();
     if (isDead && !wasDead) {
       Death death = new Death(row, nowNanos);
       deaths.add(death);

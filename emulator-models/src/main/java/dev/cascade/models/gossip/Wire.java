@@ -41,5 +41,18 @@ final class Wire {
       members = List.copyOf(members);
       intents = List.copyOf(intents);
     }
+
+    int memberCount() {
+      return members.size();
+    }
+
+    int intentCount() {
+      return intents.size();
+    }
+
+    /** Number of members and intents. */
+    int entries() {
+      return memberCount() + intentCount();
+    }
   }
 }

@@ -1,13 +1,11 @@
 package dev.cascade.models.gossip;
 
-import dev.cascade.node.Address;
 import dev.cascade.node.Cost;
 import dev.cascade.node.Env;
 import dev.cascade.node.Outcome;
 import dev.cascade.node.ProcessSpec;
 import dev.cascade.node.WireMessage;
 import java.time.Duration;
-import java.util.List;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -138,12 +136,7 @@ final class Worker extends AbstractBehavior<WireMessage> {
       return new MemberCall.Size(
           view.alive(), count.about().stream().filter(member -> !view.isAlive(member)).toList());
     }
-    List<Address> alive =
-        view.all().stream()
-            .filter(belief -> belief.state() != State.DEAD)
-            .map(Belief::member)
-            .toList();
-    return new MemberCall.Members(alive, view.failed().all());
+    return new MemberCall.Members(view.aliveMembers(), view.failed().all());
   }
 
   private Behavior<WireMessage> onStall(Command.Stall stall) {

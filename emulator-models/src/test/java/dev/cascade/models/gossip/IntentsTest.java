@@ -29,8 +29,8 @@ class IntentsTest {
           new Health(),
           new QuietPort() {
             @Override
-            public void changed(MemberEvent event) {
-              events.add(event.kind());
+            public void changed(MemberEvent.Kind kind, Address member) {
+              events.add(kind);
             }
           });
 

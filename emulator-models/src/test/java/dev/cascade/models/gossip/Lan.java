@@ -26,6 +26,14 @@ final class Lan {
    * @param gossipNodes receivers of each round of gossip; 0 if news ride on pings and acks only
    */
   static ProtocolSettings protocol(int gossipNodes, int metadataBytes) {
+    return protocol(gossipNodes, metadataBytes, Detector.LIFEGUARD, true, 30_000_000_000L);
+  }
+
+  /**
+   * Settings with another detector and another interval between exchanges, with or without Serf.
+   */
+  static ProtocolSettings protocol(
+      int gossipNodes, int metadataBytes, Detector detector, boolean intents, long pushPullNanos) {
     long milli = 1_000_000;
     return new ProtocolSettings(
         1000 * milli,
@@ -38,11 +46,11 @@ final class Lan {
         gossipNodes,
         30_000 * milli,
         true,
-        30_000 * milli,
+        pushPullNanos,
         30_000 * milli,
         10_000 * milli,
-        Detector.LIFEGUARD,
+        detector,
         metadataBytes,
-        true);
+        intents);
   }
 }

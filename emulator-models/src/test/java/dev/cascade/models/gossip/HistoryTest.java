@@ -1,0 +1,41 @@
+package dev.cascade.models.gossip;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Pins every packet, table, deadline and member event of seeded pools. The hashes were recorded
+ * with plain maps and lists; a faster layout must keep them, however its agents are spread.
+ */
+class HistoryTest {
+  private static final long SECOND = 1_000_000_000L;
+
+  @ParameterizedTest(name = "{0} agents, {1} s, loss {3}, {4}")
+  @CsvSource({
+    "12, 1500, 2000, 0.2, LIFEGUARD, true, 117, 35efe05303918ce1",
+    "30, 400, 500, 0.05, SWIM, false, 512, 28f92c3a22c9bed8",
+    "120, 60, 200, 0.02, LIFEGUARD, true, 0, 1410321f9b60b7a5"
+  })
+  void keepsTheRecordedHistoryOnOneShardAndOnSeveral(
+      int size,
+      int seconds,
+      int gapMillis,
+      double lossRatio,
+      Detector detector,
+      boolean hasIntents,
+      int metadataBytes,
+      String recorded) {
+    ProtocolSettings protocol = Lan.protocol(3, metadataBytes, detector, hasIntents, 5 * SECOND);
+    HashedPool one = new HashedPool(protocol, size, lossRatio, List.of(new Beliefs()), false);
+    List<Beliefs> shards = Stream.generate(Beliefs::new).limit(3).toList();
+    HashedPool spread = new HashedPool(protocol, size, lossRatio, shards, true);
+
+    assertThat(Long.toHexString(one.run(seconds, gapMillis))).isEqualTo(recorded);
+    assertThat(Long.toHexString(spread.run(seconds, gapMillis))).isEqualTo(recorded);
+    assertThat(one.counts).containsKeys("refuted", "declared", "LEFT", "FAILED", "UPDATED", "nack");
+  }
+}
