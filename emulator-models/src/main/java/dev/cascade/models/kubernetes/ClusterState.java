@@ -273,17 +273,9 @@ final class ClusterState {
   List<PodSpec> podsOn(String node) {
     List<PodSpec> specs = new ArrayList<>();
     for (Pod pod : pods.on(node)) {
-      DeploymentHistory history = deployments.history(pod.deployment());
-      if (!pod.terminating() && history != null) {
-        DeploymentConfig template = history.template(pod.version());
-        specs.add(
-            new PodSpec(
-                pod.name(),
-                pod.isInitial(),
-                template,
-                deployments.calledBy(template),
-                deployments.hasResources(),
-                pod.version()));
+      PodSpec spec = pod.terminating() ? null : deployments.spec(pod);
+      if (spec != null) {
+        specs.add(spec);
       }
     }
     return specs;

@@ -117,6 +117,8 @@ record ClusterView(
    * @param lastReport the number of its kubelet's last report, 0 if there was none
    */
   record Node(Machine machine, long lastReport, Condition condition, List<Taint> taints) {
+    private static final List<Taint> ONLY_MEMORY_PRESSURE = List.of(Taint.MEMORY_PRESSURE);
+
     Node {
       taints = List.copyOf(taints);
     }
@@ -147,7 +149,7 @@ record ClusterView(
 
     /** Whether new pods that request something may be bound to it. */
     boolean isSchedulable() {
-      return isReady() && taints.stream().allMatch(Taint.MEMORY_PRESSURE::equals);
+      return isReady() && (taints.isEmpty() || taints.equals(ONLY_MEMORY_PRESSURE));
     }
 
     /** Whether a pod may be bound to it. All but BestEffort pods tolerate memory pressure. */

@@ -31,11 +31,13 @@ record DeploymentHistory(
   }
 
   DeploymentConfig template(int number) {
-    return versions.stream()
-        .filter(version -> version.number() == number)
-        .findFirst()
-        .orElseThrow()
-        .template();
+    for (Version version : versions) {
+      if (version.number() == number) {
+        return version.template();
+      }
+    }
+    throw new IllegalArgumentException(
+        "The deployment (%s) has no version %d.".formatted(live.name(), number));
   }
 
   /** Whether all versions have one template, because only restarts made them. */

@@ -1,7 +1,9 @@
 package dev.cascade.models.kubernetes;
 
 import dev.cascade.models.kubernetes.ClusterView.Deployment;
+import dev.cascade.models.kubernetes.ClusterView.Pod;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -15,9 +17,12 @@ final class DeploymentTable {
   private final Map<String, Integer> replicas = new TreeMap<>();
   private final Map<String, Integer> created = new TreeMap<>();
   private final Set<String> services = new TreeSet<>();
+  private final Map<VersionOf, List<String>> calledByVersion = new LinkedHashMap<>();
   private boolean hasResources;
   private @Nullable Map<String, Deployment> view; // cached until the next change
   private @Nullable List<String> called; // the same
+
+  private record VersionOf(String deployment, int number) {}
 
   DeploymentTable(ClusterConfig cluster) {
     services.addAll(cluster.services());
@@ -34,6 +39,7 @@ final class DeploymentTable {
     services.add(history.live().name());
     view = null;
     called = null;
+    calledByVersion.clear();
     hasResources |= history.versions().stream().anyMatch(one -> one.template().hasResources());
   }
 
@@ -105,14 +111,18 @@ final class DeploymentTable {
     return created.merge(deployment, 1, Integer::sum);
   }
 
-  /** Whether any version of any deployment has {@code resources}. */
-  boolean hasResources() {
-    return hasResources;
-  }
-
-  /** The services of the cluster that a program calls by name. */
-  List<String> calledBy(DeploymentConfig template) {
-    return template.calledOf(services);
+  /** The specification of a pod for its kubelet; null if its deployment is unknown. */
+  @Nullable PodSpec spec(Pod pod) {
+    DeploymentHistory history = histories.get(pod.deployment());
+    if (history == null) {
+      return null;
+    }
+    DeploymentConfig template = history.template(pod.version());
+    List<String> callees =
+        calledByVersion.computeIfAbsent(
+            new VersionOf(pod.deployment(), pod.version()),
+            absent -> List.copyOf(template.calledOf(services)));
+    return new PodSpec(pod.name(), pod.isInitial(), template, callees, hasResources, pod.version());
   }
 
   /** Whether the pods of any version call a service by its name. */
@@ -120,7 +130,7 @@ final class DeploymentTable {
     if (called == null) {
       List<String> names = new ArrayList<>();
       for (DeploymentHistory history : histories.values()) {
-        history.versions().forEach(version -> names.addAll(calledBy(version.template())));
+        history.versions().forEach(version -> names.addAll(version.template().calledOf(services)));
       }
       called = names;
     }

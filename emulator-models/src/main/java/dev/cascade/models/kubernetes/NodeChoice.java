@@ -3,8 +3,11 @@ package dev.cascade.models.kubernetes;
 import dev.cascade.models.kubernetes.ClusterView.Node;
 import dev.cascade.models.kubernetes.ClusterView.Pod;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -44,8 +47,11 @@ final class NodeChoice {
   private final ClusterConfig.Scoring scoring;
   private final boolean spreads;
 
-  private final Map<String, Candidate> nodes = new TreeMap<>();
+  private final Map<String, Candidate> nodes = new LinkedHashMap<>(); // sorted, as in the view
   private final TopologySpread spread = new TopologySpread();
+
+  /** Requests that fit nowhere. They stay so, as room is only taken. */
+  private final Set<Requests> unfit = new LinkedHashSet<>();
 
   /**
    * A choice among the nodes of a cluster.
@@ -65,11 +71,17 @@ final class NodeChoice {
 
   /** The best nodes for a pod in the order of their names; empty if it fits nowhere. */
   List<String> best(Pod pod) {
+    if (unfit.contains(pod.requests())) {
+      return List.of();
+    }
     List<Candidate> fitting = new ArrayList<>();
     for (Candidate candidate : nodes.values()) {
       if (candidate.node.admits(pod) && pod.requests().fitsIn(candidate.free)) {
         fitting.add(candidate);
       }
+    }
+    if (fitting.isEmpty()) {
+      unfit.add(pod.requests());
     }
     long[] spreadScores =
         spreads ? spread.scores(pod.deployment(), fitting) : new long[fitting.size()];
@@ -109,7 +121,7 @@ final class NodeChoice {
     Candidate candidate = nodes.get(node);
     if (candidate != null) {
       candidate.free = candidate.free.minus(pod.requests());
-      if (!pod.terminating()) {
+      if (spreads && !pod.terminating()) {
         candidate.pods.merge(pod.deployment(), 1, Integer::sum);
         spread.add(pod.deployment(), candidate.zone());
       }

@@ -2,10 +2,11 @@ package dev.cascade.models.kubernetes;
 
 import dev.cascade.models.kubernetes.ClusterView.Pod;
 import dev.cascade.node.Address;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,7 +17,7 @@ final class PodTable {
   private final Map<String, Row> byName = new LinkedHashMap<>();
   private final Index<Pod> byNode = new Index<>();
   private final Index<Address> readyByService = new Index<>();
-  private @Nullable List<Pod> all; // cached until the next change
+  private final Numbered<Pod> all = new Numbered<>();
   private long created;
   private int pending;
 
@@ -35,14 +36,14 @@ final class PodTable {
     }
     long number = before == null ? created++ : before.number();
     byName.put(pod.name(), new Row(number, pod));
-    all = null;
+    all.put(number, pod);
     if (pod.node() == null) {
       pending++;
     } else {
-      byNode.changing(pod.node()).put(number, pod);
+      byNode.of(pod.node()).put(number, pod);
     }
     if (pod.ready()) {
-      pod.address().ifPresent(at -> readyByService.changing(pod.deployment()).put(number, at));
+      pod.address().ifPresent(at -> readyByService.of(pod.deployment()).put(number, at));
     }
   }
 
@@ -50,7 +51,7 @@ final class PodTable {
     Row row = byName.remove(pod.name());
     if (row != null) {
       unindex(row);
-      all = null;
+      all.remove(row.number());
     }
   }
 
@@ -59,27 +60,24 @@ final class PodTable {
     if (pod.node() == null) {
       pending--;
     } else {
-      byNode.changing(pod.node()).remove(row.number());
+      byNode.of(pod.node()).remove(row.number());
     }
     if (pod.ready()) {
-      readyByService.changing(pod.deployment()).remove(row.number());
+      readyByService.of(pod.deployment()).remove(row.number());
     }
   }
 
   List<Pod> all() {
-    if (all == null) {
-      all = byName.values().stream().map(Row::pod).toList();
-    }
-    return all;
+    return all.list();
   }
 
   List<Pod> on(String node) {
-    return byNode.list(node);
+    return byNode.of(node).list();
   }
 
   /** Addresses of a service's pods that are ready. */
   List<Address> endpoints(String service) {
-    return readyByService.list(service);
+    return readyByService.of(service).list();
   }
 
   /** Number of pods that wait for a node. */
@@ -87,22 +85,46 @@ final class PodTable {
     return pending;
   }
 
-  /** Values by key and pod number; the list of a key is copied once after each change. */
+  /** Values by key and pod number. */
   private static final class Index<T> {
-    private final Map<String, Map<Long, T>> values = new LinkedHashMap<>();
-    private final Map<String, List<T>> lists = new LinkedHashMap<>();
+    private final Map<String, Numbered<T>> values = new LinkedHashMap<>();
 
-    Map<Long, T> changing(String key) {
-      lists.remove(key);
-      return of(key);
+    Numbered<T> of(String key) {
+      return values.computeIfAbsent(key, absent -> new Numbered<>());
+    }
+  }
+
+  /** Values in the order of their pods' numbers; their list is copied once after each change. */
+  private static final class Numbered<T> {
+    private final List<Long> numbers = new ArrayList<>();
+    private final List<T> values = new ArrayList<>();
+    private @Nullable List<T> copy;
+
+    void put(long number, T value) {
+      int place = Collections.binarySearch(numbers, number);
+      if (place >= 0) {
+        values.set(place, value);
+      } else {
+        numbers.add(-place - 1, number);
+        values.add(-place - 1, value);
+      }
+      copy = null;
     }
 
-    List<T> list(String key) {
-      return lists.computeIfAbsent(key, absent -> List.copyOf(of(key).values()));
+    void remove(long number) {
+      int place = Collections.binarySearch(numbers, number);
+      if (place >= 0) {
+        numbers.remove(place);
+        values.remove(place);
+        copy = null;
+      }
     }
 
-    private Map<Long, T> of(String key) {
-      return values.computeIfAbsent(key, absent -> new TreeMap<>());
+    List<T> list() {
+      if (copy == null) {
+        copy = List.copyOf(values);
+      }
+      return copy;
     }
   }
 }

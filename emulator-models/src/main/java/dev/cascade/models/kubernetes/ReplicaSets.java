@@ -23,9 +23,10 @@ final class ReplicaSets {
    */
   List<ApiServer.Wire> next(Deployment deployment, List<Pod> pods, long nowNanos) {
     int wanted = deployment.replicas();
+    Map<Integer, List<Pod>> byVersion = byVersion(pods);
     if (replicasBefore < 0 || deployment.hasOnlyRestarts()) {
       sizes.clear(); // with one template, a lost old pod may as well come back as a new one
-      pods.forEach(pod -> sizes.merge(pod.version(), 1, Integer::sum));
+      byVersion.forEach((version, own) -> sizes.put(version, own.size()));
     } else if (wanted != replicasBefore) {
       scale(deployment);
     }
@@ -36,8 +37,16 @@ final class ReplicaSets {
     if (!isRolling) {
       sizes.put(deployment.version(), wanted);
     }
-    List<ApiServer.Wire> orders = match(deployment, pods);
+    List<ApiServer.Wire> orders = match(deployment, byVersion);
     return isRolling && orders.isEmpty() ? roll(deployment, pods, nowNanos) : orders;
+  }
+
+  private static Map<Integer, List<Pod>> byVersion(List<Pod> pods) {
+    Map<Integer, List<Pod>> byVersion = new TreeMap<>();
+    for (Pod pod : pods) {
+      byVersion.computeIfAbsent(pod.version(), absent -> new ArrayList<>()).add(pod);
+    }
+    return byVersion;
   }
 
   /** Shares a new replica count among the versions by their sizes (scale in sync.go). */
@@ -64,12 +73,12 @@ final class ReplicaSets {
   }
 
   /** Creates and deletes pods until each version has its size. */
-  private List<ApiServer.Wire> match(Deployment deployment, List<Pod> pods) {
-    pods.forEach(pod -> sizes.putIfAbsent(pod.version(), 0));
+  private List<ApiServer.Wire> match(Deployment deployment, Map<Integer, List<Pod>> byVersion) {
+    byVersion.keySet().forEach(version -> sizes.putIfAbsent(version, 0));
     List<ApiServer.Wire> orders = new ArrayList<>();
     sizes.forEach(
         (version, size) -> {
-          List<Pod> own = pods.stream().filter(pod -> pod.version() == version).toList();
+          List<Pod> own = byVersion.getOrDefault(version, List.of());
           for (int i = own.size(); i < size; i++) {
             orders.add(new ApiServer.CreatePod(deployment.name(), version, null));
           }

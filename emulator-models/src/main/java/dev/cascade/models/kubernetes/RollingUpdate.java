@@ -79,7 +79,7 @@ public record RollingUpdate(
   List<Pod> toDelete(int wanted, List<Pod> all, List<Pod> old) {
     int least = wanted - unavailable(wanted);
     long ready = all.stream().filter(Pod::ready).count();
-    long newUnready = all.stream().filter(pod -> !pod.ready() && !old.contains(pod)).count();
+    long newUnready = all.size() - ready - old.stream().filter(pod -> !pod.ready()).count();
     long most = all.size() - least - newUnready;
     if (most <= 0) {
       return List.of();

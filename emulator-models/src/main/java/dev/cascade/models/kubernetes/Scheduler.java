@@ -61,18 +61,21 @@ final class Scheduler extends AbstractBehavior<Scheduler.Command> {
 
   private Behavior<Command> onLooked(Looked looked) {
     if (looked.outcome() instanceof Outcome.Reply reply
-        && reply.message() instanceof ClusterView view
-        && !view.pending().isEmpty()) {
+        && reply.message() instanceof ClusterView view) {
       schedule(view);
     }
     return this; // on failure, the next poll retries
   }
 
   private void schedule(ClusterView view) {
+    List<Pod> pending = view.pending();
+    if (pending.isEmpty()) {
+      return;
+    }
     NodeChoice choice = new NodeChoice(view, config.scoring(), config.topologySpread());
     double seconds = config.control().schedulerInterval().toNanos() / 1e9;
     long left = Math.max(1, Math.round(config.control().podsPerSecond() * seconds));
-    for (Pod pod : view.pending()) {
+    for (Pod pod : pending) {
       if (left == 0) {
         return;
       }
