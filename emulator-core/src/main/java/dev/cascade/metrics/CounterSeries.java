@@ -18,7 +18,11 @@ public final class CounterSeries extends Series {
 
   /** The count since the start of the run, at a tick; 0 before the first. */
   public long totalAt(int tick) {
-    int change = changeAt(tick);
+    return totalOf(changeAt(tick));
+  }
+
+  /** The count after a change; 0 for change -1. */
+  long totalOf(int change) {
     return change < 0 ? 0 : totals.get(change);
   }
 

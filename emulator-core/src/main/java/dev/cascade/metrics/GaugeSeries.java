@@ -47,8 +47,14 @@ public final class GaugeSeries extends Series {
     return changedIn(change, tick) ? maxs.get(change) : lastOf(change);
   }
 
-  private double lastOf(int change) {
+  /** The value at the end of a change's tick; NaN for change -1. */
+  double lastOf(int change) {
     return change < 0 ? Double.NaN : lasts.get(change);
+  }
+
+  /** Whether the gauge had no value before a change. */
+  boolean beginsWith(int change) {
+    return Double.isNaN(lastOf(change - 1));
   }
 
   private boolean changedIn(int change, int tick) {

@@ -2,6 +2,7 @@ package dev.cascade.metrics;
 
 import dev.cascade.node.MetricInfo;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,7 @@ public final class Readings {
   private final long measuredFromNanos;
 
   private final Map<Selector, Matched> matched = new HashMap<>();
+  private final Map<Selector, LiveGauges> live = new HashMap<>();
   private final Map<Window, HistogramWindow> windows = new HashMap<>();
   private final Map<Selector, String> ambiguous = new HashMap<>();
 
@@ -85,11 +87,15 @@ public final class Readings {
 
   /** How many gauges have a value at a tick. */
   public int gauges(Selector selector, int tick) {
-    int count = 0;
-    for (Series series : matching(selector, MetricInfo.Kind.GAUGE)) {
-      count += Double.isNaN(((GaugeSeries) series).minAt(tick)) ? 0 : 1;
+    return live(selector, tick).size();
+  }
+
+  private Collection<GaugeSeries> live(Selector selector, int tick) {
+    List<LiveGauges.Beginning> beginnings = store.beginnings(selector.name());
+    if (beginnings.isEmpty() && matching(selector, MetricInfo.Kind.GAUGE).isEmpty()) {
+      return List.of();
     }
-    return count;
+    return live.computeIfAbsent(selector, LiveGauges::new).moveTo(tick, beginnings);
   }
 
   /**
@@ -101,15 +107,11 @@ public final class Readings {
     Aggregation.Running min = start(aggregation);
     Aggregation.Running max = start(aggregation);
     SeriesKey first = null;
-    for (Series series : matching(selector, MetricInfo.Kind.GAUGE)) {
-      GaugeSeries gauge = (GaugeSeries) series;
+    for (GaugeSeries gauge : live(selector, tick)) {
       int change = gauge.changeAt(tick);
-      double least = gauge.minOf(change, tick);
-      if (!Double.isNaN(least)) {
-        first = onlyOne(selector, first, series.key(), aggregation);
-        min.add(least);
-        max.add(gauge.maxOf(change, tick));
-      }
+      first = onlyOne(selector, first, gauge.key(), aggregation);
+      min.add(gauge.minOf(change, tick));
+      max.add(gauge.maxOf(change, tick));
     }
     return first == null ? null : new Range(min.result(), max.result());
   }
@@ -119,10 +121,10 @@ public final class Readings {
       Selector selector, int tick, @Nullable Aggregation aggregation) {
     Aggregation.Running running = start(aggregation);
     SeriesKey first = null;
-    for (Series series : matching(selector, MetricInfo.Kind.GAUGE)) {
-      double last = ((GaugeSeries) series).lastAt(tick);
+    for (GaugeSeries gauge : live(selector, tick)) {
+      double last = gauge.lastAt(tick);
       if (!Double.isNaN(last)) {
-        first = onlyOne(selector, first, series.key(), aggregation);
+        first = onlyOne(selector, first, gauge.key(), aggregation);
         running.add(last);
       }
     }

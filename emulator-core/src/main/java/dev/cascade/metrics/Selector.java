@@ -211,20 +211,13 @@ public final class Selector {
 
     private String word(String what) {
       int start = place;
-      while (place < text.length() && isWord(text.charAt(place), place == start)) {
+      while (place < text.length() && SeriesKey.isInName(text.charAt(place), place == start)) {
         place++;
       }
       if (place == start) {
         throw error("expected " + what);
       }
       return text.substring(start, place);
-    }
-
-    private static boolean isWord(char c, boolean first) {
-      return c == '_'
-          || (c >= 'a' && c <= 'z')
-          || (c >= 'A' && c <= 'Z')
-          || (!first && c >= '0' && c <= '9');
     }
 
     private void skipSpace() {

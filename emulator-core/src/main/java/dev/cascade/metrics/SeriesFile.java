@@ -131,11 +131,11 @@ public final class SeriesFile {
         put(tick - before);
         before = tick;
         if (series instanceof CounterSeries counter) {
-          put(counter.totalAt(tick) - counter.totalAt(tick - 1));
+          put(counter.totalOf(change) - counter.totalOf(change - 1));
         } else if (series instanceof GaugeSeries gauge) {
-          put(gauge.minAt(tick));
-          put(gauge.maxAt(tick));
-          put(gauge.lastAt(tick));
+          put(gauge.minOf(change, tick));
+          put(gauge.maxOf(change, tick));
+          put(gauge.lastOf(change));
         } else if (series instanceof HistogramSeries histogram) {
           put(histogram.delta(change));
         }
@@ -211,6 +211,7 @@ public final class SeriesFile {
       for (int i = 0; i < seriesCount; i++) {
         series();
       }
+      store.endReading();
       return new Content(store, List.copyOf(infos));
     }
 

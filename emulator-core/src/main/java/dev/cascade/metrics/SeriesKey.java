@@ -3,7 +3,6 @@ package dev.cascade.metrics;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,7 +10,6 @@ import org.jspecify.annotations.Nullable;
  * given, and keys are ordered by name, then by labels: the order of every output.
  */
 public final class SeriesKey implements Comparable<SeriesKey> {
-  private static final Pattern NAME = Pattern.compile("[a-zA-Z_][a-zA-Z0-9_]*");
 
   private final String name;
   private final String[] labels;
@@ -29,7 +27,7 @@ public final class SeriesKey implements Comparable<SeriesKey> {
    * @param labels alternating keys and values
    */
   public static SeriesKey of(String name, String... labels) {
-    if (!NAME.matcher(name).matches()) {
+    if (!isName(name)) {
       throw new IllegalArgumentException(
           "The metric name (%s) must be letters, digits and underscores. Maybe as in http_requests_total."
               .formatted(name));
@@ -42,10 +40,27 @@ public final class SeriesKey implements Comparable<SeriesKey> {
     return new SeriesKey(name, sorted(name, labels));
   }
 
+  private static boolean isName(String text) {
+    for (int i = 0; i < text.length(); i++) {
+      if (!isInName(text.charAt(i), i == 0)) {
+        return false;
+      }
+    }
+    return !text.isEmpty();
+  }
+
+  /** Whether a character may stand in the name of a metric or label. */
+  static boolean isInName(char c, boolean isFirst) {
+    return c == '_'
+        || (c >= 'a' && c <= 'z')
+        || (c >= 'A' && c <= 'Z')
+        || (!isFirst && c >= '0' && c <= '9');
+  }
+
   private static String[] sorted(String name, String[] labels) {
     String[] sorted = labels.clone();
     for (int i = 0; i < sorted.length; i += 2) {
-      if (!NAME.matcher(sorted[i]).matches()) {
+      if (!isName(sorted[i])) {
         throw new IllegalArgumentException(
             "The label (%s) of %s must be letters, digits and underscores."
                 .formatted(sorted[i], name));

@@ -1,9 +1,11 @@
 package dev.cascade.metrics;
 
+import dev.cascade.metrics.LiveGauges.Beginning;
 import dev.cascade.node.MetricInfo;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -20,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SeriesStore {
   private final TreeMap<String, TreeMap<SeriesKey, Series>> families = new TreeMap<>();
+  private final Map<String, List<Beginning>> beginnings = new TreeMap<>(); // by metric, then time
   private final LongColumn times = new LongColumn();
   private final List<Series> touched = new ArrayList<>();
 
@@ -40,12 +43,39 @@ public final class SeriesStore {
     // A series that several shards touched is in the list more than once; only its first commit
     // finds something.
     for (Series series : touched) {
+      int change = series.changes();
       series.commit(tick);
+      if (series.changes() > change) {
+        noteBeginning(series, change);
+      }
     }
     touched.clear();
     for (MetricRegistry shard : shards) {
       shard.drained();
     }
+  }
+
+  private void noteBeginning(Series series, int change) {
+    if (series instanceof GaugeSeries gauge && gauge.beginsWith(change)) {
+      beginnings
+          .computeIfAbsent(gauge.key().name(), name -> new ArrayList<>())
+          .add(new Beginning(gauge.tickOf(change), gauge));
+    }
+  }
+
+  /** Completes a store whose series were filled one after the other, as from a file. */
+  void endReading() {
+    for (Series series : series()) {
+      for (int change = 0; change < series.changes(); change++) {
+        noteBeginning(series, change);
+      }
+    }
+    beginnings.values().forEach(ofOne -> ofOne.sort(Comparator.comparingInt(Beginning::tick)));
+  }
+
+  /** The beginnings of a metric's gauges, in the order of time; none if it is no gauge. */
+  List<Beginning> beginnings(String name) {
+    return beginnings.getOrDefault(name, List.of());
   }
 
   int startTick(long timeNanos) {

@@ -24,6 +24,7 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -34,6 +35,12 @@ import org.jspecify.annotations.Nullable;
 public final class RunFolderWriter {
   /** Limit for the mitigations in a folder's name: file systems allow 255 bytes for all of it. */
   private static final int NAME_BYTES_MAX = 150;
+
+  /**
+   * Least time between two snapshots, in multiples of the time that the earlier one took. They take
+   * 3 % of a run at most, and a killed run with very many series loses more than ten seconds.
+   */
+  private static final int SNAPSHOT_SPACING = 30;
 
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss").withZone(ZoneOffset.UTC);
@@ -52,7 +59,9 @@ public final class RunFolderWriter {
   private final Path partial;
   private final Path whole;
   private final SideBySide others = new SideBySide();
+  private final WallClock clock = new WallClock();
   private boolean withTables = true;
+  private Duration nextSnapshot = Duration.ZERO;
 
   private RunFolderWriter(Scenario scenario, Instant start, Path partial, Path whole) {
     this.scenario = scenario;
@@ -154,14 +163,20 @@ public final class RunFolderWriter {
   }
 
   /**
-   * Writes the measurements so far to the unfinished folder.
+   * Writes the measurements so far to the unfinished folder, unless the last ones took so long that
+   * writing would exceed its share of the run's time.
    *
    * @param command the command that reproduces the run
    * @throws RunFolderException if it cannot be written
    */
   public void keep(Snapshot snapshot, String command) {
+    Duration begun = clock.elapsed();
+    if (begun.compareTo(nextSnapshot) < 0) {
+      return;
+    }
     try {
       snapshot.write(partial, scenario, command);
+      nextSnapshot = begun.plus(clock.elapsed().minus(begun).multipliedBy(SNAPSHOT_SPACING));
     } catch (IOException failed) {
       throw unwritable(partial, failed);
     }
