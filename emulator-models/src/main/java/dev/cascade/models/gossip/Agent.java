@@ -1,6 +1,9 @@
 package dev.cascade.models.gossip;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.cascade.node.Address;
+import dev.cascade.node.Alarm;
 import dev.cascade.node.Disk;
 import dev.cascade.node.Env;
 import dev.cascade.node.WireMessage;
@@ -15,8 +18,6 @@ import org.jspecify.annotations.Nullable;
  * socket, {@link Worker} applies news and runs timers, {@link Exchanges} exchanges member tables.
  */
 final class Agent implements Memberlist.Port {
-  private static final int NEWS_AT_ONCE = 16;
-
   /** Number of members that a joining agent asks for their tables: the usual server count. */
   private static final int SEEDS = 3;
 
@@ -29,9 +30,10 @@ final class Agent implements Memberlist.Port {
   final GossipMeter meter;
   final Costs costs;
   final MemberLock lock = new MemberLock();
+  final Socket socket;
+  final Backlog backlog;
 
-  private final Env<WireMessage> socket;
-  private final Handoff handoff;
+  private final Env<WireMessage> env;
   private final ActorRef<WireMessage> worker;
   private final ActorRef<WireMessage> exchanges;
   private final List<Address> seeds;
@@ -42,9 +44,10 @@ final class Agent implements Memberlist.Port {
   private boolean isLeaving;
   private Stalls stalls = Stalls.NONE;
   private final List<Runnable> held = new ArrayList<>();
-  private long armedForNanos = Long.MAX_VALUE;
-  private boolean isApplying;
-  private @Nullable Rumor fallen;
+  private @Nullable Alarm alarm; // null until the worker has started
+
+  /** The time of the worker's alarm; not in the future from its ringing to the worker's turn. */
+  private long armedForNanos;
 
   /**
    * The pool information that an agent starts with.
@@ -70,14 +73,10 @@ final class Agent implements Memberlist.Port {
   /** Message between the threads of an agent. */
   sealed interface Signal extends WireMessage {}
 
-  /** Wakes the worker: a deadline moved ahead of its timer, or the timer fired. */
+  /** The message of a thread's alarm. */
   enum Due implements Signal {
-    SOONER,
     NOW
   }
-
-  /** Makes the worker apply queued news. */
-  record Apply(int count) implements Signal {}
 
   /** Requests a ping of a member over a connection. */
   record Connect(Address member, long number, long timeoutNanos) implements Signal {}
@@ -102,18 +101,14 @@ final class Agent implements Memberlist.Port {
   }
 
   /** Starts the threads. */
-  Agent(Env<WireMessage> socket, GossipConfig config, Beliefs beliefs, Pool pool) {
-    this.socket = socket;
+  Agent(Env<WireMessage> env, GossipConfig config, Beliefs beliefs, Pool pool) {
+    this.env = env;
     this.config = config;
     this.costs = new Costs(config);
     this.keys = pool.keys();
-    this.meter = new GossipMeter(socket);
-    this.handoff =
-        new Handoff(
-            config.handoff().capacity(),
-            config.handoff().priority(),
-            config.handoff().newestFirst());
-    RandomStream random = socket.random("gossip");
+    this.meter = new GossipMeter(env);
+    this.backlog = new Backlog(env, this, config.handoff());
+    RandomStream random = env.random("gossip");
     ProtocolSettings protocol = config.protocol();
     long phase =
         config.phases() == GossipConfig.Phases.RANDOM
@@ -121,26 +116,25 @@ final class Agent implements Memberlist.Port {
             : 0;
     long now = nowNanos();
     this.memberlist =
-        new Memberlist(
-            socket.self(), protocol, keys.outgoing(), beliefs, random, this, now - phase);
-    this.worker = socket.spawn(Worker.NAME, Worker.spec(this));
-    this.exchanges = socket.spawn(Exchanges.NAME, Exchanges.spec(this));
-    this.snapshot = config.snapshot().inline() ? new Snapshot(socket, config, lock) : null;
+        new Memberlist(env.self(), protocol, keys.outgoing(), beliefs, random, this, now - phase);
+    this.socket = new Socket(env, this, protocol, now - phase);
+    this.worker = env.spawn(Worker.NAME, Worker.spec(this));
+    this.exchanges = env.spawn(Exchanges.NAME, Exchanges.spec(this));
+    this.snapshot = config.snapshot().inline() ? new Snapshot(env, config, lock) : null;
     this.log = pool.log();
     this.audience = pool.audience();
     this.seeds =
-        pool.members().stream().filter(other -> !other.equals(socket.self())).limit(SEEDS).toList();
-    boolean knowsPool = pool.isFormed() && isFirstStart(socket.disk(Disk.Lifetime.MACHINE));
+        pool.members().stream().filter(other -> !other.equals(env.self())).limit(SEEDS).toList();
+    boolean knowsPool = pool.isFormed() && isFirstStart(env.disk(Disk.Lifetime.MACHINE));
     memberlist.start(knowsPool ? pool.members() : List.of(), now);
     if (snapshot != null) {
       snapshot.start(memberlist.view().alive());
     }
     isAlone = !knowsPool && !seeds.isEmpty();
     if (!knowsPool) {
-      report(Report.Kind.JOINED, socket.self());
+      report(Report.Kind.JOINED, env.self());
     }
     join();
-    wake();
   }
 
   private static boolean isFirstStart(Disk disk) {
@@ -151,43 +145,29 @@ final class Agent implements Memberlist.Port {
 
   /** Time since the start of the run; memberlist's timers ignore a wall clock that is set. */
   final long nowNanos() {
-    return socket.monotonicNanos();
+    return env.monotonicNanos();
   }
 
   // ---- coordination between the threads
 
-  /**
-   * Queues a packet's news and intents and drops any overflow. Message accounting counts at most
-   * one drop per packet.
-   */
-  void offer(Packet packet) {
-    if (handoff.offer(packet, this::dropped) > 0 && fallen != null) {
-      socket.dropped(fallen, "handoff full");
-    }
-    if (!isApplying) {
-      applyNext();
-    }
+  /** Starts the timers, with the alarm of the worker. */
+  void start(Alarm workers) {
+    alarm = workers;
+    workers.ringAt(nowNanos());
   }
 
-  private void dropped(Rumor rumor) {
-    meter.dropped(rumor);
-    fallen = rumor;
+  /** Handles the packets that wait in the socket; call it before using the protocol's state. */
+  void catchUp() {
+    long now = nowNanos();
+    socket.catchUp(now, stalls.isOn(now));
   }
 
-  /** Applies the next {@code count} queued rumors. */
-  void apply(int count) {
-    memberlist.hear(handoff, count, nowNanos());
-    applyNext();
-  }
-
-  private void applyNext() {
-    int count = Math.min(NEWS_AT_ONCE, handoff.size());
-    isApplying = count > 0;
-    if (isApplying && lock.isHeld()) {
-      lock.await(this::applyNext);
-    } else if (isApplying) {
-      worker.tell(new Apply(count));
-    }
+  /** Returns the CPU time of the protocol's work since the last call. */
+  long takeCpuNanos() {
+    Effort done = memberlist.effort();
+    long rumors = done.staleNews + done.newNews + done.staleIntents + done.newIntents;
+    done.clear();
+    return costs.news((int) rumors);
   }
 
   /** Asks the seeds for their tables, unless one of them has answered. */
@@ -222,8 +202,9 @@ final class Agent implements Memberlist.Port {
   void leaveNow() {
     if (isLeaving) {
       isLeaving = false;
+      catchUp();
       memberlist.members().leave(nowNanos());
-      report(Report.Kind.LEFT, socket.self());
+      report(Report.Kind.LEFT, env.self());
       worker.tell(Leave.TOLD);
       wake();
     }
@@ -249,51 +230,70 @@ final class Agent implements Memberlist.Port {
     wake();
   }
 
-  /** Wakes the worker if the next deadline is earlier than its timer. */
+  /** Moves the worker's alarm to the next deadline, unless it has rung. */
   void wake() {
-    long next = nextNanos();
-    if (next < armedForNanos) {
-      armedForNanos = next;
-      worker.tell(Due.SOONER);
+    long now = nowNanos();
+    if (armedForNanos > now) {
+      catchUp();
+      long next = plan(now);
+      if (next != armedForNanos) {
+        arm(next);
+      }
     }
+    socket.pay(now);
   }
 
-  /** Records and returns the deadline of the worker's next timer, replacing the previous one. */
-  long arm() {
-    armedForNanos = nextNanos();
-    return armedForNanos;
+  private void arm(long nanos) {
+    armedForNanos = nanos;
+    requireNonNull(alarm).ringAt(nanos);
   }
 
-  private long nextNanos() {
+  /** Lets the socket hold packets if it may, and returns the time of the worker's next turn. */
+  private long plan(long now) {
+    boolean isStalled = stalls.isOn(now);
+    long next =
+        isStalled
+            ? Math.min(stalls.overNanos(now), memberlist.nextWithoutSendingNanos())
+            : memberlist.nextNanos(now);
+    if (!isStalled && now >= stalls.endNanos()) {
+      socket.hold(now, next);
+    }
+    return backlog.isDue() ? now : Math.min(next, socket.nextNanos(now));
+  }
+
+  /** The worker's turn: applies news, runs expired timers, and pays for both. */
+  void due(Env<?> thread) {
     long now = nowNanos();
-    return stalls.isOn(now)
-        ? Math.min(stalls.overNanos(now), memberlist.nextWithoutSendingNanos())
-        : memberlist.nextNanos(now);
-  }
-
-  /** Runs expired timers, and deferred work once a stall has ended. */
-  void due() {
-    long now = nowNanos();
+    catchUp();
+    backlog.work(now);
     if (stalls.isOn(now)) {
       memberlist.dueWithoutSending(now);
-      return;
+    } else {
+      memberlist.due(now);
+      if (isLeaving && !memberlist.intents().isAnnouncing()) {
+        leaveNow();
+      }
     }
-    List<Runnable> late = List.copyOf(held);
-    held.clear();
-    memberlist.due(now);
-    if (!memberlist.intents().isAnnouncing()) {
-      leaveNow();
+    backlog.charge();
+    if (!held.isEmpty() && !stalls.isOn(now)) {
+      List<Runnable> late = List.copyOf(held);
+      held.clear();
+      late.forEach(Runnable::run);
     }
-    late.forEach(Runnable::run);
+    backlog.pay(thread);
+    arm(plan(now));
+    socket.pay(now);
+    meter.show(memberlist);
   }
 
   /** Reports to the log reader only that this agent goes silent. */
   void silent() {
-    report(Report.Kind.SILENT, socket.self());
+    report(Report.Kind.SILENT, env.self());
   }
 
   /** Sets the agent's stall schedule. */
   void stall(Stalls newStalls) {
+    catchUp();
     stalls = newStalls;
     silent();
     wake();
@@ -309,6 +309,7 @@ final class Agent implements Memberlist.Port {
       held.add(work);
       wake();
     } else {
+      catchUp();
       work.run();
     }
   }
@@ -319,6 +320,7 @@ final class Agent implements Memberlist.Port {
       held.add(work);
       afterStall(thread.block());
     } else {
+      catchUp();
       work.run();
     }
   }
@@ -328,7 +330,7 @@ final class Agent implements Memberlist.Port {
   @Override
   public void send(Address to, Packet packet) {
     meter.sent(packet);
-    socket.send(to, packet);
+    env.send(to, packet);
   }
 
   @Override
@@ -343,7 +345,7 @@ final class Agent implements Memberlist.Port {
 
   @Override
   public void learnt(News news) {
-    meter.learnt(news);
+    meter.learnt(news, socket.protocolNanos());
   }
 
   @Override
@@ -357,14 +359,14 @@ final class Agent implements Memberlist.Port {
     }
     if (audience.follows().test(member)) {
       MemberEvent event = new MemberEvent(kind, member);
-      audience.processes().forEach(process -> socket.send(process, event));
+      audience.processes().forEach(process -> env.send(process, event));
     }
   }
 
   /** Sends a log line to the log reader, outside the protocol. */
   private void report(Report.Kind what, Address about) {
     if (log != null) {
-      socket.send(log, new Report(socket.self(), what, about, nowNanos()));
+      env.send(log, new Report(env.self(), what, about, socket.protocolNanos()));
     }
   }
 

@@ -188,11 +188,11 @@ final class GossipMeter {
     bytes.add(table.sizeBytes());
   }
 
-  void learnt(News learnt) {
+  void learnt(News learnt, long nowNanos) {
     ByState meters = requireNonNull(byState.get(learnt.state()));
     meters.news().increment();
     if (learnt.bornNanos() != News.UNDATED) {
-      meters.ages().recordNanos(env.monotonicNanos() - learnt.bornNanos());
+      meters.ages().recordNanos(nowNanos - learnt.bornNanos());
     }
   }
 

@@ -8,22 +8,29 @@ import dev.cascade.node.ProcessSpec;
 import dev.cascade.node.WireMessage;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.ExtensibleBehavior;
 import org.apache.pekko.actor.typed.PostStop;
-import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
-import org.apache.pekko.actor.typed.javadsl.Receive;
+import org.apache.pekko.actor.typed.Signal;
+import org.apache.pekko.actor.typed.TypedActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
- * An agent's socket for datagrams: it decodes packets, answers pings at once, and queues news. Its
- * mailbox is the kernel's receive buffer.
+ * The thread that reads an agent's {@link Socket}: it decodes packets, answers pings at once, and
+ * hands news on. Its mailbox is the kernel's receive buffer.
  */
-final class Listener extends AbstractBehavior<WireMessage> {
+final class Listener extends ExtensibleBehavior<WireMessage> {
   private final Env<WireMessage> env;
   private final Agent agent;
 
   private Listener(Env<WireMessage> env, Agent agent) {
-    super(env.context());
     this.env = env;
     this.agent = agent;
+    Cost decoding = new Cost(agent.costs.packets(1), 0);
+    env.costs(
+        message ->
+            message instanceof Packet
+                ? decoding
+                : message instanceof Agent.Due ? agent.socket.job() : Cost.FREE);
   }
 
   /**
@@ -33,43 +40,58 @@ final class Listener extends AbstractBehavior<WireMessage> {
    */
   static ProcessSpec<WireMessage> spec(
       GossipConfig config, Beliefs beliefs, Function<Disk, Agent.Pool> pool) {
-    Cost decoding = Cost.work(config.packetCpu());
     return ProcessSpec.<WireMessage>of(
             env -> {
               Agent.Pool others = pool.apply(env.disk(Disk.Lifetime.MACHINE));
               return new Listener(env, new Agent(env, config, beliefs, others));
             })
-        .mailbox(config.socketPackets(), Overflow.DROP_NEWEST)
-        .cost(message -> message instanceof Packet ? decoding : Cost.FREE);
+        .mailbox(config.socketPackets(), Overflow.DROP_NEWEST);
   }
 
   @Override
-  public Receive<WireMessage> createReceive() {
-    return newReceiveBuilder()
-        .onMessage(Packet.class, this::onPacket)
-        .onSignal(PostStop.class, stopped -> onStop())
-        .build();
+  public Behavior<WireMessage> receive(
+      TypedActorContext<WireMessage> context, WireMessage message) {
+    if (message instanceof Packet packet) {
+      agent.take(env, () -> onPacket(packet));
+    } else if (message instanceof Agent.Due) {
+      agent.socket.paid();
+    } else {
+      return Behaviors.unhandled();
+    }
+    return this;
   }
 
-  private Behavior<WireMessage> onPacket(Packet packet) {
-    agent.take(env, () -> read(packet));
-    return this;
+  /** A ping is answered only when the threads that wait for the lock have had it. */
+  private void onPacket(Packet packet) {
+    boolean isPing =
+        packet.kind() == Packet.Kind.PING || packet.kind() == Packet.Kind.INDIRECT_PING;
+    if (isPing && agent.lock.isAwaited() && agent.keys.accepts(packet.key())) {
+      Runnable unblock = env.block();
+      agent.socket.blocked(true);
+      agent.lock.await(
+          () -> {
+            agent.socket.blocked(false);
+            unblock.run();
+            agent.afterStall(() -> read(packet));
+          });
+      agent.wake();
+    } else {
+      read(packet);
+    }
   }
 
   private void read(Packet packet) {
-    if (!agent.keys.accepts(packet.key())) {
-      agent.meter.unreadable();
-      return;
-    }
-    agent.memberlist.receive(packet, agent.nowNanos());
-    if (packet.rumors() > 0) {
-      agent.offer(packet);
-    }
+    agent.socket.read(packet, agent.nowNanos());
     agent.wake();
   }
 
-  private Behavior<WireMessage> onStop() {
-    agent.memberlist.stop();
-    return this;
+  @Override
+  public Behavior<WireMessage> receiveSignal(
+      TypedActorContext<WireMessage> context, Signal signal) {
+    if (signal instanceof PostStop) {
+      agent.memberlist.stop();
+      return this;
+    }
+    return Behaviors.unhandled();
   }
 }

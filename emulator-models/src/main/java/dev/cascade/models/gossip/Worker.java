@@ -1,6 +1,5 @@
 package dev.cascade.models.gossip;
 
-import dev.cascade.node.Cost;
 import dev.cascade.node.Env;
 import dev.cascade.node.Outcome;
 import dev.cascade.node.ProcessSpec;
@@ -38,24 +37,17 @@ final class Worker extends AbstractBehavior<WireMessage> {
     this.env = env;
     this.timers = timers;
     this.agent = agent;
+    agent.start(env.alarm(Agent.Due.NOW));
   }
 
   static ProcessSpec<WireMessage> spec(Agent agent) {
-    long newsNanos = agent.config.newsCpu().toNanos();
-    return ProcessSpec.<WireMessage>of(
-            env -> Behaviors.withTimers(timers -> new Worker(env, timers, agent)))
-        .cost(
-            message ->
-                message instanceof Agent.Apply apply
-                    ? new Cost(apply.count() * newsNanos, 0)
-                    : Cost.FREE);
+    return ProcessSpec.of(env -> Behaviors.withTimers(timers -> new Worker(env, timers, agent)));
   }
 
   @Override
   public Receive<WireMessage> createReceive() {
     return newReceiveBuilder()
-        .onMessage(Agent.Apply.class, this::onApply)
-        .onMessage(Agent.Due.class, this::onDue)
+        .onMessage(Agent.Due.class, due -> onDue())
         .onMessage(Agent.Connect.class, this::onConnect)
         .onMessage(Connected.class, this::onConnected)
         .onMessage(Agent.Join.class, this::onJoin)
@@ -69,21 +61,8 @@ final class Worker extends AbstractBehavior<WireMessage> {
         .build();
   }
 
-  private Behavior<WireMessage> onApply(Agent.Apply apply) {
-    agent.apply(apply.count());
-    agent.wake();
-    agent.meter.show(agent.memberlist);
-    return this;
-  }
-
-  private Behavior<WireMessage> onDue(Agent.Due due) {
-    agent.due();
-    long next = agent.arm();
-    if (next != Long.MAX_VALUE) {
-      timers.startSingleTimer(
-          Agent.Due.NOW, Agent.Due.NOW, Duration.ofNanos(Math.max(1, next - agent.nowNanos())));
-    }
-    agent.meter.show(agent.memberlist);
+  private Behavior<WireMessage> onDue() {
+    agent.due(env);
     return this;
   }
 
