@@ -4,9 +4,12 @@ metadata:
   name: lifeguard-interval
   title: Members that stall repeatedly declare healthy ones dead, unless they track their own health
   labels: {class: gray-failure, layer: membership, level: intro}
-# the interval experiment of arXiv 1707.00788, section V-D
+# the interval experiment of arXiv 1707.00788, section V-D, at one point of its grid
+# lha-probe alone changes little here: it waits 8 s at most. It helps with anomalyDuration 2048ms and normalInterval 1ms.
 spec:
   duration: 140s
+
+  network: {default: {latency: 50us, jitter: 10us}}   # loopback: all agents of the paper share one machine
 
   configuration:
     members: 128
@@ -21,7 +24,14 @@ spec:
     - name: agents
       model: gossip
       replicas: $(members)
-      config: {detector: $(detector), suspicionMult: $(alpha), suspicionMaxTimeoutMult: $(beta), log: logs}
+      config:
+        detector: $(detector)
+        suspicionMult: $(alpha)
+        suspicionMaxTimeoutMult: $(beta)
+        log: logs
+        cores: 1                                        # each agent is pinned to a core (section V-E)
+        handoff: {priority: false, newestFirst: false}  # Consul's queues of 2017
+        costs: {listQueue: {}}
     - {name: logs, model: gossip-log, config: {pool: [agents]}}
 
   method:

@@ -8,6 +8,8 @@ metadata:
 spec:
   duration: 2m
 
+  network: {default: {latency: 50us, jitter: 10us}}   # loopback: all agents of the paper share one machine
+
   configuration:
     members: 128
     anomalies: 16
@@ -20,7 +22,14 @@ spec:
     - name: agents
       model: gossip
       replicas: $(members)
-      config: {detector: $(detector), suspicionMult: $(alpha), suspicionMaxTimeoutMult: $(beta), log: logs}
+      config:
+        detector: $(detector)
+        suspicionMult: $(alpha)
+        suspicionMaxTimeoutMult: $(beta)
+        log: logs
+        cores: 1                                        # each agent is pinned to a core (section V-E)
+        handoff: {priority: false, newestFirst: false}  # Consul's queues of 2017
+        costs: {listQueue: {}}
     - {name: logs, model: gossip-log, config: {pool: [agents]}}
 
   method:
