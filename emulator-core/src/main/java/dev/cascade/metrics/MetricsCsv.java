@@ -2,13 +2,16 @@ package dev.cascade.metrics;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Arrays;
 
 /**
  * Writes {@code metrics.csv}, for spreadsheets and data frames: one number a row, only where a
  * series changed. The fields are {@code total} of a counter; {@code min}, {@code max} and {@code
  * last} of a gauge; of a histogram {@code count} and {@code sum} (seconds) since the start, and
  * {@code p50}, {@code p95}, {@code p99} and {@code max} (seconds) of this tick alone. A gauge that
- * ended has the last value NaN.
+ * ended has the last value NaN. In a metric with more than {@link SeriesStore#CROWD} series, a
+ * gauge's {@code min} and {@code max} are left out where they equal this or the previous {@code
+ * last}.
  *
  * <p>Rows are in the order of the series, then of time. It does not hold the buckets: as rows they
  * would be the larger part of the file by far, as text they would spoil a column of numbers.
@@ -33,22 +36,38 @@ public final class MetricsCsv {
 
   private void write() throws IOException {
     out.append("time_seconds,name,labels,field,value\n");
+    String[] times = new String[store.ticks()];
+    Arrays.setAll(times, tick -> NumberText.seconds(store.timeNanos(tick)));
     for (Series series : store.series()) {
-      String columns = quoted(series.key().name()) + "," + quoted(labels(series.key())) + ",";
+      String columns = "," + quoted(series.key().name()) + "," + quoted(labels(series.key())) + ",";
+      boolean isInCrowd = store.isInCrowd(series);
       for (int change = 0; change < series.changes(); change++) {
         int tick = series.tickOf(change);
-        String row = NumberText.seconds(store.timeNanos(tick)) + "," + columns;
+        String row = times[tick] + columns;
         if (series instanceof CounterSeries counter) {
-          line(row, "total", Long.toString(counter.totalAt(tick)));
+          line(row, "total", Long.toString(counter.totalOf(change)));
         } else if (series instanceof GaugeSeries gauge) {
-          line(row, "min", NumberText.of(gauge.minAt(tick)));
-          line(row, "max", NumberText.of(gauge.maxAt(tick)));
-          line(row, "last", NumberText.of(gauge.lastAt(tick)));
+          gauge(row, gauge, change, isInCrowd);
         } else if (series instanceof HistogramSeries histogram) {
           histogram(row, histogram, change, tick);
         }
       }
     }
+  }
+
+  private void gauge(String row, GaugeSeries gauge, int change, boolean isInCrowd)
+      throws IOException {
+    double before = gauge.lastOf(change - 1);
+    double min = gauge.minOf(change, gauge.tickOf(change));
+    double max = gauge.maxOf(change, gauge.tickOf(change));
+    double last = gauge.lastOf(change);
+    if (!isInCrowd || (min != before && min != last)) {
+      line(row, "min", NumberText.of(min));
+    }
+    if (!isInCrowd || (max != before && max != last)) {
+      line(row, "max", NumberText.of(max));
+    }
+    line(row, "last", NumberText.of(last));
   }
 
   private void histogram(String row, HistogramSeries histogram, int change, int tick)

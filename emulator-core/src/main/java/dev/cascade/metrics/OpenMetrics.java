@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  * changed and at the tick before, so that steps stay steps, and now and then in between, so that no
  * query takes the series for stale. A gauge is its value at the end of the tick; histograms have
  * the bounds of OpenTelemetry and five below them, each exact to 0.1 %.
+ *
+ * <p>A metric with very many series repeats samples as seldom as Prometheus's look-back allows, and
+ * its gauges not at the tick before a change. The value at each time, and each increase, remain.
  */
 public final class OpenMetrics {
   /** OpenTelemetry's bounds for HTTP durations, and five shorter ones for calls within a rack. */
@@ -48,6 +51,11 @@ public final class OpenMetrics {
 
   /** Well within the five minutes that Prometheus looks back; there may be many gauges. */
   private static final Duration GAUGES_AT_LEAST_EVERY = Duration.ofMinutes(2);
+
+  /**
+   * Just within those five minutes, for a metric with more than {@link SeriesStore#CROWD} series.
+   */
+  private static final Duration CROWD_AT_LEAST_EVERY = Duration.ofMinutes(4);
 
   private static final List<String> UNITS = List.of("seconds", "bytes", "ratio");
 
@@ -117,26 +125,44 @@ public final class OpenMetrics {
   private void samples(Series series) throws IOException {
     if (series instanceof CounterSeries counter) {
       String sample = withoutTotal(counter.key().name()) + "_total" + braces(counter.key());
-      forTicks(
-          series,
-          COUNTERS_AT_LEAST_EVERY,
-          tick -> line(sample, Long.toString(counter.totalAt(tick)), tick));
+      forTicks(series, tick -> line(sample, Long.toString(counter.totalAt(tick)), tick));
     } else if (series instanceof GaugeSeries gauge) {
-      String sample = gauge.key().name() + braces(gauge.key());
-      boolean[] lives = new boolean[1];
-      forTicks(
-          series,
-          GAUGES_AT_LEAST_EVERY,
-          tick -> {
-            double value = gauge.lastAt(tick);
-            boolean isNumber = !Double.isNaN(value);
-            if (isNumber || lives[0]) { // end with one NaN, or Prometheus keeps the value
-              line(sample, NumberText.of(value), tick);
-            }
-            lives[0] = isNumber;
-          });
+      gauge(gauge);
     } else if (series instanceof HistogramSeries histogram) {
       histogram(histogram);
+    }
+  }
+
+  /** Ends each life of a gauge with one NaN, or Prometheus would keep its value. */
+  private void gauge(GaugeSeries gauge) throws IOException {
+    String name = gauge.key().name() + braces(gauge.key());
+    boolean isInCrowd = store.isInCrowd(gauge);
+    for (int change = 0; change < gauge.changes(); change++) {
+      int tick = gauge.tickOf(change);
+      String value = NumberText.of(gauge.lastOf(change));
+      boolean lives = !Double.isNaN(gauge.lastOf(change));
+      if (lives || !gauge.beginsWith(change)) {
+        line(name, value, tick);
+      }
+      if (lives) {
+        int next = change + 1 < gauge.changes() ? gauge.tickOf(change + 1) : store.ticks();
+        Sample same = later -> line(name, value, later);
+        if (isInCrowd) {
+          keepFresh(tick, next, same);
+        } else {
+          fill(tick, next - 1, GAUGES_AT_LEAST_EVERY, same);
+        }
+      }
+    }
+  }
+
+  /** Repeats a sample only as often as keeps it from going stale before the next change. */
+  private void keepFresh(int written, int next, Sample sample) throws IOException {
+    int last = Math.min(next, store.ticks() - 1);
+    for (int tick = latest(written, CROWD_AT_LEAST_EVERY);
+        tick < last;
+        tick = latest(tick, CROWD_AT_LEAST_EVERY)) {
+      sample.at(tick);
     }
   }
 
@@ -149,7 +175,6 @@ public final class OpenMetrics {
     RunningCounts counts = new RunningCounts(histogram);
     forTicks(
         histogram,
-        COUNTERS_AT_LEAST_EVERY,
         tick -> {
           counts.moveTo(tick);
           long below = 0;
@@ -203,7 +228,10 @@ public final class OpenMetrics {
     void at(int tick) throws IOException;
   }
 
-  private void forTicks(Series series, Duration atLeastEvery, Sample sample) throws IOException {
+  /** Writes the samples of a counter or histogram. */
+  private void forTicks(Series series, Sample sample) throws IOException {
+    Duration atLeastEvery =
+        store.isInCrowd(series) ? CROWD_AT_LEAST_EVERY : COUNTERS_AT_LEAST_EVERY;
     int written = -1;
     for (int change = 0; change < series.changes(); change++) {
       int tick = series.tickOf(change);
@@ -223,13 +251,17 @@ public final class OpenMetrics {
       throws IOException {
     int previous = written;
     while (previous < last) {
-      long next = store.timeNanos(previous) + atLeastEvery.toNanos();
-      int tick = Math.min(last, Math.max(previous + 1, store.tickAtOrBefore(next)));
+      int tick = Math.min(last, latest(previous, atLeastEvery));
       if (tick >= 0) {
         sample.at(tick);
       }
       previous = tick;
     }
+  }
+
+  /** The last tick within a time after another; at least the next one. */
+  private int latest(int after, Duration within) {
+    return Math.max(after + 1, store.tickAtOrBefore(store.timeNanos(after) + within.toNanos()));
   }
 
   private void line(String sample, String value, int tick) throws IOException {

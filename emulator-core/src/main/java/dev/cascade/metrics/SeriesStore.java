@@ -21,6 +21,12 @@ import org.jspecify.annotations.Nullable;
  * start of the run.
  */
 public final class SeriesStore {
+  /**
+   * Series of one metric above which the text files leave out what a reader can infer. Metrics have
+   * more where each of many pods has its own. A lower limit saves little.
+   */
+  static final int CROWD = 200;
+
   private final TreeMap<String, TreeMap<SeriesKey, Series>> families = new TreeMap<>();
   private final Map<String, List<Beginning>> beginnings = new TreeMap<>(); // by metric, then time
   private final LongColumn times = new LongColumn();
@@ -144,6 +150,11 @@ public final class SeriesStore {
   /** How many series a metric has. */
   int familySize(String name) {
     return family(name).size();
+  }
+
+  /** Whether a series' metric has more than {@link #CROWD} series. */
+  boolean isInCrowd(Series series) {
+    return familySize(series.key().name()) > CROWD;
   }
 
   /** The names of all metrics, sorted. */

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.HistogramLogProcessor;
 import org.HdrHistogram.HistogramLogReader;
@@ -116,6 +117,69 @@ class MetricFilesTest {
 
     assertThat(text.toString().lines().filter(line -> line.startsWith("queue")))
         .containsExactly("queue{host=\"a\"} 4 1", "queue{host=\"a\"} NaN 2");
+  }
+
+  /** Samples every 10 s for an hour; pod 0 changes at 1000 s and 1010 s, and ends at 2000 s. */
+  private void crowdedHour() {
+    HostMetrics first = registry.forHost("a");
+    for (int pod = 0; pod <= SeriesStore.CROWD; pod++) {
+      HostMetrics metrics = pod == 0 ? first : registry.forHost("a");
+      metrics.counter("drops_total", "pod", Integer.toString(pod)).increment();
+      metrics.gauge("queue", "pod", Integer.toString(pod)).set(4);
+    }
+    for (int seconds = 10; seconds <= 3600; seconds += 10) {
+      if (seconds == 1000) {
+        first.counter("drops_total", "pod", "0").increment();
+        first.gauge("queue", "pod", "0").set(6);
+      } else if (seconds == 1010) {
+        first.gauge("queue", "pod", "0").set(9);
+        first.gauge("queue", "pod", "0").set(5);
+      } else if (seconds == 2000) {
+        first.close();
+      }
+      tickAtSeconds(seconds);
+    }
+  }
+
+  private static String after(String prefix, StringBuilder text) {
+    return text.toString()
+        .lines()
+        .filter(line -> line.startsWith(prefix))
+        .map(line -> line.substring(prefix.length()))
+        .collect(Collectors.joining(","));
+  }
+
+  /** Issue 34. No gap is longer than 240 s, and a counter has a sample just before it grows. */
+  @Test
+  void openMetricsRepeatACrowdJustWithinTheLookBack() {
+    crowdedHour();
+
+    StringBuilder text = new StringBuilder();
+    OpenMetrics.write(store, List.of(), Instant.EPOCH, text);
+
+    assertThat(after("drops_total{pod=\"0\"} ", text))
+        .startsWith("1 10,1 250,1 490,1 730,1 970,1 990,2 1000,2 1240,")
+        .endsWith(",2 3160,2 3400,2 3600");
+    assertThat(after("queue{host=\"a\",pod=\"0\"} ", text))
+        .isEqualTo(
+            "4 10,4 250,4 490,4 730,4 970,6 1000,5 1010,5 1250,5 1490,5 1730,5 1970,NaN 2000");
+    assertThat(after("queue{host=\"a\",pod=\"1\"} ", text)).endsWith(",4 3130,4 3370");
+  }
+
+  @Test
+  void theTableOfACrowdHasOnlyExtremesThatAreNoLastValue() {
+    crowdedHour();
+
+    StringBuilder csv = new StringBuilder();
+    MetricsCsv.write(store, csv);
+
+    assertThat(csv.toString().lines().filter(row -> row.contains("queue,host=a;pod=0,")))
+        .containsExactly(
+            "10,queue,host=a;pod=0,last,4",
+            "1000,queue,host=a;pod=0,last,6",
+            "1010,queue,host=a;pod=0,max,9",
+            "1010,queue,host=a;pod=0,last,5",
+            "2000,queue,host=a;pod=0,last,NaN");
   }
 
   @Test
