@@ -12,7 +12,11 @@ import org.jspecify.annotations.Nullable;
  * place, type and reason, also as a metric.
  */
 final class Ledger {
+  /** Sites whose counts are remembered; beyond that all are looked up anew. */
+  private static final int SITES_MAX = 1 << 15;
+
   private final Shard shard;
+  private final Map<DropSite, Drops> bySite = new HashMap<>();
   private final Map<MessageCounts.Drop, Drops> drops = new HashMap<>(); // sorted when it is read
   private long sent;
   private long duplicated;
@@ -61,7 +65,7 @@ final class Ledger {
     HostRuntime host = process.host();
     if (host != null) { // Pekko's own messages are not counted
       shard.work().fell(message, WorkCounts.End.SHED);
-      drop(host, process.place(), message.payload, reason);
+      drop(host, DropSite.at(process.place(), message.payload, reason));
     }
   }
 
@@ -86,7 +90,7 @@ final class Ledger {
       }
       handled--;
       shard.work().unhandled(bill);
-      drop(host, process.place(), payload, reason);
+      drop(host, DropSite.at(process.place(), payload, reason));
     }
   }
 
@@ -113,15 +117,16 @@ final class Ledger {
     }
     LinkEnd end = shard.directory().end(message.to().host());
     String target = end == null ? message.to().host() : end.host().entry();
-    drop(host, host.info().entry() + "->" + target, message.payload, reason);
+    drop(host, DropSite.onLink(host.info().entry(), target, message.payload, reason));
   }
 
   /** Counts a message that arrived but found no receiver. */
   void dropOnArrival(HostRuntime host, Message message, String reason) {
     boolean isReply = message.kind == Message.Kind.REPLY;
     shard.work().fell(message, isReply ? WorkCounts.End.GIVEN_UP : WorkCounts.End.LOST);
-    String place = host.info().entry() + "/" + message.to().process();
-    drop(host, place, message.payload, reason);
+    drop(
+        host,
+        DropSite.atProcess(host.info().entry(), message.to().process(), message.payload, reason));
   }
 
   /** Counts a message sent directly to a stopped actor. */
@@ -129,41 +134,44 @@ final class Ledger {
     HostRuntime host = shard.currentHost();
     if (host != null && !MessageType.isSignal(payload)) {
       sent++;
-      drop(host, host.info().entry(), payload, "dead");
+      drop(host, DropSite.at(host.info().entry(), payload, "dead"));
     }
   }
 
-  private void drop(HostRuntime host, String place, Object payload, String reason) {
-    String type = MessageType.nameOf(payload);
-    Drops of =
-        drops.computeIfAbsent(
-            new MessageCounts.Drop(place, type, reason),
-            kind ->
-                new Drops(
-                    host.metrics()
-                        .counter(
-                            "messages_dropped_total",
-                            "place",
-                            place,
-                            "type",
-                            type,
-                            "reason",
-                            reason)));
+  private void drop(HostRuntime host, DropSite site) {
+    Drops of = bySite.get(site);
+    if (of == null) {
+      if (bySite.size() == SITES_MAX) {
+        bySite.clear();
+      }
+      of = drops.computeIfAbsent(site.kind(), kind -> new Drops(kind, host.metrics()));
+      bySite.put(site, of);
+    }
     of.count++;
     CauseLog causes = shard.causes();
     if (causes != null) {
-      causes.dropped(new MessageCounts.Drop(place, type, reason), shard.nowNanos());
+      causes.dropped(of.kind, shard.nowNanos());
     }
     of.metric.increment();
   }
 
   /** Drops of one kind, counted both for the balance check and as a metric. */
   private static final class Drops {
+    private final MessageCounts.Drop kind;
     private final Metrics.Counter metric;
     private long count;
 
-    Drops(Metrics.Counter metric) {
-      this.metric = metric;
+    Drops(MessageCounts.Drop kind, Metrics metrics) {
+      this.kind = kind;
+      this.metric =
+          metrics.counter(
+              "messages_dropped_total",
+              "place",
+              kind.place(),
+              "type",
+              kind.type(),
+              "reason",
+              kind.reason());
     }
   }
 

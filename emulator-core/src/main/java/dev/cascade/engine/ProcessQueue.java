@@ -90,6 +90,8 @@ final class ProcessQueue
   private Cpu.@Nullable Group cpuGroup;
   private @Nullable Consumer<Exit> onExit;
   private @Nullable Cgroup cgroup; // only at the root of a container
+  private Metrics.@Nullable Counter cpuUsage; // only within a container
+  private long formerChildrenNanos; // CPU time of those that have stopped
   private @Nullable OwnMetrics metrics;
 
   /** The host's queues in the order of their creation. */
@@ -146,6 +148,9 @@ final class ProcessQueue
     Container container = spec == null ? null : spec.container();
     if (host != null && container != null) {
       this.cgroup = new Cgroup(host, this, container);
+      this.cpuUsage = cgroup.counter(ResourceMetrics.CPU_USAGE);
+    } else if (parent != null) {
+      this.cpuUsage = parent.cpuUsage;
     }
     this.cpuGroup = groupOf(spec);
   }
@@ -229,6 +234,9 @@ final class ProcessQueue
     }
     if (service != null) {
       service.cancel();
+    }
+    if (parent != null) {
+      parent.formerChildrenNanos += cpuNanos();
     }
     Message left = head;
     head = null;
@@ -458,7 +466,7 @@ final class ProcessQueue
     } else {
       state = State.SERVING;
       if (service == null) {
-        service = new Service(this, host);
+        service = new Service(this, host, cpuUsage);
       }
       service.begin(price, bill, cpuGroup(host));
     }
@@ -591,9 +599,10 @@ final class ProcessQueue
     return service == null ? 0 : service.usedNanos();
   }
 
-  /** CPU time that it has used since it was started, in nanoseconds. */
+  /** CPU time that it and its stopped children have used since it was started, in nanoseconds. */
   long cpuNanos() {
     return (service == null ? 0 : service.totalNanos())
+        + formerChildrenNanos
         + (cgroup == null ? 0 : cgroup.stressNanos());
   }
 

@@ -2,6 +2,7 @@ package dev.cascade.engine;
 
 import dev.cascade.engine.host.Cpu;
 import dev.cascade.node.Cost;
+import dev.cascade.node.Metrics;
 import dev.cascade.time.Event;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +21,7 @@ final class Service extends Cpu.Job {
           process.served();
         }
       };
+  private final Metrics.@Nullable Counter usage; // of its container
   private Cpu.Group group;
   private @Nullable Bill bill;
   private long workNanos;
@@ -29,9 +31,10 @@ final class Service extends Cpu.Job {
   private double suspendedNanos = NOTHING_LEFT;
   private long chargedNanos; // for all messages so far
 
-  Service(ProcessQueue process, HostRuntime host) {
+  Service(ProcessQueue process, HostRuntime host, Metrics.@Nullable Counter usage) {
     this.process = process;
     this.host = host;
+    this.usage = usage;
     this.group = host.cpu().unlimited();
   }
 
@@ -120,6 +123,9 @@ final class Service extends Cpu.Job {
   private void charge(long nanos) {
     if (nanos > 0) {
       chargedNanos += nanos;
+      if (usage != null) {
+        usage.add(nanos);
+      }
       host.shard().work().worked(bill, nanos);
     }
     bill = null;

@@ -9,6 +9,7 @@ import java.util.List;
  */
 public final class ResourceMetrics {
   public static final String CPU_SATURATED = "host_cpu_saturated_seconds_total";
+  public static final String CPU_USAGE = "container_cpu_usage_nanoseconds_total";
   public static final String PERIODS = "container_cpu_cfs_periods_total";
   public static final String THROTTLED_PERIODS = "container_cpu_cfs_throttled_periods_total";
   public static final String THROTTLED_SECONDS = "container_cpu_cfs_throttled_seconds_total";
@@ -40,6 +41,11 @@ public final class ResourceMetrics {
                   "Seconds in which messages of a host waited for the bandwidth of an interface or link.",
                   "entry")
               .role(Role.NETWORK_SATURATION),
+          MetricInfo.counter(
+              CPU_USAGE,
+              "CPU time of the work that containers have ended. Its rate divided by 1e9 is in cores.",
+              "entry",
+              "container"),
           MetricInfo.counter(
               PERIODS,
               "Periods of 100 ms in which a container with a CPU limit had work.",

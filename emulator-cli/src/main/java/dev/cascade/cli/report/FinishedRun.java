@@ -14,9 +14,11 @@ import dev.cascade.run.result.PropertyReport;
 import dev.cascade.run.result.Results;
 import dev.cascade.run.result.RunInfo;
 import dev.cascade.scenario.ModelCatalog;
+import dev.cascade.scenario.Overrides;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.ScenarioException;
 import dev.cascade.scenario.ScenarioReader;
+import dev.cascade.scenario.ScenarioSource;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -64,7 +66,9 @@ record FinishedRun(
     try {
       ModelCatalog models =
           ModelCatalog.load().withBuiltIns(MetricVocabulary.ENGINE_METRICS, List.of());
-      return new ScenarioReader(models).read(folder.scenarioFile()).scenario();
+      return new ScenarioReader(models)
+          .readToRun(ScenarioSource.file(folder.scenarioFile()), Overrides.NONE)
+          .scenario();
     } catch (ScenarioException unreadable) {
       return null;
     }

@@ -86,6 +86,30 @@ class SidecarScenarioTest {
     }
   }
 
+  /**
+   * Each new pod's image takes 25 s of a core. Beside three agents that always merge tables, the
+   * daemon gets at most half a core, so that a pod created at 60 s cannot be ready before 110 s.
+   */
+  @Test
+  void busyAgentsTakeTheCoresOfTheirNodeFromItsDaemon() {
+    String agents =
+        "sum(rate('container_cpu_usage_nanoseconds_total{container=\"shop.consul\"}', '30s'))";
+    String quiet = SCENARIO.formatted("{pull: 25s}");
+    String busy = quiet.replace("[shop/web]", "[shop/web], gossip: {entryCpu: 1m, tcpTimeout: 1h}");
+    try (Emulation run = start(quiet, 1)) {
+      run.advanceTo(Duration.ofSeconds(105));
+
+      assertThat(value(run, "gauge('kubernetes_service_endpoints')")).isEqualTo(8);
+      assertThat(value(run, agents) / 1e9).isStrictlyBetween(0.0, 0.1);
+    }
+    try (Emulation run = start(busy, 1)) {
+      run.advanceTo(Duration.ofSeconds(105));
+
+      assertThat(value(run, "gauge('kubernetes_service_endpoints')")).isEqualTo(6);
+      assertThat(value(run, agents) / 1e9).as("cores, of four").isBetween(2.0, 4.0);
+    }
+  }
+
   /** The two new pods are deleted a minute later, with four of the old ones. */
   @Test
   void podsThatEndAreCountedByWhatHadStarted() {
