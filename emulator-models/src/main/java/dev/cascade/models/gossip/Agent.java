@@ -164,10 +164,7 @@ final class Agent implements Memberlist.Port {
 
   /** Returns the CPU time of the protocol's work since the last call. */
   long takeCpuNanos() {
-    Effort done = memberlist.effort();
-    long rumors = done.staleNews + done.newNews + done.staleIntents + done.newIntents;
-    done.clear();
-    return costs.news((int) rumors);
+    return costs.take(memberlist.effort(), memberlist.queued());
   }
 
   /** Asks the seeds for their tables, unless one of them has answered. */
@@ -217,17 +214,6 @@ final class Agent implements Memberlist.Port {
       memberlist.intents().announce(false, nowNanos());
       wake();
     }
-  }
-
-  /** Returns the full member table for an exchange. */
-  Wire.Table table() {
-    return memberlist.table();
-  }
-
-  /** Merges another agent's table. */
-  void merge(Wire.Table table) {
-    memberlist.merge(table, 0, table.entries(), nowNanos());
-    wake();
   }
 
   /** Moves the worker's alarm to the next deadline, unless it has rung. */

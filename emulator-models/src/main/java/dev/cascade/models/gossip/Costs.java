@@ -12,6 +12,12 @@ final class Costs {
   /** Cost of the others, relative to those: it fits a joiner's merge of 41,000 members in 84 s. */
   private static final double UNCACHED_RATIO = 2.9;
 
+  /**
+   * Intents that are accepted, or passed in a scan, in the time of one piece of news: 4.4 and 6.5,
+   * measured with Go 1.26. They are not encoded again, and have no names to compare.
+   */
+  private static final int INTENTS_PER_NEWS = 5;
+
   private final long packetNanos;
   private final long newsNanos;
   private final long changeNanos;
@@ -39,29 +45,29 @@ final class Costs {
     return count * packetNanos;
   }
 
-  /** Decoding news or intents, and comparing them with the table. */
-  long news(int count) {
-    return count * newsNanos;
+  /**
+   * The protocol's counted work, which this clears.
+   *
+   * @param queued length of the queue of news
+   */
+  long take(Effort done, int queued) {
+    long rumors = done.staleNews + done.newNews + done.staleIntents + done.newIntents;
+    long scanned = done.newsScanned;
+    if (queued > CACHED_BROADCASTS) {
+      scanned += (long) (scanned * (UNCACHED_RATIO - 1) * (queued - CACHED_BROADCASTS) / queued);
+    }
+    long nanos =
+        rumors * newsNanos
+            + (done.newNews * changeNanos + scanned * scanNanos)
+            + (done.newIntents * changeNanos + done.intentsScanned * scanNanos) / INTENTS_PER_NEWS
+            + (done.newsSorted + done.intentsSorted) * sortNanos;
+    done.clear();
+    return nanos;
   }
 
-  /**
-   * Accepting news, intents or table entries, and queuing them as broadcasts.
-   *
-   * @param queued mean length of the queue that they enter
-   */
-  long changes(int count, int queued) {
-    long uncached = Math.max(0, queued - CACHED_BROADCASTS);
-    long scanned = queued - uncached + (long) (uncached * UNCACHED_RATIO);
-    return count * (changeNanos + scanned * scanNanos);
-  }
-
-  /**
-   * Filling packets with broadcasts.
-   *
-   * @param queued length of the queues of news and of intents together
-   */
-  long sends(int packets, int queued) {
-    return sortNanos * packets * queued;
+  /** Accepting members of a received table. */
+  long changes(int count) {
+    return count * changeNanos;
   }
 
   /** Encoding or decoding the members of a table. */

@@ -4,32 +4,54 @@ import dev.cascade.node.Address;
 import dev.cascade.node.Env;
 import dev.cascade.node.Outcome;
 import dev.cascade.node.ProcessSpec;
+import dev.cascade.node.ReplyTo;
 import dev.cascade.node.WireMessage;
+import dev.cascade.node.WireRequest;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import org.apache.pekko.actor.typed.ActorRef;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.Receive;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Exchanges full member tables with other members, on join and periodically. Each exchange occupies
- * a {@link TableThread} while it uses CPU time.
+ * Exchanges full member tables with other members, on join and periodically (net.go). The member
+ * that asks connects, writes, reads and merges; the other reads, writes and merges. An exchange
+ * occupies a {@link TableThread} once it is connected.
  */
 final class Exchanges extends AbstractBehavior<WireMessage> {
   static final String NAME = "exchanges";
 
-  private record Exchanged(boolean isJoin, Outcome outcome) implements WireMessage {}
+  /** The loops that exchange tables after the join, one at a time: push/pull and reconnect. */
+  private static final int LOOPS = 2;
+
+  /** The handshake of a connection. */
+  record Dial(ReplyTo replyTo) implements WireRequest {}
+
+  /** The answer to a {@link Dial}. */
+  record Accepted() implements WireMessage {}
+
+  /** The end of a request; the reply is null if it failed. */
+  private record Ended(@Nullable WireMessage reply, Consumer<@Nullable WireMessage> then)
+      implements WireMessage {}
 
   private final Env<WireMessage> env;
   private final Agent agent;
-  private final ArrayDeque<ActorRef<TableThread.Work>> idle = new ArrayDeque<>();
+  private final Duration timeout;
+  private final ArrayDeque<TableThread> idle = new ArrayDeque<>();
   private int threads;
+  private int answering;
+  private int busyLoops;
+  private boolean isJoining;
 
   private Exchanges(Env<WireMessage> env, Agent agent) {
     super(env.context());
     this.env = env;
     this.agent = agent;
+    this.timeout = Duration.ofNanos(agent.config.protocol().streamTimeoutNanos());
   }
 
   static ProcessSpec<WireMessage> spec(Agent agent) {
@@ -39,128 +61,158 @@ final class Exchanges extends AbstractBehavior<WireMessage> {
   @Override
   public Receive<WireMessage> createReceive() {
     return newReceiveBuilder()
-        .onMessage(Agent.Exchange.class, asked -> work(0, ownEntries(), Long.MAX_VALUE, asked))
-        .onMessage(
-            Exchanged.class, exchanged -> work(entries(exchanged), 0, Long.MAX_VALUE, exchanged))
+        .onMessage(Agent.Exchange.class, this::onExchange)
+        .onMessage(Ended.class, this::onEnded)
+        .onMessage(Dial.class, this::onDial)
         .onMessage(Wire.Push.class, this::onPush)
-        .onMessage(TableThread.Done.class, this::onDone)
         .build();
   }
 
-  /**
-   * Number of entries in this agent's table when it is written. Serf adds a status for each member
-   * that failed or left, long after memberlist has forgotten it (LocalState, delegate.go, June
-   * 2018).
-   */
-  private int ownEntries() {
-    View view = agent.memberlist.view();
-    int statuses = view.known() + agent.memberlist.intents().left();
-    return agent.config.intents() ? Math.max(view.size(), statuses) : view.size();
-  }
+  // ---- the member that asks
 
-  /** Number of members in the reply's table. */
-  private static int entries(Exchanged exchanged) {
-    return exchanged.outcome() instanceof Outcome.Reply reply
-            && reply.message() instanceof Wire.Table table
-        ? table.memberCount()
-        : 0;
-  }
-
-  /**
-   * Reads the peer's table and writes this agent's, unless too many exchanges are open. The
-   * connection times out on this side as it does on the peer's. During a stall the request is held,
-   * then redelivered.
-   */
-  private Behavior<WireMessage> onPush(Wire.Push push) {
-    if (agent.isStalled()) {
-      ActorRef<WireMessage> self = getContext().getSelf();
-      return take(() -> self.tell(push));
+  /** Starts an exchange, unless the loop that would start it is still busy with the last. */
+  private Behavior<WireMessage> onExchange(Agent.Exchange asked) {
+    if (asked.isJoin() && !isJoining) {
+      isJoining = true;
+      join(asked.with(), false);
+    } else if (!asked.isJoin() && busyLoops < LOOPS) {
+      busyLoops++;
+      exchange(asked.with().get(0), isDone -> busyLoops--);
     }
+    return this;
+  }
+
+  /** Exchanges tables with each seed in turn; only then has the agent joined (Join, serf.go). */
+  private void join(List<Address> seeds, boolean hasMerged) {
+    if (seeds.isEmpty()) {
+      isJoining = false;
+      if (hasMerged) {
+        agent.joined();
+      }
+    } else {
+      exchange(seeds.get(0), isDone -> join(seeds.subList(1, seeds.size()), hasMerged || isDone));
+    }
+  }
+
+  private void exchange(Address peer, Consumer<Boolean> then) {
+    Consumer<Boolean> end =
+        isDone -> {
+          agent.meter.exchanged(isDone);
+          then.accept(isDone);
+        };
+    request(
+        peer,
+        Dial::new,
+        reply -> {
+          if (reply == null) {
+            end.accept(false);
+          } else {
+            TableThread thread = takeThread();
+            push(
+                peer,
+                thread,
+                isDone -> {
+                  release(thread);
+                  end.accept(isDone);
+                });
+          }
+        });
+  }
+
+  private void push(Address peer, TableThread thread, Consumer<Boolean> end) {
+    long untilNanos = agent.nowNanos() + timeout.toNanos();
+    thread.write(
+        mine -> {
+          if (agent.nowNanos() > untilNanos) {
+            end.accept(false);
+          } else {
+            agent.meter.sent(mine);
+            request(
+                peer, replyTo -> new Wire.Push(mine, replyTo), reply -> pull(reply, thread, end));
+          }
+        });
+  }
+
+  private void pull(@Nullable WireMessage reply, TableThread thread, Consumer<Boolean> end) {
+    if (reply instanceof Wire.Table theirs && agent.keys.accepts(theirs.key())) {
+      thread.read(theirs, () -> thread.merge(theirs, () -> end.accept(true)));
+    } else {
+      end.accept(false);
+    }
+  }
+
+  private void request(
+      Address peer, Function<ReplyTo, WireRequest> request, Consumer<@Nullable WireMessage> then) {
+    env.request(
+        peer.child(NAME),
+        request,
+        timeout,
+        outcome ->
+            new Ended(outcome instanceof Outcome.Reply reply ? reply.message() : null, then));
+  }
+
+  private Behavior<WireMessage> onEnded(Ended ended) {
+    ended.then().accept(ended.reply());
+    return this;
+  }
+
+  // ---- the member that is asked
+
+  /** Answers at once, also in a stall, as the kernel does. */
+  private Behavior<WireMessage> onDial(Dial dial) {
+    env.reply(dial.replyTo(), new Accepted());
+    return this;
+  }
+
+  private Behavior<WireMessage> onPush(Wire.Push push) {
     if (!agent.keys.accepts(push.table().key())) {
       env.refuse(push, "unreadable");
-    } else if (threads - idle.size() >= agent.config.maxExchanges()) {
+    } else if (answering >= agent.config.maxExchanges()) {
       env.refuse(push, "too many exchanges");
     } else {
-      long untilNanos = agent.nowNanos() + agent.config.protocol().streamTimeoutNanos();
-      work(push.table().memberCount(), ownEntries(), untilNanos, push);
+      answer(push);
     }
     return this;
   }
 
   /**
-   * Runs the given numbers of entry reads and writes on a table thread, then handles the message.
+   * Reads and writes whole tables, however long the peer has been gone: both happen in memory. Only
+   * the sending fails then, and with it the merge.
    */
-  private Behavior<WireMessage> work(int read, int written, long untilNanos, WireMessage message) {
-    ActorRef<TableThread.Work> thread = idle.poll();
-    if (thread == null) {
-      thread =
-          env.spawn(
-              "table-" + ++threads,
-              TableThread.spec(agent.config.timeSlice(), getContext().getSelf()));
-    }
-    long entryNanos = agent.config.entryCpu().toNanos();
-    thread.tell(
-        new TableThread.Work(
-            (read + written) * entryNanos, written * entryNanos, untilNanos, message));
-    agent.meter.exchanging(threads - idle.size());
-    return this;
-  }
-
-  private Behavior<WireMessage> onDone(TableThread.Done done) {
-    idle.push(done.thread());
-    agent.meter.exchanging(threads - idle.size());
-    if (done.message() instanceof Agent.Exchange asked) {
-      push(asked);
-    } else if (done.message() instanceof Exchanged exchanged) {
-      take(() -> onExchanged(exchanged));
-    } else if (done.message() instanceof Wire.Push push) {
-      if (done.isInTime()) {
-        take(() -> answer(push));
-      } else {
-        env.refuse(push, "exchange too slow");
-      }
-    }
-    return this;
-  }
-
-  private void push(Agent.Exchange asked) {
-    Wire.Table mine = agent.table();
-    for (Address peer : asked.with()) {
-      agent.meter.sent(mine);
-      env.request(
-          peer.child(NAME),
-          replyTo -> new Wire.Push(mine, replyTo),
-          Duration.ofNanos(agent.config.protocol().streamTimeoutNanos()),
-          outcome -> new Exchanged(asked.isJoin(), outcome));
-    }
-  }
-
-  private Behavior<WireMessage> take(Runnable work) {
-    agent.take(env, work);
-    return this;
-  }
-
-  private void onExchanged(Exchanged exchanged) {
-    boolean isDone =
-        exchanged.outcome() instanceof Outcome.Reply reply
-            && reply.message() instanceof Wire.Table table
-            && agent.keys.accepts(table.key())
-            && merge(table, exchanged.isJoin());
-    agent.meter.exchanged(isDone);
-  }
-
-  private boolean merge(Wire.Table table, boolean isJoin) {
-    agent.merge(table);
-    if (isJoin) {
-      agent.joined();
-    }
-    return true;
-  }
-
   private void answer(Wire.Push push) {
-    Wire.Table mine = agent.table();
-    agent.meter.sent(mine);
-    env.reply(push.replyTo(), mine);
-    agent.merge(push.table());
+    long untilNanos = agent.nowNanos() + timeout.toNanos();
+    TableThread thread = takeThread();
+    answering++;
+    Runnable end =
+        () -> {
+          answering--;
+          release(thread);
+        };
+    Consumer<Wire.Table> send =
+        mine -> {
+          if (agent.nowNanos() > untilNanos) {
+            env.refuse(push, "exchange too slow");
+            end.run();
+          } else {
+            agent.meter.sent(mine);
+            env.reply(push.replyTo(), mine);
+            thread.merge(push.table(), end);
+          }
+        };
+    thread.read(push.table(), () -> thread.write(send));
+  }
+
+  // ---- threads
+
+  private TableThread takeThread() {
+    TableThread thread =
+        idle.isEmpty() ? new TableThread(env, "table-" + ++threads, agent) : idle.pop();
+    agent.meter.exchanging(threads - idle.size());
+    return thread;
+  }
+
+  private void release(TableThread thread) {
+    idle.push(thread);
+    agent.meter.exchanging(threads - idle.size());
   }
 }

@@ -32,10 +32,14 @@ final class Snapshot {
   private static final int FIXED_LINES = 600;
 
   /** Length of a batch. Longer ones need fewer engine events, but come in greater bursts. */
-  private static final long BATCH_NANOS = 50_000_000;
+  private static final long BATCH_NANOS = 200_000_000;
+
+  /** Length of a batch while the queue is full, and so the longest undue wait of a ping. */
+  private static final long FULL_BATCH_NANOS = 50_000_000;
 
   /** Rewrites for the thread, and the number of events that wait for them. */
-  private record Batch(int events, Cost cost) implements WireMessage {}
+  private record Batch(int rewrites, int events, long startNanos, Cost cost)
+      implements WireMessage {}
 
   private final Env<?> env;
   private final GossipConfig.SnapshotConfig config;
@@ -46,6 +50,7 @@ final class Snapshot {
   private int waitingEvents;
   private int dueRewrites;
   private long dueLines;
+  private long lastRewriteNanos;
   private boolean isWriting;
   private boolean holdsLock;
 
@@ -109,13 +114,15 @@ final class Snapshot {
     return ((long) rewrites * FIXED_LINES + lines) * config.lineCpu().toNanos();
   }
 
-  /** Number of rewrites that take {@link #BATCH_NANOS}; at least one, at most half the queue. */
+  /** Number of rewrites in a batch: at least one, and at most half the queue. */
   private int batchSize() {
-    long eachNanos =
+    long leastNanos =
         cpuNanos(1, dueLines / dueRewrites)
             + config.rewrite().toNanos()
             + env.diskLatency().toNanos();
-    return (int) Math.max(1, Math.min(config.capacity() / 2, BATCH_NANOS / eachNanos));
+    long rewrites =
+        (holdsLock ? FULL_BATCH_NANOS : BATCH_NANOS) / Math.max(leastNanos, lastRewriteNanos);
+    return (int) Math.max(1, Math.min(config.capacity() / 2, rewrites));
   }
 
   private void write() {
@@ -130,11 +137,12 @@ final class Snapshot {
     Cost cost =
         new Cost(cpuNanos(rewrites, lines), diskNanos, rewrites * env.diskLatency().toNanos());
     isWriting = true;
-    thread.tell(new Batch(events, cost));
+    thread.tell(new Batch(rewrites, events, env.monotonicNanos(), cost));
   }
 
   private void written(Batch batch) {
     isWriting = false;
+    lastRewriteNanos = (env.monotonicNanos() - batch.startNanos()) / batch.rewrites();
     waitingEvents = dueRewrites == 0 ? 0 : waitingEvents - batch.events();
     if (dueRewrites > 0 && (dueRewrites >= batchSize() || waitingEvents > dueRewrites)) {
       write();

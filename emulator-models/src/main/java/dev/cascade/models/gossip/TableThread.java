@@ -2,65 +2,96 @@ package dev.cascade.models.gossip;
 
 import dev.cascade.node.Cost;
 import dev.cascade.node.Env;
+import dev.cascade.node.HostSpec.CpuDiscipline;
 import dev.cascade.node.ProcessSpec;
-import dev.cascade.node.WireMessage;
-import java.time.Duration;
+import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
-import org.apache.pekko.actor.typed.javadsl.Receive;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
- * A thread that reads and writes tables for one exchange at a time. After each time slice it lets
- * other threads of its host run, as Go's scheduler makes it do.
+ * A thread that writes, reads and merges tables for one exchange at a time. Each of these takes its
+ * CPU time, and then calls back.
  */
-final class TableThread extends AbstractBehavior<TableThread.Work> {
-  private final Env<Work> env;
-  private final long sliceNanos;
-  private final ActorRef<WireMessage> exchanges;
+final class TableThread {
+  /** CPU time, and the action after it. */
+  private record Step(long nanos, Runnable next) {}
 
-  private TableThread(Env<Work> env, long sliceNanos, ActorRef<WireMessage> exchanges) {
-    super(env.context());
-    this.env = env;
-    this.sliceNanos = sliceNanos;
-    this.exchanges = exchanges;
+  private final Agent agent;
+  private final Costs costs;
+  private final long sliceNanos;
+  private final ActorRef<Step> self;
+
+  /** Starts the thread as a child of a process. */
+  TableThread(Env<?> parent, String name, Agent agent) {
+    GossipConfig config = agent.config;
+    this.agent = agent;
+    this.costs = agent.costs;
+    // Threads that share cores need not yield them.
+    this.sliceNanos =
+        config.cpuDiscipline() == CpuDiscipline.PROCESSOR_SHARING
+            ? Long.MAX_VALUE
+            : config.timeSlice().toNanos();
+    this.self =
+        parent.spawn(
+            name,
+            ProcessSpec.<Step>of(env -> Behaviors.receiveMessage(this::onStep))
+                .cost(step -> new Cost(Math.min(step.nanos(), sliceNanos), 0)));
+  }
+
+  private Behavior<Step> onStep(Step step) {
+    if (step.nanos() > sliceNanos) {
+      spend(step.nanos() - sliceNanos, step.next());
+    } else {
+      agent.afterStall(step.next());
+    }
+    return Behaviors.same();
+  }
+
+  private void spend(long nanos, Runnable next) {
+    self.tell(new Step(nanos, next));
   }
 
   /**
-   * Work for an exchange.
-   *
-   * @param nanos CPU time that it takes
-   * @param writeNanos the last part of that time, which no time-out shortens: memberlist encodes
-   *     its whole table before it touches the connection again (sendLocalState, net.go, June 2018)
-   * @param untilNanos when the connection ends, by the host's monotonic clock
-   * @param message the message to handle afterwards
+   * Copies the agent's table and encodes it, so that it is as old as that takes (sendLocalState,
+   * net.go). Serf lists its statuses under its lock (LocalState, delegate.go).
    */
-  record Work(long nanos, long writeNanos, long untilNanos, WireMessage message) {}
-
-  /** The thread is free again, and the message can be handled unless it took too long. */
-  record Done(ActorRef<Work> thread, WireMessage message, boolean isInTime)
-      implements WireMessage {}
-
-  static ProcessSpec<Work> spec(Duration timeSlice, ActorRef<WireMessage> exchanges) {
-    long sliceNanos = timeSlice.toNanos();
-    return ProcessSpec.<Work>of(env -> new TableThread(env, sliceNanos, exchanges))
-        .cost(work -> new Cost(Math.min(work.nanos(), sliceNanos), 0));
+  void write(Consumer<Wire.Table> then) {
+    agent.catchUp();
+    Wire.Table table = agent.memberlist.table();
+    agent.lock.take();
+    spend(
+        costs.statuses(ownStatuses()),
+        () -> {
+          agent.lock.release();
+          spend(costs.entries(table.memberCount()), () -> then.accept(table));
+        });
   }
 
-  @Override
-  public Receive<Work> createReceive() {
-    return newReceiveBuilder().onMessage(Work.class, this::onWork).build();
+  private int ownStatuses() {
+    return agent.config.intents()
+        ? agent.memberlist.view().known() + agent.memberlist.intents().left()
+        : 0;
   }
 
-  private Behavior<Work> onWork(Work work) {
-    ActorRef<Work> self = getContext().getSelf();
-    long left = work.nanos() - sliceNanos;
-    boolean isInTime = env.monotonicNanos() <= work.untilNanos();
-    if (left > 0 && (isInTime || left <= work.writeNanos())) {
-      self.tell(new Work(left, work.writeNanos(), work.untilNanos(), work.message()));
+  /** Decodes the members of another agent's table. */
+  void read(Wire.Table table, Runnable then) {
+    spend(costs.entries(table.memberCount()), then);
+  }
+
+  /** Merges another agent's table, whenever Serf's lock is free. */
+  void merge(Wire.Table table, Runnable then) {
+    proceed(new Merge(agent.memberlist, costs, agent.config.snapshot(), table), then);
+  }
+
+  private void proceed(Merge merge, Runnable then) {
+    Runnable again = () -> proceed(merge, then);
+    if (agent.lock.isHeld()) {
+      agent.lock.await(() -> spend(0, again));
     } else {
-      exchanges.tell(new Done(self, work.message(), isInTime));
+      long nanos = merge.step(agent.nowNanos());
+      agent.wake();
+      spend(nanos, merge.isDone() ? then : again);
     }
-    return this;
   }
 }
