@@ -75,7 +75,7 @@ class ExploringShard extends Shard {
     Window window =
         onOneHost && hop == null
             ? network.loopbackWindow()
-            : network.window(host.linkEnd(), transport().endOf(parcel.to().host()), hop);
+            : network.window(host.linkEnd(), transport().endOf(parcel.to()), hop);
     long drawn = nowNanos() + delayNanos;
     // With an unbounded distribution, 1 draw in 10,000 exceeds the window.
     long earliest = Math.min(drawn, nowNanos() + window.leastNanos());

@@ -41,7 +41,7 @@ final class Lookahead {
   private int look() {
     int count = queue.preview(events);
     for (int i = 0; i < count; i++) {
-      processes[i] = events[i] instanceof Message message ? machines.process(message.toKey) : null;
+      processes[i] = receiver(events[i]);
     }
     long sum = 0;
     for (int i = 0; i < count; i++) {
@@ -65,6 +65,13 @@ final class Lookahead {
     }
     touched += sum;
     return count;
+  }
+
+  private @Nullable ProcessQueue receiver(@Nullable Event event) {
+    if (event instanceof Message message) {
+      return machines.process(message.toKey);
+    }
+    return event instanceof ProcessAlarm alarm ? alarm.process() : null;
   }
 
   /** Exposes the otherwise meaningless sum of the prefetch reads. */

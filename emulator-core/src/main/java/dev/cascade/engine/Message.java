@@ -59,6 +59,9 @@ final class Message extends Parcel {
   /** Pekko's original envelope, for messages sent by {@code tell}. */
   @Nullable Envelope envelope;
 
+  /** The next datagram in its {@link ProcessInbox}. */
+  @Nullable Message nextHeld;
+
   Message(
       Kind kind,
       Object payload,

@@ -1,5 +1,6 @@
 package dev.cascade.engine;
 
+import dev.cascade.network.LinkEnd;
 import dev.cascade.network.Network;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -61,7 +62,8 @@ final class Port {
   }
 
   private double rateTo(String target) {
-    return network.bytesPerSecond(host.linkEnd(), transport.endOf(target));
+    LinkEnd end = network.isUniform() ? null : host.shard().directory().end(target);
+    return network.bytesPerSecond(host.linkEnd(), end == null ? LinkEnd.ANY : end);
   }
 
   private void leaveLink(String target, Message message) {

@@ -32,6 +32,10 @@ final class ProcessAlarm extends Event implements Alarm {
     }
   }
 
+  ProcessQueue process() {
+    return process;
+  }
+
   @Override
   public void fire() {
     shard.enter(host, turn);

@@ -2,10 +2,9 @@ package dev.cascade.engine;
 
 import dev.cascade.node.Inbox;
 import dev.cascade.node.WireMessage;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An {@link Inbox}. It takes a datagram as soon as its shard knows of it: when it is sent, or at
@@ -18,7 +17,9 @@ final class ProcessInbox implements Inbox {
   private final HostRuntime host;
   private final ProcessQueue process;
   private final Predicate<WireMessage> canWait;
-  private final List<Message> held = new ArrayList<>();
+  private @Nullable Message taken; // since the last read, the last one first
+  private @Nullable Message sorted; // the earliest first
+  private int size;
   private long untilNanos;
   private long readNanos = -1;
 
@@ -32,9 +33,13 @@ final class ProcessInbox implements Inbox {
   /** Takes a datagram that has arrived or is on its way; false if it must go to the mailbox. */
   boolean take(Message datagram) {
     long arrivalNanos = Math.max(datagram.timeNanos(), shard.nowNanos()); // late in real time
-    return arrivalNanos < untilNanos
-        && canWait.test((WireMessage) datagram.payload)
-        && held.add(datagram);
+    if (arrivalNanos >= untilNanos || !canWait.test((WireMessage) datagram.payload)) {
+      return false;
+    }
+    datagram.nextHeld = taken; // a list through the messages: the sender touches only this object
+    taken = datagram;
+    size++;
+    return true;
   }
 
   @Override
@@ -54,34 +59,53 @@ final class ProcessInbox implements Inbox {
     }
     shard.guard().checkContact(process, reader);
     readNanos = now;
-    sortLatestFirst();
-    while (hasArrived() && !process.isDead()) {
-      Message datagram = held.remove(held.size() - 1);
-      shard.handleWithinTurn(host, process, datagram, reader);
+    sort();
+    while (sorted != null && sorted.timeNanos() < now && !process.isDead()) {
+      shard.handleWithinTurn(host, process, remove(sorted), reader);
     }
   }
 
-  private boolean hasArrived() {
-    return !held.isEmpty() && held.get(held.size() - 1).timeNanos() < shard.nowNanos();
+  /** Sorts by insertion; a datagram seldom overtakes more than a few others. */
+  private void sort() {
+    while (taken != null) {
+      Message datagram = taken;
+      taken = datagram.nextHeld;
+      Message before = null;
+      Message after = sorted;
+      while (after != null && after.precedes(datagram)) {
+        before = after;
+        after = after.nextHeld;
+      }
+      datagram.nextHeld = after;
+      if (before == null) {
+        sorted = datagram;
+      } else {
+        before.nextHeld = datagram;
+      }
+    }
   }
 
-  private void sortLatestFirst() {
-    held.sort((a, b) -> a.precedes(b) ? 1 : b.precedes(a) ? -1 : 0);
+  private Message remove(Message first) {
+    sorted = first.nextHeld;
+    first.nextHeld = null;
+    size--;
+    return first;
   }
 
   /** Empties it when its process ends; datagrams still on their way arrive at whoever is there. */
   void close() {
-    sortLatestFirst();
-    while (hasArrived()) {
-      process.lose(held.remove(held.size() - 1));
+    sort();
+    while (sorted != null) {
+      Message datagram = remove(sorted);
+      if (datagram.timeNanos() < shard.nowNanos()) {
+        process.lose(datagram);
+      } else {
+        shard.absorbLate(datagram);
+      }
     }
-    List<Message> onTheirWay = List.copyOf(held);
-    held.clear();
-    untilNanos = 0;
-    onTheirWay.forEach(shard::absorbLate);
   }
 
   int size() {
-    return held.size();
+    return size;
   }
 }

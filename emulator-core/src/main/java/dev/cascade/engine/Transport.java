@@ -61,7 +61,7 @@ final class Transport {
     Message message = message(Message.Kind.DATAGRAM, payload, from, to, null);
     if (payload instanceof Observation && to.hostKey() != host.key()) {
       shard.ledger().sent();
-      long least = network.leastNanos(host.linkEnd(), endOf(to.host()));
+      long least = network.leastNanos(host.linkEnd(), endOf(to));
       shard.send(host, checked ? WireCodec.copy(message) : message, shard.nowNanos() + least);
     } else {
       dispatch(host, message);
@@ -145,8 +145,7 @@ final class Transport {
   /** Sends a message across its link, with the outcome that the network decides. */
   void cross(HostRuntime host, Message message) {
     Hop hop = network.impairsProcesses() ? hop(message) : null;
-    Fate fate =
-        network.decide(host.linkEnd(), endOf(message.to().host()), hop, host.networkRandom());
+    Fate fate = network.decide(host.linkEnd(), endOf(message.to()), hop, host.networkRandom());
     switch (fate.kind()) {
       case DELIVERED -> {
         shard.carry(host, message, fate.delayNanos());
@@ -181,20 +180,19 @@ final class Transport {
       return 0;
     }
     boolean needsHop = network.impairsProcesses() || arrived.from.hostKey() == here.key();
-    return network.lossRatio(
-        endOf(arrived.from.host()), here.linkEnd(), needsHop ? hop(arrived) : null);
+    return network.lossRatio(endOf(arrived.from), here.linkEnd(), needsHop ? hop(arrived) : null);
   }
 
   /** The chance that a segment from a process of this host does not reach another process. */
   double lossRatio(HostRuntime here, Address from, Address to) {
     return network.isLossless()
         ? 0
-        : network.lossRatio(here.linkEnd(), endOf(to.host()), hopOrNull(from, to));
+        : network.lossRatio(here.linkEnd(), endOf(to), hopOrNull(from, to));
   }
 
   /** The mean round trip time between a process of this host and another process. */
   long roundTripNanos(HostRuntime here, Address from, Address to) {
-    LinkEnd far = endOf(to.host());
+    LinkEnd far = endOf(to);
     return network.meanNanos(here.linkEnd(), far, hopOrNull(from, to))
         + network.meanNanos(far, here.linkEnd(), hopOrNull(to, from));
   }
@@ -207,8 +205,8 @@ final class Transport {
   }
 
   /** The far end of a link; where all links are alike any end will do, and no host is looked up. */
-  LinkEnd endOf(String host) {
-    LinkEnd end = network.isUniform() ? null : shard.directory().end(host);
+  LinkEnd endOf(Address process) {
+    LinkEnd end = network.isUniform() ? null : shard.directory().end(process);
     return end == null ? LinkEnd.ANY : end;
   }
 
@@ -223,7 +221,7 @@ final class Transport {
   }
 
   private Hop.Peer peer(Address process) {
-    LinkEnd end = shard.directory().end(process.host());
+    LinkEnd end = shard.directory().end(process);
     HostInfo host = end == null ? new HostInfo(process.host(), "", "", "") : end.host();
     return new Hop.Peer(host, process.process());
   }
@@ -305,7 +303,7 @@ final class Transport {
 
   /** Sends the SYN-ACK, which has survived its link, to a client that waits for it. */
   void connected(HostRuntime here, Address server, ReplyTo connection) {
-    LinkEnd end = endOf(connection.client().host());
+    LinkEnd end = endOf(connection.client());
     Hop hop = hopOrNull(server, connection.client());
     Fate fate = network.decide(here.linkEnd(), end, hop, here.networkRandom());
     shard.carry(here, new Notice(connection, Notice.Kind.CONNECTED, null), fate.delayNanos());
@@ -393,7 +391,7 @@ final class Transport {
       shard.carry(here, new Notice(connection, kind, cause), delay);
       return;
     }
-    LinkEnd end = endOf(connection.client().host());
+    LinkEnd end = endOf(connection.client());
     Fate fate = network.decide(here.linkEnd(), end, here.networkRandom());
     Notice.Kind heard = kind;
     if (fate.kind() != Fate.Kind.DELIVERED) {

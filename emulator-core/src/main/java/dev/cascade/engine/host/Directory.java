@@ -6,17 +6,19 @@ import dev.cascade.node.Address;
 import dev.cascade.node.HostInfo;
 import dev.cascade.node.Reference;
 import dev.cascade.node.SessionLimit;
+import dev.cascade.random.Hash64;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.agrona.collections.Long2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** The registry of existing hosts, identical in every shard at the same virtual time. */
 public final class Directory {
   private final Network network;
-  private final Map<String, LinkEnd> ends = new HashMap<>(); // lookups only
+  private final Long2ObjectHashMap<LinkEnd> ends = new Long2ObjectHashMap<>(); // lookups only
   private final Map<String, Map<String, HostInfo>> byEntry = new TreeMap<>();
   private final Map<String, String> serving = new TreeMap<>();
   private final Map<String, Address> registries = new TreeMap<>(); // by the entry they list
@@ -60,7 +62,7 @@ public final class Directory {
 
   public LinkEnd add(HostInfo host) {
     LinkEnd end = network.end(host);
-    if (ends.putIfAbsent(host.name(), end) != null) {
+    if (ends.putIfAbsent(Hash64.of(host.name()), end) != null) {
       throw new IllegalArgumentException(
           "There is a host named (" + host.name() + ") already. Maybe use a unique name?");
     }
@@ -70,7 +72,7 @@ public final class Directory {
   }
 
   public void remove(String name) {
-    LinkEnd end = ends.remove(name);
+    LinkEnd end = ends.remove(Hash64.of(name));
     if (end != null) {
       hostsOf(end.host().entry()).remove(name);
       addresses.remove(end.host().entry());
@@ -78,7 +80,12 @@ public final class Directory {
   }
 
   public @Nullable LinkEnd end(String host) {
-    return ends.get(host);
+    return ends.get(Hash64.of(host));
+  }
+
+  /** The end of a process's host, found without reading its name. */
+  public @Nullable LinkEnd end(Address process) {
+    return ends.get(process.hostKey());
   }
 
   public int size() {

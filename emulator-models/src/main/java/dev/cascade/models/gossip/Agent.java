@@ -3,7 +3,6 @@ package dev.cascade.models.gossip;
 import static java.util.Objects.requireNonNull;
 
 import dev.cascade.node.Address;
-import dev.cascade.node.Alarm;
 import dev.cascade.node.Disk;
 import dev.cascade.node.Env;
 import dev.cascade.node.WireMessage;
@@ -44,7 +43,7 @@ final class Agent implements Memberlist.Port {
   private boolean isLeaving;
   private Stalls stalls = Stalls.NONE;
   private final List<Runnable> held = new ArrayList<>();
-  private @Nullable Alarm alarm; // null until the worker has started
+  private @Nullable Worker timers; // null until the worker has started
 
   /** The time of the worker's alarm; not in the future from its ringing to the worker's turn. */
   private long armedForNanos;
@@ -77,9 +76,6 @@ final class Agent implements Memberlist.Port {
   enum Due implements Signal {
     NOW
   }
-
-  /** Requests a ping of a member over a connection. */
-  record Connect(Address member, long number, long timeoutNanos) implements Signal {}
 
   /** Requests table exchanges with these members. */
   record Exchange(List<Address> with, boolean isJoin) implements Signal {}
@@ -150,10 +146,10 @@ final class Agent implements Memberlist.Port {
 
   // ---- coordination between the threads
 
-  /** Starts the timers, with the alarm of the worker. */
-  void start(Alarm workers) {
-    alarm = workers;
-    workers.ringAt(nowNanos());
+  /** Starts the timers. */
+  void start(Worker started) {
+    timers = started;
+    arm(nowNanos());
   }
 
   /** Handles the packets that wait in the socket; call it before using the protocol's state. */
@@ -231,7 +227,7 @@ final class Agent implements Memberlist.Port {
 
   private void arm(long nanos) {
     armedForNanos = nanos;
-    requireNonNull(alarm).ringAt(nanos);
+    requireNonNull(timers).wakeAt(nanos);
   }
 
   /** Lets the socket hold packets if it may, and returns the time of the worker's next turn. */
@@ -321,7 +317,7 @@ final class Agent implements Memberlist.Port {
 
   @Override
   public void connect(Address to, long number, long timeoutNanos) {
-    worker.tell(new Connect(to, number, timeoutNanos));
+    requireNonNull(timers).connect(to, number, timeoutNanos);
   }
 
   @Override

@@ -1,14 +1,12 @@
 package dev.cascade.models.gossip;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.cascade.node.Address;
 import dev.cascade.node.Env;
 import dev.cascade.node.EventInfo;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Metrics;
 import dev.cascade.node.Vital;
-import java.util.EnumMap;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -108,11 +106,10 @@ final class GossipMeter {
   private final Metrics.Counter unreadable;
   private final Metrics.Counter refutations;
   private final Metrics.Counter resurrections;
-  private final Map<Packet.Kind, Metrics.Counter> packets = new EnumMap<>(Packet.Kind.class);
-  private final Map<State, ByState> byState = new EnumMap<>(State.class);
-
-  private final Map<String, Metrics.Counter> suspicions = new LinkedHashMap<>(); // by entry
-  private final Map<String, Metrics.Counter> failures = new LinkedHashMap<>();
+  private final Metrics.Counter[] packets = new Metrics.Counter[Packet.Kind.values().length];
+  private final ByState[] byState = new ByState[State.values().length];
+  private final List<About> suspicions = new ArrayList<>();
+  private final List<About> failures = new ArrayList<>();
 
   private final Map<String, Metrics.Counter> drops = new LinkedHashMap<>(); // by state
   private int membersShown = -1;
@@ -134,11 +131,11 @@ final class GossipMeter {
     this.resurrections = metrics.counter("gossip_resurrections_total", "entry", entry);
     this.refutations = metrics.counter("gossip_refutations_total", "entry", entry);
     for (Packet.Kind kind : Packet.Kind.values()) {
-      packets.put(
-          kind, metrics.counter("gossip_packets_sent_total", "entry", entry, "kind", kind.word()));
+      packets[kind.ordinal()] =
+          metrics.counter("gossip_packets_sent_total", "entry", entry, "kind", kind.word());
     }
     for (State state : State.values()) {
-      byState.put(state, ByState.of(metrics, entry, state));
+      byState[state.ordinal()] = ByState.of(metrics, entry, state);
     }
   }
 
@@ -180,7 +177,7 @@ final class GossipMeter {
   }
 
   void sent(Packet packet) {
-    requireNonNull(packets.get(packet.kind())).increment();
+    packets[packet.kind().ordinal()].increment();
     bytes.add(packet.bytes());
   }
 
@@ -189,7 +186,7 @@ final class GossipMeter {
   }
 
   void learnt(News learnt, long nowNanos) {
-    ByState meters = requireNonNull(byState.get(learnt.state()));
+    ByState meters = byState[learnt.state().ordinal()];
     meters.news().increment();
     if (learnt.bornNanos() != News.UNDATED) {
       meters.ages().recordNanos(nowNanos - learnt.bornNanos());
@@ -244,12 +241,21 @@ final class GossipMeter {
   }
 
   /** Increments a counter labelled with the member's topology entry. */
-  private void count(String metric, Map<String, Metrics.Counter> counters, Address member) {
-    String host = Agents.name(member);
-    counters
-        .computeIfAbsent(
-            host.substring(0, Math.max(0, host.lastIndexOf('-'))),
-            about -> env.metrics().counter(metric, "entry", entry, "about", about))
-        .increment();
+  private void count(String metric, List<About> counters, Address member) {
+    String name = Agents.name(member);
+    int length = Math.max(0, name.lastIndexOf('-'));
+    for (About about : counters) {
+      if (about.entry().length() == length && name.startsWith(about.entry())) {
+        about.counter().increment();
+        return;
+      }
+    }
+    String theirs = name.substring(0, length);
+    Metrics.Counter counter = env.metrics().counter(metric, "entry", entry, "about", theirs);
+    counters.add(new About(theirs, counter));
+    counter.increment();
   }
+
+  /** A counter for the members of one entry. */
+  private record About(String entry, Metrics.Counter counter) {}
 }

@@ -1,5 +1,7 @@
 package dev.cascade.models.gossip;
 
+import dev.cascade.node.Address;
+import dev.cascade.node.Alarm;
 import dev.cascade.node.Env;
 import dev.cascade.node.Outcome;
 import dev.cascade.node.ProcessSpec;
@@ -31,13 +33,15 @@ final class Worker extends AbstractBehavior<WireMessage> {
   private final Env<WireMessage> env;
   private final TimerScheduler<WireMessage> timers;
   private final Agent agent;
+  private final Alarm alarm;
 
   private Worker(Env<WireMessage> env, TimerScheduler<WireMessage> timers, Agent agent) {
     super(env.context());
     this.env = env;
     this.timers = timers;
     this.agent = agent;
-    agent.start(env.alarm(Agent.Due.NOW));
+    this.alarm = env.alarm(Agent.Due.NOW);
+    agent.start(this);
   }
 
   static ProcessSpec<WireMessage> spec(Agent agent) {
@@ -48,7 +52,6 @@ final class Worker extends AbstractBehavior<WireMessage> {
   public Receive<WireMessage> createReceive() {
     return newReceiveBuilder()
         .onMessage(Agent.Due.class, due -> onDue())
-        .onMessage(Agent.Connect.class, this::onConnect)
         .onMessage(Connected.class, this::onConnected)
         .onMessage(Agent.Join.class, this::onJoin)
         .onMessage(Agent.Leave.class, this::onLeave)
@@ -66,13 +69,18 @@ final class Worker extends AbstractBehavior<WireMessage> {
     return this;
   }
 
-  private Behavior<WireMessage> onConnect(Agent.Connect asked) {
+  /** Replaces the time of its next turn for news and timers. */
+  void wakeAt(long nanos) {
+    alarm.ringAt(nanos);
+  }
+
+  /** Pings a member over a connection. */
+  void connect(Address member, long number, long timeoutNanos) {
     env.request(
-        asked.member().child(NAME),
+        member.child(NAME),
         replyTo -> new Wire.Ping(agent.keys.outgoing(), replyTo),
-        Duration.ofNanos(asked.timeoutNanos()),
-        outcome -> new Connected(asked.number(), outcome));
-    return this;
+        Duration.ofNanos(timeoutNanos),
+        outcome -> new Connected(number, outcome));
   }
 
   private Behavior<WireMessage> onConnected(Connected connected) {
