@@ -25,7 +25,7 @@ public final class Agents {
   /** The entry that an agent joins after it restarts with a new key. */
   final String servers;
 
-  final Beliefs beliefs = new Beliefs();
+  final Beliefs beliefs;
 
   /** Creates the agents of an entry that is its own server entry; call once, at placement. */
   public Agents(String entry, GossipConfig config) {
@@ -41,6 +41,7 @@ public final class Agents {
     this.entry = entry;
     this.config = config;
     this.servers = servers;
+    this.beliefs = new Beliefs(config.protocol());
     Stream<String> others = servers.equals(entry) ? Stream.empty() : Stream.of(servers);
     this.joins = Stream.concat(others, config.joins().stream()).distinct().toList();
   }

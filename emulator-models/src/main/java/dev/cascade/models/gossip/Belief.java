@@ -13,20 +13,9 @@ import io.soabase.recordbuilder.core.RecordBuilder;
  */
 @RecordBuilder
 record Belief(Address member, State state, long incarnation, int metadata) {
-  /**
-   * Returns this belief with the given address instance, so that equal addresses are mostly
-   * identical.
-   */
-  @SuppressWarnings("ReferenceEquality") // identity is intended
-  Belief of(Address same) {
-    return member == same ? this : BeliefCopy.of(this).member(same).build();
-  }
-
-  /** Whether state, incarnation and metadata equal those of another belief about this member. */
-  @SuppressWarnings("ReferenceEquality") // agents share most beliefs, and memory is slow
-  boolean says(Belief other) {
-    return this == other
-        || (incarnation == other.incarnation && state == other.state && metadata == other.metadata);
+  /** Unpacks a {@link Rank}. */
+  static Belief of(Address member, int rank, int metadata) {
+    return new Belief(member, Rank.state(rank), Rank.incarnation(rank), metadata);
   }
 
   /** The same member in another state. */

@@ -1,38 +1,87 @@
 package dev.cascade.models.gossip;
 
 import dev.cascade.node.Address;
-import java.util.BitSet;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /**
- * The member tables of all agents of a shard, stored together for compactness and cache locality:
- * about 100 MB instead of gigabytes for 2,000 agents that know 45,000 members each. An agent
- * accesses only its own beliefs, through its {@link View}, so sharding does not affect results and
- * a crashed agent loses its table.
+ * Numbers the members that the agents of one entry in one shard have heard of, so that their tables
+ * can be arrays. The numbers differ between rosters: no order, choice or message depends on them.
  */
 final class Beliefs {
-  private final Map<Address, MemberRow> rows = new LinkedHashMap<>();
-  private final BitSet agents = new BitSet();
+  /** The number of a member that nobody here has heard of. */
+  static final int NOBODY = -1;
 
-  /** Allocates an index for a new agent. */
-  int enter() {
-    int agent = agents.nextClearBit(0);
-    agents.set(agent);
-    return agent;
+  final Sizes sizes;
+  final Updates updates;
+
+  /** Working space for the one packet that is being filled. */
+  final Cargo cargo = new Cargo();
+
+  private final Map<Address, Integer> numbers = new LinkedHashMap<>();
+  private final Map<Beliefs, int[]> translations = new LinkedHashMap<>();
+  private Address[] addresses = new Address[8];
+  private int[] nameLengths = new int[8];
+
+  Beliefs(ProtocolSettings protocol) {
+    this(protocol, Marks.WINDOW);
   }
 
-  /** Frees the index of a stopped agent, which has already cleared its beliefs. */
-  void leave(int agent) {
-    agents.clear(agent);
+  /** Creates a roster whose agents remember this many facts as {@link Seen}. */
+  Beliefs(ProtocolSettings protocol, int window) {
+    this.sizes = new Sizes(protocol.metadataBytes(), protocol.nameBytes());
+    this.updates = new Updates(this, new Marks(window));
   }
 
-  @Nullable MemberRow find(Address member) {
-    return rows.get(member);
+  int size() {
+    return numbers.size();
   }
 
-  MemberRow findOrAdd(Address member) {
-    return rows.computeIfAbsent(member, MemberRow::new);
+  /** Returns a member's number, or {@link #NOBODY}. */
+  int find(Address member) {
+    return numbers.getOrDefault(member, NOBODY);
+  }
+
+  /** Returns a member's number; a new member gets the next one. */
+  int number(Address member) {
+    int number = find(member);
+    if (number == NOBODY) {
+      number = size();
+      if (number == addresses.length) {
+        addresses = Arrays.copyOf(addresses, 2 * number);
+        nameLengths = Arrays.copyOf(nameLengths, 2 * number);
+      }
+      numbers.put(member, number);
+      addresses[number] = member;
+      nameLengths[number] = sizes.nameLength(member);
+    }
+    return number;
+  }
+
+  Address address(int member) {
+    return addresses[member];
+  }
+
+  /** The addresses by number. Those that exist now never change, so other shards may read them. */
+  Address[] addresses() {
+    return addresses;
+  }
+
+  int nameLength(int member) {
+    return nameLengths[member];
+  }
+
+  /**
+   * Returns a cache that gives this roster's number plus one for each number of another roster; the
+   * caller fills in what is still 0.
+   */
+  int[] translation(Beliefs other, int length) {
+    int[] known = translations.getOrDefault(other, new int[0]);
+    if (known.length < length) {
+      known = Arrays.copyOf(known, length);
+      translations.put(other, known);
+    }
+    return known;
   }
 }

@@ -1,62 +1,30 @@
 package dev.cascade.models.gossip;
 
-import static java.util.Objects.requireNonNull;
-
-import java.util.Arrays;
-import java.util.List;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /**
  * An agent's queue of pending broadcasts. The least transmitted entries go first, newest first
  * among equals; an entry is dropped at the retransmit limit. News are bounded to one entry per
  * member, because newer news replace older.
  *
- * <p>Thousands of agents scan their queues for every packet, so entries are slots in a few small
- * arrays and the stacks hold primitives.
- *
- * @param <T> the entry type
+ * <p>Entries keep their position, in the order of arrival, until the array is full and is rebuilt.
+ * {@link Tiers} knows which are still queued, and how often each was sent.
  */
-final class BroadcastQueue<T> {
-  private static final int PLACE_BITS = 24;
-  private static final int PLACE = (1 << PLACE_BITS) - 1;
-  private static final int MAX_BYTES = 1 << 20;
+final class BroadcastQueue {
+  private static final int BLOCK = 1 << Tiers.BITS;
 
-  private final int agent;
-
-  // Entries by slot. For a free slot, numbers[] links to the next free slot.
-  private @Nullable Object[] rumors = new @Nullable Object[8];
-  private @Nullable MemberRow[] members = new @Nullable MemberRow[8];
-  private long[] numbers = new long[8];
-  private int[] bytes = new int[8];
-  private int used;
-  private int free = -1;
+  private final Cells cells;
+  private Update[] entries = {};
+  private Tiers tiers = new Tiers(1, 0);
+  private int end;
   private int size;
 
-  /**
-   * Stacks of entries, newest on top, each packed as sequence number and slot. Each transmission
-   * count has one stack of large entries (alive, with metadata) and one of small ones. A replaced
-   * entry stays on its stack, but its number no longer matches its slot's.
-   */
-  private long[][] stacks = new long[0][];
+  // Lower bounds of the entries' sizes. Alive messages are large, all others small.
+  private int leastLargeBytes = Integer.MAX_VALUE;
+  private int leastSmallBytes = Integer.MAX_VALUE;
 
-  private int[] heights = new int[0];
-
-  long queued;
-  long scanned;
-  private int leastBytes = MAX_BYTES;
-  private int taken;
-  private int takenBytes;
-  private long[] entries = new long[64]; // for the packet that is being filled
-  private int[] origins = new int[64];
-
-  /**
-   * An empty queue.
-   *
-   * @param agent index of the owning agent
-   */
-  BroadcastQueue(int agent) {
-    this.agent = agent;
+  BroadcastQueue(Cells cells) {
+    this.cells = cells;
   }
 
   /** Number of pending broadcasts. */
@@ -64,180 +32,145 @@ final class BroadcastQueue<T> {
     return size;
   }
 
-  /** Adds news, in place of any older about the same member. */
-  void add(MemberRow member, T news, int size, boolean isLarge) {
-    int before = member.place(agent);
-    if (before >= 0) {
-      release(before);
-    }
-    int place = put(news, size, isLarge);
-    members[place] = member;
-    member.place(agent, place);
-  }
-
-  /** Adds an entry without replacing any other. */
-  void add(T rumor, int size) {
-    put(rumor, size, false);
-  }
-
-  private int put(T rumor, int rumorBytes, boolean isLarge) {
-    int place = free;
-    if (place < 0) {
-      place = used++;
-      if (place == rumors.length) {
-        grow();
+  /** Adds an update. News take the place of older news about the same member; intents do not. */
+  void add(Update update) {
+    if (!update.isIntent) {
+      int before = cells.get(update.member, Cells.POSITION);
+      if (before < end && entries[before].member == update.member) {
+        drop(before, tiers.of(before));
       }
+    }
+    if (size == 0) {
+      end = 0;
+    }
+    if (end == entries.length) {
+      rebuild(tiers.count());
+    }
+    if (update.isAlive) {
+      leastLargeBytes = Math.min(leastLargeBytes, update.bytes);
     } else {
-      free = (int) -numbers[place] - 2;
+      leastSmallBytes = Math.min(leastSmallBytes, update.bytes);
     }
-    scanned += size;
     size++;
-    rumors[place] = rumor;
-    numbers[place] = ++queued;
-    bytes[place] = rumorBytes;
-    leastBytes = Math.min(leastBytes, rumorBytes);
-    push(isLarge ? 0 : 1, queued << PLACE_BITS | place);
-    return place;
+    place(update, append(update, 0, update.isAlive));
   }
 
-  private void grow() {
-    int length = 2 * rumors.length;
-    rumors = Arrays.copyOf(rumors, length);
-    members = Arrays.copyOf(members, length);
-    numbers = Arrays.copyOf(numbers, length);
-    bytes = Arrays.copyOf(bytes, length);
+  private int append(Update update, int tier, boolean isLarge) {
+    entries[end] = update;
+    tiers.insert(tier, end, isLarge);
+    return end++;
   }
 
-  private void release(int place) {
-    MemberRow member = members[place];
-    if (member != null) {
-      member.place(agent, -1);
-      members[place] = null;
+  private void place(Update update, int position) {
+    if (!update.isIntent) {
+      cells.set(update.member, Cells.POSITION, position);
     }
-    rumors[place] = null;
-    numbers[place] = -free - 2L;
-    free = place;
-    size--;
   }
 
-  private boolean holds(long entry) {
-    return numbers[(int) entry & PLACE] == entry >>> PLACE_BITS;
-  }
-
-  private void push(int stack, long entry) {
-    if (stack >= stacks.length) {
-      int first = stacks.length;
-      stacks = Arrays.copyOf(stacks, (stack | 1) + 1);
-      heights = Arrays.copyOf(heights, stacks.length);
-      Arrays.fill(stacks, first, stacks.length, new long[0]);
+  private void drop(int position, int tier) {
+    if (tier != Tiers.NONE) {
+      tiers.remove(tier, position >> Tiers.BITS, 1L << position);
+      size--;
     }
-    long[] all = stacks[stack];
-    if (heights[stack] == all.length) {
-      drop(stack);
-      if (heights[stack] >= all.length / 2) { // or it would be full again soon
-        all = Arrays.copyOf(all, Math.max(4, 2 * all.length));
-        stacks[stack] = all;
+  }
+
+  /** Closes the gaps, and leaves room for as many entries again. */
+  private void rebuild(int tierCount) {
+    Update[] old = entries;
+    Tiers oldTiers = tiers;
+    int oldEnd = end;
+    int blocks = 2 * size / BLOCK + 2;
+    entries = new Update[blocks * BLOCK];
+    tiers = new Tiers(tierCount, blocks);
+    end = 0;
+    int[] tierOf = new int[BLOCK];
+    for (int block = 0; block * BLOCK < oldEnd; block++) {
+      long queued = 0;
+      for (int tier = 0; tier < oldTiers.count(); tier++) {
+        queued |= oldTiers.entries(tier, block);
+        for (long bits = oldTiers.entries(tier, block); bits != 0; bits &= bits - 1) {
+          tierOf[Long.numberOfTrailingZeros(bits)] = tier;
+        }
+      }
+      for (; queued != 0; queued &= queued - 1) {
+        int bit = Long.numberOfTrailingZeros(queued);
+        Update update = old[block * BLOCK + bit];
+        int position = append(update, tierOf[bit], (oldTiers.large(block) >>> bit & 1) != 0);
+        if (position != block * BLOCK + bit) {
+          place(update, position);
+        }
       }
     }
-    int place = heights[stack]++;
-    while (place > 0 && all[place - 1] > entry) {
-      all[place] = all[place - 1];
-      place--;
-    }
-    all[place] = entry;
-  }
-
-  /** Takes replaced entries out. */
-  private void drop(int stack) {
-    long[] all = stacks[stack];
-    int kept = 0;
-    for (int i = 0; i < heights[stack]; i++) {
-      if (holds(all[i])) {
-        all[kept++] = all[i];
-      }
-    }
-    heights[stack] = kept;
   }
 
   /**
-   * Fills a packet.
+   * Adds entries to a packet while they fit.
    *
-   * @param room bytes in the packet
-   * @param limit transmissions after which news are dropped
+   * @param limit transmissions after which an entry is dropped
    */
-  @SuppressWarnings("unchecked") // only T is stored
-  List<T> take(int room, int limit) {
-    takenBytes = 0;
+  void fill(Cargo cargo, int limit) {
     if (size == 0) {
-      return List.of();
+      return;
     }
-    taken = 0;
-    for (int stack = 0; stack < stacks.length; stack += 2) {
-      if ((heights[stack] | heights[stack + 1]) != 0) {
-        takeFrom(stack, room);
-      }
+    if (limit > tiers.count()) {
+      rebuild(limit);
     }
-    Object[] packed = new Object[taken];
-    for (int i = taken - 1; i >= 0; i--) { // oldest first, so that the newest ends up on top
-      long entry = entries[i];
-      int place = (int) entry & PLACE;
-      packed[i] = requireNonNull(rumors[place]);
-      int next = origins[i] + 2;
-      if (next / 2 >= limit) {
-        release(place);
-      } else {
-        push(next, entry);
-      }
+    int leastBytes = Math.min(leastLargeBytes, leastSmallBytes);
+    for (int tier = 0; tier < tiers.count() && cargo.room >= leastBytes; tier++) {
+      fillFrom(tier, cargo);
     }
-    return (List<T>) List.of(packed);
+    size -= cargo.promote(tiers, limit);
   }
 
-  /** Takes the newest entries with equally many transmissions, as long as they fit. */
-  private void takeFrom(int stack, int room) {
-    while (takenBytes + leastBytes + Sizes.PART <= room) {
-      long large = fitting(stack, room);
-      long small = fitting(stack + 1, room);
-      long entry = Math.max(large, small);
-      if (entry == 0) {
-        return;
+  /**
+   * Takes a tier's entries, newest first. The first large one that does not fit ends the search for
+   * large ones, and likewise for small ones.
+   */
+  private void fillFrom(int tier, Cargo cargo) {
+    // All ones while entries of that size are wanted, else 0.
+    long wantsLarge = cargo.room >= leastLargeBytes ? -1 : 0;
+    long wantsSmall = cargo.room >= leastSmallBytes ? -1 : 0;
+    for (int group = (end - 1) >> 2 * Tiers.BITS; group >= 0; group--) {
+      long withLarge = tiers.blocksWithLarge(tier, group);
+      long withSmall = tiers.blocksWithSmall(tier, group);
+      long blocks = (withLarge & wantsLarge) | (withSmall & wantsSmall);
+      while (blocks != 0) {
+        int block = group * BLOCK + highest(blocks);
+        long large = tiers.large(block);
+        long open = tiers.entries(tier, block) & ((large & wantsLarge) | (~large & wantsSmall));
+        long taken = 0;
+        while (open != 0) {
+          int bit = highest(open);
+          Update update = entries[block * BLOCK + bit];
+          if (update.bytes <= cargo.room) {
+            cargo.add(update);
+            taken |= 1L << bit;
+            open ^= 1L << bit;
+          } else if (update.isAlive) {
+            wantsLarge = 0;
+            open &= ~large;
+          } else {
+            wantsSmall = 0;
+            open &= large;
+          }
+        }
+        if (taken != 0) {
+          tiers.remove(tier, block, taken);
+          cargo.took(tier, block, taken);
+        }
+        blocks &= ~(1L << block) & ((withLarge & wantsLarge) | (withSmall & wantsSmall));
       }
-      int origin = large > small ? stack : stack + 1;
-      heights[origin]--;
-      if (taken == entries.length) {
-        entries = Arrays.copyOf(entries, 2 * taken);
-        origins = Arrays.copyOf(origins, 2 * taken);
-      }
-      entries[taken] = entry;
-      origins[taken++] = origin;
-      takenBytes += bytes[(int) entry & PLACE] + Sizes.PART;
     }
   }
 
-  /** The top of a stack; 0 if it is empty, or too large for the packet. */
-  private long fitting(int stack, int room) {
-    long[] all = stacks[stack];
-    int height = heights[stack];
-    while (height > 0 && !holds(all[height - 1])) {
-      height--;
-    }
-    heights[stack] = height;
-    if (height == 0) {
-      return 0;
-    }
-    long top = all[height - 1];
-    return takenBytes + bytes[(int) top & PLACE] + Sizes.PART <= room ? top : 0;
-  }
-
-  /** Size in bytes of the entries taken last, including their length prefixes. */
-  int takenBytes() {
-    return takenBytes;
+  private static int highest(long bits) {
+    return Long.SIZE - 1 - Long.numberOfLeadingZeros(bits);
   }
 
   /** Whether any entry matches the predicate. */
-  @SuppressWarnings("unchecked") // only T is stored
-  boolean holds(Predicate<T> isMeant) {
-    for (int place = 0; place < used; place++) {
-      if (rumors[place] != null && isMeant.test((T) rumors[place])) {
+  boolean holds(Predicate<Update> isMeant) {
+    for (int position = end - 1; position >= 0; position--) {
+      if (isMeant.test(entries[position]) && tiers.of(position) != Tiers.NONE) {
         return true;
       }
     }
@@ -245,24 +178,26 @@ final class BroadcastQueue<T> {
   }
 
   /**
-   * Drops the most transmitted entries until at most {@code most} remain; returns the number
-   * dropped.
+   * Drops the most transmitted entries, oldest first, until at most {@code most} remain; returns
+   * the number dropped.
    */
   int prune(int most) {
     int before = size;
-    for (int stack = stacks.length - 1; stack >= 0 && size > most; stack--) {
-      long[] all = stacks[stack];
-      for (int i = 0; i < heights[stack] && size > most; i++) {
-        if (holds(all[i])) {
-          release((int) all[i] & PLACE);
+    for (int tier = tiers.count() - 1; tier >= 0 && size > most; tier--) {
+      for (int position = 0; position < end && size > most; position++) {
+        if ((tiers.entries(tier, position >> Tiers.BITS) & 1L << position) != 0) {
+          drop(position, tier);
         }
       }
     }
     return before - size;
   }
 
-  /** Drops everything. */
+  /** Drops everything, and frees the memory. */
   void clear() {
-    prune(0);
+    entries = new Update[0];
+    tiers = new Tiers(1, 0);
+    end = 0;
+    size = 0;
   }
 }

@@ -1,117 +1,70 @@
 package dev.cascade.models.gossip;
 
-import static java.util.Objects.requireNonNull;
-
 import java.util.Arrays;
-import org.jspecify.annotations.Nullable;
+import java.util.function.IntConsumer;
 
 /**
- * An agent's suspicions ordered by deadline, ties in scheduling order. It is an indexed binary
- * heap, so updates and cancellations leave no stale entries. It uses plain arrays for memory
- * locality, because thousands of agents have one each.
+ * The deadlines of numbered slots, and the first of them. It is a binary tree in an array: the
+ * leaves are the slots, and each node holds the earlier time of its two children.
  */
 final class Deadlines {
-  // By the suspicion's slot.
-  private @Nullable Suspicion[] suspicions = new @Nullable Suspicion[8];
-  private long[] times = new long[8];
-  private long[] numbers = new long[8];
-  private int[] places = new int[8]; // in the heap
+  static final long NEVER = Long.MAX_VALUE;
 
-  /** The slots in use as a heap, and behind them the free ones. */
-  private int[] heap = {0, 1, 2, 3, 4, 5, 6, 7};
+  private static final int ROOT = 1;
 
-  private int size;
-  private long planned;
+  private long[] tree = {NEVER, NEVER};
+  private long firstNanos = NEVER; // the root, without a second cache miss
 
-  /** Adds a suspicion at its present deadline. */
-  void add(Suspicion suspicion) {
-    if (size == heap.length) {
-      grow();
-    }
-    int slot = heap[size];
-    suspicion.slot = slot;
-    suspicions[slot] = suspicion;
-    times[slot] = suspicion.dueNanos;
-    numbers[slot] = planned++;
-    siftUp(size++, slot);
+  /** Number of slots, a power of two. */
+  int slots() {
+    return tree.length / 2;
   }
 
-  private void grow() {
-    int length = 2 * size;
-    suspicions = Arrays.copyOf(suspicions, length);
-    times = Arrays.copyOf(times, length);
-    numbers = Arrays.copyOf(numbers, length);
-    places = Arrays.copyOf(places, length);
-    heap = Arrays.copyOf(heap, length);
-    Arrays.setAll(heap, place -> place < size ? heap[place] : place);
-  }
-
-  /** Reorders a suspicion whose deadline has moved earlier. */
-  void hasten(Suspicion suspicion) {
-    int slot = suspicion.slot;
-    if (suspicion.dueNanos < times[slot]) {
-      times[slot] = suspicion.dueNanos;
-      numbers[slot] = planned++;
-      siftUp(places[slot], slot);
+  void doubleSlots() {
+    long[] old = tree;
+    tree = new long[2 * old.length];
+    Arrays.fill(tree, NEVER);
+    tree[ROOT] = old[ROOT];
+    for (int level = ROOT; level < old.length; level *= 2) { // the old tree becomes the left half
+      System.arraycopy(old, level, tree, 2 * level, level);
     }
   }
 
-  /** The suspicion with the first deadline; null if there is none. */
-  @Nullable Suspicion first() {
-    return size == 0 ? null : requireNonNull(suspicions[heap[0]]);
+  long get(int slot) {
+    return tree[slots() + slot];
   }
 
-  /** The first deadline; {@link Long#MAX_VALUE} if there is none. */
+  void set(int slot, long nanos) {
+    long earliest = nanos;
+    int node = slots() + slot;
+    while (node >= ROOT && tree[node] != earliest) {
+      tree[node] = earliest;
+      earliest = Math.min(earliest, tree[node ^ 1]);
+      node /= 2;
+    }
+    if (node < ROOT) {
+      firstNanos = tree[ROOT];
+    }
+  }
+
   long firstNanos() {
-    return size == 0 ? Long.MAX_VALUE : times[heap[0]];
+    return firstNanos;
   }
 
-  /** Removes a suspicion that was added. */
-  void remove(Suspicion suspicion) {
-    int free = suspicion.slot;
-    int place = places[free];
-    int last = heap[--size];
-    suspicions[free] = null;
-    heap[size] = free;
-    if (last != free) {
-      siftUp(place, last);
-      siftDown(places[last], last);
+  /** Visits the slots whose deadlines have come, in no useful order. */
+  void forEachDue(long nowNanos, IntConsumer visitor) {
+    visit(ROOT, nowNanos, visitor);
+  }
+
+  private void visit(int node, long nowNanos, IntConsumer visitor) {
+    if (tree[node] > nowNanos) {
+      return;
     }
-  }
-
-  private void siftUp(int from, int slot) {
-    int place = from;
-    while (place > 0 && isBefore(slot, heap[(place - 1) / 2])) {
-      put(place, heap[(place - 1) / 2]);
-      place = (place - 1) / 2;
+    if (node >= slots()) {
+      visitor.accept(node - slots());
+    } else {
+      visit(2 * node, nowNanos, visitor);
+      visit(2 * node + 1, nowNanos, visitor);
     }
-    put(place, slot);
-  }
-
-  private void siftDown(int from, int slot) {
-    int place = from;
-    int child = 2 * place + 1;
-    while (child < size) {
-      if (child + 1 < size && isBefore(heap[child + 1], heap[child])) {
-        child++;
-      }
-      if (!isBefore(heap[child], slot)) {
-        break;
-      }
-      put(place, heap[child]);
-      place = child;
-      child = 2 * place + 1;
-    }
-    put(place, slot);
-  }
-
-  private void put(int place, int slot) {
-    heap[place] = slot;
-    places[slot] = place;
-  }
-
-  private boolean isBefore(int slot, int other) {
-    return times[slot] < times[other]
-        || (times[slot] == times[other] && numbers[slot] < numbers[other]);
   }
 }

@@ -2,14 +2,16 @@ package dev.cascade.models.gossip;
 
 /**
  * Counts the protocol's work since the last {@link #clear}, so that the agent can charge CPU time
- * for it. A rumor is new if the agent passes it on or refutes it, and stale otherwise. Entries of
- * exchanged tables count only as insertions.
+ * for it. A rumor is new if the agent passes it on or refutes it, and stale otherwise.
  */
 final class Effort {
   long staleNews;
   long newNews;
   long staleIntents;
   long newIntents;
+
+  /** Members in merged tables that the agent passed on or refuted. */
+  long newEntries;
 
   /** Length of the queue of news, summed over all insertions. */
   long newsScanned;
@@ -28,6 +30,7 @@ final class Effort {
     newNews = 0;
     staleIntents = 0;
     newIntents = 0;
+    newEntries = 0;
     newsScanned = 0;
     newsSorted = 0;
     intentsScanned = 0;

@@ -2,9 +2,8 @@ package dev.cascade.models.gossip;
 
 import dev.cascade.node.Address;
 import dev.cascade.random.RandomStream;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,16 +11,18 @@ import org.jspecify.annotations.Nullable;
  * memberlist has forgotten them, and keeps trying to reconnect.
  */
 final class FailedMembers {
-  private final int agent;
+  private final Beliefs beliefs;
+  private final Cells cells;
   private final RandomStream random;
 
   /** All failed members, plus recovered ones that are removed lazily. */
-  private final List<MemberRow> rows = new ArrayList<>();
+  private final Numbers listed = new Numbers();
 
   private int size;
 
-  FailedMembers(int agent, RandomStream random) {
-    this.agent = agent;
+  FailedMembers(Beliefs beliefs, Cells cells, RandomStream random) {
+    this.beliefs = beliefs;
+    this.cells = cells;
     this.random = random;
   }
 
@@ -29,65 +30,54 @@ final class FailedMembers {
     return size;
   }
 
-  boolean contains(MemberRow row) {
-    return row.failed.get(agent);
+  boolean contains(int member) {
+    return cells.has(member, Cells.FAILED);
   }
 
-  void forEach(Consumer<MemberRow> visitor) {
-    for (MemberRow row : rows) {
-      if (row.failed.get(agent)) {
-        visitor.accept(row);
-      }
-    }
-  }
-
-  void add(MemberRow row) {
-    if (!row.failed.get(agent)) {
-      row.failed.set(agent);
+  void add(int member) {
+    if (!contains(member)) {
       size++;
-      if (!row.listed.get(agent)) {
-        row.listed.set(agent);
-        rows.add(row);
+      if (!cells.has(member, Cells.LISTED)) {
+        listed.add(member);
       }
+      cells.flag(member, Cells.FAILED | Cells.LISTED, true);
     }
   }
 
-  void remove(MemberRow row) {
-    if (row.failed.get(agent)) {
-      row.failed.clear(agent);
+  void remove(int member) {
+    if (contains(member)) {
+      cells.flag(member, Cells.FAILED, false);
       size--;
     }
   }
 
   /** Returns the addresses of all failed members. */
   List<Address> all() {
-    return rows.stream().filter(row -> row.failed.get(agent)).map(row -> row.member).toList();
+    return IntStream.range(0, listed.size())
+        .map(listed::get)
+        .filter(this::contains)
+        .mapToObj(beliefs::address)
+        .toList();
   }
 
   /** Returns a random failed member; null if there is none. */
   @Nullable Address pick() {
     while (size > 0) {
-      int place = random.nextInt(rows.size());
-      MemberRow row = rows.get(place);
-      if (row.failed.get(agent)) {
-        return row.member;
+      int place = random.nextInt(listed.size());
+      int member = listed.get(place);
+      if (contains(member)) {
+        return beliefs.address(member);
       }
-      row.listed.clear(agent);
-      MemberRow last = rows.remove(rows.size() - 1);
-      if (place < rows.size()) {
-        rows.set(place, last);
-      }
+      cells.flag(member, Cells.LISTED, false);
+      listed.swap(place, listed.size() - 1);
+      listed.truncate(listed.size() - 1);
     }
     return null;
   }
 
-  /** Removes all members. */
+  /** Frees the memory. */
   void clear() {
-    for (MemberRow row : rows) {
-      row.failed.clear(agent);
-      row.listed.clear(agent);
-    }
-    rows.clear();
+    listed.truncate(0);
     size = 0;
   }
 }

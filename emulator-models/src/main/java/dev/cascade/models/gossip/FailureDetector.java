@@ -123,7 +123,7 @@ final class FailureDetector {
   }
 
   private @Nullable Probe next(long nowNanos) {
-    Belief target = view.nextToProbe(self, nowNanos);
+    Belief target = view.nextToProbe(nowNanos);
     long patience = protocol.probeIntervalNanos() * (health.score() + 1);
     return target == null
         ? null
@@ -144,14 +144,7 @@ final class FailureDetector {
   private void askForHelp(Probe open, long nowNanos) {
     open.isHelped = true;
     Address target = open.target.member();
-    List<Address> helpers =
-        view.pick(
-            protocol.indirectChecks(),
-            nowNanos,
-            belief ->
-                belief.state() == State.ALIVE
-                    && !belief.member().equals(self)
-                    && !belief.member().equals(target));
+    List<Address> helpers = view.pickAlive(protocol.indirectChecks(), target);
     open.helpers = helpers.size();
     for (Address helper : helpers) {
       port.send(Packet.Kind.INDIRECT_PING, helper, open.number, target);

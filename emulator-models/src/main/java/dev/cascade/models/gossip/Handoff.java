@@ -11,8 +11,8 @@ final class Handoff {
   private final int capacity;
   private final boolean hasPriority;
   private final boolean isNewestFirst;
-  private final ArrayDeque<Rumor> urgent = new ArrayDeque<>();
-  private final ArrayDeque<Rumor> others = new ArrayDeque<>();
+  private final ArrayDeque<Update> urgent = new ArrayDeque<>();
+  private final ArrayDeque<Update> others = new ArrayDeque<>();
 
   /**
    * An empty queue.
@@ -30,21 +30,20 @@ final class Handoff {
 
   /** Enqueues a packet's rumors, and returns how many it dropped for lack of room. */
   int offer(Packet packet, Consumer<Rumor> dropped) {
-    int before = size();
-    int news = packet.news().size();
-    for (int i = 0; i < packet.rumors(); i++) {
-      Rumor rumor = i < news ? packet.news().get(i) : packet.intents().get(i - news);
-      if (!offer(rumor)) {
-        dropped.accept(rumor);
+    int lost = 0;
+    for (Update update : packet.updates()) {
+      if (!offer(update)) {
+        lost++;
+        dropped.accept(update.rumor);
       }
     }
-    return before + packet.rumors() - size();
+    return lost;
   }
 
   /** Enqueues a rumor; false if its queue is full. */
-  boolean offer(Rumor rumor) {
-    ArrayDeque<Rumor> line = hasPriority && rumor.isUrgent() ? urgent : others;
-    return line.size() < capacity && line.offer(rumor);
+  boolean offer(Update update) {
+    ArrayDeque<Update> line = hasPriority && update.isAlive ? urgent : others;
+    return line.size() < capacity && line.offer(update);
   }
 
   int size() {
@@ -52,12 +51,12 @@ final class Handoff {
   }
 
   /** Removes the next rumor to apply; null if there is none. */
-  @Nullable Rumor poll() {
-    Rumor rumor = poll(urgent);
-    return rumor == null ? poll(others) : rumor;
+  @Nullable Update poll() {
+    Update update = poll(urgent);
+    return update == null ? poll(others) : update;
   }
 
-  private @Nullable Rumor poll(ArrayDeque<Rumor> line) {
+  private @Nullable Update poll(ArrayDeque<Update> line) {
     return isNewestFirst ? line.pollLast() : line.pollFirst();
   }
 }

@@ -1,18 +1,13 @@
 package dev.cascade.models.gossip;
 
-import dev.cascade.node.Address;
-import java.util.ArrayList;
-import java.util.Iterator;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The Serf layer of an agent (serf.go, v0.8): members announce deliberate joins and leaves, ordered
  * by a Lamport clock. A member that dies after a leave intent counts as left, otherwise as failed.
+ *
+ * <p>A member's status is the {@link Intent#code} of its latest intent. It is negated while the
+ * member is unknown, and then holds only for a while.
  */
 final class Intents {
   private static final long SECOND = 1_000_000_000L;
@@ -26,29 +21,32 @@ final class Intents {
   /** Lower bound of the queue's size limit (MinQueueDepth, as Consul sets it). */
   private static final int QUEUE_MIN = 4096;
 
-  private final Address self;
   private final boolean isOn;
   private final View view;
-  final BroadcastQueue<Intent> queue;
-  private final Map<Address, Recent> recent = new LinkedHashMap<>();
-  private final Set<MemberRow> left = new LinkedHashSet<>();
-  private long clock = 1;
+  private final Cells cells;
+  private final Effort effort;
+  private final Members.Listener listener;
+  private final BroadcastQueue queue;
+  private final LeftMembers left;
+  private final Moments arrivals = new Moments(RECENT_NANOS);
+  private int clock = 1;
   private long pruneNanos;
   private boolean isLeaving;
   private int pruned;
-
-  private record Recent(Intent intent, long atNanos) {}
 
   /**
    * Creates the layer with no known intents.
    *
    * @param isOn whether Serf runs on top of memberlist
    */
-  Intents(Address self, boolean isOn, View view) {
-    this.self = self;
+  Intents(boolean isOn, View view, Effort effort, Members.Listener listener) {
     this.isOn = isOn;
     this.view = view;
-    this.queue = new BroadcastQueue<>(view.agent());
+    this.cells = view.cells;
+    this.effort = effort;
+    this.listener = listener;
+    this.queue = new BroadcastQueue(cells);
+    this.left = new LeftMembers(cells);
   }
 
   /** Number of intents waiting to be sent. */
@@ -62,92 +60,91 @@ final class Intents {
   }
 
   /** Fills the rest of a packet. */
-  List<Intent> take(int room, int limit) {
-    return queue.take(room, limit);
-  }
-
-  /** Size of the intents that were taken last. */
-  int takenBytes() {
-    return queue.takenBytes();
+  void fill(Cargo cargo, int limit) {
+    effort.intentsSorted += queue.size();
+    queue.fill(cargo, limit);
   }
 
   /** Tells others that this member has joined, or that it is going to leave. */
   void announce(boolean isLeave, long nowNanos) {
     if (isOn) {
       isLeaving |= isLeave;
-      hear(new Intent(self, isLeave, clock), nowNanos);
+      Intent intent = new Intent(view.beliefs.address(view.self), isLeave, clock);
+      hear(view.beliefs.updates.of(intent), nowNanos);
     }
   }
 
   /** Whether this member's leave waits for its intent to be sent. */
   boolean isAnnouncing() {
-    return isLeaving && queue.holds(intent -> intent.isLeave() && intent.member().equals(self));
+    return isLeaving
+        && queue.holds(intent -> intent.member == view.self && Intent.isLeave(intent.value));
   }
 
-  /**
-   * Applies an intent, and rebroadcasts it if it is new.
-   *
-   * @return the member if its status changed from failed to left; otherwise null
-   */
-  @Nullable Address hear(Intent intent, long nowNanos) {
-    clock = Math.max(clock, intent.time() + 1);
-    boolean wasFailed = isFailed(intent.member());
-    if (apply(intent, nowNanos)) {
+  /** Applies an intent; returns whether it was rebroadcast or refuted. */
+  boolean hear(Update intent, long nowNanos) {
+    boolean isRefuted = isFalse(intent.member, intent.value);
+    boolean isNew = apply(intent.member, intent.value, nowNanos);
+    if (isNew) {
       prune(nowNanos);
-      queue.add(intent, Sizes.intent(intent));
+      effort.intentsScanned += queue.size();
+      queue.add(intent);
     }
-    return wasFailed && !isFailed(intent.member()) ? intent.member() : null;
+    if (Intent.time(status(intent.member)) >= Intent.time(intent.value)) {
+      view.seen.add(intent); // the time of a known member's status only rises
+    }
+    return isNew || isRefuted;
   }
 
-  private boolean isFailed(Address member) {
-    MemberRow row = view.find(member);
-    return row != null && view.failed().contains(row);
+  private int status(int member) {
+    return cells.get(member, Cells.STATUS);
   }
 
-  /** Applies an intent; returns whether it was new. */
-  private boolean apply(Intent intent, long nowNanos) {
-    MemberRow row = view.find(intent.member());
-    Status known = row == null ? null : row.statuses.get(view.agent());
-    if (row == null
-        || (known == null && row.get(view.agent()) == null && !view.failed().contains(row))) {
-      return isLatest(intent, nowNanos);
+  /** Whether an intent says, later than any other, that this member leaves although it stays. */
+  private boolean isFalse(int member, int code) {
+    return member == view.self
+        && Intent.isLeave(code)
+        && !isLeaving
+        && Intent.time(code) > Intent.time(status(member));
+  }
+
+  /** Applies an intent without rebroadcasting it; returns whether it was new. */
+  boolean apply(int member, int code, long nowNanos) {
+    clock = Math.max(clock, Intent.time(code) + 1);
+    int before = status(member);
+    if (before <= 0 && cells.rank(member) == Rank.UNKNOWN && !view.failed().contains(member)) {
+      return keepUntilJoin(member, code, nowNanos);
     }
-    Status before = known == null ? Status.NONE : known;
-    if (intent.time() <= before.time()) {
+    if (isFalse(member, code)) {
+      announce(false, nowNanos);
       return false;
     }
-    if (!intent.isLeave()) {
-      row.statuses.set(view.agent(), new Status(intent.time(), false));
-      return true;
-    }
-    if (intent.member().equals(self) && !isLeaving) {
-      announce(false, nowNanos); // refute a false leave intent about this member
+    boolean isLeave = Intent.isLeave(code);
+    if (Intent.time(code) <= Intent.time(before) || (isLeave && Intent.isLeave(before))) {
       return false;
     }
-    if (before.isLeaving()) {
-      return false;
-    }
-    row.statuses.set(view.agent(), new Status(intent.time(), true));
-    if (view.failed().contains(row)) {
-      view.failed().remove(row);
-      left.add(row);
+    cells.set(member, Cells.STATUS, code);
+    if (isLeave && view.failed().contains(member)) {
+      view.failed().remove(member);
+      left.add(member);
+      listener.changed(MemberEvent.Kind.LEFT, view.beliefs.address(member));
     }
     return true;
   }
 
   /** Keeps an intent about a member that is not known yet, if there is no later one. */
-  private boolean isLatest(Intent intent, long nowNanos) {
-    Iterator<Recent> oldest = recent.values().iterator();
-    while (oldest.hasNext() && oldest.next().atNanos() < nowNanos - RECENT_NANOS) {
-      oldest.remove();
-    }
-    Recent before = recent.get(intent.member());
-    if (before != null && before.intent().time() >= intent.time()) {
+  private boolean keepUntilJoin(int member, int code, long nowNanos) {
+    if (Intent.time(recent(member, nowNanos)) >= Intent.time(code)) {
       return false;
     }
-    recent.remove(intent.member());
-    recent.put(intent.member(), new Recent(intent, nowNanos));
+    cells.set(member, Cells.STATUS, -code);
+    cells.set(member, Cells.TIMER, arrivals.stamp(nowNanos));
     return true;
+  }
+
+  /** The intent that is kept about an unknown member; 0 if there is none, or it is too old. */
+  private int recent(int member, long nowNanos) {
+    int status = status(member);
+    return status < 0 && !arrivals.isOver(cells.get(member, Cells.TIMER), nowNanos) ? -status : 0;
   }
 
   private void prune(long nowNanos) {
@@ -165,14 +162,13 @@ final class Intents {
   }
 
   /** Records that an unknown or dead member is alive. */
-  void joined(MemberRow row, long nowNanos) {
-    left.remove(row);
-    Recent before = recent.isEmpty() ? null : recent.remove(row.member);
-    Status known = row.statuses.get(view.agent());
-    if (before != null && before.atNanos() >= nowNanos - RECENT_NANOS) {
-      row.statuses.set(view.agent(), new Status(before.intent().time(), before.intent().isLeave()));
-    } else if (known != null && known.isLeaving()) {
-      row.statuses.set(view.agent(), new Status(known.time(), false));
+  void joined(int member, long nowNanos) {
+    left.remove(member);
+    int status = status(member);
+    if (status < 0) {
+      cells.set(member, Cells.STATUS, recent(member, nowNanos));
+    } else if (Intent.isLeave(status)) {
+      cells.set(member, Cells.STATUS, Intent.code(Intent.time(status), false));
     }
   }
 
@@ -182,56 +178,45 @@ final class Intents {
    * @param isLeave whether memberlist says that it left
    * @return whether it has left on purpose
    */
-  boolean isLeft(MemberRow row, boolean isLeave) {
+  boolean isLeft(int member, boolean isLeave) {
     if (!isOn) {
       return isLeave;
     }
-    Status known = row.statuses.get(view.agent());
-    boolean isLeft = known != null && known.isLeaving();
+    boolean isLeft = Intent.isLeave(status(member));
     if (isLeft) {
-      left.add(row);
+      left.add(member);
     }
     return isLeft;
   }
 
-  /** Returns each member's latest intent for a table exchange, starting with members that left. */
-  List<Intent> all() {
-    List<Intent> all = new ArrayList<>();
+  /** Lists the members, and the latest intent of each, starting with the members that left. */
+  Wire.Table table(News sender, @Nullable String key) {
+    Entries entries = new Entries(view, isOn ? left.size() + view.size() : 0);
+    int bytes = view.bytes();
     if (isOn) {
-      for (MemberRow row : left) {
-        Status status = row.statuses.get(view.agent());
-        all.add(new Intent(row.member, true, 1 + (status == null ? 0 : status.time())));
+      Numbers gone = left.all();
+      for (int i = 0; i < gone.size(); i++) {
+        bytes += list(entries, gone.get(i), 1 + Intent.time(status(gone.get(i))), true);
       }
-      view.forEach(
-          row -> {
-            Status status = row.statuses.get(view.agent());
-            if (status != null && !left.contains(row)) {
-              all.add(new Intent(row.member, false, status.time()));
-            }
-          });
+      for (int i = 0; i < view.size(); i++) {
+        int member = view.member(i);
+        if (status(member) > 0 && !left.contains(member)) {
+          bytes += list(entries, member, Intent.time(status(member)), false);
+        }
+      }
     }
-    return all;
+    return new Wire.Table(sender, entries, bytes, key);
   }
 
-  /** Applies the intents of an exchanged table without rebroadcasting them. */
-  List<Address> merge(List<Intent> theirs, long nowNanos) {
-    List<Address> gone = new ArrayList<>();
-    for (Intent intent : theirs) {
-      clock = Math.max(clock, intent.time() + 1);
-      boolean wasFailed = intent.isLeave() && isFailed(intent.member());
-      apply(intent, nowNanos);
-      if (wasFailed && !isFailed(intent.member())) {
-        gone.add(intent.member());
-      }
-    }
-    return gone;
+  /** Adds an intent to a table, and returns its size. */
+  private int list(Entries entries, int member, int time, boolean isLeave) {
+    entries.add(member, Intent.code(time, isLeave));
+    return Sizes.knownIntent(view.beliefs.nameLength(member));
   }
 
   /** Forgets everything. */
   void stop() {
     queue.clear();
-    view.forEach(row -> row.statuses.set(view.agent(), null));
-    left.forEach(row -> row.statuses.set(view.agent(), null));
-    view.failed().forEach(row -> row.statuses.set(view.agent(), null));
+    left.clear();
   }
 }

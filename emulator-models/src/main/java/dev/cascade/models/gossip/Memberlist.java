@@ -30,9 +30,11 @@ final class Memberlist {
   private final ProtocolSettings protocol;
   private final @Nullable String key;
   private final RandomStream random;
+  private final Sizes sizes;
+  private final Cargo cargo;
   private final View view;
   private final Port port;
-  private final BroadcastQueue<News> broadcasts;
+  private final BroadcastQueue broadcasts;
   private final Intents intents;
   private final Health health = new Health();
   private final Effort effort = new Effort();
@@ -67,10 +69,12 @@ final class Memberlist {
     this.key = key;
     this.random = random;
     this.port = port;
-    this.view = new View(beliefs, random, protocol.deadForNanos(), protocol.forgetsDead());
-    this.broadcasts = new BroadcastQueue<>(view.agent());
-    this.intents = new Intents(self, protocol.intents(), view);
-    this.members = new Members(self, protocol, view, broadcasts, intents, health, port);
+    this.sizes = beliefs.sizes;
+    this.cargo = beliefs.cargo;
+    this.view = new View(self, beliefs, random, protocol);
+    this.broadcasts = new BroadcastQueue(view.cells);
+    this.intents = new Intents(protocol.intents(), view, effort, port);
+    this.members = new Members(protocol, view, broadcasts, intents, health, effort, port);
     this.prober = new FailureDetector(self, protocol, view, members, health, probes, startNanos);
     this.gossip = new Ticker(startNanos, protocol.gossipIntervalNanos());
   }
@@ -159,7 +163,7 @@ final class Memberlist {
     }
     if (exchangeNanos <= nowNanos) {
       if (!isStaggering) {
-        view.pick(1, nowNanos, this::isAliveOther).forEach(port::exchange);
+        view.pickAlive(1, null).forEach(port::exchange);
       }
       isStaggering = false;
       exchangeNanos = afterExchange(nowNanos);
@@ -168,10 +172,6 @@ final class Memberlist {
       reconnect();
       reconnectNanos = afterReconnect(nowNanos);
     }
-  }
-
-  private boolean isAliveOther(Belief belief) {
-    return belief.state() == State.ALIVE && !belief.member().equals(self);
   }
 
   /** Tries to reach a dead member now and then, as Serf does: it may have been cut off. */
@@ -196,9 +196,7 @@ final class Memberlist {
   }
 
   private void gossip(long nowNanos) {
-    List<Address> chosen =
-        view.pick(protocol.gossipNodes(), nowNanos, belief -> !belief.member().equals(self));
-    for (Address to : chosen) {
+    for (Address to : view.pickForGossip(protocol.gossipNodes(), nowNanos)) {
       if (hasNothingToSpread()) {
         return;
       }
@@ -214,17 +212,13 @@ final class Memberlist {
     int room = PACKET_BYTES - Sizes.COMPOUND - own - encryption;
     int limit = protocol.retransmitLimit(view.size());
     effort.newsSorted += broadcasts.size();
-    effort.intentsSorted += intents.queued();
-    List<News> news = broadcasts.take(room, limit);
-    int taken = broadcasts.takenBytes();
-    List<Intent> told = List.of();
-    if (intents.queued() > 0) {
-      told = intents.take(room - taken, limit);
-      taken += intents.takenBytes();
-    }
+    cargo.open(room);
+    broadcasts.fill(cargo, limit);
+    intents.fill(cargo, limit);
+    int taken = room - cargo.room;
     int bytes = encryption + (taken == 0 ? ownBytes : Sizes.COMPOUND + own + taken);
     if (bytes > encryption) {
-      port.send(to, new Packet(kind, self, number, about, news, told, bytes, key));
+      port.send(to, new Packet(kind, self, number, about, cargo.updates(), bytes, key));
     }
   }
 
@@ -245,45 +239,27 @@ final class Memberlist {
 
   /** Applies all rumors of a packet, in their order. */
   void hear(Packet packet, long nowNanos) {
-    packet.news().forEach(news -> hear(news, nowNanos));
-    packet.intents().forEach(intent -> hear(intent, nowNanos));
+    members.hear(packet.updates(), nowNanos);
   }
 
   /** Applies the next {@code count} rumors of a hand-off queue. */
   void hear(Handoff handoff, int count, long nowNanos) {
     for (int i = 0; i < count; i++) {
-      hear(handoff.poll(), nowNanos);
-    }
-  }
-
-  private void hear(@Nullable Rumor rumor, long nowNanos) {
-    long before = broadcasts.queued + intents.queue.queued;
-    if (rumor instanceof News news) {
-      members.hear(news, nowNanos);
-      effort.newNews += broadcasts.queued + intents.queue.queued > before ? 1 : 0;
-      effort.staleNews += broadcasts.queued + intents.queue.queued > before ? 0 : 1;
-    } else if (rumor instanceof Intent intent) {
-      members.hear(intent, nowNanos);
-      effort.newIntents += broadcasts.queued + intents.queue.queued > before ? 1 : 0;
-      effort.staleIntents += broadcasts.queued + intents.queue.queued > before ? 0 : 1;
+      Update update = handoff.poll();
+      if (update != null) {
+        members.hear(update, nowNanos);
+      }
     }
   }
 
   /** Returns the work done since it was last cleared. */
   Effort effort() {
-    effort.newsScanned += broadcasts.scanned;
-    effort.intentsScanned += intents.queue.scanned;
-    broadcasts.scanned = 0;
-    intents.queue.scanned = 0;
     return effort;
   }
 
   /** Returns the full member table for an exchange. */
   Wire.Table table() {
-    List<Intent> known = intents.all();
-    int bytes = view.bytes() + view.size() * protocol.metadataBytes();
-    bytes += known.stream().mapToInt(Sizes::knownIntent).sum();
-    return new Wire.Table(members.latest(), view.all(), known, bytes, key);
+    return intents.table(members.latest(), key);
   }
 
   /** Merges the entries {@code from} up to, but without, {@code to} of another agent's table. */
@@ -291,10 +267,7 @@ final class Memberlist {
     if (from == 0 && to > 0 && table.sender().state() == State.ALIVE) {
       members.hear(table.sender(), nowNanos);
     }
-    int count = table.memberCount();
-    members.merge(table.members().subList(Math.min(from, count), Math.min(to, count)), nowNanos);
-    members.mergeIntents(
-        table.intents().subList(Math.max(0, from - count), Math.max(0, to - count)), nowNanos);
+    members.merge(table.listed(), from, to, nowNanos);
   }
 
   /** A member answered a ping over a connection. */
@@ -306,21 +279,21 @@ final class Memberlist {
   private final class Probes implements FailureDetector.Port {
     @Override
     public void send(Packet.Kind kind, Address to, long number, @Nullable Address about) {
-      int bytes = Sizes.probe(kind, about == null ? to : about);
+      int bytes = sizes.probe(kind, about == null ? to : about);
       Memberlist.this.send(kind, to, number, about, bytes);
     }
 
     @Override
     public void pingSuspect(Address to, long number, News suspicion) {
+      Update update = view.beliefs.updates.of(suspicion);
       int bytes =
           Sizes.COMPOUND
               + Sizes.PART
-              + Sizes.probe(Packet.Kind.PING, to)
-              + Sizes.PART
-              + Sizes.news(suspicion, protocol.metadataBytes())
+              + sizes.probe(Packet.Kind.PING, to)
+              + update.bytes
               + (key == null ? 0 : Sizes.ENCRYPTION);
-      List<News> news = List.of(suspicion);
-      port.send(to, new Packet(Packet.Kind.PING, self, number, null, news, List.of(), bytes, key));
+      Update[] news = {update};
+      port.send(to, new Packet(Packet.Kind.PING, self, number, null, news, bytes, key));
     }
 
     @Override

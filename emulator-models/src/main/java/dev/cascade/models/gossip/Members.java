@@ -2,7 +2,6 @@ package dev.cascade.models.gossip;
 
 import dev.cascade.node.Address;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** Applies news to an agent's beliefs about all members (state.go). */
 final class Members {
@@ -27,74 +26,80 @@ final class Members {
     void refuted();
   }
 
-  private final Address self;
   private final ProtocolSettings protocol;
   private final View view;
-  private final BroadcastQueue<News> broadcasts;
+  private final Cells cells;
+  private final Seen seen;
+  private final Updates updates;
+  private final BroadcastQueue broadcasts;
   private final Intents intents;
   private final Health health;
+  private final Effort effort;
   private final Listener listener;
   private final Suspicions suspicions;
-  private final MemberRow selfRow;
+  private final int self;
 
-  private Belief me;
   private News latest;
   private boolean isLeaving;
 
   Members(
-      Address self,
       ProtocolSettings protocol,
       View view,
-      BroadcastQueue<News> broadcasts,
+      BroadcastQueue broadcasts,
       Intents intents,
       Health health,
+      Effort effort,
       Listener listener) {
-    this.self = self;
     this.protocol = protocol;
     this.view = view;
+    this.cells = view.cells;
+    this.seen = view.seen;
+    this.updates = view.beliefs.updates;
     this.broadcasts = broadcasts;
     this.intents = intents;
     this.health = health;
+    this.effort = effort;
     this.listener = listener;
-    this.suspicions = new Suspicions(view.agent());
-    this.selfRow = view.findOrAdd(self);
-    this.me = new Belief(self, State.ALIVE, 1, 0);
-    this.latest = new News(me, self, News.UNDATED);
+    this.suspicions = new Suspicions(protocol, cells);
+    this.self = view.self;
+    Address me = view.beliefs.address(self);
+    this.latest = new News(new Belief(me, State.ALIVE, 1, 0), me, News.UNDATED);
   }
 
   /** Adds this agent to its own table and broadcasts that it is alive. */
   void start(long nowNanos) {
-    announce(nowNanos);
+    announce(latest.about(), nowNanos);
   }
 
   /** Starts in an established pool, with all members known and alive. */
   void start(List<Address> pool, long nowNanos) {
-    for (Address member : pool) {
-      view.put(view.findOrAdd(member), new Belief(member, State.ALIVE, 1, 0), nowNanos);
+    int rank = Rank.of(latest.about());
+    for (int member : pool.stream().mapToInt(view.beliefs::number).toArray()) {
+      view.put(member, rank, nowNanos);
     }
     view.jump();
   }
 
   /** Broadcasts a change of this member's metadata. */
   void changeMetadata(long nowNanos) {
-    if (isLeaving) {
-      return;
+    if (!isLeaving) {
+      Belief me = latest.about();
+      announce(
+          new Belief(me.member(), State.ALIVE, me.incarnation() + 1, me.metadata() + 1), nowNanos);
     }
-    me = new Belief(self, State.ALIVE, me.incarnation() + 1, me.metadata() + 1);
-    announce(nowNanos);
   }
 
   /** Broadcasts that this member leaves. */
   void leave(long nowNanos) {
     isLeaving = true;
-    me = me.as(State.DEAD);
-    announce(nowNanos);
+    announce(latest.about().as(State.DEAD), nowNanos);
   }
 
-  private void announce(long nowNanos) {
-    view.put(selfRow, me, nowNanos);
-    latest = new News(me, self, nowNanos);
-    spread(selfRow, latest);
+  private void announce(Belief me, long nowNanos) {
+    latest = new News(me, me.member(), nowNanos);
+    view.put(self, Rank.of(me), nowNanos);
+    cells.metadata(self, me.metadata());
+    spread(updates.of(latest));
   }
 
   /** Returns this member's latest announcement about itself. */
@@ -105,166 +110,170 @@ final class Members {
   /** Suspects a member that did not answer. */
   void suspect(Belief member, long nowNanos) {
     listener.suspected(member.member());
-    hear(new News(member.as(State.SUSPECT), self, nowNanos), nowNanos);
+    hear(new News(member.as(State.SUSPECT), latest.from(), nowNanos), nowNanos);
   }
 
-  /** Applies news from another agent. */
+  /** Applies news that did not come in a packet. */
   void hear(News news, long nowNanos) {
-    MemberRow row = view.find(news.member());
-    if (row == null) {
-      if (news.state() == State.ALIVE) {
-        accept(news, view.findOrAdd(news.member()), null, nowNanos);
+    apply(updates.of(news), nowNanos);
+  }
+
+  /** Applies the rumors of a packet. */
+  void hear(Update[] received, long nowNanos) {
+    for (Update update : received) {
+      hear(update, nowNanos);
+    }
+  }
+
+  /** Applies a rumor of a packet. */
+  void hear(Update received, long nowNanos) {
+    Update update = updates.own(received);
+    if (update.isIntent) {
+      if (!seen.contains(update) && intents.hear(update, nowNanos)) {
+        effort.newIntents++;
+      } else {
+        effort.staleIntents++;
       }
-    } else if (row == selfRow) {
-      hearAboutMe(news, nowNanos);
+    } else if (!seen.contains(update) && applyAndRemember(update, nowNanos)) {
+      effort.newNews++;
     } else {
-      hear(news, row, row.get(view.agent()), nowNanos);
+      effort.staleNews++;
     }
   }
 
   /**
-   * Applies news about another member. An alive message about an unknown member is accepted,
-   * however old.
+   * An incarnation only rises until its member is forgotten. News that are not ahead of it are
+   * therefore stale from their second arrival on.
    */
-  private void hear(News news, MemberRow row, @Nullable Belief known, long nowNanos) {
-    long incarnation = news.about().incarnation();
-    switch (news.state()) {
-      case ALIVE -> {
-        if (known == null || incarnation > known.incarnation()) {
-          suspicions.cancel(row);
-          accept(news, row, known, nowNanos);
-        }
-      }
-      case SUSPECT -> {
-        if (known != null && incarnation >= known.incarnation()) {
-          suspect(news, row, known, nowNanos);
-        }
-      }
-      case DEAD -> {
-        if (known != null && incarnation >= known.incarnation()) {
-          suspicions.cancel(row);
-          if (known.state() != State.DEAD) {
-            accept(news, row, known, nowNanos);
-          }
-        }
-      }
+  private boolean applyAndRemember(Update news, long nowNanos) {
+    boolean isNew = apply(news, nowNanos);
+    int known = cells.rank(news.member);
+    boolean isReached = Rank.incarnation(known) >= Rank.incarnation(news.value);
+    if (news.member != self && known != Rank.UNKNOWN && isReached) {
+      seen.add(news);
     }
+    return isNew;
   }
 
-  private void hearAboutMe(News news, long nowNanos) {
-    Belief about = news.about();
-    boolean isOld = about.incarnation() < me.incarnation();
-    if (isLeaving || isOld || about.equals(me)) {
-      return;
+  /** Applies news; returns whether they were passed on or refuted. */
+  private boolean apply(Update news, long nowNanos) {
+    if (news.member == self) {
+      return refute(news.news().about(), nowNanos);
+    }
+    int known = cells.rank(news.member);
+    if (!matters(news.value, known)) {
+      return false;
+    }
+    boolean isSuspicion = Rank.is(news.value, Rank.SUSPECT);
+    if (Rank.is(known, Rank.SUSPECT)) {
+      if (isSuspicion) {
+        return confirm(news);
+      }
+      suspicions.cancel(news.member);
+    }
+    accept(news, known, nowNanos);
+    if (isSuspicion) {
+      suspicions.start(news.member, news.from, view.size(), nowNanos);
+    }
+    return true;
+  }
+
+  /**
+   * Whether news of a rank may change what is known about another member. An alive message about an
+   * unknown member does, however old.
+   */
+  private static boolean matters(int rank, int known) {
+    return Rank.is(rank, Rank.ALIVE) ? rank > known : Rank.isLiving(known) && rank >= known;
+  }
+
+  private boolean refute(Belief about, long nowNanos) {
+    Belief me = latest.about();
+    if (isLeaving || about.incarnation() < me.incarnation() || about.equals(me)) {
+      return false;
     }
     health.worse(protocol.detector().adaptsProbes ? 1 : 0);
-    me = new Belief(self, State.ALIVE, about.incarnation() + 1, me.metadata());
-    announce(nowNanos);
+    announce(
+        new Belief(me.member(), State.ALIVE, about.incarnation() + 1, me.metadata()), nowNanos);
     listener.refuted();
+    return true;
   }
 
-  private void suspect(News news, MemberRow row, Belief known, long nowNanos) {
-    if (known.state() == State.SUSPECT) {
-      if (suspicions.confirm(row, news.from())) {
-        spread(row, news);
+  private boolean confirm(Update suspicion) {
+    boolean isCounted = suspicions.confirm(suspicion.member, suspicion.from);
+    if (isCounted) {
+      spread(suspicion);
+    }
+    return isCounted;
+  }
+
+  private void accept(Update news, int before, long nowNanos) {
+    view.put(news.member, news.value, nowNanos);
+    spread(news);
+    listener.learnt(news.news());
+    if (news.isAlive) {
+      acceptAlive(news, before, nowNanos);
+    } else if (Rank.is(news.value, Rank.DEAD)) {
+      boolean isLeft = intents.isLeft(news.member, news.from == news.member);
+      if (!isLeft) {
+        view.failed().add(news.member);
       }
-    } else if (known.state() == State.ALIVE) {
-      accept(news, row, known, nowNanos);
-      startSuspicion(news, row, nowNanos);
+      changed(isLeft ? MemberEvent.Kind.LEFT : MemberEvent.Kind.FAILED, news.member);
     }
   }
 
-  private void startSuspicion(News news, MemberRow row, long nowNanos) {
-    int members = view.size();
-    long least =
-        Scaling.suspicionNanos(protocol.suspicionMult(), members, protocol.probeIntervalNanos());
-    suspicions.start(
-        new Suspicion(
-            row,
-            news.from(),
-            nowNanos,
-            protocol.expectedConfirmations(members),
-            least,
-            protocol.suspicionMaxMult() * least));
-  }
-
-  private void accept(News news, MemberRow row, @Nullable Belief before, long nowNanos) {
-    view.put(row, believed(news, before), nowNanos);
-    spread(row, news.of(row.member));
-    listener.learnt(news);
-    MemberEvent.Kind kind = change(news, row, before, nowNanos);
-    if (kind == MemberEvent.Kind.FAILED) {
-      view.failed().add(row);
-    } else if (news.state() == State.ALIVE) {
-      if (before == null && view.failed().contains(row)) {
+  /** Only alive messages update a member's metadata. */
+  private void acceptAlive(Update news, int before, long nowNanos) {
+    int member = news.member;
+    boolean isUpdated = cells.metadata(member) != news.metadata;
+    cells.metadata(member, news.metadata);
+    if (!Rank.isLiving(before)) {
+      intents.joined(member, nowNanos);
+      if (before == Rank.UNKNOWN && view.failed().contains(member)) {
         listener.resurrected();
       }
-      view.failed().remove(row);
-    }
-    if (kind != null) {
-      listener.changed(kind, row.member);
-    }
-  }
-
-  private void spread(MemberRow row, News news) {
-    boolean hasMetadata = news.state() == State.ALIVE;
-    broadcasts.add(row, news, Sizes.news(news, protocol.metadataBytes()), hasMetadata);
-  }
-
-  /** Applies a Serf intent. */
-  void hear(Intent intent, long nowNanos) {
-    left(intents.hear(intent, nowNanos));
-  }
-
-  private void left(@Nullable Address member) {
-    if (member != null) {
-      listener.changed(MemberEvent.Kind.LEFT, member);
+      view.failed().remove(member);
+      changed(MemberEvent.Kind.JOINED, member);
+    } else if (isUpdated) {
+      changed(MemberEvent.Kind.UPDATED, member);
     }
   }
 
-  /** Returns the belief to store; only alive messages update a member's metadata. */
-  private static Belief believed(News news, @Nullable Belief before) {
-    Belief about = news.about();
-    return before == null || news.state() == State.ALIVE || about.metadata() == before.metadata()
-        ? about
-        : new Belief(about.member(), about.state(), about.incarnation(), before.metadata());
+  private void changed(MemberEvent.Kind kind, int member) {
+    listener.changed(kind, view.beliefs.address(member));
   }
 
-  /** The change of the member list that news brought; null if there is none. */
-  private MemberEvent.@Nullable Kind change(
-      News news, MemberRow row, @Nullable Belief before, long nowNanos) {
-    return switch (news.state()) {
-      case ALIVE -> {
-        if (before == null || before.state() == State.DEAD) {
-          intents.joined(row, nowNanos);
-          yield MemberEvent.Kind.JOINED;
-        }
-        boolean isSame = before.metadata() == news.about().metadata();
-        yield isSame ? null : MemberEvent.Kind.UPDATED;
-      }
-      case SUSPECT -> null;
-      case DEAD ->
-          intents.isLeft(row, news.isLeave()) ? MemberEvent.Kind.LEFT : MemberEvent.Kind.FAILED;
-    };
+  private void spread(Update news) {
+    effort.newsScanned += broadcasts.size();
+    broadcasts.add(news);
   }
 
-  /** Merges another agent's full table; its dead members are only marked as suspect. */
-  void merge(List<Belief> table, long nowNanos) {
-    for (Belief theirs : table) {
-      MemberRow row = view.find(theirs.member());
-      Belief mine = row == null ? null : row.get(view.agent());
-      // An identical suspicion counts as a confirmation.
-      if (mine == null || !mine.says(theirs) || theirs.state() == State.SUSPECT) {
-        boolean isAlive = theirs.state() == State.ALIVE;
-        Belief about = isAlive ? theirs : theirs.as(State.SUSPECT);
-        hear(new News(about, isAlive ? theirs.member() : self, News.UNDATED), nowNanos);
+  /**
+   * Merges a range of another agent's table. Its dead members are only marked as suspect, and its
+   * intents are not passed on.
+   */
+  void merge(Entries table, int from, int to, long nowNanos) {
+    int[] members = table.members(view.beliefs, from, to);
+    for (int i = from; i < to; i++) {
+      int member = members[i - from];
+      if (i >= table.memberCount()) {
+        intents.apply(member, table.value(i), nowNanos);
+      } else if (mergeMember(member, table.value(i), table.metadata(i), nowNanos)) {
+        effort.newEntries++;
       }
     }
   }
 
-  /** Merges another agent's intents. */
-  void mergeIntents(List<Intent> theirs, long nowNanos) {
-    intents.merge(theirs, nowNanos).forEach(this::left);
+  private boolean mergeMember(int member, int theirs, int metadata, long nowNanos) {
+    boolean isAlive = Rank.is(theirs, Rank.ALIVE);
+    int rank = isAlive ? theirs : Rank.as(theirs, Rank.SUSPECT);
+    if (member != self && !matters(rank, cells.rank(member))) {
+      return false;
+    }
+    return apply(
+        isAlive
+            ? updates.undatedAlive(member, rank, metadata)
+            : updates.news(member, rank, metadata, self, News.UNDATED),
+        nowNanos);
   }
 
   /** When the next suspicion runs out; {@link Long#MAX_VALUE} if there is none. */
@@ -274,14 +283,12 @@ final class Members {
 
   /** Declares members dead when their suspicion has timed out. */
   void due(long nowNanos) {
-    MemberRow row = suspicions.takeDue(nowNanos);
-    while (row != null) {
-      Belief known = row.get(view.agent());
-      if (known != null && known.state() == State.SUSPECT) {
-        listener.declared(row.member);
-        hear(new News(known.as(State.DEAD), self, nowNanos), nowNanos);
+    if (nextNanos() <= nowNanos) {
+      for (int member : suspicions.due(nowNanos)) {
+        listener.declared(view.beliefs.address(member));
+        int rank = Rank.as(cells.rank(member), Rank.DEAD);
+        apply(updates.news(member, rank, cells.metadata(member), self, nowNanos), nowNanos);
       }
-      row = suspicions.takeDue(nowNanos);
     }
   }
 

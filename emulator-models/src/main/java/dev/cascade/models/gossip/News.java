@@ -1,7 +1,6 @@
 package dev.cascade.models.gossip;
 
 import dev.cascade.node.Address;
-import io.soabase.recordbuilder.core.RecordBuilder;
 
 /**
  * A message about a member that spreads by gossip: memberlist's alive, suspect or dead.
@@ -10,18 +9,12 @@ import io.soabase.recordbuilder.core.RecordBuilder;
  * @param from the originator; the member itself for alive and leave messages
  * @param bornNanos when it was first sent, in emulated time; only metrics use it
  */
-@RecordBuilder
 record News(Belief about, Address from, long bornNanos) implements Rumor {
   /** Marks news of unknown age, such as entries of an exchanged table. */
   static final long UNDATED = -1;
 
-  /** Returns this news with the given address instance; see {@link Belief#of}. */
-  @SuppressWarnings("ReferenceEquality") // identity is intended
-  News of(Address same) {
-    return about.member() == same ? this : NewsCopy.of(this).about(about.of(same)).build();
-  }
-
-  Address member() {
+  @Override
+  public Address member() {
     return about.member();
   }
 
@@ -37,10 +30,5 @@ record News(Belief about, Address from, long bornNanos) implements Rumor {
   @Override
   public String word() {
     return about.state().word;
-  }
-
-  /** Whether a member announces that it leaves. */
-  boolean isLeave() {
-    return about.state() == State.DEAD && from.equals(about.member());
   }
 }

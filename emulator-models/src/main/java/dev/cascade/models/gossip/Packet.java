@@ -2,6 +2,7 @@ package dev.cascade.models.gossip;
 
 import dev.cascade.node.Address;
 import dev.cascade.node.WireMessage;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -13,8 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param from the sender
  * @param number the probe's sequence number, assigned by the sender or prober
  * @param about for an indirect ping, the member to ping; null otherwise
- * @param news piggybacked news
- * @param intents piggybacked intents, if there was room
+ * @param updates piggybacked news, then intents if there was room; nobody changes the array
  * @param bytes size on the wire, before compression
  * @param key name of the key that encrypts it; null if it is plain text
  */
@@ -23,8 +23,8 @@ record Packet(
     Address from,
     long number,
     @Nullable Address about,
-    List<News> news,
-    List<Intent> intents,
+    @SuppressWarnings("ArrayRecordComponent") // a list would copy it for each packet
+        Update[] updates,
     int bytes,
     @Nullable String key)
     implements WireMessage {
@@ -44,14 +44,25 @@ record Packet(
     }
   }
 
-  Packet {
-    news = List.copyOf(news);
-    intents = List.copyOf(intents);
+  List<News> news() {
+    return rumors(News.class);
+  }
+
+  List<Intent> intents() {
+    return rumors(Intent.class);
+  }
+
+  private <T> List<T> rumors(Class<T> type) {
+    return Arrays.stream(updates)
+        .map(update -> update.rumor)
+        .filter(type::isInstance)
+        .map(type::cast)
+        .toList();
   }
 
   /** Number of news and intents. */
   int rumors() {
-    return news.size() + intents.size();
+    return updates.length;
   }
 
   @Override

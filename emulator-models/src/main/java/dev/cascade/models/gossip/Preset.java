@@ -85,6 +85,7 @@ public enum Preset {
         or(given.tcpTimeout(), streamTimeout).toNanos(),
         given.detector(),
         given.metadataBytes(),
+        or(given.nameBytes(), 0),
         given.intents());
   }
 

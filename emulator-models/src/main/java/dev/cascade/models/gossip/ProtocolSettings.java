@@ -18,6 +18,7 @@ package dev.cascade.models.gossip;
  * @param streamTimeoutNanos timeout of a table exchange
  * @param detector parts of Lifeguard in use
  * @param metadataBytes metadata size per member
+ * @param nameBytes length of every member's name; 0 for the length of its emulated name
  * @param intents whether Serf announces deliberate joins and leaves
  */
 record ProtocolSettings(
@@ -36,6 +37,7 @@ record ProtocolSettings(
     long streamTimeoutNanos,
     Detector detector,
     int metadataBytes,
+    int nameBytes,
     boolean intents) {
   private static final int ACCUSERS_BEYOND_CONFIRMATIONS = 2; // state.go, suspectNode
 

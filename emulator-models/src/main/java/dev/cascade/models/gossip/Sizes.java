@@ -4,9 +4,12 @@ import dev.cascade.node.Address;
 
 /**
  * Bytes of memberlist's messages before compression: a type byte, then a msgpack map with whole
- * field names (net.go). IPv4 addresses; names are those of hosts.
+ * field names (net.go). IPv4 addresses.
+ *
+ * @param metadataBytes metadata size per member
+ * @param nameBytes length of every member's name; 0 if names are those of hosts and containers
  */
-final class Sizes {
+record Sizes(int metadataBytes, int nameBytes) {
   /** Type and number of parts of a compound packet. */
   static final int COMPOUND = 2;
 
@@ -23,43 +26,47 @@ final class Sizes {
 
   private static final int LONGEST_SHORT_NAME = 31;
 
-  private Sizes() {}
+  int nameLength(Address member) {
+    return nameBytes == 0 ? Agents.name(member).length() : nameBytes;
+  }
 
   /** A name in msgpack; longer ones take two more bytes for their length. */
-  private static int name(Address member) {
-    int length = Agents.name(member).length();
+  private static int name(int length) {
     return length + (length > LONGEST_SHORT_NAME ? 2 : 0);
   }
 
   /** A message of the failure detector; pings name their target. */
-  static int probe(Packet.Kind kind, Address target) {
+  int probe(Packet.Kind kind, Address target) {
     return switch (kind) {
-      case PING -> 19 + name(target);
-      case INDIRECT_PING -> 45 + name(target);
+      case PING -> 19 + name(nameLength(target));
+      case INDIRECT_PING -> 45 + name(nameLength(target));
       case ACK -> ACK;
       case NACK -> NACK;
       case GOSSIP -> 0;
     };
   }
 
-  static int news(News news, int metadataBytes) {
-    return news.state() == State.ALIVE
-        ? 58 + metadataBytes + name(news.member())
-        : 27 + name(news.member()) + name(news.from());
+  int alive(int nameLength) {
+    return 58 + metadataBytes + name(nameLength);
+  }
+
+  /** A suspect or dead message, which also names its originator. */
+  static int accusation(int nameLength, int fromLength) {
+    return 27 + name(nameLength) + name(fromLength);
   }
 
   /** Size of a Serf intent wrapped in a memberlist message. */
-  static int intent(Intent intent) {
-    return 21 + name(intent.member());
+  static int intent(int nameLength) {
+    return 21 + name(nameLength);
   }
 
   /** One member in the intents of an exchanged table. */
-  static int knownIntent(Intent intent) {
-    return 7 + name(intent.member());
+  static int knownIntent(int nameLength) {
+    return 7 + name(nameLength);
   }
 
-  /** One member in an exchange of whole tables, without its metadata. */
-  static int entry(Address member) {
-    return 64 + name(member);
+  /** One member in an exchange of whole tables. */
+  int entry(int nameLength) {
+    return 64 + metadataBytes + name(nameLength);
   }
 }

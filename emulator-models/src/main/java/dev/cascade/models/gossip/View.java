@@ -2,14 +2,10 @@ package dev.cascade.models.gossip;
 
 import dev.cascade.node.Address;
 import dev.cascade.random.RandomStream;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.function.Consumer;
-import java.util.function.Predicate;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,76 +13,62 @@ import org.jspecify.annotations.Nullable;
  * probe round ends and are then removed without a tombstone, so stale news can resurrect them.
  */
 final class View {
-  private final Beliefs beliefs;
-  private final int agent;
+  final Beliefs beliefs;
+  final Cells cells;
+  final Seen seen;
+
+  /** The agent's own number. */
+  final int self;
+
   private final RandomStream random;
-  private final long deadForNanos;
   private final boolean forgetsDead;
   private final FailedMembers failed;
-
-  private MemberRow[] order = new MemberRow[8];
-  private int size;
+  private final Moments deaths;
+  private final Numbers order = new Numbers();
   private int next;
   private int dead;
   private int bytes;
   private int aliveNameBytes;
 
-  /** Death times of the members that still receive gossip, oldest first. */
-  private final ArrayDeque<Death> deaths = new ArrayDeque<>();
-
-  private final Map<MemberRow, Death> latestDeaths = new LinkedHashMap<>();
-
-  private record Death(MemberRow row, long atNanos) {}
-
-  /**
-   * An empty table.
-   *
-   * @param deadForNanos how long a member must have been dead before it is forgotten, and no gossip
-   *     is sent to it any more
-   * @param forgetsDead whether it is forgotten at all
-   */
-  View(Beliefs beliefs, RandomStream random, long deadForNanos, boolean forgetsDead) {
+  /** An empty table. */
+  View(Address self, Beliefs beliefs, RandomStream random, ProtocolSettings protocol) {
     this.beliefs = beliefs;
-    this.agent = beliefs.enter();
+    this.cells = new Cells(beliefs);
+    this.seen = new Seen(beliefs.updates.marks);
+    this.self = beliefs.number(self);
     this.random = random;
-    this.deadForNanos = deadForNanos;
-    this.forgetsDead = forgetsDead;
-    this.failed = new FailedMembers(agent, random);
-  }
-
-  /** The agent's number in the columns of each {@link MemberRow}. */
-  int agent() {
-    return agent;
-  }
-
-  /** The row of a member; null if no agent of this shard has known it. */
-  @Nullable MemberRow find(Address member) {
-    return beliefs.find(member);
-  }
-
-  /** The row of a member, made if need be. */
-  MemberRow findOrAdd(Address member) {
-    return beliefs.findOrAdd(member);
+    this.forgetsDead = protocol.forgetsDead();
+    this.failed = new FailedMembers(beliefs, cells, random);
+    this.deaths = new Moments(protocol.deadForNanos());
   }
 
   /** The belief about a member; null if it is unknown. */
   @Nullable Belief of(Address member) {
-    MemberRow row = beliefs.find(member);
-    return row == null ? null : row.get(agent);
+    int number = beliefs.find(member);
+    return number == Beliefs.NOBODY || cells.rank(number) == Rank.UNKNOWN ? null : belief(number);
+  }
+
+  private Belief belief(int member) {
+    return Belief.of(beliefs.address(member), cells.rank(member), cells.metadata(member));
   }
 
   /** Members, dead ones included. */
   int size() {
-    return size;
+    return order.size();
   }
 
-  /** Size of the table when it is exchanged, without metadata. */
+  /** The member at a place in the order. */
+  int member(int place) {
+    return order.get(place);
+  }
+
+  /** Size of the table when it is exchanged. */
   int bytes() {
     return bytes;
   }
 
   int alive() {
-    return size - dead;
+    return size() - dead;
   }
 
   /** Number of live and failed members. */
@@ -101,9 +83,10 @@ final class View {
 
   /** Returns the members that are alive or only suspected, in table order. */
   List<Address> aliveMembers() {
-    return all().stream()
-        .filter(belief -> belief.state() != State.DEAD)
-        .map(Belief::member)
+    return IntStream.range(0, size())
+        .map(order::get)
+        .filter(member -> Rank.isLiving(cells.rank(member)))
+        .mapToObj(beliefs::address)
         .toList();
   }
 
@@ -118,53 +101,44 @@ final class View {
     return belief != null && belief.state() != State.DEAD;
   }
 
-  /** Replaces a belief; an unknown member gets a random place in the order. */
-  void put(MemberRow row, Belief belief, long nowNanos) {
-    Belief before = row.get(agent);
-    row.set(agent, belief.of(row.member));
-    boolean wasDead = before != null && before.state() == State.DEAD;
-    boolean isDead = belief.state() == State.DEAD;
-    dead += (isDead ? 1 : 0) - (wasDead ? 1 : 0);
-    int arrived = (isDead ? 0 : 1) - (before == null || wasDead ? 0 : 1);
-    aliveNameBytes += arrived * Agents.name(row.member).length();
-    if (isDead && !wasDead) {
-      Death death = new Death(row, nowNanos);
-      deaths.add(death);
-      latestDeaths.put(row, death);
+  /** Replaces a member's rank; an unknown member gets a random place in the order. */
+  void put(int member, int rank, long nowNanos) {
+    int before = cells.rank(member);
+    cells.rank(member, rank);
+    if (Rank.isLiving(rank) != Rank.isLiving(before)) {
+      aliveNameBytes += (Rank.isLiving(rank) ? 1 : -1) * beliefs.nameLength(member);
     }
-    if (before == null) {
-      insert(row);
+    if (Rank.is(before, Rank.DEAD)) {
+      dead--;
     }
-  }
-
-  private void insert(MemberRow row) {
-    if (size == order.length) {
-      order = Arrays.copyOf(order, 2 * size);
+    if (Rank.is(rank, Rank.DEAD)) {
+      dead++;
+      cells.set(member, Cells.TIMER, deaths.stamp(nowNanos));
     }
-    int place = random.nextInt(size + 1);
-    order[size] = order[place];
-    order[place] = row;
-    size++;
-    bytes += Sizes.entry(row.member);
+    if (before == Rank.UNKNOWN) {
+      order.add(member);
+      order.swap(size() - 1, random.nextInt(size()));
+      bytes += beliefs.sizes.entry(beliefs.nameLength(member));
+    }
   }
 
   /** Jumps to a random position in the probe order, to imitate a long-running agent. */
   void jump() {
-    next = random.nextInt(size);
+    next = random.nextInt(size());
   }
 
   /**
    * The next member to probe: alive or suspect, and not the agent itself; null if there is none.
    */
-  @Nullable Belief nextToProbe(Address self, long nowNanos) {
-    for (int skipped = 0; skipped < size; skipped++) {
-      if (next >= size) {
+  @Nullable Belief nextToProbe(long nowNanos) {
+    for (int skipped = 0; skipped < size(); skipped++) {
+      if (next >= size()) {
         startOver(nowNanos);
         next = 0;
       } else {
-        Belief belief = order[next++].get(agent);
-        if (belief != null && belief.state() != State.DEAD && !belief.member().equals(self)) {
-          return belief;
+        int member = order.get(next++);
+        if (member != self && Rank.isLiving(cells.rank(member))) {
+          return belief(member);
         }
       }
     }
@@ -174,82 +148,66 @@ final class View {
   /** Removes long-dead members and shuffles the rest. */
   private void startOver(long nowNanos) {
     int kept = 0;
-    for (int i = 0; i < size; i++) {
-      MemberRow row = order[i];
-      if (forgetsDead && isLongDead(row, nowNanos)) {
-        row.set(agent, null);
+    for (int i = 0; i < size(); i++) {
+      int member = order.get(i);
+      if (forgetsDead && isLongDead(member, nowNanos)) {
+        cells.rank(member, Rank.UNKNOWN);
         dead--;
-        bytes -= Sizes.entry(row.member);
+        bytes -= beliefs.sizes.entry(beliefs.nameLength(member));
       } else {
-        order[kept++] = row;
+        order.set(kept++, member);
       }
     }
-    Arrays.fill(order, kept, size, null);
-    size = kept;
-    for (int i = size; i > 1; i--) {
-      int other = random.nextInt(i);
-      MemberRow row = order[i - 1];
-      order[i - 1] = order[other];
-      order[other] = row;
+    if (kept < size()) {
+      order.truncate(kept);
+      seen.clear(); // old news of the forgotten work again
+    }
+    for (int i = kept; i > 1; i--) {
+      order.swap(i - 1, random.nextInt(i));
     }
   }
 
-  private boolean isLongDead(MemberRow row, long nowNanos) {
-    Belief belief = row.get(agent);
-    if (belief == null || belief.state() != State.DEAD) {
+  private boolean isLongDead(int member, long nowNanos) {
+    if (!Rank.is(cells.rank(member), Rank.DEAD)) {
       return false;
     }
-    while (!deaths.isEmpty() && deaths.getFirst().atNanos() < nowNanos - deadForNanos) {
-      Death over = deaths.removeFirst();
-      latestDeaths.remove(over.row(), over);
+    if (!cells.has(member, Cells.LONG_DEAD)
+        && deaths.isOver(cells.get(member, Cells.TIMER), nowNanos)) {
+      cells.flag(member, Cells.LONG_DEAD, true);
     }
-    return !latestDeaths.containsKey(row);
+    return cells.has(member, Cells.LONG_DEAD);
   }
 
-  /**
-   * Picks distinct members at random. Like memberlist, it gives up after three tries per table
-   * entry.
-   *
-   * @param isWanted filters the candidates: alive, suspect and recently dead members
-   */
-  List<Address> pick(int count, long nowNanos, Predicate<Belief> isWanted) {
+  /** Picks distinct other members at random: alive, suspect or recently dead ones. */
+  List<Address> pickForGossip(int count, long nowNanos) {
+    return pick(count, member -> !isLongDead(member, nowNanos));
+  }
+
+  /** Picks distinct other members at random that are alive and not suspected. */
+  List<Address> pickAlive(int count, @Nullable Address except) {
+    int excepted = except == null ? Beliefs.NOBODY : beliefs.find(except);
+    return pick(count, member -> member != excepted && Rank.is(cells.rank(member), Rank.ALIVE));
+  }
+
+  /** Like memberlist, it gives up after three tries per table entry. */
+  private List<Address> pick(int count, IntPredicate isWanted) {
     List<Address> picked = new ArrayList<>(count);
-    for (long tries = 3L * size; tries > 0 && picked.size() < count; tries--) {
-      MemberRow row = order[random.nextInt(size)];
-      Belief belief = row.get(agent);
-      if (belief != null
-          && isWanted.test(belief)
-          && !isLongDead(row, nowNanos)
-          && !picked.contains(row.member)) {
-        picked.add(row.member);
+    for (long tries = 3L * size(); tries > 0 && picked.size() < count; tries--) {
+      int member = order.get(random.nextInt(size()));
+      if (member != self && isWanted.test(member) && !picked.contains(beliefs.address(member))) {
+        picked.add(beliefs.address(member));
       }
     }
     return picked;
   }
 
-  /** Calls a visitor with the row of each member. */
-  void forEach(Consumer<MemberRow> visitor) {
-    for (int i = 0; i < size; i++) {
-      visitor.accept(order[i]);
-    }
-  }
-
-  /** Returns all beliefs in table order, for an exchange. */
-  List<Belief> all() {
-    Belief[] all = new Belief[size];
-    for (int i = 0; i < size; i++) {
-      all[i] = order[i].get(agent);
-    }
-    return List.of(all);
-  }
-
   /** Forgets everything: the agent has ended. */
   void clear() {
-    for (int i = 0; i < size; i++) {
-      order[i].set(agent, null);
-    }
-    size = 0;
+    order.truncate(0);
+    dead = 0;
+    bytes = 0;
+    aliveNameBytes = 0;
     failed.clear();
-    beliefs.leave(agent);
+    cells.clear();
   }
 }

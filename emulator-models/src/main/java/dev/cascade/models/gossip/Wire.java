@@ -3,7 +3,6 @@ package dev.cascade.models.gossip;
 import dev.cascade.node.ReplyTo;
 import dev.cascade.node.WireMessage;
 import dev.cascade.node.WireRequest;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,28 +30,22 @@ final class Wire {
    * An agent's full member table.
    *
    * @param sender the sender's latest announcement about itself
-   * @param intents the latest known Serf intent of each member
+   * @param listed the members, and the latest known Serf intent of each
    * @param sizeBytes size before compression
    */
-  record Table(
-      News sender, List<Belief> members, List<Intent> intents, int sizeBytes, @Nullable String key)
+  record Table(News sender, Entries listed, int sizeBytes, @Nullable String key)
       implements WireMessage {
-    Table {
-      members = List.copyOf(members);
-      intents = List.copyOf(intents);
-    }
-
     int memberCount() {
-      return members.size();
+      return listed.memberCount();
     }
 
     int intentCount() {
-      return intents.size();
+      return entries() - memberCount();
     }
 
     /** Number of members and intents. */
     int entries() {
-      return memberCount() + intentCount();
+      return listed.size();
     }
   }
 }

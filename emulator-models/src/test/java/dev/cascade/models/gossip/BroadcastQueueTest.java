@@ -7,6 +7,7 @@ import dev.cascade.random.RandomStream;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The queue against the rule it follows (memberlist's queue.go), written as plainly as can be. */
@@ -14,14 +15,18 @@ class BroadcastQueueTest {
   private static final int METADATA_BYTES = 100;
   private static final int LIMIT = 5;
 
-  private record Entry(News news, int number, int transmissions) {
+  private record Entry(Update update, int number, int transmissions) {
+    News news() {
+      return update.news();
+    }
+
     int bytes() {
-      return Sizes.news(news, METADATA_BYTES) + Sizes.PART;
+      return update.bytes;
     }
   }
 
-  private final Beliefs beliefs = new Beliefs();
-  private final BroadcastQueue<News> queue = new BroadcastQueue<>(beliefs.enter());
+  private final Beliefs beliefs = new Beliefs(Lan.protocol(3, METADATA_BYTES));
+  private final BroadcastQueue queue = new BroadcastQueue(new Cells(beliefs));
   private final RandomStream random = RandomStream.of(1);
   private final List<Entry> expected = new ArrayList<>();
   private int added;
@@ -30,10 +35,16 @@ class BroadcastQueueTest {
     Address member = Address.of("m-" + random.nextInt(40), "agent");
     State state = random.pick(List.of(State.values()));
     News news = new News(new Belief(member, state, ++added, 0), member, 0);
-    queue.add(
-        beliefs.findOrAdd(member), news, Sizes.news(news, METADATA_BYTES), state == State.ALIVE);
+    Update update = beliefs.updates.of(news);
+    queue.add(update);
     expected.removeIf(entry -> entry.news().member().equals(member));
-    expected.add(new Entry(news, added, 0));
+    expected.add(new Entry(update, added, 0));
+  }
+
+  private List<News> take(int room) {
+    beliefs.cargo.open(room);
+    queue.fill(beliefs.cargo, LIMIT);
+    return Stream.of(beliefs.cargo.updates()).map(Update::news).toList();
   }
 
   private List<News> takeAsExpected(int room) {
@@ -58,7 +69,7 @@ class BroadcastQueueTest {
     expected.removeAll(taken);
     for (Entry entry : taken) {
       if (entry.transmissions() + 1 < LIMIT) {
-        expected.add(new Entry(entry.news(), entry.number(), entry.transmissions() + 1));
+        expected.add(new Entry(entry.update(), entry.number(), entry.transmissions() + 1));
       }
     }
     return taken.stream().map(Entry::news).toList();
@@ -84,7 +95,7 @@ class BroadcastQueueTest {
         add();
       }
       int room = 200 + random.nextInt(1200);
-      assertThat(queue.take(room, LIMIT)).isEqualTo(takeAsExpected(room));
+      assertThat(take(room)).isEqualTo(takeAsExpected(room));
       assertThat(queue.size()).isEqualTo(expected.size());
     }
   }

@@ -29,7 +29,7 @@ class CostsTest {
   }
 
   private static double joinSeconds(GossipConfig config, int members) {
-    Beliefs beliefs = new Beliefs();
+    Beliefs beliefs = new Beliefs(Lan.PROTOCOL);
     Memberlist server = agent(beliefs, Lan.member(0), Lan.members(members));
     Memberlist joiner = agent(beliefs, Lan.member(members), List.of());
     Merge merge = new Merge(joiner, new Costs(config), config.snapshot(), server.table());

@@ -33,7 +33,13 @@ class FailureDetectorTest {
     List<Address> pool = Lan.members(members);
     Memberlist agent =
         new Memberlist(
-            pool.get(0), Lan.PROTOCOL, null, new Beliefs(), RandomStream.of(1), new Port(), 0);
+            pool.get(0),
+            Lan.PROTOCOL,
+            null,
+            new Beliefs(Lan.PROTOCOL),
+            RandomStream.of(1),
+            new Port(),
+            0);
     agent.start(pool, 0);
     agent.due(SECOND);
     agent.due(3 * SECOND / 2);
@@ -43,7 +49,7 @@ class FailureDetectorTest {
   private void answer(Memberlist agent, Packet.Kind kind) {
     Packet ping = sent.get(0);
     agent.receive(
-        new Packet(kind, ping.from(), ping.number(), null, List.of(), List.of(), 13, null),
+        new Packet(kind, ping.from(), ping.number(), null, new Update[0], 13, null),
         3 * SECOND / 2);
   }
 

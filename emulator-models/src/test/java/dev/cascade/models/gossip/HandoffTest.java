@@ -1,5 +1,6 @@
 package dev.cascade.models.gossip;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
@@ -15,7 +16,7 @@ class HandoffTest {
   private static List<Rumor> drain(Handoff queue) {
     List<Rumor> drained = new ArrayList<>();
     while (queue.size() > 0) {
-      drained.add(queue.poll());
+      drained.add(requireNonNull(queue.poll()).rumor);
     }
     return drained;
   }
@@ -24,11 +25,11 @@ class HandoffTest {
   void aFullQueueDropsSuspicionsAndDeathsButNoNewsThatMembersLive() {
     Handoff queue = new Handoff(2, true, true);
 
-    assertThat(queue.offer(news(1, State.SUSPECT))).isTrue();
-    assertThat(queue.offer(news(2, State.DEAD))).isTrue();
-    assertThat(queue.offer(news(3, State.DEAD))).isFalse();
-    assertThat(queue.offer(news(4, State.ALIVE))).isTrue();
-    assertThat(queue.offer(news(5, State.ALIVE))).isTrue();
+    assertThat(queue.offer(Update.of(news(1, State.SUSPECT)))).isTrue();
+    assertThat(queue.offer(Update.of(news(2, State.DEAD)))).isTrue();
+    assertThat(queue.offer(Update.of(news(3, State.DEAD)))).isFalse();
+    assertThat(queue.offer(Update.of(news(4, State.ALIVE)))).isTrue();
+    assertThat(queue.offer(Update.of(news(5, State.ALIVE)))).isTrue();
 
     assertThat(drain(queue))
         .as("living members first, and the newest of each kind")
@@ -43,9 +44,9 @@ class HandoffTest {
   void withoutPriorityAFullQueueDropsNewsOfAnyKind() {
     Handoff queue = new Handoff(2, false, false);
 
-    assertThat(queue.offer(news(1, State.DEAD))).isTrue();
-    assertThat(queue.offer(news(2, State.ALIVE))).isTrue();
-    assertThat(queue.offer(news(3, State.ALIVE))).isFalse();
+    assertThat(queue.offer(Update.of(news(1, State.DEAD)))).isTrue();
+    assertThat(queue.offer(Update.of(news(2, State.ALIVE)))).isTrue();
+    assertThat(queue.offer(Update.of(news(3, State.ALIVE)))).isFalse();
 
     assertThat(drain(queue)).containsExactly(news(1, State.DEAD), news(2, State.ALIVE));
   }

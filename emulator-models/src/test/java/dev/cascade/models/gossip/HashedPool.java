@@ -263,8 +263,8 @@ final class HashedPool {
 
     private Wire.Table table() {
       Wire.Table table = memberlist.table();
-      table.members().forEach(HashedPool.this::mix);
-      table.intents().forEach(HashedPool.this::mix);
+      table.listed().written().members().forEach(HashedPool.this::mix);
+      table.listed().written().intents().forEach(HashedPool.this::mix);
       View view = memberlist.view();
       mix(table.sizeBytes(), view.size(), view.alive(), view.known(), view.aliveNameBytes());
       mix(memberlist.intents().left(), memberlist.health().score());

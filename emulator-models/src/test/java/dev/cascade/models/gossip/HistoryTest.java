@@ -14,6 +14,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 class HistoryTest {
   private static final long SECOND = 1_000_000_000L;
 
+  /** So few marks that they are given anew many times. */
+  private static final int SHORT_WINDOW = 1024;
+
   @ParameterizedTest(name = "{0} agents, {1} s, loss {3}, {4}")
   @CsvSource({
     "12, 1500, 2000, 0.2, LIFEGUARD, true, 117, 35efe05303918ce1",
@@ -30,8 +33,10 @@ class HistoryTest {
       int metadataBytes,
       String recorded) {
     ProtocolSettings protocol = Lan.protocol(3, metadataBytes, detector, hasIntents, 5 * SECOND);
-    HashedPool one = new HashedPool(protocol, size, lossRatio, List.of(new Beliefs()), false);
-    List<Beliefs> shards = Stream.generate(Beliefs::new).limit(3).toList();
+    HashedPool one =
+        new HashedPool(protocol, size, lossRatio, List.of(new Beliefs(protocol)), false);
+    List<Beliefs> shards =
+        Stream.generate(() -> new Beliefs(protocol, SHORT_WINDOW)).limit(3).toList();
     HashedPool spread = new HashedPool(protocol, size, lossRatio, shards, true);
 
     assertThat(Long.toHexString(one.run(seconds, gapMillis))).isEqualTo(recorded);

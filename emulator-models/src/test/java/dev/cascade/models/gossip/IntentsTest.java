@@ -6,6 +6,7 @@ import dev.cascade.node.Address;
 import dev.cascade.random.RandomStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -16,23 +17,19 @@ class IntentsTest {
   private static final Address X = Address.of("x-1", "agent");
 
   private final List<MemberEvent.Kind> events = new ArrayList<>();
-  private final View view =
-      new View(new Beliefs(), RandomStream.of(1), Lan.PROTOCOL.deadForNanos(), true);
-  private final Intents intents = new Intents(SELF, true, view);
-  private final Members members =
-      new Members(
-          SELF,
-          Lan.PROTOCOL,
-          view,
-          new BroadcastQueue<>(view.agent()),
-          intents,
-          new Health(),
-          new QuietPort() {
-            @Override
-            public void changed(MemberEvent.Kind kind, Address member) {
-              events.add(kind);
-            }
-          });
+  private final Beliefs beliefs = new Beliefs(Lan.PROTOCOL);
+  private final Memberlist.Port port =
+      new QuietPort() {
+        @Override
+        public void changed(MemberEvent.Kind kind, Address member) {
+          events.add(kind);
+        }
+      };
+  private final Memberlist agent =
+      new Memberlist(SELF, Lan.PROTOCOL, null, beliefs, RandomStream.of(1), port, 0);
+  private final View view = agent.view();
+  private final Intents intents = agent.intents();
+  private final Members members = agent.members();
 
   @BeforeEach
   void start() {
@@ -45,12 +42,15 @@ class IntentsTest {
   }
 
   private void hear(boolean isLeave, long time) {
-    members.hear(new Intent(X, isLeave, time), SECOND);
+    members.hear(Update.of(new Intent(X, isLeave, time)), SECOND);
   }
 
   /** Takes the intents queued for broadcast. */
   private List<Intent> passedOn() {
-    return intents.take(Memberlist.PACKET_BYTES, 1);
+    Cargo cargo = new Cargo();
+    cargo.open(Memberlist.PACKET_BYTES);
+    intents.fill(cargo, 1);
+    return Stream.of(cargo.updates()).map(update -> (Intent) update.rumor).toList();
   }
 
   @Test
@@ -116,7 +116,7 @@ class IntentsTest {
 
   @Test
   void whoIsSaidToLeaveAndStaysSaysSoWithALaterTime() {
-    members.hear(new Intent(SELF, true, 5), SECOND);
+    members.hear(Update.of(new Intent(SELF, true, 5)), SECOND);
 
     assertThat(passedOn()).containsExactly(new Intent(SELF, false, 6));
   }
@@ -126,17 +126,17 @@ class IntentsTest {
     hear(State.ALIVE, 1);
     hear(State.DEAD, 1);
 
-    members.mergeIntents(List.of(new Intent(X, true, 6)), SECOND);
+    members.merge(Lan.entries(List.of(), List.of(new Intent(X, true, 6))), 0, 1, SECOND);
 
     assertThat(events).endsWith(MemberEvent.Kind.LEFT);
-    assertThat(intents.all()).contains(new Intent(X, true, 7));
+    assertThat(agent.table().listed().written().intents()).contains(new Intent(X, true, 7));
     assertThat(passedOn()).as("tables are not passed on").isEmpty();
   }
 
   @Test
   void aLongQueueLosesWhatWasSentMostOften() {
     for (int i = 0; i < 5000; i++) {
-      members.hear(new Intent(Lan.member(i), true, 5), i < 4999 ? 0 : 31 * SECOND);
+      members.hear(Update.of(new Intent(Lan.member(i), true, 5)), i < 4999 ? 0 : 31 * SECOND);
     }
 
     assertThat(intents.queued()).isEqualTo(4096 + 1);

@@ -15,6 +15,11 @@ final class Lan {
     return IntStream.range(0, count).mapToObj(Lan::member).toList();
   }
 
+  /** The entries of an exchanged table. */
+  static Entries entries(List<Belief> members, List<Intent> intents) {
+    return Entries.read(new Entries.Written(members, intents));
+  }
+
   /** The member of a number from 0 to 999,999. */
   static Address member(int number) {
     return Address.of("consul-client-%06d".formatted(number), "agent");
@@ -51,6 +56,7 @@ final class Lan {
         10_000 * milli,
         detector,
         metadataBytes,
+        0,
         intents);
   }
 }

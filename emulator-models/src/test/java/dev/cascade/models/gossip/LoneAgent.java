@@ -39,7 +39,14 @@ final class LoneAgent extends QuietPort {
   LoneAgent(int members) {
     List<Address> pool = Lan.members(members);
     this.memberlist =
-        new Memberlist(pool.get(0), Lan.PROTOCOL, null, new Beliefs(), RandomStream.of(1), this, 0);
+        new Memberlist(
+            pool.get(0),
+            Lan.PROTOCOL,
+            null,
+            new Beliefs(Lan.PROTOCOL),
+            RandomStream.of(1),
+            this,
+            0);
     memberlist.start(pool, 0);
   }
 
@@ -113,7 +120,6 @@ final class LoneAgent extends QuietPort {
   }
 
   private void receive(Packet.Kind kind, Address from, long number) {
-    memberlist.receive(
-        new Packet(kind, from, number, null, List.of(), List.of(), 0, null), nowNanos);
+    memberlist.receive(new Packet(kind, from, number, null, new Update[0], 0, null), nowNanos);
   }
 }

@@ -6,6 +6,7 @@ import dev.cascade.node.Address;
 import dev.cascade.random.RandomStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -21,13 +22,13 @@ class MembersTest {
 
   private final List<String> heard = new ArrayList<>();
   private final ProtocolSettings protocol = Lan.PROTOCOL;
-  private final View view =
-      new View(new Beliefs(), RandomStream.of(1), protocol.deadForNanos(), true);
-  private final BroadcastQueue<News> broadcasts = new BroadcastQueue<>(view.agent());
-  private final Intents intents = new Intents(SELF, protocol.intents(), view);
+  private final View view = new View(SELF, new Beliefs(protocol), RandomStream.of(1), protocol);
+  private final BroadcastQueue broadcasts = new BroadcastQueue(view.cells);
+  private final Effort effort = new Effort();
+  private final Intents intents = new Intents(true, view, effort, new Listener());
   private final Health health = new Health();
   private final Members members =
-      new Members(SELF, protocol, view, broadcasts, intents, health, new Listener());
+      new Members(protocol, view, broadcasts, intents, health, effort, new Listener());
 
   private final class Listener implements Members.Listener {
     @Override
@@ -58,11 +59,18 @@ class MembersTest {
     return belief == null ? null : belief.state();
   }
 
+  private void merge(Belief... table) {
+    members.merge(Lan.entries(List.of(table), List.of()), 0, table.length, SECOND);
+  }
+
   /** Drains the broadcast queue and returns its states. */
   private List<State> passedOn() {
     List<State> states = new ArrayList<>();
     while (broadcasts.size() > 0) {
-      broadcasts.take(Memberlist.PACKET_BYTES, 1).forEach(news -> states.add(news.state()));
+      Cargo cargo = new Cargo();
+      cargo.open(Memberlist.PACKET_BYTES);
+      broadcasts.fill(cargo, 1);
+      Stream.of(cargo.updates()).forEach(update -> states.add(update.news().state()));
     }
     return states;
   }
@@ -102,12 +110,12 @@ class MembersTest {
     members.hear(new News(new Belief(PEER, State.ALIVE, 1, 0), PEER, 0), 0);
     members.hear(news(State.DEAD, 1, PEER), 0);
 
-    view.nextToProbe(SELF, 29 * SECOND);
-    view.nextToProbe(SELF, 29 * SECOND);
+    view.nextToProbe(29 * SECOND);
+    view.nextToProbe(29 * SECOND);
     assertThat(stateOfX()).isEqualTo(State.DEAD);
 
-    view.nextToProbe(SELF, 31 * SECOND);
-    view.nextToProbe(SELF, 31 * SECOND);
+    view.nextToProbe(31 * SECOND);
+    view.nextToProbe(31 * SECOND);
     assertThat(stateOfX()).isNull();
 
     members.hear(news(State.ALIVE, 1, X), 32 * SECOND);
@@ -130,8 +138,7 @@ class MembersTest {
   void anExchangedTableMakesLivingOutOfUnknownAndSuspectsOutOfDead() {
     members.hear(new News(new Belief(PEER, State.ALIVE, 1, 0), PEER, 0), 0);
 
-    members.merge(
-        List.of(new Belief(X, State.ALIVE, 1, 0), new Belief(PEER, State.DEAD, 1, 0)), SECOND);
+    merge(new Belief(X, State.ALIVE, 1, 0), new Belief(PEER, State.DEAD, 1, 0));
 
     assertThat(stateOfX()).isEqualTo(State.ALIVE);
     assertThat(view.of(PEER)).isEqualTo(new Belief(PEER, State.SUSPECT, 1, 0));
@@ -142,7 +149,8 @@ class MembersTest {
     members.hear(news(State.ALIVE, 1, X), 0);
     members.hear(news(State.DEAD, 1, PEER), 0);
 
-    assertThat(view.all()).containsExactly(new Belief(X, State.DEAD, 1, 0));
+    assertThat(new Entries(view, 0).written().members())
+        .containsExactly(new Belief(X, State.DEAD, 1, 0));
   }
 
   @Test
@@ -179,7 +187,7 @@ class MembersTest {
     members.hear(news(State.SUSPECT, 1, PEER), 0);
     long alone = members.nextNanos();
 
-    members.merge(List.of(new Belief(X, State.SUSPECT, 1, 0)), SECOND);
+    merge(new Belief(X, State.SUSPECT, 1, 0));
 
     assertThat(members.nextNanos()).isLessThan(alone);
   }

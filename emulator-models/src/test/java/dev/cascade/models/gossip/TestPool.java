@@ -25,7 +25,7 @@ final class TestPool {
 
   private static final int MEMBERS_AT_ONCE = 250;
 
-  private final Beliefs beliefs = new Beliefs();
+  private final Beliefs beliefs;
   private final Map<Address, Member> members = new LinkedHashMap<>();
   private final PriorityQueue<Alarm> alarms =
       new PriorityQueue<>(Comparator.comparingLong(Alarm::atNanos).thenComparing(Alarm::number));
@@ -89,13 +89,14 @@ final class TestPool {
         return;
       }
       memberlist.receive(packet, nowNanos);
-      packet.news().forEach(news -> memberlist.members().hear(news, nowNanos));
+      memberlist.hear(packet, nowNanos);
       arm();
     }
   }
 
   /** A pool whose members' tickers started at random times. */
   TestPool(int size, ProtocolSettings protocol, RandomStream random) {
+    this.beliefs = new Beliefs(protocol);
     List<Address> addresses = Lan.members(size);
     for (Address address : addresses) {
       Member member = new Member(address, protocol, beliefs, random.fork(address.host()));
@@ -143,7 +144,8 @@ final class TestPool {
     Member member = new Member(address, protocol, beliefs, random);
     members.put(address, member);
     member.memberlist.start(List.of(), nowNanos);
-    member.memberlist.members().merge(member(seed).memberlist.view().all(), nowNanos);
+    Entries table = member(seed).memberlist.table().listed();
+    member.memberlist.members().merge(table, 0, table.size(), nowNanos);
     member.arm();
   }
 
@@ -161,7 +163,7 @@ final class TestPool {
   /** Lets a member take another one's table. */
   void merge(Address address, List<Belief> table) {
     Member member = member(address);
-    member.memberlist.members().merge(table, nowNanos);
+    member.memberlist.members().merge(Lan.entries(table, List.of()), 0, table.size(), nowNanos);
     member.arm();
   }
 

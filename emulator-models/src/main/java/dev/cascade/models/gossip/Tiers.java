@@ -1,0 +1,89 @@
+package dev.cascade.models.gossip;
+
+/**
+ * Sorts the positions of a {@link BroadcastQueue} into tiers by their number of transmissions. A
+ * block of 64 positions has a bit mask for each tier, so sending moves bits and no entries. A group
+ * of 64 blocks has two masks for each tier: the blocks with large entries, and those with small
+ * ones.
+ */
+final class Tiers {
+  /** Positions in a block, and blocks in a group, as a power of two. */
+  static final int BITS = 6;
+
+  static final int NONE = -1;
+
+  private final int count;
+
+  /** By block: the mask of its large entries, then the mask of each tier. */
+  private final long[] blocks;
+
+  /** By group and tier: the blocks with large entries, then those with small ones. */
+  private final long[] groups;
+
+  Tiers(int count, int blockCount) {
+    this.count = count;
+    this.blocks = new long[blockCount * (count + 1)];
+    this.groups = new long[((blockCount >> BITS) + 1) * count * 2];
+  }
+
+  /** Number of tiers. */
+  int count() {
+    return count;
+  }
+
+  long large(int block) {
+    return blocks[block * (count + 1)];
+  }
+
+  long entries(int tier, int block) {
+    return blocks[block * (count + 1) + 1 + tier];
+  }
+
+  long blocksWithLarge(int tier, int group) {
+    return groups[2 * (group * count + tier)];
+  }
+
+  long blocksWithSmall(int tier, int group) {
+    return groups[2 * (group * count + tier) + 1];
+  }
+
+  /** Puts a free position into a tier. */
+  void insert(int tier, int position, boolean isLarge) {
+    int block = position >> BITS;
+    long bit = 1L << position;
+    blocks[block * (count + 1)] = isLarge ? large(block) | bit : large(block) & ~bit;
+    add(tier, block, bit);
+  }
+
+  void add(int tier, int block, long bits) {
+    set(tier, block, entries(tier, block) | bits);
+  }
+
+  void remove(int tier, int block, long bits) {
+    set(tier, block, entries(tier, block) & ~bits);
+  }
+
+  private void set(int tier, int block, long bits) {
+    long large = large(block);
+    blocks[block * (count + 1) + 1 + tier] = bits;
+    int at = 2 * ((block >> BITS) * count + tier);
+    long others = ~(1L << block);
+    groups[at] = (groups[at] & others) | any(bits & large) << block;
+    groups[at + 1] = (groups[at + 1] & others) | any(bits & ~large) << block;
+  }
+
+  /** 1 if a bit is set, else 0; a branch here would be mispredicted half of the time. */
+  private static long any(long bits) {
+    return (bits | -bits) >>> (Long.SIZE - 1);
+  }
+
+  /** The tier of a position; {@link #NONE} if it is free. */
+  int of(int position) {
+    for (int tier = 0; tier < count; tier++) {
+      if ((entries(tier, position >> BITS) & 1L << position) != 0) {
+        return tier;
+      }
+    }
+    return NONE;
+  }
+}

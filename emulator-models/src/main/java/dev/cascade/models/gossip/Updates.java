@@ -1,0 +1,84 @@
+package dev.cascade.models.gossip;
+
+import dev.cascade.node.Address;
+import java.util.Arrays;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes the {@link Update}s of one roster. It keeps a few per member for reuse; all others are
+ * garbage once no queue or packet holds them.
+ */
+final class Updates {
+  private static final int COPIES_PER_MEMBER = 8;
+
+  final Marks marks;
+
+  private final Beliefs beliefs;
+
+  /** By member, the alive message that a merged table gave last. */
+  private @Nullable Update[] undated = new @Nullable Update[0];
+
+  /** Own copies of other rosters' updates, by hash; a newer one takes the place of an older. */
+  private @Nullable Update[] copies = new @Nullable Update[COPIES_PER_MEMBER];
+
+  Updates(Beliefs beliefs, Marks marks) {
+    this.beliefs = beliefs;
+    this.marks = marks;
+  }
+
+  Update of(Rumor rumor) {
+    int member = beliefs.number(rumor.member());
+    return of(rumor, member, rumor instanceof News news ? beliefs.number(news.from()) : member);
+  }
+
+  private Update of(Rumor rumor, int member, int from) {
+    int name = beliefs.nameLength(member);
+    int bytes;
+    if (rumor instanceof Intent) {
+      bytes = Sizes.intent(name);
+    } else if (rumor.isUrgent()) {
+      bytes = beliefs.sizes.alive(name);
+    } else {
+      bytes = Sizes.accusation(name, beliefs.nameLength(from));
+    }
+    return new Update(rumor, this, member, from, bytes + Sizes.PART);
+  }
+
+  Update news(int member, int rank, int metadata, int from, long bornNanos) {
+    Address origin = beliefs.address(from);
+    Belief about = Belief.of(beliefs.address(member), rank, metadata);
+    return of(new News(about, origin, bornNanos), member, from);
+  }
+
+  /** Returns the alive message for an entry of a table; joiners queue thousands of the same. */
+  Update undatedAlive(int member, int rank, int metadata) {
+    if (member >= undated.length) {
+      undated = Arrays.copyOf(undated, 2 * beliefs.size());
+    }
+    Update update = undated[member];
+    if (update == null || update.value != rank || update.metadata != metadata) {
+      update = news(member, rank, metadata, member, News.UNDATED);
+      undated[member] = update;
+    }
+    return update;
+  }
+
+  /** Returns the same rumor with this roster's numbers. */
+  Update own(Update update) {
+    return update.home == this ? update : copy(update);
+  }
+
+  private Update copy(Update foreign) {
+    if (copies.length < COPIES_PER_MEMBER * beliefs.size()) {
+      copies = new @Nullable Update[2 * Integer.highestOneBit(COPIES_PER_MEMBER * beliefs.size())];
+    }
+    int place = foreign.hash & (copies.length - 1);
+    Update copy = copies[place];
+    if (copy == null || copy.hash != foreign.hash || !Objects.equals(copy.rumor, foreign.rumor)) {
+      copy = of(foreign.rumor);
+      copies[place] = copy;
+    }
+    return copy;
+  }
+}
