@@ -17,17 +17,18 @@ spec:
     others: 300
     # Consul before 1.2.3, with a tenth of the room and ten times slower, for a tenth of the members.
     handoff: {capacity: 102, priority: false, newestFirst: false}
-    snapshot: {inline: true, capacity: 102, limitBytes: 13107, rewrite: 150ms}
+    snapshot: {inline: true, capacity: 102, limitBytes: 13107, rewrite: 20ms, lineCpu: 55us, throughput: 1.6MB/s}
+    costs: {listQueue: {}}   # both versions
 
   topology:
     - name: consul
       model: consul
       replicas: 3
-      config: {gossip: {joins: [others], handoff: $(handoff), snapshot: $(snapshot)}}
+      config: {gossip: {joins: [others], handoff: $(handoff), snapshot: $(snapshot), costs: $(costs)}}
     - name: others
       model: consul-agent
       replicas: $(others)
-      config: {servers: consul, services: [others], gossip: {handoff: $(handoff), snapshot: $(snapshot)}}
+      config: {servers: consul, services: [others], gossip: {handoff: $(handoff), snapshot: $(snapshot), costs: $(costs)}}
     - name: cluster
       model: kubernetes
       replicas: 8
@@ -36,7 +37,7 @@ spec:
           - name: shop
             replicas: 2
             cores: 0.01
-            sidecars: [{consul: consul, services: [shop/web], gossip: {handoff: $(handoff), snapshot: $(snapshot)}}]
+            sidecars: [{consul: consul, services: [shop/web], gossip: {handoff: $(handoff), snapshot: $(snapshot), costs: $(costs)}}]
             server: {threads: 2, queue: {capacity: 10}, endpoints: [{name: page, path: /, cpu: 5ms}]}
 
   method:
