@@ -198,7 +198,8 @@ final class FailureDetector {
 
   /** Pings a member on behalf of another agent. */
   void help(Address asker, long askersNumber, Address member, long nowNanos) {
-    long number = ++numbers;
+    numbers++;
+    long number = -numbers; // see Packet.canWait
     relays.add(new Relay(asker, askersNumber, number, nowNanos + protocol.probeTimeoutNanos()));
     port.send(Packet.Kind.PING, member, number, null);
   }

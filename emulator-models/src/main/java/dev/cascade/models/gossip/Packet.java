@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param kind the type of the main message
  * @param from the sender
- * @param number the probe's sequence number, assigned by the sender or prober
+ * @param number the probe's sequence number, assigned by the prober; negative in the ping that a
+ *     helper sends for it, and in its ack
  * @param about for an indirect ping, the member to ping; null otherwise
  * @param updates piggybacked news, then intents if there was room; nobody changes the array
  * @param bytes size on the wire, before compression
@@ -58,6 +59,13 @@ record Packet(
         .filter(type::isInstance)
         .map(type::cast)
         .toList();
+  }
+
+  /**
+   * Whether its receiver sends nothing in return, so that it may read the packet a little later.
+   */
+  boolean canWait() {
+    return kind == Kind.GOSSIP || kind == Kind.NACK || (kind == Kind.ACK && number > 0);
   }
 
   /** Number of news and intents. */

@@ -36,17 +36,12 @@ final class Socket {
    */
   Socket(Env<WireMessage> env, Agent agent, ProtocolSettings protocol, long startNanos) {
     this.agent = agent;
-    this.inbox = env.inbox(Socket::canWait);
+    this.inbox = env.inbox(message -> message instanceof Packet packet && packet.canWait());
     this.listener = env.alarm(Agent.Due.NOW);
     this.intervalNanos = protocol.gossipIntervalNanos();
     this.rounds = new Ticker(startNanos, intervalNanos);
     // No suspicion is shorter than a probe interval, so none starts and ends within a hold.
     this.batches = protocol.gossipNodes() > 0 && intervalNanos < protocol.probeIntervalNanos();
-  }
-
-  private static boolean canWait(WireMessage message) {
-    return message instanceof Packet packet
-        && (packet.kind() == Packet.Kind.GOSSIP || packet.kind() == Packet.Kind.NACK);
   }
 
   /** Handles a packet that the listener has decoded. */
