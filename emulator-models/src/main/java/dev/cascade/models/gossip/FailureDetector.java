@@ -43,18 +43,17 @@ final class FailureDetector {
   private static final class Probe {
     final Belief target;
     final long number;
-    final long helpNanos;
     final long endNanos;
+    long helpNanos = Long.MAX_VALUE; // counts from the ping, which a stall may hold back
     boolean isSent;
     boolean isHelped;
     boolean isConnected;
     int helpers;
     int nacks;
 
-    Probe(Belief target, long number, long helpNanos, long endNanos) {
+    Probe(Belief target, long number, long endNanos) {
       this.target = target;
       this.number = number;
-      this.helpNanos = helpNanos;
       this.endNanos = endNanos;
     }
 
@@ -82,13 +81,19 @@ final class FailureDetector {
     this.ticker = new Ticker(startNanos, protocol.probeIntervalNanos());
   }
 
-  /** Start time of the next probe during a stall; {@link Long#MAX_VALUE} if one is open. */
-  long nextStartNanos() {
-    return probe == null ? ticker.nextNanos() : Long.MAX_VALUE;
+  /** When {@link #dueWithoutSending} must next run; never while a probe has packets to send. */
+  long nextWithoutSendingNanos() {
+    if (probe == null) {
+      return ticker.nextNanos();
+    }
+    return probe.isHelped ? probe.endNanos : Long.MAX_VALUE;
   }
 
-  /** Opens the next probe if its tick has come, without sending its first packet. */
-  void start(long nowNanos) {
+  /** Ends a probe that has waited in vain, and opens the next one if its tick has come. */
+  void dueWithoutSending(long nowNanos) {
+    if (probe != null && probe.isHelped && probe.endNanos <= nowNanos) {
+      giveUp(probe, nowNanos);
+    }
     if (probe == null && ticker.nextNanos() <= nowNanos) {
       ticker.take(nowNanos);
       probe = next(nowNanos);
@@ -110,13 +115,10 @@ final class FailureDetector {
       Relay over = relays.removeFirst();
       port.send(Packet.Kind.NACK, over.asker(), over.askersNumber(), null);
     }
-    if (probe != null && !probe.isHelped && probe.helpNanos <= nowNanos) {
+    if (probe != null && !probe.isHelped && probe.nextNanos() <= nowNanos) {
       askForHelp(probe, nowNanos);
     }
-    if (probe != null && probe.endNanos <= nowNanos) {
-      giveUp(probe, nowNanos);
-    }
-    start(nowNanos);
+    dueWithoutSending(nowNanos);
     if (probe != null && !probe.isSent) {
       ping(probe, nowNanos);
     }
@@ -125,14 +127,12 @@ final class FailureDetector {
   private @Nullable Probe next(long nowNanos) {
     Belief target = view.nextToProbe(nowNanos);
     long patience = protocol.probeIntervalNanos() * (health.score() + 1);
-    return target == null
-        ? null
-        : new Probe(
-            target, ++numbers, nowNanos + protocol.probeTimeoutNanos(), nowNanos + patience);
+    return target == null ? null : new Probe(target, ++numbers, nowNanos + patience);
   }
 
   private void ping(Probe open, long nowNanos) {
     open.isSent = true;
+    open.helpNanos = nowNanos + protocol.probeTimeoutNanos();
     Belief target = open.target;
     if (target.state() == State.SUSPECT && protocol.detector().tellsSuspects) {
       port.pingSuspect(target.member(), open.number, new News(target, self, nowNanos));

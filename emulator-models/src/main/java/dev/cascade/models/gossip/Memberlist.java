@@ -186,13 +186,13 @@ final class Memberlist {
 
   /** Returns when {@link #dueWithoutSending} must next run. */
   long nextWithoutSendingNanos() {
-    return Math.min(members.nextNanos(), prober.nextStartNanos());
+    return Math.min(members.nextNanos(), prober.nextWithoutSendingNanos());
   }
 
   /** Runs the suspicion and probe timers of a stalled agent, without sending. */
   void dueWithoutSending(long nowNanos) {
     members.due(nowNanos);
-    prober.start(nowNanos);
+    prober.dueWithoutSending(nowNanos);
   }
 
   private void gossip(long nowNanos) {

@@ -30,6 +30,14 @@ class FailureDetectorTest {
 
   /** An agent among others, with a probe under way for half a second. */
   private Memberlist agent(int members) {
+    Memberlist agent = idleAgent(members);
+    agent.due(SECOND);
+    agent.due(3 * SECOND / 2);
+    return agent;
+  }
+
+  /** An agent whose first probe is due after one second. */
+  private Memberlist idleAgent(int members) {
     List<Address> pool = Lan.members(members);
     Memberlist agent =
         new Memberlist(
@@ -41,8 +49,6 @@ class FailureDetectorTest {
             new Port(),
             0);
     agent.start(pool, 0);
-    agent.due(SECOND);
-    agent.due(3 * SECOND / 2);
     return agent;
   }
 
@@ -99,6 +105,46 @@ class FailureDetectorTest {
     agent.due(2 * SECOND);
 
     assertThat(suspected).isEmpty();
+  }
+
+  @Test
+  void aProbeThatOnlyWaitsForAnswersFailsDuringAStall() {
+    Memberlist agent = agent(10);
+    sent.clear();
+
+    assertThat(agent.nextWithoutSendingNanos()).isEqualTo(2 * SECOND);
+    agent.dueWithoutSending(2 * SECOND);
+
+    assertThat(suspected).hasSize(1);
+    assertThat(sent).isEmpty();
+  }
+
+  @Test
+  void aPingThatAStallHeldBackGetsItsWholeTimeout() {
+    Memberlist agent = idleAgent(10);
+    agent.dueWithoutSending(SECOND);
+
+    agent.due(14 * SECOND / 10);
+    agent.due(18 * SECOND / 10);
+    assertThat(count(Packet.Kind.PING)).isEqualTo(1);
+    assertThat(count(Packet.Kind.INDIRECT_PING)).isZero();
+
+    agent.due(19 * SECOND / 10);
+    assertThat(count(Packet.Kind.INDIRECT_PING)).isEqualTo(3);
+  }
+
+  @Test
+  void aProbeWhosePingIsHeldBackBeyondItsEndFailsWhenTheStallEnds() {
+    Memberlist agent = idleAgent(10);
+    agent.dueWithoutSending(SECOND);
+    agent.dueWithoutSending(5 * SECOND);
+    assertThat(suspected).isEmpty();
+
+    agent.due(10 * SECOND);
+
+    assertThat(suspected).hasSize(1);
+    assertThat(count(Packet.Kind.INDIRECT_PING)).isEqualTo(3);
+    assertThat(agent.health().score()).isEqualTo(3);
   }
 
   /** Agents that know of the death, or have forgotten the member, do not confirm the suspicion. */
