@@ -1,6 +1,8 @@
 package dev.cascade.engine;
 
 import dev.cascade.engine.host.CpuUse;
+import dev.cascade.engine.parallel.Prospect;
+import dev.cascade.engine.parallel.ThreadTime;
 import dev.cascade.engine.remote.Team;
 import dev.cascade.engine.remote.TeamMembers;
 import dev.cascade.engine.remote.Workforce;
@@ -45,6 +47,7 @@ public final class Engine implements AutoCloseable {
   private int requestsKept;
   private boolean isGathered;
   private List<Long> eventsOfMembers = List.of();
+  private ThreadTime threadTime = ThreadTime.NONE;
   private long nowNanos;
   private long methodSequence;
   private @Nullable RunFailure failure;
@@ -119,9 +122,11 @@ public final class Engine implements AutoCloseable {
     OrderedFailure first = null;
     isGathered = false;
     eventsOfMembers = new ArrayList<>();
+    threadTime = ThreadTime.NONE;
     for (Order.Rest rest : team.run(timeNanos)) {
       first = OrderedFailure.first(first, rest.failed());
       eventsOfMembers.add(rest.events());
+      threadTime = threadTime.beside(rest.time());
     }
     nowNanos = timeNanos;
     if (first != null) {
@@ -137,6 +142,11 @@ public final class Engine implements AutoCloseable {
    */
   public void spread(int shards) {
     team.relaunch(shards);
+  }
+
+  /** Predicts how this number of shards per JVM would share the work so far. */
+  public Prospect prospect(int shards) {
+    return team.prospect(shards);
   }
 
   /**
@@ -182,6 +192,11 @@ public final class Engine implements AutoCloseable {
   /** How several JVMs shared the run so far; null if there is only this one. */
   public @Nullable Teamwork teamwork() {
     return team.teamwork();
+  }
+
+  /** The CPU time of all shards since hosts were last assigned; not measured for a single one. */
+  public ThreadTime threadTime() {
+    return threadTime;
   }
 
   /** Returns the number of events that each JVM has processed, this JVM first. */
@@ -559,6 +574,7 @@ public final class Engine implements AutoCloseable {
 
   /** Adds a host after a delay. */
   public void launch(HostInfo host, Map<String, String> arguments, Duration delay) {
+    team.foresee(host);
     changeFleet(new FleetChange.Launch(host, arguments, "the method"), delay);
   }
 

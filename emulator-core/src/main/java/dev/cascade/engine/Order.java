@@ -1,5 +1,6 @@
 package dev.cascade.engine;
 
+import dev.cascade.engine.parallel.ThreadTime;
 import dev.cascade.network.HostSet;
 import dev.cascade.network.LinkFault;
 import dev.cascade.node.Address;
@@ -51,9 +52,11 @@ public sealed interface Order<A extends Record> {
    *
    * @param failed the first failure of the JVM's shards
    * @param events number of events processed since the start
+   * @param time CPU time of their threads since the start
    * @param gathered new metrics and records, if requested by another JVM
    */
-  record Rest(@Nullable OrderedFailure failed, long events, @Nullable Gathered gathered) {}
+  record Rest(
+      @Nullable OrderedFailure failed, long events, ThreadTime time, @Nullable Gathered gathered) {}
 
   /** Hosts by name. */
   record Names(List<String> hosts) {}
@@ -77,7 +80,8 @@ public sealed interface Order<A extends Record> {
     public Rest perform(ShardGroup group) {
       group.keepRequests(requestsKept);
       group.run(untilNanos);
-      return new Rest(group.failed(), group.eventCount(), gathers ? group.gather() : null);
+      return new Rest(
+          group.failed(), group.eventCount(), group.threadTime(), gathers ? group.gather() : null);
     }
 
     @Override
@@ -115,8 +119,8 @@ public sealed interface Order<A extends Record> {
     }
   }
 
-  /** Turns that hosts have had since the start, by shard of the JVM and name. */
-  record Work(List<Map<String, Long>> turns) {}
+  /** Turns that hosts have had since the start, by name. */
+  record Work(Map<String, Long> turns) {}
 
   /** Asks for each host's turn count, as a measure of its load. */
   record Measure() implements Order<Work> {
@@ -456,6 +460,15 @@ public sealed interface Order<A extends Record> {
     public Done perform(ShardGroup group) {
       return group.onHost(
           host(), (shard, host) -> shard.transport().command(host, process, message, delay));
+    }
+  }
+
+  /** Commands in their order; a JVM ignores those for the hosts of others. */
+  record Commands(List<Command> commands) implements Deed {
+    @Override
+    public Done perform(ShardGroup group) {
+      commands.forEach(command -> command.perform(group));
+      return group.done(true);
     }
   }
 }

@@ -5,6 +5,7 @@ import dev.cascade.engine.parallel.Driver;
 import dev.cascade.engine.parallel.Exchange;
 import dev.cascade.engine.parallel.RealTime;
 import dev.cascade.engine.parallel.ShardLayout;
+import dev.cascade.engine.parallel.ThreadTime;
 import dev.cascade.engine.parallel.Windows;
 import dev.cascade.mesh.Mesh;
 import dev.cascade.network.Network;
@@ -140,6 +141,11 @@ public final class ShardGroup implements AutoCloseable {
         : exchange.effort(hosts, eventCount());
   }
 
+  /** The CPU time of these shards so far; it is not measured in real time. */
+  ThreadTime threadTime() {
+    return driver instanceof Windows windows ? windows.threadTime() : ThreadTime.NONE;
+  }
+
   /** How far these shards have been behind the wall clock; null in virtual time. */
   @Nullable Lag lag() {
     return driver instanceof RealTime realTime ? realTime.lag() : null;
@@ -206,13 +212,11 @@ public final class ShardGroup implements AutoCloseable {
     }
   }
 
-  /** Turns that the hosts of each shard have had. */
-  List<Map<String, Long>> turns() {
-    List<Map<String, Long>> turns = new ArrayList<>();
+  /** Turns that each host has had. */
+  Map<String, Long> turns() {
+    Map<String, Long> turns = new TreeMap<>();
     for (Shard shard : shards) {
-      Map<String, Long> ofShard = new TreeMap<>();
-      shard.machines().hosts().forEach((name, host) -> ofShard.put(name, host.turns()));
-      turns.add(ofShard);
+      shard.machines().hosts().forEach((name, host) -> turns.put(name, host.turns()));
     }
     return turns;
   }

@@ -76,6 +76,7 @@ public final class Run implements AutoCloseable {
   private long snapshotNanos;
   private boolean begun;
   private boolean isBalanced;
+  private boolean mayWarn;
   private @Nullable Ending ending;
   private @Nullable RunFailure failure;
 
@@ -150,10 +151,8 @@ public final class Run implements AutoCloseable {
     Design design = Design.of(scenario, blueprint, options);
     this.engine = new Engine(design.settings(), design.entries(), metrics, workforce);
     boolean mayChoose = scenario.timing().schedule() == null && !options.isRealTime();
-    this.shardChoice =
-        new ShardChoice(
-            mayChoose ? options.shardsMax() : 1,
-            design.settings().network().latencyMin().toNanos());
+    this.shardChoice = new ShardChoice(mayChoose ? options.shardsMax() : 1, engine::prospect);
+    this.mayWarn = options.pace().isMax();
     this.requests = new Requests(engine, endNanos / samplingNanos);
     this.method = new Method(scenario, engine, blueprint, journal, this::onStep, readings);
   }
@@ -319,6 +318,7 @@ public final class Run implements AutoCloseable {
           new Snapshot(now, series, MetricVocabulary.metrics(scenario), journal.entries()));
       snapshotNanos = clock.elapsedNanos();
     }
+    warnOfSlowdown(now);
     int shards = shardChoice.shards(engine.eventCount(), now, endNanos, clock.elapsedNanos());
     if (shards > engine.shards()) {
       engine.spread(shards);
@@ -336,6 +336,22 @@ public final class Run implements AutoCloseable {
       ending = Ending.COMPLETED;
     } else if (options.failFast() && judges.hasFailed()) {
       ending = Ending.FAIL_FAST;
+    }
+  }
+
+  private void warnOfSlowdown(long now) {
+    if (mayWarn) {
+      Slowdown.Sharing sharing =
+          new Slowdown.Sharing(
+              engine.eventsOfMembers().size(),
+              engine.shards(),
+              Runtime.getRuntime().availableProcessors());
+      Slowdown slowdown =
+          Slowdown.of(sharing, engine.eventCount(), engine.threadTime(), now, endNanos);
+      if (slowdown != null) {
+        mayWarn = false;
+        listener.onSlowdown(slowdown);
+      }
     }
   }
 

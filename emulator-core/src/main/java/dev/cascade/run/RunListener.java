@@ -11,6 +11,9 @@ public interface RunListener {
   /** Several seconds have passed on the wall clock since the last snapshot. */
   default void onSnapshot(Snapshot snapshot) {}
 
+  /** Sharing the hosts makes the run much slower than one thread would be; told once at most. */
+  default void onSlowdown(Slowdown slowdown) {}
+
   /** An entry was added to the journal. */
   default void onJournal(JournalEntry entry) {}
 }

@@ -1,9 +1,12 @@
 package dev.cascade.run;
 
+import dev.cascade.engine.parallel.Prospect;
+import java.util.function.IntFunction;
+
 /**
  * Decides whether a run would be faster on more cores. It begins on one; if it turns out to be both
- * long and busy, it is repeated up to where it is with a shard for each core. Only the time that it
- * takes depends on that.
+ * long and busy, it is repeated up to where it is with a shard for each core, or with fewer if only
+ * those have windows long enough. Only the time that it takes depends on that.
  */
 final class ShardChoice {
   /**
@@ -19,19 +22,22 @@ final class ShardChoice {
   /** Minimum ratio of the remaining virtual time to the time that must be repeated. */
   static final int LEFT_MIN = 4;
 
+  /** If the busiest shard keeps more of the work than this, the others gain too little. */
+  static final double BUSIEST_RATIO_MAX = 0.75;
+
   private final int shardsMax;
-  private final long windowNanos;
+  private final IntFunction<Prospect> prospects;
   private boolean isDecided;
 
   /**
    * A choice between one shard and several.
    *
    * @param shardsMax maximum number of shards; with 1 there is nothing to choose
-   * @param windowNanos the smallest latency between two hosts
+   * @param prospects predicts how a number of shards would share the work so far
    */
-  ShardChoice(int shardsMax, long windowNanos) {
+  ShardChoice(int shardsMax, IntFunction<Prospect> prospects) {
     this.shardsMax = shardsMax;
-    this.windowNanos = windowNanos;
+    this.prospects = prospects;
     this.isDecided = shardsMax == 1;
   }
 
@@ -48,8 +54,18 @@ final class ShardChoice {
       return 1;
     }
     isDecided = true;
-    boolean isLong = (endNanos - nowNanos) / LEFT_MIN >= nowNanos;
-    boolean isBusy = events >= EVENTS_IN_WINDOW_MIN * (nowNanos / windowNanos + 1);
-    return isLong && isBusy ? shardsMax : 1;
+    if ((endNanos - nowNanos) / LEFT_MIN < nowNanos) {
+      return 1;
+    }
+    int shards = shardsMax;
+    while (shards > 1 && !pays(prospects.apply(shards), events, nowNanos)) {
+      shards = (shards + 1) / 2;
+    }
+    return shards;
+  }
+
+  private static boolean pays(Prospect prospect, long events, long nowNanos) {
+    return events >= EVENTS_IN_WINDOW_MIN * (nowNanos / prospect.windowNanos() + 1)
+        && prospect.busiestRatio() <= BUSIEST_RATIO_MAX;
   }
 }

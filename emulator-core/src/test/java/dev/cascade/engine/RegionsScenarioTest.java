@@ -2,6 +2,7 @@ package dev.cascade.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.cascade.engine.parallel.Prospect;
 import dev.cascade.engine.parallel.Regions;
 import dev.cascade.engine.parallel.ShardLayout;
 import dev.cascade.network.HostSet;
@@ -157,6 +158,76 @@ class RegionsScenarioTest {
     assertThat(layout.distanceNanos(a, b)).isEqualTo(far);
     // By way of a: shorter than the direct link of 89 ms.
     assertThat(layout.distanceNanos(b, c)).isEqualTo(2 * far);
+  }
+
+  /** Merging the nearest would put w, x and y into one shard. */
+  @Test
+  void distantZonesAreSharedEvenly() {
+    List<String> zones = List.of("w", "x", "y", "z");
+    List<Integer> millisFromFirst = List.of(0, 10, 30, 70);
+    List<LinksBetween> rules = new ArrayList<>();
+    List<HostInfo> hosts = new ArrayList<>();
+    for (int from = 0; from < zones.size(); from++) {
+      hosts.add(new HostInfo(zones.get(from), zones.get(from), "node", "host"));
+      for (int to = 0; to < zones.size(); to++) {
+        int millis = Math.abs(millisFromFirst.get(from) - millisFromFirst.get(to));
+        rules.add(
+            new LinksBetween(
+                new HostSet.Zone(zones.get(from)),
+                new HostSet.Zone(zones.get(to)),
+                LinkProfile.of(from == to ? NEAR : Duration.ofMillis(millis), Duration.ZERO)));
+      }
+    }
+    NetworkPlan line =
+        new NetworkPlan(
+            LinkProfile.of(NEAR, Duration.ZERO),
+            rules,
+            NetworkPlan.LOOPBACK,
+            NetworkPlan.SYN_RETRANSMITS,
+            1_500_000);
+
+    ShardLayout layout = Regions.layout(List.of(2), new Latencies(line), hosts, Map.of());
+
+    assertThat(zones).map(zone -> shardOf(layout, zone)).containsExactly(0, 0, 1, 1);
+    assertThat(layout.prospect(Map.of("w", 1L, "x", 2L, "y", 3L, "z", 4L)))
+        .isEqualTo(new Prospect(Duration.ofMillis(20).toNanos(), 0.7));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3, 1", "1, 3"})
+  void hostsThatAStepAddsKeepTheWindowsLong(int shards, int members) {
+    Duration end = Duration.ofSeconds(3);
+    try (Engine alone = world(1, 1, Surprise.NONE);
+        Engine shared = world(shards, members, Surprise.NONE)) {
+      for (Engine engine : List.of(alone, shared)) {
+        World.run(engine, Duration.ofSeconds(1));
+        for (int i = 0; i < 20; i++) {
+          engine.launch(new HostInfo("late-" + i, "b", "node", "host"), Map.of(), Duration.ZERO);
+        }
+        World.run(engine, end);
+      }
+
+      assertThat(shared.traceHash()).isEqualTo(alone.traceHash());
+      assertThat(shared.threadTime().windows())
+          .isLessThanOrEqualTo(end.dividedBy(FAR.minusMillis(1)) + 2); // one more at each pause
+    }
+  }
+
+  /** Commands for another JVM are sent together, but before the crash that follows them. */
+  @Test
+  void commandsKeepTheirOrderAmongOtherDeeds() {
+    try (Engine alone = world(1, 1, Surprise.NONE);
+        Engine shared = world(1, 3, Surprise.NONE)) {
+      for (Engine engine : List.of(alone, shared)) {
+        hosts().forEach(host -> engine.command(World.main(host.name()), new Rumour(7), NEAR));
+        engine.crashHost("node-c-1");
+        engine.command(World.main("node-b-1"), new Rumour(8), NEAR);
+        World.run(engine, Duration.ofSeconds(1));
+      }
+
+      assertThat(shared.traceHash()).isEqualTo(alone.traceHash());
+      assertThat(shared.messages()).isEqualTo(alone.messages());
+    }
   }
 
   @Test

@@ -4,6 +4,7 @@ import dev.cascade.network.Latencies;
 import dev.cascade.node.HostInfo;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,8 +17,17 @@ import java.util.TreeMap;
  * shard or more, by its number of hosts, and those of one JVM lie together.
  */
 public final class Regions {
+  /** A shard has too much work from this multiple of what it could have. */
+  public static final double UNEVEN = 1.25;
+
   /** Above this number of hosts, a hash spreads them well enough and saves a lookup per message. */
   static final int DEALT_MAX = 10_000;
+
+  /**
+   * Zones are far apart if their links are this many times as slow as the fastest link. Windows
+   * between them are then long enough that an even load matters more than their length.
+   */
+  private static final int FAR = 10;
 
   private final Latencies latencies;
   private final Map<String, Long> work;
@@ -26,10 +36,17 @@ public final class Regions {
   /** Zones and their hosts. */
   private static final class Region {
     final List<HostInfo> hosts = new ArrayList<>();
+    long work;
     int shards = 1;
 
     double hostsPerShard() {
       return (double) hosts.size() / shards;
+    }
+  }
+
+  private record Pair(Region one, Region other, long apartNanos) {
+    long work() {
+      return one.work + other.work;
     }
   }
 
@@ -38,7 +55,9 @@ public final class Regions {
     this.work = work;
     Map<String, Region> byZone = new TreeMap<>();
     for (HostInfo host : hosts) {
-      byZone.computeIfAbsent(host.zone(), zone -> new Region()).hosts.add(host);
+      Region region = byZone.computeIfAbsent(host.zone(), zone -> new Region());
+      region.hosts.add(host);
+      region.work += workOf(host);
     }
     regions.addAll(byZone.values());
   }
@@ -61,7 +80,7 @@ public final class Regions {
     }
     if (!latencies.areEqual()) {
       Regions apart = new Regions(latencies, hosts, work);
-      apart.mergeNearest(shards);
+      apart.merge(shards, apart.nearAndEven(shards));
       apart.split(shards);
       ShardLayout chosen = apart.layout(shardsOfMembers, shards);
       if (apart.regions.size() > 1 && isWider(chosen, latencies.leastNanos())) {
@@ -72,7 +91,7 @@ public final class Regions {
       return ShardLayout.even(shardsOfMembers, latencies.leastNanos());
     }
     Regions together = new Regions(latencies, hosts, work);
-    together.mergeNearest(1);
+    together.merge(1, Comparator.comparingLong(Pair::apartNanos));
     together.split(shards);
     return together.layout(shardsOfMembers, shards);
   }
@@ -89,24 +108,32 @@ public final class Regions {
     return false;
   }
 
-  private void mergeNearest(int regionsMax) {
+  /** Merges regions until few enough are left, each time the first pair in an order. */
+  private void merge(int regionsMax, Comparator<Pair> order) {
     while (regions.size() > regionsMax) {
-      Region one = regions.get(0);
-      Region other = regions.get(1);
-      long least = Long.MAX_VALUE;
+      List<Pair> pairs = new ArrayList<>();
       for (int i = 0; i < regions.size(); i++) {
-        for (int j = i + 1; j < regions.size(); j++) {
-          long apart = apart(regions.get(i), regions.get(j));
-          if (apart < least) {
-            least = apart;
-            one = regions.get(i);
-            other = regions.get(j);
-          }
+        for (Region other : regions.subList(i + 1, regions.size())) {
+          pairs.add(new Pair(regions.get(i), other, apart(regions.get(i), other)));
         }
       }
-      one.hosts.addAll(other.hosts);
-      regions.remove(other);
+      Pair first = Collections.min(pairs, order);
+      first.one().hosts.addAll(first.other().hosts);
+      first.one().work += first.other().work;
+      regions.remove(first.other());
     }
+  }
+
+  /**
+   * Orders pairs by their distance, except that distant ones with too much work for one shard come
+   * last, the lightest first.
+   */
+  private Comparator<Pair> nearAndEven(int shards) {
+    long farNanos = FAR * latencies.leastNanos();
+    double workMax = UNEVEN * regions.stream().mapToLong(region -> region.work).sum() / shards;
+    return Comparator.comparingDouble(
+            (Pair pair) -> pair.apartNanos() < farNanos ? 0 : Math.max(workMax, pair.work()))
+        .thenComparingLong(Pair::apartNanos);
   }
 
   private long apart(Region one, Region other) {

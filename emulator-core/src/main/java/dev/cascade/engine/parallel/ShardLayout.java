@@ -112,6 +112,24 @@ public final class ShardLayout {
     return distances[from][to];
   }
 
+  /**
+   * Predicts how this layout shares some work.
+   *
+   * @param work turn count of each host
+   */
+  public Prospect prospect(Map<String, Long> work) {
+    long windowNanos = NEVER;
+    for (int from = 0; from < shards(); from++) {
+      for (int to = 0; to < shards(); to++) {
+        windowNanos = from == to ? windowNanos : Math.min(windowNanos, distances[from][to]);
+      }
+    }
+    long[] turns = new long[shards()];
+    work.forEach((host, count) -> turns[shardOf(Hash64.of(host))] += count);
+    double all = Math.max(1, Arrays.stream(turns).sum());
+    return new Prospect(windowNanos, Arrays.stream(turns).max().orElseThrow() / all);
+  }
+
   /** Shards by host keys, which are hashes already; asked for every message. */
   private static final class HostTable {
     private final long[] keys;

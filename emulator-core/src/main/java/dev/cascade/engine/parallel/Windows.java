@@ -23,6 +23,7 @@ public final class Windows implements Driver {
   private final @Nullable Exchange exchange;
   private final Barrier barrier;
   private final ShardReport[][] reports; // two sets in turn: one is read while one is written
+  private final List<ThreadMeter> meters = new ArrayList<>();
   private final List<Thread> threads = new ArrayList<>();
   private long untilNanos;
   private volatile @Nullable MeshBrokenException broken;
@@ -43,6 +44,7 @@ public final class Windows implements Driver {
     for (ShardReport[] set : reports) {
       Arrays.setAll(set, i -> new ShardReport(layout.shards()));
     }
+    shards.forEach(shard -> meters.add(new ThreadMeter(layout)));
     for (int i = 1; i < shards.size(); i++) {
       Shard shard = shards.get(i);
       Thread thread = new Thread(() -> work(shard), "cascade-shard-" + shard.index());
@@ -86,6 +88,19 @@ public final class Windows implements Driver {
 
   /** Runs one shard's windows; returns whether no shard of any JVM has failed. */
   private boolean runShard(Shard shard) {
+    ThreadMeter meter = meters.get(shards.indexOf(shard));
+    meter.resume();
+    boolean whole = runWindows(shard, meter);
+    meter.pause();
+    return whole;
+  }
+
+  /** The CPU time of this JVM's shards so far; call it between two runs. */
+  public ThreadTime threadTime() {
+    return meters.stream().map(ThreadMeter::time).reduce(ThreadTime.NONE, ThreadTime::beside);
+  }
+
+  private boolean runWindows(Shard shard, ThreadMeter meter) {
     Front front = new Front(layout);
     Exchange.@Nullable Lanes lanes = exchange == null ? null : exchange.lanes(shard.index());
     if (exchange != null && shard == shards.get(0)) {
@@ -120,9 +135,7 @@ public final class Windows implements Driver {
         }
         return failure == null;
       }
-      if (front.isBusy(shard.index())) {
-        shard.run(front.boundNanos());
-      }
+      meter.runWindow(shard, front);
       if (exchange != null && shard == shards.get(0)) {
         exchange.expect(front);
       }

@@ -17,8 +17,10 @@ import java.util.Map;
  * @param shards number of shards of each JVM, the coordinator's first
  * @param spreadEvenly whether to spread hosts by hash, ignoring zones
  * @param work turn count of each host, if the run is replayed to rebalance them
+ * @param launched hosts that steps add during the run, as far as known
  */
-record Shares(List<Integer> shards, boolean spreadEvenly, Map<String, Long> work) {
+record Shares(
+    List<Integer> shards, boolean spreadEvenly, Map<String, Long> work, List<HostInfo> launched) {
   ShardLayout layout(EngineSettings settings, List<Entry> entries) {
     if (settings.clock() == EngineSettings.Clock.REAL) {
       return ShardLayout.even(shards, ShardLayout.NEVER);
@@ -29,6 +31,7 @@ record Shares(List<Integer> shards, boolean spreadEvenly, Map<String, Long> work
     }
     List<HostInfo> hosts = new ArrayList<>();
     entries.forEach(entry -> entry.place().accept(new EntryPlacement(null, entry, hosts)));
+    hosts.addAll(launched);
     return Regions.layout(shards, latencies, hosts, work);
   }
 }

@@ -8,10 +8,14 @@ import dev.cascade.engine.Loss;
 import dev.cascade.engine.Order;
 import dev.cascade.engine.ShardGroup;
 import dev.cascade.engine.Teamwork;
+import dev.cascade.engine.parallel.Prospect;
+import dev.cascade.engine.parallel.Regions;
 import dev.cascade.mesh.Mesh;
 import dev.cascade.mesh.MeshBrokenException;
+import dev.cascade.node.HostInfo;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -27,8 +31,11 @@ public final class Team implements AutoCloseable {
   /** Number of JVM losses after which the run continues in this JVM alone. */
   private static final int LOSSES_MAX = 8;
 
-  /** Hosts are reassigned if a shard's load reaches this multiple of the ideal load. */
-  private static final double UNEVEN = 1.25;
+  /**
+   * Number of replays that place added hosts by their zones. After that hosts are spread by hash,
+   * which fits any new host but has the shortest windows.
+   */
+  private static final int MISPLACEMENTS_MAX = 2;
 
   private final EngineSettings settings;
   private final List<Entry> entries;
@@ -41,6 +48,9 @@ public final class Team implements AutoCloseable {
   private boolean isLaunched;
   private boolean spreadsEvenly;
   private Map<String, Long> work = Map.of();
+  private final List<HostInfo> launched = new ArrayList<>();
+  private int launchedInLayout;
+  private int misplacements;
   private final List<Loss> losses = new ArrayList<>();
   private int lossesSeen;
 
@@ -75,46 +85,47 @@ public final class Team implements AutoCloseable {
 
   /** Restarts with another number of shards and replays the run so far. */
   public void relaunch(int newShards) {
-    relaunch(newShards, measure());
-  }
-
-  private void relaunch(int newShards, List<Map<String, Long>> turns) {
-    Map<String, Long> all = new TreeMap<>();
-    turns.forEach(all::putAll);
-    work = all;
+    work = measure();
     close();
     shards = newShards;
   }
 
-  /** Counts the turns of each shard's hosts. */
-  private List<Map<String, Long>> measure() {
-    return all(new Order.Measure()).stream().flatMap(answer -> answer.turns().stream()).toList();
+  /** Counts the turns of each host. */
+  private Map<String, Long> measure() {
+    Map<String, Long> turns = new TreeMap<>();
+    all(new Order.Measure()).forEach(answer -> turns.putAll(answer.turns()));
+    return turns;
+  }
+
+  /** Predicts how the work so far would be shared after a restart with this number of shards. */
+  public Prospect prospect(int newShards) {
+    Map<String, Long> turns = measure();
+    return shares(ask(TeamMembers::size), newShards, turns)
+        .layout(settings, entries)
+        .prospect(turns);
+  }
+
+  private Shares shares(int jvms, int shardsOfEach, Map<String, Long> turns) {
+    return new Shares(
+        Collections.nCopies(jvms, shardsOfEach), spreadsEvenly, turns, List.copyOf(launched));
+  }
+
+  /** Notes a host that a step adds, so that later layouts have it beside the others of its zone. */
+  public void foresee(HostInfo host) {
+    launched.add(host);
   }
 
   /**
-   * Restarts with reassigned hosts if one shard has much more work than necessary.
+   * Restarts with reassigned hosts if one shard has much more work than it would have then.
    *
    * @return whether it restarts
    */
   public boolean balance() {
-    List<Map<String, Long>> turns = measure();
-    long sum = 0;
-    long busiest = 0;
-    long busiestHost = 0;
-    for (Map<String, Long> ofShard : turns) {
-      long ofHosts = 0;
-      for (long ofHost : ofShard.values()) {
-        ofHosts += ofHost;
-        busiestHost = Math.max(busiestHost, ofHost);
-      }
-      sum += ofHosts;
-      busiest = Math.max(busiest, ofHosts);
-    }
-    double best = Math.max((double) busiestHost, (double) sum / turns.size());
-    if (spreadsEvenly || busiest < UNEVEN * best) {
+    double busiest = ask(TeamMembers::layout).prospect(measure()).busiestRatio();
+    if (busiest <= Regions.UNEVEN * prospect(shards).busiestRatio()) {
       return false;
     }
-    relaunch(shards, turns);
+    relaunch(shards);
     return true;
   }
 
@@ -209,7 +220,8 @@ public final class Team implements AutoCloseable {
         lost.clear();
         return question.apply(now);
       } catch (TeamMembers.MisplacedException unforeseen) {
-        spreadsEvenly = true;
+        misplacements++;
+        spreadsEvenly = launchedInLayout == launched.size() || misplacements > MISPLACEMENTS_MAX;
       } catch (MeshBrokenException broken) {
         lossesSeen++;
         lost.add(new LostJvm(String.valueOf(broken.getMessage()), System.nanoTime()));
@@ -224,11 +236,11 @@ public final class Team implements AutoCloseable {
       instruments.restart();
     }
     isLaunched = true;
-    TeamMembers launched =
-        new TeamMembers(
-            settings, shards, entries, instruments, patience, mesh, spreadsEvenly, work);
-    members = launched;
-    return launched;
+    launchedInLayout = launched.size();
+    Shares shares = shares(mesh == null ? 1 : mesh.size(), shards, work);
+    TeamMembers started = new TeamMembers(settings, entries, instruments, patience, mesh, shares);
+    members = started;
+    return started;
   }
 
   /** Replays the run and all logged actions up to the current time. */

@@ -17,9 +17,7 @@ import dev.cascade.mesh.OutBytes;
 import dev.cascade.random.Hash64;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +33,7 @@ public final class TeamMembers implements AutoCloseable {
   private final ShardLayout layout;
   private final ShardGroup here;
   private final List<Gathered> gathered = new ArrayList<>();
+  private final List<Order.Command> unsent = new ArrayList<>();
   private boolean isGathered = true;
 
   /**
@@ -42,22 +41,17 @@ public final class TeamMembers implements AutoCloseable {
    *
    * @param found a mesh with the others, each of which {@link #serve serves}; null if there are
    *     none
-   * @param shards number of shards of each JVM
-   * @param spreadsEvenly whether to spread hosts by hash, ignoring zones
-   * @param work turns that each host has had, as far as known
+   * @param shares as many as there are JVMs
    */
   TeamMembers(
       EngineSettings settings,
-      int shards,
       List<Entry> entries,
       Instruments instruments,
       Duration patience,
       @Nullable Mesh found,
-      boolean spreadsEvenly,
-      Map<String, Long> work) {
-    int size = found == null ? 1 : found.size();
+      Shares shares) {
+    int size = shares.shards().size();
     mesh = size == 1 ? null : found;
-    Shares shares = new Shares(Collections.nCopies(size, shards), spreadsEvenly, work);
     layout = shares.layout(settings, entries);
     for (int member = 1; member < size; member++) {
       mesh().send(member, Values.write(shares, Shares.class));
@@ -105,6 +99,10 @@ public final class TeamMembers implements AutoCloseable {
     return layout.members();
   }
 
+  ShardLayout layout() {
+    return layout;
+  }
+
   /** This JVM's shards. */
   ShardGroup here() {
     return here;
@@ -136,6 +134,10 @@ public final class TeamMembers implements AutoCloseable {
   /** Applies an action to the emulated world, on one host or in all shards. */
   Order.Done perform(Order.Deed deed) {
     isGathered = false;
+    if (deed instanceof Order.Command command && memberOf(command.host()) != 0) {
+      unsent.add(command);
+      return new Order.Done(null, true);
+    }
     if (deed instanceof Order.OnHost onHost) {
       return ask(onHost.host(), onHost);
     }
@@ -163,10 +165,11 @@ public final class TeamMembers implements AutoCloseable {
 
   /** Asks the JVM that runs a host. */
   <A extends Record> A ask(String host, Order<A> order) {
-    int member = layout.memberOf(layout.shardOf(Hash64.of(host)));
+    int member = memberOf(host);
     if (member == 0) {
       return placed(order.perform(here));
     }
+    sendCommands();
     mesh().send(member, Values.write(order, Order.class));
     return placed(receive(member, order.answer()));
   }
@@ -183,7 +186,24 @@ public final class TeamMembers implements AutoCloseable {
     return answers;
   }
 
+  private int memberOf(String host) {
+    return layout.memberOf(layout.shardOf(Hash64.of(host)));
+  }
+
+  /**
+   * Sends the commands that were held back, ahead of another order. A step may have one for each of
+   * thousands of hosts, and needs no answer: a failure shows in the next one too.
+   */
+  private void sendCommands() {
+    if (!unsent.isEmpty()) {
+      Order.Commands commands = new Order.Commands(List.copyOf(unsent));
+      unsent.clear();
+      all(commands);
+    }
+  }
+
   private void sendOthers(Order<?> order) {
+    sendCommands();
     if (size() > 1) {
       byte[] message = Values.write(order, Order.class);
       for (int member = 1; member < size(); member++) {

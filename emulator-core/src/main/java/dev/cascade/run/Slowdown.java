@@ -1,0 +1,81 @@
+package dev.cascade.run;
+
+import dev.cascade.engine.parallel.ThreadTime;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An estimate that a run on several shards or JVMs is much slower than on one thread.
+ *
+ * <p>It comes from the number of events in a window, and their usual costs (docs/distributed.md
+ * compares it with real runs). Times taken in a run's first seconds would tell more about the JIT
+ * and other programs than about the run; they only rule out that its events are unusually costly.
+ *
+ * @param sharing how the run is shared
+ * @param factor its time as a multiple of one thread's, if it goes on as it began
+ * @param eventsInWindow mean number of events between two synchronizations
+ * @param observed the virtual time that the estimate rests on
+ */
+public record Slowdown(Sharing sharing, double factor, double eventsInWindow, Duration observed) {
+  /** Warm CPU time of an event: between 1 and 4 µs in most bundled scenarios. */
+  static final long EVENT_NANOS = 2_500;
+
+  /** Time of a window for each further JVM on the same machine; measured by JvmsRatio. */
+  static final long JVM_NANOS = 90_000;
+
+  /** Time of a window for shards that have a core each, and spin; measured by ShardsRatio. */
+  static final long SPIN_NANOS = 2_000;
+
+  /** Time of a window for each shard if they take turns on the cores: 20 µs for nine on two. */
+  static final long YIELD_NANOS = 2_500;
+
+  /** The estimate can be off by a factor of two, so smaller ones are not told. */
+  static final double FACTOR_MIN = 3;
+
+  /** The measured CPU time of the shards must be at least this multiple of that of their events. */
+  static final double MEASURED_MIN = 1.5;
+
+  /** Windows before an estimate: more than booting takes, and a few seconds in cold JVMs. */
+  static final long WINDOWS_MIN = 1_000;
+
+  /** Starting the run again takes about this long, so a smaller loss is not told. */
+  static final long LOSS_MIN_NANOS = 3_000_000_000L;
+
+  /**
+   * The threads that share a run.
+   *
+   * @param shards number of shards of each JVM
+   * @param cores number of cores of this machine
+   */
+  public record Sharing(int jvms, int shards, int cores) {
+    long windowNanos() {
+      long threads = shards == 1 ? 0 : shards <= cores ? SPIN_NANOS : shards * YIELD_NANOS;
+      return threads + (jvms - 1) * JVM_NANOS;
+    }
+  }
+
+  /**
+   * Judges a run so far.
+   *
+   * @param nowNanos virtual time
+   * @param endNanos virtual time at which the run ends
+   * @return null unless sharing is known to cost much
+   */
+  static @Nullable Slowdown of(
+      Sharing sharing, long events, ThreadTime time, long nowNanos, long endNanos) {
+    if (time.windows() < WINDOWS_MIN
+        || events == 0
+        || time.totalNanos() < MEASURED_MIN * time.eventsNanos()) {
+      return null;
+    }
+    double eventsInWindow = (double) events / time.windows();
+    int threads = sharing.jvms() * Math.min(sharing.shards(), sharing.cores());
+    double aloneNanos = eventsInWindow * EVENT_NANOS;
+    double sharedNanos = aloneNanos / threads + sharing.windowNanos();
+    double windowsLeft = (double) time.windows() * (endNanos - nowNanos) / nowNanos;
+    double factor = sharedNanos / aloneNanos;
+    return factor < FACTOR_MIN || windowsLeft * (sharedNanos - aloneNanos) < LOSS_MIN_NANOS
+        ? null
+        : new Slowdown(sharing, factor, eventsInWindow, Duration.ofNanos(nowNanos));
+  }
+}
