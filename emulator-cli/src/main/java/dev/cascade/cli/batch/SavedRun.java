@@ -10,6 +10,7 @@ import dev.cascade.run.JournalEntry;
 import dev.cascade.run.Progress;
 import dev.cascade.run.RunListener;
 import dev.cascade.run.RunResult;
+import dev.cascade.run.Slowdown;
 import dev.cascade.run.Snapshot;
 import dev.cascade.run.folder.RunFolder;
 import dev.cascade.run.folder.RunFolderException;
@@ -97,6 +98,11 @@ public record SavedRun(
       @Override
       public void onProgress(Progress progress) {
         listener.onProgress(progress);
+      }
+
+      @Override
+      public void onSlowdown(Slowdown slowdown) {
+        listener.onSlowdown(slowdown);
       }
 
       @Override

@@ -95,7 +95,7 @@ public final class RunCommand implements Callable<Integer> {
     String command = Repeat.command(which, how, scenario);
     ProgressView view =
         new ProgressView(output, scenario.metadata().name() + "  seed " + scenario.timing().seed());
-    RunListener listener = output.quiet ? RunListener.NONE : view;
+    RunListener listener = output.quiet ? view.warningsOnly() : view;
     SavedRun kept;
     try (Jvms jvms = how.jvms(output)) {
       Interrupts interrupts = Interrupts.onFirst(emulation::stop);

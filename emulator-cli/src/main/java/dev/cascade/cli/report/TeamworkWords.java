@@ -19,15 +19,14 @@ public final class TeamworkWords {
 
   /** A line for each JVM, and for each that was lost; empty if one ran all. */
   public static List<String> of(RunResult result) {
-    return of(Jvm.of(result), LostJvm.of(result), RunInfo.wallSeconds(result));
+    return of(Jvm.of(result), LostJvm.of(result));
   }
 
   static List<String> of(RunInfo about) {
-    return of(about.jvms(), about.lostJvms(), about.wallSeconds());
+    return of(about.jvms(), about.lostJvms());
   }
 
-  private static List<String> of(
-      List<Jvm> jvms, @Nullable List<LostJvm> losses, @Nullable BigDecimal wallSeconds) {
+  private static List<String> of(List<Jvm> jvms, @Nullable List<LostJvm> losses) {
     List<String> lines = new ArrayList<>();
     for (Jvm jvm : jvms) {
       lines.add(
@@ -47,12 +46,6 @@ public final class TeamworkWords {
                   DurationText.brief(loss.at()),
                   loss.reason(),
                   Amounts.span(loss.repeatedSeconds())));
-    }
-    if (jvms.size() > 1
-        && wallSeconds != null
-        && jvms.stream()
-            .allMatch(jvm -> waitedSeconds(jvm).doubleValue() > wallSeconds.doubleValue() / 2)) {
-      lines.add("They mostly waited for each other. Maybe run it in one JVM, which is faster.");
     }
     return lines;
   }

@@ -6,6 +6,7 @@ import dev.cascade.random.DurationText;
 import dev.cascade.run.JournalEntry;
 import dev.cascade.run.Progress;
 import dev.cascade.run.RunListener;
+import dev.cascade.run.Slowdown;
 import dev.cascade.run.folder.RunLog;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -91,6 +92,23 @@ public final class ProgressView implements RunListener {
       clear();
       err.println(RunLog.line(entry));
     }
+  }
+
+  @Override
+  public void onSlowdown(Slowdown slowdown) {
+    clear();
+    SlowdownText.lines(slowdown).forEach(err::println);
+    err.flush();
+  }
+
+  /** Returns a listener that shows this view's warnings and no progress. */
+  public RunListener warningsOnly() {
+    return new RunListener() {
+      @Override
+      public void onSlowdown(Slowdown slowdown) {
+        ProgressView.this.onSlowdown(slowdown);
+      }
+    };
   }
 
   /** Erases the progress block. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.cascade.property.MonitorState;
 import dev.cascade.run.Progress;
+import dev.cascade.run.Slowdown;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Duration;
@@ -51,6 +52,25 @@ class ProgressViewTest {
             "storm  seed 1: 5m of 1h, 1k events/s, 30x",
             "storm  seed 1: 10m of 1h, 1k events/s, 30x",
             "storm  seed 1: 15m of 1h, 1k events/s, violated: quick, 30x");
+  }
+
+  @Test
+  void warnsOfSlowJvmsEvenWithoutProgress() {
+    view.warningsOnly()
+        .onSlowdown(new Slowdown(new Slowdown.Sharing(3, 1, 2), 23.6, 2.9, Duration.ofSeconds(4)));
+
+    assertThat(err.toString().lines()).allMatch(line -> line.length() <= Wrapping.COLUMNS);
+    assertThat(err.toString().replaceAll("\\s+", " "))
+        .startsWith("warning: in 3 JVMs this run will take roughly 25 times as long as on one")
+        .contains("its first 4s", "every 3 events", "Maybe run it without --jvms or --cluster?");
+  }
+
+  @Test
+  void warnsOfSlowShards() {
+    view.onSlowdown(new Slowdown(new Slowdown.Sharing(1, 8, 2), 6.7, 1.2, Duration.ofSeconds(4)));
+
+    assertThat(err.toString().replaceAll("\\s+", " "))
+        .contains("on 8 shards", "roughly 7 times", "every event.", "without --shards?");
   }
 
   @Test
