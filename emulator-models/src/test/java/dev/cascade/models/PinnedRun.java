@@ -32,6 +32,9 @@ import java.util.stream.Stream;
  */
 public record PinnedRun(
     String group, String name, String variant, long seed, String hash, List<String> violated) {
+  /** Shortens four-data-centers, which takes minutes, to seconds; its row is for this size. */
+  static final String FEWER_AGENTS = "configuration.agents=40";
+
   private static final Path TABLE = Path.of("src", "test", "resources", "pinned-runs.txt");
   private static final Map<String, ScenarioFile> FILES = new TreeMap<>();
 
@@ -74,8 +77,13 @@ public record PinnedRun(
   }
 
   private static ScenarioFile read(String name, String... settings) {
+    String[] all = Stream.concat(size(name), Stream.of(settings)).toArray(String[]::new);
     return ShippedScenariosScenarioTest.read(
-        ShippedScenariosScenarioTest.FOLDER.resolve(name + ".yaml"), Overrides.set(settings));
+        ShippedScenariosScenarioTest.FOLDER.resolve(name + ".yaml"), Overrides.set(all));
+  }
+
+  private static Stream<String> size(String name) {
+    return name.equals("four-data-centers") ? Stream.of(FEWER_AGENTS) : Stream.empty();
   }
 
   /** The variant with its seed, changed as by {@code --set}. */
@@ -145,6 +153,7 @@ public record PinnedRun(
         variant.startsWith("@")
             ? " --experiment " + variant.substring(1)
             : variant.equals(Scenario.BASE) ? "" : " --mitigation " + variant;
-    return "./cascade run %s%s --seed %d".formatted(name, option, seed);
+    String sized = size(name).map(setting -> " --set " + setting).findAny().orElse("");
+    return "./cascade run %s%s%s --seed %d".formatted(name, sized, option, seed);
   }
 }

@@ -61,6 +61,9 @@ class ShippedScenariosScenarioTest {
           "mitigations.slow-operators.set.duration=110s",
           "configuration.apps=15");
     }
+    if (file.endsWith("four-data-centers.yaml")) {
+      return Overrides.set(PinnedRun.FEWER_AGENTS);
+    }
     if (file.endsWith("gossip-churn.yaml")) {
       return Overrides.set("duration=5m10s", "configuration.workloads=100");
     }
