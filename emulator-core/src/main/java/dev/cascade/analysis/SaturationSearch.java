@@ -119,7 +119,8 @@ public final class SaturationSearch {
 
   private int fullSince(WorkerPool pool, int from, int to) {
     int ticks = 0;
-    for (int tick = from; tick < Math.min(store.ticks(), to); tick++) {
+    int end = Math.min(Math.min(store.ticks(), to), pool.size().endTick());
+    for (int tick = Math.max(from, pool.size().firstTick()); tick < end; tick++) {
       ticks = pool.isFull(tick) ? ticks + 1 : 0;
       if (ticks == TICKS_MIN) {
         return tick - TICKS_MIN + 1;
@@ -151,7 +152,8 @@ public final class SaturationSearch {
       usual = Math.max(usual, gauge.lastAt(gauge.tickOf(change)));
     }
     int waiting = 0;
-    for (int tick = from; tick < Math.min(store.ticks(), to + TICKS_MIN); tick++) {
+    int end = Math.min(Math.min(store.ticks(), to + TICKS_MIN), gauge.endTick());
+    for (int tick = Math.max(from, gauge.firstTick()); tick < end; tick++) {
       waiting = gauge.lastAt(tick) > usual ? waiting + 1 : 0;
       if (waiting == TICKS_MIN) {
         return tick - TICKS_MIN + 1;

@@ -37,6 +37,17 @@ public final class GaugeSeries extends Series {
     return lastOf(changeAt(tick));
   }
 
+  /** The first tick in which it has a value; {@link Integer#MAX_VALUE} if there is none. */
+  public int firstTick() {
+    return changes() == 0 ? Integer.MAX_VALUE : tickOf(0);
+  }
+
+  /** The tick in which it ended for good; {@link Integer#MAX_VALUE} if it still has a value. */
+  public int endTick() {
+    int last = changes() - 1;
+    return last >= 0 && Double.isNaN(lastOf(last)) ? tickOf(last) : Integer.MAX_VALUE;
+  }
+
   /** The minimum within a tick, given the index of the last change at or before it. */
   double minOf(int change, int tick) {
     return changedIn(change, tick) ? mins.get(change) : lastOf(change);

@@ -63,6 +63,24 @@ class LiveGaugesTest {
   }
 
   @Test
+  void aGaugeHasValuesFromItsFirstTickToItsEndTick() {
+    for (int tick = 0; tick < TICKS; tick++) {
+      churn(tick);
+    }
+    for (Series series : store.series()) {
+      GaugeSeries gauge = (GaugeSeries) series;
+      assertThat(gauge.minAt(gauge.firstTick() - 1)).isNaN();
+      assertThat(gauge.minAt(gauge.firstTick())).isNotNaN();
+      if (running.containsKey(Integer.valueOf(gauge.key().labelValue(1)))) {
+        assertThat(gauge.endTick()).isEqualTo(Integer.MAX_VALUE);
+      } else {
+        assertThat(gauge.minAt(gauge.endTick())).isNotNaN();
+        assertThat(gauge.lastAt(gauge.endTick())).isNaN();
+      }
+    }
+  }
+
+  @Test
   void jumpsToAnyTickOfAFile() {
     for (int tick = 0; tick < TICKS; tick++) {
       churn(tick);

@@ -273,10 +273,17 @@ final class ChartChoice {
         .filter(key -> !labels.contains(key))
         .forEach(labels::add);
     for (String label : labels) {
-      if (label.equals(subject) || label.equals("host")) {
+      if (label.equals(subject)
+          || label.equals("host")
+          || series.get(0).key().label(label) == null) {
         continue;
       }
-      int values = split(series, label).size();
+      long values =
+          series.stream()
+              .map(each -> Objects.requireNonNullElse(each.key().label(label), ""))
+              .distinct()
+              .limit(LINES_MAX + 1)
+              .count();
       if (values >= 2 && values <= LINES_MAX) {
         return label;
       }

@@ -409,7 +409,8 @@ final class MapNumbers {
     int[] counts = new int[column.length];
     for (Series series : gauges) {
       if (series instanceof GaugeSeries gauge) {
-        for (int point = 0; point < column.length; point++) {
+        int end = moments.firstFrom(gauge.endTick());
+        for (int point = moments.firstFrom(gauge.firstTick()); point < end; point++) {
           double value = gauge.lastAt(moments.until(point));
           if (!Double.isNaN(value)) {
             column[point] = counts[point]++ == 0 ? value : joined(way, column[point], value);

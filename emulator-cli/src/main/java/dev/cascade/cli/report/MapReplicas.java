@@ -128,7 +128,8 @@ final class MapReplicas {
           String host = replica.replaceFirst("/.*", "");
           Counts counts =
               byZone.computeIfAbsent(zones.getOrDefault(host, NO_ZONE), none -> zeros());
-          for (int at = 0; at < moments.count(); at++) {
+          int end = endMoment(gauges);
+          for (int at = firstMoment(gauges); at < end; at++) {
             State state = gauges.isEmpty() ? byJournal(host, at) : byGauges(host, gauges, at);
             counts.up()[at] += state == State.UP && countsUp ? 1 : 0;
             counts.down()[at] += state == State.DOWN ? 1 : 0;
@@ -136,6 +137,17 @@ final class MapReplicas {
           }
         });
     return byZone;
+  }
+
+  /** The first moment at which a replica may count. */
+  private int firstMoment(List<GaugeSeries> gauges) {
+    return moments.firstFrom(gauges.stream().mapToInt(GaugeSeries::firstTick).min().orElse(0));
+  }
+
+  /** The moment from which a replica is gone for certain; after a crash it may count as down. */
+  private int endMoment(List<GaugeSeries> gauges) {
+    int endTick = gauges.stream().mapToInt(GaugeSeries::endTick).max().orElse(Integer.MAX_VALUE);
+    return crashes.isEmpty() ? moments.firstFrom(endTick) : moments.count();
   }
 
   private boolean isCrashed(String host) {

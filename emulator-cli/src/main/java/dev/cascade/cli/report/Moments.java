@@ -61,6 +61,12 @@ final class Moments {
     return untils[moment];
   }
 
+  /** The first moment at or after a tick; {@link #count} if there is none. */
+  int firstFrom(int tick) {
+    int found = Arrays.binarySearch(untils, tick);
+    return found >= 0 ? found : -found - 1;
+  }
+
   /** The tick of the last moment; -1 if there is none. */
   int lastTick() {
     return untils.length == 0 ? -1 : untils[untils.length - 1];

@@ -87,7 +87,10 @@ final class Sampler {
     for (GaugeSeries gauge : gauges) {
       int change = 0;
       double last = Double.NaN;
-      for (int point = 0; point < sums.length; point++) {
+      int end = gauge.endTick();
+      for (int point = grid.pointOf(gauge.firstTick());
+          point < sums.length && grid.after(point) < end;
+          point++) {
         boolean changed = change < gauge.changes() && gauge.tickOf(change) <= grid.until(point);
         if (changed && gauge.tickOf(change) > grid.after(point) + 1) {
           extend(lows, highs, point, last, last); // it lasted into this point
