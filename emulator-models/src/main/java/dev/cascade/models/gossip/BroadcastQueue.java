@@ -107,19 +107,22 @@ final class BroadcastQueue {
    * Adds entries to a packet while they fit.
    *
    * @param limit transmissions after which an entry is dropped
+   * @return the number of entries that memberlist then sorts: all that remain, if any was taken
    */
-  void fill(Cargo cargo, int limit) {
+  int fill(Cargo cargo, int limit) {
     if (size == 0) {
-      return;
+      return 0;
     }
     if (limit > tiers.count()) {
       rebuild(limit);
     }
+    int room = cargo.room;
     int leastBytes = Math.min(leastLargeBytes, leastSmallBytes);
     for (int tier = 0; tier < tiers.count() && cargo.room >= leastBytes; tier++) {
       fillFrom(tier, cargo);
     }
     size -= cargo.promote(tiers, limit);
+    return cargo.room < room ? size : 0;
   }
 
   /**

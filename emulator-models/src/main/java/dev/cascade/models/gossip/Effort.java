@@ -2,7 +2,8 @@ package dev.cascade.models.gossip;
 
 /**
  * Counts the protocol's work since the last {@link #clear}, so that the agent can charge CPU time
- * for it. A rumor is new if the agent passes it on or refutes it, and stale otherwise.
+ * for it. A rumor is new if the agent passes it on or refutes it, and stale otherwise. Entries of
+ * exchanged tables count only as insertions.
  */
 final class Effort {
   long staleNews;
@@ -10,19 +11,16 @@ final class Effort {
   long staleIntents;
   long newIntents;
 
-  /** Members in merged tables that the agent passed on or refuted. */
-  long newEntries;
-
   /** Length of the queue of news, summed over all insertions. */
   long newsScanned;
 
-  /** Length of the queue of news, summed over all packets. */
+  /** Length of the queue of news, summed over the packets that took some. */
   long newsSorted;
 
   /** Length of the queue of intents, summed over all insertions. */
   long intentsScanned;
 
-  /** Length of the queue of intents, summed over all packets. */
+  /** Length of the queue of intents, summed over the packets that took some. */
   long intentsSorted;
 
   void clear() {
@@ -30,7 +28,6 @@ final class Effort {
     newNews = 0;
     staleIntents = 0;
     newIntents = 0;
-    newEntries = 0;
     newsScanned = 0;
     newsSorted = 0;
     intentsScanned = 0;

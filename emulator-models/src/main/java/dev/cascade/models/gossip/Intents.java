@@ -21,6 +21,7 @@ final class Intents {
   /** Lower bound of the queue's size limit (MinQueueDepth, as Consul sets it). */
   private static final int QUEUE_MIN = 4096;
 
+  private final ProtocolSettings protocol;
   private final boolean isOn;
   private final View view;
   private final Cells cells;
@@ -34,13 +35,10 @@ final class Intents {
   private boolean isLeaving;
   private int pruned;
 
-  /**
-   * Creates the layer with no known intents.
-   *
-   * @param isOn whether Serf runs on top of memberlist
-   */
-  Intents(boolean isOn, View view, Effort effort, Members.Listener listener) {
-    this.isOn = isOn;
+  /** Creates the layer with no known intents. */
+  Intents(ProtocolSettings protocol, View view, Effort effort, Members.Listener listener) {
+    this.protocol = protocol;
+    this.isOn = protocol.intents();
     this.view = view;
     this.cells = view.cells;
     this.effort = effort;
@@ -59,10 +57,16 @@ final class Intents {
     return left.size();
   }
 
-  /** Fills the rest of a packet. */
-  void fill(Cargo cargo, int limit) {
-    effort.intentsSorted += queue.size();
-    queue.fill(cargo, limit);
+  /** The time of Serf's Lamport clock. */
+  int clock() {
+    return clock;
+  }
+
+  /** Fills the rest of a packet. Serf's limit counts its own members (NumNodes, serf.go). */
+  void fill(Cargo cargo) {
+    if (queue.size() > 0) {
+      effort.intentsSorted += queue.fill(cargo, protocol.retransmitLimit(view.statuses()));
+    }
   }
 
   /** Tells others that this member has joined, or that it is going to leave. */
@@ -149,7 +153,7 @@ final class Intents {
 
   private void prune(long nowNanos) {
     if (nowNanos >= pruneNanos) {
-      pruned += queue.prune(Math.max(QUEUE_MIN, 2 * view.size()));
+      pruned += queue.prune(Math.max(QUEUE_MIN, 2 * view.statuses()));
       pruneNanos = nowNanos + PRUNE_NANOS;
     }
   }
@@ -189,29 +193,27 @@ final class Intents {
     return isLeft;
   }
 
-  /** Lists the members, and the latest intent of each, starting with the members that left. */
+  /**
+   * Lists the members, and the latest intent of each, starting with the members that left. Serf
+   * also sends the statuses of forgotten failed members; they only add to the size.
+   */
   Wire.Table table(News sender, @Nullable String key) {
-    Entries entries = new Entries(view, isOn ? left.size() + view.size() : 0);
-    int bytes = view.bytes();
-    if (isOn) {
-      Numbers gone = left.all();
-      for (int i = 0; i < gone.size(); i++) {
-        bytes += list(entries, gone.get(i), 1 + Intent.time(status(gone.get(i))), true);
-      }
-      for (int i = 0; i < view.size(); i++) {
-        int member = view.member(i);
-        if (status(member) > 0 && !left.contains(member)) {
-          bytes += list(entries, member, Intent.time(status(member)), false);
-        }
+    if (!isOn) {
+      return new Wire.Table(sender, new Entries(view, 0), 0, view.bytes(), key);
+    }
+    Entries entries = new Entries(view, left.size() + view.size());
+    Numbers gone = left.all();
+    for (int i = 0; i < gone.size(); i++) {
+      int member = gone.get(i);
+      entries.add(member, Intent.code(1 + Intent.time(status(member)), true));
+    }
+    for (int i = 0; i < view.size(); i++) {
+      int member = view.member(i);
+      if (status(member) > 0 && !left.contains(member)) {
+        entries.add(member, Intent.code(Intent.time(status(member)), false));
       }
     }
-    return new Wire.Table(sender, entries, bytes, key);
-  }
-
-  /** Adds an intent to a table, and returns its size. */
-  private int list(Entries entries, int member, int time, boolean isLeave) {
-    entries.add(member, Intent.code(time, isLeave));
-    return Sizes.knownIntent(view.beliefs.nameLength(member));
+    return new Wire.Table(sender, entries, view.statuses(), view.bytes() + view.statusBytes(), key);
   }
 
   /** Forgets everything. */

@@ -73,7 +73,7 @@ final class Memberlist {
     this.cargo = beliefs.cargo;
     this.view = new View(self, beliefs, random, protocol);
     this.broadcasts = new BroadcastQueue(view.cells);
-    this.intents = new Intents(protocol.intents(), view, effort, port);
+    this.intents = new Intents(protocol, view, effort, port);
     this.members = new Members(protocol, view, broadcasts, intents, health, effort, port);
     this.prober = new FailureDetector(self, protocol, view, members, health, probes, startNanos);
     this.gossip = new Ticker(startNanos, protocol.gossipIntervalNanos());
@@ -210,11 +210,9 @@ final class Memberlist {
     int encryption = key == null ? 0 : Sizes.ENCRYPTION;
     int own = ownBytes == 0 ? 0 : ownBytes + Sizes.PART;
     int room = PACKET_BYTES - Sizes.COMPOUND - own - encryption;
-    int limit = protocol.retransmitLimit(view.size());
-    effort.newsSorted += broadcasts.size();
     cargo.open(room);
-    broadcasts.fill(cargo, limit);
-    intents.fill(cargo, limit);
+    effort.newsSorted += broadcasts.fill(cargo, protocol.retransmitLimit(view.size()));
+    intents.fill(cargo);
     int taken = room - cargo.room;
     int bytes = encryption + (taken == 0 ? ownBytes : Sizes.COMPOUND + own + taken);
     if (bytes > encryption) {

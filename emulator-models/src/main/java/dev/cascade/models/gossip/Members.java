@@ -257,23 +257,22 @@ final class Members {
       int member = members[i - from];
       if (i >= table.memberCount()) {
         intents.apply(member, table.value(i), nowNanos);
-      } else if (mergeMember(member, table.value(i), table.metadata(i), nowNanos)) {
-        effort.newEntries++;
+      } else {
+        mergeMember(member, table.value(i), table.metadata(i), nowNanos);
       }
     }
   }
 
-  private boolean mergeMember(int member, int theirs, int metadata, long nowNanos) {
+  private void mergeMember(int member, int theirs, int metadata, long nowNanos) {
     boolean isAlive = Rank.is(theirs, Rank.ALIVE);
     int rank = isAlive ? theirs : Rank.as(theirs, Rank.SUSPECT);
-    if (member != self && !matters(rank, cells.rank(member))) {
-      return false;
+    if (member == self || matters(rank, cells.rank(member))) {
+      apply(
+          isAlive
+              ? updates.undatedAlive(member, rank, metadata)
+              : updates.news(member, rank, metadata, self, News.UNDATED),
+          nowNanos);
     }
-    return apply(
-        isAlive
-            ? updates.undatedAlive(member, rank, metadata)
-            : updates.news(member, rank, metadata, self, News.UNDATED),
-        nowNanos);
   }
 
   /** When the next suspicion runs out; {@link Long#MAX_VALUE} if there is none. */

@@ -34,7 +34,7 @@ final class Merge {
     isDone = from == table.memberCount();
     merged = isDone ? table.entries() : Math.min(table.memberCount(), from + membersAtOnce);
     memberlist.merge(table, from, merged, nowNanos);
-    return (isDone ? costs.statuses(table.intentCount()) : costs.merges(merged - from))
+    return (isDone ? costs.statuses(table.statusCount()) : costs.merges(merged - from))
         + costs.changes(memberlist.queued() - queued)
         + costs.take(memberlist.effort(), memberlist.queued());
   }

@@ -60,8 +60,8 @@ record Sizes(int metadataBytes, int nameBytes) {
     return 21 + name(nameLength);
   }
 
-  /** One member in the intents of an exchanged table. */
-  static int knownIntent(int nameLength) {
+  /** One member in Serf's part of an exchanged table. */
+  static int status(int nameLength) {
     return 7 + name(nameLength);
   }
 

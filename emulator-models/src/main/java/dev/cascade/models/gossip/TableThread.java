@@ -61,17 +61,11 @@ final class TableThread {
     Wire.Table table = agent.memberlist.table();
     agent.lock.take();
     spend(
-        costs.statuses(ownStatuses()),
+        costs.statuses(table.statusCount()),
         () -> {
           agent.lock.release();
           spend(costs.entries(table.memberCount()), () -> then.accept(table));
         });
-  }
-
-  private int ownStatuses() {
-    return agent.config.intents()
-        ? agent.memberlist.view().known() + agent.memberlist.intents().left()
-        : 0;
   }
 
   /** Decodes the members of another agent's table. */

@@ -29,6 +29,8 @@ final class View {
   private int dead;
   private int bytes;
   private int aliveNameBytes;
+  private int statuses;
+  private int statusBytes;
 
   /** An empty table. */
   View(Address self, Beliefs beliefs, RandomStream random, ProtocolSettings protocol) {
@@ -76,6 +78,16 @@ final class View {
     return alive() + failed.size();
   }
 
+  /** Number of members that Serf has a status for: the live, the failed and those that left. */
+  int statuses() {
+    return statuses;
+  }
+
+  /** Size of Serf's statuses when they are exchanged. */
+  int statusBytes() {
+    return statusBytes;
+  }
+
   /** Returns the members that died without leaving and have not returned. */
   FailedMembers failed() {
     return failed;
@@ -119,6 +131,10 @@ final class View {
       order.add(member);
       order.swap(size() - 1, random.nextInt(size()));
       bytes += beliefs.sizes.entry(beliefs.nameLength(member));
+      if (!cells.has(member, Cells.FAILED | Cells.LEFT)) {
+        statuses++;
+        statusBytes += Sizes.status(beliefs.nameLength(member));
+      }
     }
   }
 

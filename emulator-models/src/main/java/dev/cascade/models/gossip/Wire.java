@@ -31,16 +31,13 @@ final class Wire {
    *
    * @param sender the sender's latest announcement about itself
    * @param listed the members, and the latest known Serf intent of each
+   * @param statusCount the members in Serf's part, including those that failed or left long ago
    * @param sizeBytes size before compression
    */
-  record Table(News sender, Entries listed, int sizeBytes, @Nullable String key)
+  record Table(News sender, Entries listed, int statusCount, int sizeBytes, @Nullable String key)
       implements WireMessage {
     int memberCount() {
       return listed.memberCount();
-    }
-
-    int intentCount() {
-      return entries() - memberCount();
     }
 
     /** Number of members and intents. */

@@ -50,7 +50,7 @@ class CostsTest {
 
   @Test
   void todaysQueueMakesThatMergeLinear() {
-    assertThat(joinSeconds(TODAY, 10_000)).isEqualTo(10_000 * (16 + 38) / 1e6);
+    assertThat(joinSeconds(TODAY, 10_000)).isEqualTo(10_000 * (16 + 38 + 2) / 1e6);
   }
 
   @ParameterizedTest

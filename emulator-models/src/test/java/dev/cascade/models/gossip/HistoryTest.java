@@ -8,8 +8,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Pins every packet, table, deadline and member event of seeded pools. The hashes were recorded
- * with plain maps and lists; a faster layout must keep them, however its agents are spread.
+ * Pins every packet, table, deadline and member event of seeded pools. Only a change of the
+ * protocol may change the hashes; a faster layout must keep them, however its agents are spread.
  */
 class HistoryTest {
   private static final long SECOND = 1_000_000_000L;
@@ -19,9 +19,9 @@ class HistoryTest {
 
   @ParameterizedTest(name = "{0} agents, {1} s, loss {3}, {4}")
   @CsvSource({
-    "12, 1500, 2000, 0.2, LIFEGUARD, true, 117, 35efe05303918ce1",
-    "30, 400, 500, 0.05, SWIM, false, 512, 28f92c3a22c9bed8",
-    "120, 60, 200, 0.02, LIFEGUARD, true, 0, 1410321f9b60b7a5"
+    "12, 1500, 2000, 0.2, LIFEGUARD, true, 117, 2acf96527ae88617",
+    "30, 400, 500, 0.05, SWIM, false, 512, d1754e67f406ee7c",
+    "120, 60, 200, 0.02, LIFEGUARD, true, 0, fb89ce9fff96c020"
   })
   void keepsTheRecordedHistoryOnOneShardAndOnSeveral(
       int size,
@@ -39,8 +39,10 @@ class HistoryTest {
         Stream.generate(() -> new Beliefs(protocol, SHORT_WINDOW)).limit(3).toList();
     HashedPool spread = new HashedPool(protocol, size, lossRatio, shards, true);
 
-    assertThat(Long.toHexString(one.run(seconds, gapMillis))).isEqualTo(recorded);
-    assertThat(Long.toHexString(spread.run(seconds, gapMillis))).isEqualTo(recorded);
+    String hash = Long.toHexString(one.run(seconds, gapMillis));
+
+    assertThat(hash).isEqualTo(recorded);
+    assertThat(Long.toHexString(spread.run(seconds, gapMillis))).as("spread").isEqualTo(hash);
     assertThat(one.counts).containsKeys("refuted", "declared", "LEFT", "FAILED", "UPDATED", "nack");
   }
 }

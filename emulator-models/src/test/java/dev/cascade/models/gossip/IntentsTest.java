@@ -47,10 +47,50 @@ class IntentsTest {
 
   /** Takes the intents queued for broadcast. */
   private List<Intent> passedOn() {
+    List<Intent> first = nextPacket();
+    while (intents.queued() > 0) {
+      nextPacket();
+    }
+    return first;
+  }
+
+  private List<Intent> nextPacket() {
     Cargo cargo = new Cargo();
     cargo.open(Memberlist.PACKET_BYTES);
-    intents.fill(cargo, 1);
+    intents.fill(cargo);
     return Stream.of(cargo.updates()).map(update -> (Intent) update.rumor).toList();
+  }
+
+  /** Lets 99 members join and fail, and the agent forget them. */
+  private void forgetFailedMembers() {
+    for (Address member : Lan.members(99)) {
+      members.hear(new News(new Belief(member, State.ALIVE, 1, 0), member, 0), 0);
+      members.hear(new News(new Belief(member, State.DEAD, 1, 0), SELF, 0), 0);
+    }
+    view.nextToProbe(31 * SECOND);
+    view.nextToProbe(31 * SECOND);
+    assertThat(view.size()).isEqualTo(1);
+  }
+
+  @Test
+  void forgottenMembersStillCountForTheRetransmitLimit() {
+    forgetFailedMembers();
+
+    intents.announce(false, 32 * SECOND);
+
+    assertThat(Stream.generate(this::nextPacket).takeWhile(packet -> !packet.isEmpty()))
+        .hasSize(4 * 3); // 4 ⌈log₁₀(100 + 1)⌉
+  }
+
+  @Test
+  void forgottenMembersStillHaveAStatusInTheTable() {
+    forgetFailedMembers();
+
+    Wire.Table table = agent.table();
+
+    assertThat(table.memberCount()).isEqualTo(1);
+    assertThat(table.statusCount()).isEqualTo(100);
+    assertThat(table.sizeBytes()).isEqualTo((64 + 117 + 3) + (7 + 3) + 99 * (7 + 20));
   }
 
   @Test

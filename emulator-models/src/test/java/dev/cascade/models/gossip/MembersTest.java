@@ -25,7 +25,7 @@ class MembersTest {
   private final View view = new View(SELF, new Beliefs(protocol), RandomStream.of(1), protocol);
   private final BroadcastQueue broadcasts = new BroadcastQueue(view.cells);
   private final Effort effort = new Effort();
-  private final Intents intents = new Intents(true, view, effort, new Listener());
+  private final Intents intents = new Intents(protocol, view, effort, new Listener());
   private final Health health = new Health();
   private final Members members =
       new Members(protocol, view, broadcasts, intents, health, effort, new Listener());
