@@ -114,6 +114,16 @@ final class Entries {
   }
 
   @Override
+  public boolean equals(Object other) {
+    return other instanceof Entries that && written().equals(that.written());
+  }
+
+  @Override
+  public int hashCode() {
+    return written().hashCode();
+  }
+
+  @Override
   public String toString() {
     return memberCount + " members, " + (size - memberCount) + " intents";
   }

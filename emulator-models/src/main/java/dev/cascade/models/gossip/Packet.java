@@ -73,6 +73,26 @@ record Packet(
     return updates.length;
   }
 
+  /** The components, with a list in place of the array, which has no value equality. */
+  private List<@Nullable Object> parts() {
+    return Arrays.asList(kind, from, number, about, List.of(updates), bytes, key);
+  }
+
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof Packet that && parts().equals(that.parts());
+  }
+
+  @Override
+  public int hashCode() {
+    return parts().hashCode();
+  }
+
+  @Override
+  public String toString() {
+    return "Packet" + parts();
+  }
+
   @Override
   public int sizeBytes() {
     return bytes;

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +23,7 @@ final class Update {
   final int value;
 
   final int metadata;
-  final int hash;
+  private final int hash;
 
   /** Its maker, for which the fields below are valid; null if it was read from the wire. */
   final @Nullable Updates home;
@@ -70,6 +71,16 @@ final class Update {
 
   News news() {
     return (News) rumor;
+  }
+
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof Update that && hash == that.hash && Objects.equals(rumor, that.rumor);
+  }
+
+  @Override
+  public int hashCode() {
+    return hash;
   }
 
   @Override

@@ -2,7 +2,6 @@ package dev.cascade.models.gossip;
 
 import dev.cascade.node.Address;
 import java.util.Arrays;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,9 +72,9 @@ final class Updates {
     if (copies.length < COPIES_PER_MEMBER * beliefs.size()) {
       copies = new @Nullable Update[2 * Integer.highestOneBit(COPIES_PER_MEMBER * beliefs.size())];
     }
-    int place = foreign.hash & (copies.length - 1);
+    int place = foreign.hashCode() & (copies.length - 1);
     Update copy = copies[place];
-    if (copy == null || copy.hash != foreign.hash || !Objects.equals(copy.rumor, foreign.rumor)) {
+    if (copy == null || !copy.equals(foreign)) {
       copy = of(foreign.rumor);
       copies[place] = copy;
     }

@@ -1,5 +1,7 @@
 package dev.cascade.models.gossip;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.cascade.engine.wire.WireFormat;
 import dev.cascade.node.Address;
 import dev.cascade.node.WireMessage;
@@ -131,9 +133,12 @@ final class HashedPool {
   }
 
   private <T extends WireMessage> T carried(T message, Class<T> type) {
-    return isSerialized && planned % 16 == 0
-        ? type.cast(WireFormat.read(WireFormat.typeOf(message), WireFormat.write(message)))
-        : message;
+    if (!isSerialized || planned % 16 != 0) {
+      return message;
+    }
+    WireMessage copy = WireFormat.read(WireFormat.typeOf(message), WireFormat.write(message));
+    assertThat(copy).isEqualTo(message);
+    return type.cast(copy);
   }
 
   private final class Node implements Memberlist.Port {
