@@ -337,7 +337,7 @@ final class Agent implements Memberlist.Port {
       report(Report.Kind.FAILED, member);
     }
     if (snapshot != null) {
-      snapshot.add(kind, memberlist.view().alive());
+      snapshot.add(kind, memberlist.view().alive(), memberlist.intents().clock());
     }
     if (audience.follows().test(member)) {
       MemberEvent event = new MemberEvent(kind, member);

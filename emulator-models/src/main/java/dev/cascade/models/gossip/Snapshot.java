@@ -25,6 +25,9 @@ final class Snapshot {
   /** The line "not-alive: NAME" without the name. */
   private static final int NOT_ALIVE_BYTES = 12;
 
+  /** The line "clock: 12345". */
+  private static final int CLOCK_BYTES = 13;
+
   /**
    * The CPU time of creating and renaming the file, in lines: with it, 2,000 and 41,000 members
    * take the measured 3.6 and 57 ms.
@@ -47,6 +50,7 @@ final class Snapshot {
   private final int nameBytes;
   private final ActorRef<Batch> thread;
   private long fileBytes;
+  private int writtenClock = 1;
   private int waitingEvents;
   private int dueRewrites;
   private long dueLines;
@@ -79,23 +83,21 @@ final class Snapshot {
   }
 
   /**
-   * Appends the line of an event.
+   * Appends the line of an event, and one for Serf's Lamport clock if that has advanced.
    *
    * @param alive number of live members after the event
    */
-  void add(MemberEvent.Kind event, int alive) {
+  void add(MemberEvent.Kind event, int alive, int clock) {
     int lineBytes =
         switch (event) {
           case JOINED -> ALIVE_BYTES + nameBytes;
           case FAILED, LEFT -> NOT_ALIVE_BYTES + nameBytes;
           case REAPED, UPDATED -> 0;
         };
-    fileBytes += lineBytes;
-    boolean rewrites = lineBytes > 0 && fileBytes > config.limitBytes();
-    if (rewrites) {
-      fileBytes = bytesOf(alive);
-      dueRewrites++;
-      dueLines += alive;
+    boolean rewrites = lineBytes > 0 && append(lineBytes, alive);
+    if (clock > writtenClock) {
+      writtenClock = clock;
+      rewrites |= append(CLOCK_BYTES, alive);
     }
     if (dueRewrites > 0 || isWriting) {
       waitingEvents++;
@@ -104,6 +106,18 @@ final class Snapshot {
       }
       lockIfFull();
     }
+  }
+
+  /** Returns whether the line causes a rewrite. */
+  private boolean append(int lineBytes, int alive) {
+    fileBytes += lineBytes;
+    if (fileBytes <= config.limitBytes()) {
+      return false;
+    }
+    fileBytes = bytesOf(alive);
+    dueRewrites++;
+    dueLines += alive;
+    return true;
   }
 
   private long bytesOf(long lines) {

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.within;
 import dev.cascade.models.Scenarios;
 import dev.cascade.run.Emulation;
 import java.time.Duration;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -16,7 +17,7 @@ class SnapshotScenarioTest {
       """
       duration: 2m
       topology:
-        - {name: others, model: gossip, replicas: 19, config: {joins: [writer]}}
+        - {name: others, model: gossip, replicas: 19, config: {joins: [writer], intents: %s}}
         - {name: writer, model: gossip, config: {joins: [others], %s}}
       method:
         - {name: join, at: 10s, action: join, target: others, members: 10, gap: 500ms}
@@ -50,11 +51,24 @@ class SnapshotScenarioTest {
   @CsvSource({"40, 6.255", "13, 0"})
   void eachEventRewritesAFileThatItsLiveMembersFill(int nameBytes, double cpuSeconds) {
     String writer = "nameBytes: %d, snapshot: {inline: true, limitBytes: 1340, lineCpu: 1ms}";
-    try (Emulation run = Scenarios.start(ONE_WRITER.formatted(writer.formatted(nameBytes)))) {
+    try (Emulation run =
+        Scenarios.start(ONE_WRITER.formatted(false, writer.formatted(nameBytes)))) {
       run.advanceTo(Duration.ofSeconds(60));
 
       double used = requireNonNull(run.cpuUse().get("writer-1")).usedNanos() / 1e9;
       assertThat(used).isCloseTo(cpuSeconds, within(0.1)); // the rest of the agent's work
+    }
+  }
+
+  /** As above; each join's intent can advance the clock, and the next event then writes that. */
+  @Test
+  void theLinesOfTheLamportClockCauseRewritesToo() {
+    String writer = "snapshot: {inline: true, limitBytes: 1, lineCpu: 1ms}";
+    try (Emulation run = Scenarios.start(ONE_WRITER.formatted(true, writer))) {
+      run.advanceTo(Duration.ofSeconds(60));
+
+      double used = requireNonNull(run.cpuUse().get("writer-1")).usedNanos() / 1e9;
+      assertThat(used).isBetween(6.255 + 0.62, 2 * 6.255);
     }
   }
 
@@ -65,7 +79,7 @@ class SnapshotScenarioTest {
   @CsvSource({"5s, true", "200ms, false"})
   void aFullQueueDelaysAnswersToPings(String rewrite, boolean isLate) {
     String writer = "snapshot: {inline: true, capacity: 1, limitBytes: 1, rewrite: %s}";
-    try (Emulation run = Scenarios.start(ONE_WRITER.formatted(writer.formatted(rewrite)))) {
+    try (Emulation run = Scenarios.start(ONE_WRITER.formatted(false, writer.formatted(rewrite)))) {
       run.advanceTo(Duration.ofSeconds(60));
 
       Double indirect =
