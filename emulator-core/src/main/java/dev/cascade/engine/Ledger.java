@@ -2,9 +2,11 @@ package dev.cascade.engine;
 
 import dev.cascade.network.LinkEnd;
 import dev.cascade.node.Metrics;
+import dev.cascade.random.Hash64;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
+import org.agrona.collections.Long2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,7 +17,11 @@ final class Ledger {
   /** Sites whose counts are remembered; beyond that all are looked up anew. */
   private static final int SITES_MAX = 1 << 15;
 
+  /** The same for drops on arrival: a large mesh goes on sending to 40,000 ended processes. */
+  private static final int RECEIVERS_MAX = 1 << 18;
+
   private final Shard shard;
+  private final Long2ObjectHashMap<Drops> byReceiver = new Long2ObjectHashMap<>(); // lookups only
   private final Map<DropSite, Drops> bySite = new HashMap<>();
   private final Map<MessageCounts.Drop, Drops> drops = new HashMap<>(); // sorted when it is read
   private long sent;
@@ -124,9 +130,18 @@ final class Ledger {
   void dropOnArrival(HostRuntime host, Message message, String reason) {
     boolean isReply = message.kind == Message.Kind.REPLY;
     shard.work().fell(message, isReply ? WorkCounts.End.GIVEN_UP : WorkCounts.End.LOST);
-    drop(
-        host,
-        DropSite.atProcess(host.info().entry(), message.to().process(), message.payload, reason));
+    String entry = host.info().entry();
+    long kind = MessageType.of(message.payload).hash() + 31L * reason.hashCode() + entry.hashCode();
+    long key = Hash64.combine(message.toKey, kind);
+    Drops of = byReceiver.get(key);
+    if (of == null) {
+      if (byReceiver.size() == RECEIVERS_MAX) {
+        byReceiver.clear();
+      }
+      of = find(host, DropSite.atProcess(entry, message.to().process(), message.payload, reason));
+      byReceiver.put(key, of);
+    }
+    count(of);
   }
 
   /** Counts a message sent directly to a stopped actor. */
@@ -139,6 +154,10 @@ final class Ledger {
   }
 
   private void drop(HostRuntime host, DropSite site) {
+    count(find(host, site));
+  }
+
+  private Drops find(HostRuntime host, DropSite site) {
     Drops of = bySite.get(site);
     if (of == null) {
       if (bySite.size() == SITES_MAX) {
@@ -147,6 +166,10 @@ final class Ledger {
       of = drops.computeIfAbsent(site.kind(), kind -> new Drops(kind, host.metrics()));
       bySite.put(site, of);
     }
+    return of;
+  }
+
+  private void count(Drops of) {
     of.count++;
     CauseLog causes = shard.causes();
     if (causes != null) {
