@@ -4,8 +4,9 @@ import java.util.regex.Pattern;
 
 /** A kind of drop whose place is still in parts, so that counting one builds no text. */
 record DropSite(String start, String joint, String end, String type, String reason) {
-  /** The number of an instance, such as a pod, from 100 on. */
-  private static final Pattern HIGH_NUMBER = Pattern.compile("-[1-9][0-9]{2,}(?=$|[-/.])");
+  /** The number of an instance, such as a pod, from 20 on: each below adds some ten series. */
+  private static final Pattern HIGH_NUMBER =
+      Pattern.compile("-([2-9][0-9]|[1-9][0-9]{2,})(?=$|[-/.])");
 
   static DropSite at(String place, Object payload, String reason) {
     return new DropSite(place, "", "", MessageType.nameOf(payload), reason);

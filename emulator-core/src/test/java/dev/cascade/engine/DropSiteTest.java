@@ -10,7 +10,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class DropSiteTest {
   @ParameterizedTest
   @CsvSource({
-    "pod-web-99, pod-web-99",
+    "pod-web-19, pod-web-19",
+    "pod-web-20, pod-web-*",
     "pod-web-100, pod-web-*",
     "pod-web-31877.consul/gossip, pod-web-*.consul/gossip",
     "kubelet/web-512/readiness-1, kubelet/web-*/readiness-1",
