@@ -204,3 +204,17 @@ gossip: {}
 #   Length of each member's name in packets, tables and the snapshot, 1 to 253; pods have 30 to 60
 #   characters. Omit for the emulated names, and 22 in the snapshot. (a whole number)
 #   nameBytes:
+
+# Programs on each host that watch the list of all services. (a mapping)
+watchers: {}
+
+#   Number of such programs on each host, 0 to 500. (a whole number)
+#   count: 0
+
+#   Pause between an answer and the next query. The default is Spring Cloud Consul's
+#   (catalogServicesWatchDelay). (a duration such as 500ms)
+#   pause: 1s
+
+#   Time for which a query blocks if no instance was registered or removed. The default is Spring
+#   Cloud Consul's (catalogServicesWatchTimeout). (a duration such as 500ms)
+#   blockFor: 2s

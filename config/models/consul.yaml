@@ -23,8 +23,8 @@ server: {}
 #   The default is Consul's. (a whole number)
 #   snapshotEntries: 16384
 
-#   CPU time to handle a message. The default is a guess: an RPC of a Go server. (a duration such as
-#   500ms)
+#   CPU time to handle a message. The default is of the order measured with Consul 1.7.3: 60 to 130
+#   us for small reads. (a duration such as 500ms)
 #   messageCpu: 100us
 
 #   Time that the disk takes to make a write durable. The default is a guess: a virtual disk. (a
@@ -35,8 +35,8 @@ server: {}
 catalog: {}
 
 #   CPU time for each node or service that a query returns, a write changes or a reconciliation pass
-#   compares. The default is a guess: a node and its checks in msgpack, a kilobyte. (a duration such
-#   as 500ms)
+#   compares. The default is of the order measured with Consul 1.7.3: 3 to 12 us in lists. (a
+#   duration such as 500ms)
 #   entryCpu: 10us
 
 #   Interval between the starts of two reconciliation passes over all members. The default is Consul
@@ -46,6 +46,10 @@ catalog: {}
 #   Capacity of the leader's queue of member events; more are dropped. The default is Consul 1.2.3's
 #   (agent/consul/server.go); earlier versions had 32. (a whole number)
 #   reconcileQueue: 256
+
+#   CPU time for each instance, dead or alive, that the list of all services is collected from. The
+#   default was measured with Consul 1.7.3 and 41,000 instances. (a duration such as 500ms)
+#   scanCpu: 2500ns
 
 # Gossip settings of the agent beside each server, and the cores of its host. (a mapping)
 gossip: {}

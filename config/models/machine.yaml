@@ -312,8 +312,8 @@ units: []
 #     The default is Consul's. (a whole number)
 #     snapshotEntries: 16384
 
-#     CPU time to handle a message. The default is a guess: an RPC of a Go server. (a duration such
-#     as 500ms)
+#     CPU time to handle a message. The default is of the order measured with Consul 1.7.3: 60 to
+#     130 us for small reads. (a duration such as 500ms)
 #     messageCpu: 100us
 
 #     Time that the disk takes to make a write durable. The default is a guess: a virtual disk. (a

@@ -3,6 +3,7 @@ package dev.cascade.models.consul;
 import dev.cascade.models.raft.Fields;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -28,7 +29,7 @@ final class Catalog {
     final TreeSet<String> services = new TreeSet<>();
   }
 
-  private final TreeMap<String, Node> nodes = new TreeMap<>();
+  private final Map<String, Node> nodes = new LinkedHashMap<>();
 
   /** Nodes by the services on them. */
   private final TreeMap<String, TreeSet<String>> instances = new TreeMap<>();
@@ -36,7 +37,12 @@ final class Catalog {
   /** Numbers of healthy instances, by service; 0 where all are gone. */
   private final TreeMap<String, Integer> healthy = new TreeMap<>();
 
+  /** Services whose number of healthy instances may have changed since it was last reported. */
+  private final TreeSet<String> unreported = new TreeSet<>();
+
   private int critical;
+  private int instanceCount;
+  private long instanceChanges;
 
   int size() {
     return nodes.size();
@@ -47,17 +53,33 @@ final class Catalog {
     return critical;
   }
 
-  /** Healthy instances of each service that there is or was. */
-  SortedMap<String, Integer> healthy() {
-    return Collections.unmodifiableSortedMap(healthy);
+  /** Instances of all services, those on critical nodes included. */
+  int instanceCount() {
+    return instanceCount;
+  }
+
+  /** Grows whenever an instance is registered or removed, but not with a change of health. */
+  long instanceChanges() {
+    return instanceChanges;
+  }
+
+  /** Healthy instances of each service, present or gone, that changed since the last call. */
+  SortedMap<String, Integer> takeHealthyChanges() {
+    SortedMap<String, Integer> changes = new TreeMap<>();
+    unreported.forEach(service -> changes.put(service, healthy.getOrDefault(service, 0)));
+    unreported.clear();
+    return changes;
   }
 
   /** Registers a service on a node, and the node if it is new. */
   void register(String node, String service) {
     Node at = nodes.computeIfAbsent(node, name -> new Node());
     count(at, -1);
-    at.services.add(service);
-    instances.computeIfAbsent(service, name -> new TreeSet<>()).add(node);
+    if (at.services.add(service)) {
+      instances.computeIfAbsent(service, name -> new TreeSet<>()).add(node);
+      instanceCount++;
+      instanceChanges++;
+    }
     count(at, 1);
   }
 
@@ -91,8 +113,12 @@ final class Catalog {
 
   private void removeInstance(String node, String service) {
     TreeSet<String> of = instances.get(service);
-    if (of != null && of.remove(node) && of.isEmpty()) {
-      instances.remove(service);
+    if (of != null && of.remove(node)) {
+      instanceCount--;
+      instanceChanges++;
+      if (of.isEmpty()) {
+        instances.remove(service);
+      }
     }
   }
 
@@ -102,6 +128,7 @@ final class Catalog {
       critical += by;
     } else {
       node.services.forEach(service -> healthy.merge(service, by, Integer::sum));
+      unreported.addAll(node.services);
     }
   }
 
@@ -158,7 +185,9 @@ final class Catalog {
     nodes.clear();
     instances.clear();
     healthy.replaceAll((service, number) -> 0);
+    unreported.addAll(healthy.keySet());
     critical = 0;
+    instanceCount = 0;
     for (String node : Fields.split(state)) {
       List<String> fields = Fields.split(node);
       set(fields.get(0), Health.valueOf(fields.get(1)));

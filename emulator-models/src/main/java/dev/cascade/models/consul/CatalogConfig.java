@@ -5,16 +5,14 @@ import static dev.cascade.scenario.Settings.defaults;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.node.Durations;
-import dev.cascade.node.Guess;
 import dev.cascade.random.DurationText;
 import java.time.Duration;
 
 /** How servers keep the catalog. */
 public record CatalogConfig(
-    @Guess("a node and its checks in msgpack, a kilobyte")
-        @JsonProperty(defaultValue = "10us")
+    @JsonProperty(defaultValue = "10us")
         @JsonPropertyDescription(
-            "CPU time for each node or service that a query returns, a write changes or a reconciliation pass compares.")
+            "CPU time for each node or service that a query returns, a write changes or a reconciliation pass compares. The default is of the order measured with Consul 1.7.3: 3 to 12 us in lists.")
         Duration entryCpu,
     @JsonProperty(defaultValue = "60s")
         @JsonPropertyDescription(
@@ -25,7 +23,11 @@ public record CatalogConfig(
         @JsonPropertyDescription(
             "Capacity of the leader's queue of member events; more are dropped. The default is"
                 + " Consul 1.2.3's (agent/consul/server.go); earlier versions had 32.")
-        int reconcileQueue) {
+        int reconcileQueue,
+    @JsonProperty(defaultValue = "2500ns")
+        @JsonPropertyDescription(
+            "CPU time for each instance, dead or alive, that the list of all services is collected from. The default was measured with Consul 1.7.3 and 41,000 instances.")
+        Duration scanCpu) {
 
   /** The defaults. */
   public static final CatalogConfig DEFAULT = defaults(CatalogConfig.class);
@@ -40,5 +42,14 @@ public record CatalogConfig(
       throw new IllegalArgumentException(
           "The reconcileQueue (" + reconcileQueue + ") must be at least 1. Maybe 256?");
     }
+    if (scanCpu.isNegative()) {
+      throw new IllegalArgumentException(
+          "The scanCpu (" + DurationText.format(scanCpu) + ") cannot be negative. Maybe 2500ns?");
+    }
+  }
+
+  /** Creates settings with the default scanCpu. */
+  public CatalogConfig(Duration entryCpu, Duration reconcileInterval, int reconcileQueue) {
+    this(entryCpu, reconcileInterval, reconcileQueue, DEFAULT.scanCpu());
   }
 }

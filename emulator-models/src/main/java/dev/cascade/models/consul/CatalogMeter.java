@@ -33,7 +33,7 @@ final class CatalogMeter {
     critical.set(state.catalog.critical());
     sessions.set(state.sessions.size());
     locks.set(state.sessions.locks());
-    state.catalog.healthy().forEach((name, number) -> of(name).set(number));
+    state.catalog.takeHealthyChanges().forEach((name, number) -> of(name).set(number));
   }
 
   private Metrics.Gauge of(String name) {

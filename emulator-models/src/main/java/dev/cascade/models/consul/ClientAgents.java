@@ -18,8 +18,7 @@ import java.util.stream.Stream;
 /** Client agents of Consul on the hosts of one entry, for any model that needs them there. */
 public final class ClientAgents {
   private final String entry;
-  private final String servers;
-  private final List<String> services;
+  private final ConsulAgentConfig config;
   private final Agents gossip;
 
   /**
@@ -29,10 +28,13 @@ public final class ClientAgents {
    * @param services services that each agent registers
    */
   public ClientAgents(String entry, String servers, GossipConfig gossip, List<String> services) {
+    this(entry, new ConsulAgentConfig(servers, services, gossip));
+  }
+
+  ClientAgents(String entry, ConsulAgentConfig config) {
     this.entry = entry;
-    this.servers = servers;
-    this.services = List.copyOf(services);
-    this.gossip = new Agents(entry, gossip, servers);
+    this.config = config;
+    this.gossip = new Agents(entry, config.gossip(), config.servers());
   }
 
   /** Starts the agent of a host. */
@@ -46,14 +48,14 @@ public final class ClientAgents {
    * @param programs the processes that get each {@link MemberEvent} about a server
    */
   public void start(Boot boot, List<String> programs) {
-    List<Address> all = boot.addresses(servers);
+    List<Address> all = boot.addresses(config.servers());
     List<Address> told =
         Stream.concat(Stream.of(ConsulModel.PROCESS), programs.stream())
             .map(process -> Address.of(boot.host().name(), process))
             .toList();
     gossip.startFor(boot, new Audience(told, members(all)::contains));
     int members = all.size() + boot.addresses(entry).size();
-    boot.start(ConsulModel.PROCESS, ConsulAgent.spec(all, members, services));
+    boot.start(ConsulModel.PROCESS, ConsulAgent.spec(all, members, config));
   }
 
   /**
@@ -67,7 +69,7 @@ public final class ClientAgents {
     return ConsulAgent.container(
         all,
         agent -> gossip.shared(members, new Audience(List.of(agent), members::contains)),
-        services);
+        config);
   }
 
   private static List<Address> members(List<Address> servers) {

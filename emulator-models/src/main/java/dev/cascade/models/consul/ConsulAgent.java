@@ -38,7 +38,8 @@ final class ConsulAgent extends AbstractBehavior<WireMessage> {
           MetricInfo.counter(
               "consul_agent_repairs_total",
               "Services that agents registered or removed in the catalog.",
-              "entry"));
+              "entry"),
+          Watchers.SECONDS);
 
   /** Name of the gossip child process of an agent in a container. */
   private static final String GOSSIP = "serf";
@@ -67,6 +68,7 @@ final class ConsulAgent extends AbstractBehavior<WireMessage> {
   private final String node;
   private final RandomStream random;
   private final ConsulClient consul;
+  private final Watchers watchers;
 
   private List<String> services;
   private final ArrayDeque<Repair> repairs = new ArrayDeque<>();
@@ -82,7 +84,7 @@ final class ConsulAgent extends AbstractBehavior<WireMessage> {
       Address gossip,
       List<Address> servers,
       int members,
-      List<String> services) {
+      ConsulAgentConfig config) {
     super(env.context());
     this.env = env;
     this.timers = timers;
@@ -90,8 +92,9 @@ final class ConsulAgent extends AbstractBehavior<WireMessage> {
     this.node = Agents.name(gossip);
     this.random = env.random("sync");
     this.members = members;
-    this.services = services;
+    this.services = config.services();
     this.consul = new ConsulClient(env, servers);
+    this.watchers = new Watchers(env, timers, consul, config.watchers());
     consul.lookUpServers(gossip);
     timers.startSingleTimer(SyncDue.class, new SyncDue(), AntiEntropy.untilFirst(members, random));
   }
@@ -100,15 +103,15 @@ final class ConsulAgent extends AbstractBehavior<WireMessage> {
    * The agent of a host.
    *
    * @param members assumed pool size until gossip reports the real one
-   * @param services the host's services
    */
-  static ProcessSpec<WireMessage> spec(List<Address> servers, int members, List<String> services) {
+  static ProcessSpec<WireMessage> spec(
+      List<Address> servers, int members, ConsulAgentConfig config) {
     return ProcessSpec.of(
         env ->
             Behaviors.withTimers(
                 timers -> {
                   Address gossip = Agents.of(env.host().name());
-                  return new ConsulAgent(env, timers, gossip, servers, members, services);
+                  return new ConsulAgent(env, timers, gossip, servers, members, config);
                 }));
   }
 
@@ -120,14 +123,14 @@ final class ConsulAgent extends AbstractBehavior<WireMessage> {
   static ProcessSpec<WireMessage> container(
       List<Address> servers,
       Function<Address, ProcessSpec<WireMessage>> gossip,
-      List<String> services) {
+      ConsulAgentConfig config) {
     return ProcessSpec.of(
         env ->
             Behaviors.withTimers(
                 timers -> {
                   env.spawn(GOSSIP, gossip.apply(env.self()));
                   Address member = env.self().child(GOSSIP);
-                  return new ConsulAgent(env, timers, member, servers, servers.size(), services);
+                  return new ConsulAgent(env, timers, member, servers, servers.size(), config);
                 }));
   }
 
@@ -144,6 +147,7 @@ final class ConsulAgent extends AbstractBehavior<WireMessage> {
         .onMessage(Stop.class, stop -> onStop())
         .onMessage(Encrypt.class, this::onEncrypt)
         .onMessage(SyncDue.class, due -> onSyncDue())
+        .onMessage(Watchers.Due.class, this::onWatcherDue)
         .onMessage(Counted.class, this::onCounted)
         .onMessage(ConsulClient.Answered.class, this::onAnswered)
         .onMessage(MemberEvent.class, event -> onServersChanged())
@@ -238,6 +242,11 @@ final class ConsulAgent extends AbstractBehavior<WireMessage> {
     } else {
       end(false);
     }
+  }
+
+  private Behavior<WireMessage> onWatcherDue(Watchers.Due due) {
+    watchers.on(due);
+    return this;
   }
 
   private Behavior<WireMessage> onAnswered(ConsulClient.Answered answered) {

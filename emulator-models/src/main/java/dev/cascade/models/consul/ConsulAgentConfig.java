@@ -15,9 +15,17 @@ public record ConsulAgentConfig(
         List<String> services,
     @JsonProperty(defaultValue = "{}")
         @JsonPropertyDescription("Gossip settings of the agents, and the cores of their hosts.")
-        GossipConfig gossip)
+        GossipConfig gossip,
+    @JsonProperty(defaultValue = "{}")
+        @JsonPropertyDescription("Programs on each host that watch the list of all services.")
+        WatchConfig watchers)
     implements PoolEntry {
   public ConsulAgentConfig {
     services = List.copyOf(services);
+  }
+
+  /** Creates the settings of agents without watchers. */
+  public ConsulAgentConfig(String servers, List<String> services, GossipConfig gossip) {
+    this(servers, services, gossip, WatchConfig.DEFAULT);
   }
 }

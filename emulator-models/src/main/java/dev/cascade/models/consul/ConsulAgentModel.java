@@ -37,8 +37,7 @@ public final class ConsulAgentModel implements Model<ConsulAgentConfig> {
   @Override
   public void place(Placement<ConsulAgentConfig> placement) {
     ConsulAgentConfig config = placement.config();
-    ClientAgents agents =
-        new ClientAgents(placement.entry(), config.servers(), config.gossip(), config.services());
+    ClientAgents agents = new ClientAgents(placement.entry(), config);
     placement.template(
         TEMPLATE,
         HostSpec.cores(config.gossip().cores()).discipline(config.gossip().cpuDiscipline()),

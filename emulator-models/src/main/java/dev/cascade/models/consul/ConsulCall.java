@@ -145,6 +145,14 @@ public sealed interface ConsulCall extends LeaderCall {
     return new Query(Query.Question.SERVICES, "", false, replyTo);
   }
 
+  /**
+   * Lists the names of all services for a watcher, which only looks for a change; answered by
+   * {@link ConsulReply.Index}.
+   */
+  static Query watchServices(ReplyTo replyTo) {
+    return new Query(Query.Question.WATCH, "", false, replyTo);
+  }
+
   /** Lists the services of a node; answered by {@link ConsulReply.Names}. */
   static Query listServicesOf(String node, ReplyTo replyTo) {
     return new Query(Query.Question.NODE, node, false, replyTo);
@@ -283,7 +291,8 @@ public sealed interface ConsulCall extends LeaderCall {
       NODE("node"),
       HEALTHY("healthy"),
       LOCK("read-lock"),
-      RENEW_SESSION("renew-session");
+      RENEW_SESSION("renew-session"),
+      WATCH("watch");
 
       final String word;
 

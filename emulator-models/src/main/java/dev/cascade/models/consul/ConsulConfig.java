@@ -31,9 +31,9 @@ public record ConsulConfig(
             "Number of log entries after which the server writes a snapshot of its state and cuts"
                 + " the log. The default is Consul's.")
         long snapshotEntries,
-    @Guess("an RPC of a Go server")
-        @JsonProperty(defaultValue = "100us")
-        @JsonPropertyDescription("CPU time to handle a message.")
+    @JsonProperty(defaultValue = "100us")
+        @JsonPropertyDescription(
+            "CPU time to handle a message. The default is of the order measured with Consul 1.7.3: 60 to 130 us for small reads.")
         Duration messageCpu,
     @Guess("a virtual disk")
         @JsonProperty(defaultValue = "2ms")

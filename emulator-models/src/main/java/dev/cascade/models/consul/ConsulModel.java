@@ -60,8 +60,11 @@ public final class ConsulModel implements Model<ConsulModelConfig> {
   }
 
   private static void boot(Boot boot, String entry, ConsulModelConfig config, Agents agents) {
+    ListThreads.Cores cores =
+        new ListThreads.Cores(config.gossip().cores(), config.gossip().timeSlice());
     Program program =
-        ConsulServer.program(entry, config.server(), config.catalog(), true, boot.addresses(entry));
+        ConsulServer.program(
+            entry, config.server(), config.catalog(), cores, true, boot.addresses(entry));
     Address server =
         boot.start(
             PROCESS, ProcessSpec.<WireMessage>of(env -> program.main(env, new OwnExec(env))));

@@ -44,6 +44,9 @@ public sealed interface ConsulReply extends WireMessage {
     }
   }
 
+  /** 200: the header {@code X-Consul-Index} of a list, which changes when the list may have. */
+  record Index(long index) implements ConsulReply {}
+
   /** 500: the call failed or its result is unknown. */
   record Failed(String reason) implements ConsulReply {}
 }

@@ -88,6 +88,9 @@ public final class ConsulServer extends AbstractBehavior<WireMessage> {
               List.of("service", "session", "node"),
               "A session was destroyed, was not renewed in time, or lost its node."));
 
+  /** A server that is a plain program does not know its host; the slice is Go's forcePreemptNS. */
+  private static final ListThreads.Cores ONE_CORE = new ListThreads.Cores(1, Duration.ofMillis(10));
+
   private final Env<WireMessage> env;
   private final ConsulConfig config;
   private final String service;
@@ -95,6 +98,7 @@ public final class ConsulServer extends AbstractBehavior<WireMessage> {
   private final ServerState state;
   private final RaftNode node;
   private final Calls calls;
+  private final ListThreads listThreads;
   private final SessionTimers sessionTimers;
   private final @Nullable ActorRef<WireMessage> reconciler;
   private final RandomStream sessionIds;
@@ -109,6 +113,7 @@ public final class ConsulServer extends AbstractBehavior<WireMessage> {
       Exec exec,
       ConsulConfig config,
       CatalogConfig catalogConfig,
+      ListThreads.Cores cores,
       boolean isMember,
       RaftSetup setup) {
     super(env.context());
@@ -126,6 +131,7 @@ public final class ConsulServer extends AbstractBehavior<WireMessage> {
             ? env.spawn(
                 Reconciler.NAME, Reconciler.spec(catalogConfig, env.self(), state.catalog, service))
             : null;
+    this.listThreads = new ListThreads(env, cores);
     this.node = new RaftNode(env, timers, exec, setup, state);
     this.calls =
         new Calls(env, timers, node, new Desk(), config.leaderlessHold(), config.openCalls());
@@ -140,7 +146,7 @@ public final class ConsulServer extends AbstractBehavior<WireMessage> {
    * @param servers all servers, the one on this host included, in the same order everywhere
    */
   public static Program program(String service, ConsulConfig config, List<Address> servers) {
-    return program(service, config, CatalogConfig.DEFAULT, false, servers);
+    return program(service, config, CatalogConfig.DEFAULT, ONE_CORE, false, servers);
   }
 
   /**
@@ -152,16 +158,20 @@ public final class ConsulServer extends AbstractBehavior<WireMessage> {
       String service,
       ConsulConfig config,
       CatalogConfig catalog,
+      ListThreads.Cores cores,
       boolean isMember,
       List<Address> servers) {
     RaftSetup setup = new RaftSetup(service, servers, config.timing(), true);
     return (env, exec) ->
         Behaviors.withTimers(
-            timers -> new ConsulServer(env, timers, exec, config, catalog, isMember, setup));
+            timers -> new ConsulServer(env, timers, exec, config, catalog, cores, isMember, setup));
   }
 
   /** Writes wait for the disk; other messages are handled in memory. */
   private Cost cost(WireMessage message) {
+    if (message instanceof ListThreads.Job) {
+      return Cost.FREE;
+    }
     boolean writes =
         (message instanceof RaftMessage.Append append && !append.entries().isEmpty())
             || message instanceof RaftMessage.Install
@@ -174,16 +184,12 @@ public final class ConsulServer extends AbstractBehavior<WireMessage> {
     return writes ? Cost.of(cpu, config.sync()).plusDisk(env.diskLatency()) : Cost.work(cpu);
   }
 
-  /** Entries of the catalog that a call reads or writes. */
+  /** Entries of the catalog that a call reads or writes, except those of a list. */
   private int entries(ConsulCall call) {
     Catalog catalog = state.catalog;
     if (call instanceof ConsulCall.Query query) {
-      return switch (query.question()) {
-        case SERVICES -> catalog.services().size();
-        case NODE -> catalog.servicesOf(query.key()).size();
-        case HEALTHY -> catalog.nodesOf(query.key()).size();
-        case LOCK, RENEW_SESSION -> 0;
-      };
+      boolean isOfNode = query.question() == ConsulCall.Query.Question.NODE;
+      return isOfNode ? catalog.servicesOf(query.key()).size() : 0;
     }
     if (call instanceof ConsulCall.Change change) {
       return switch (change.operation()) {
@@ -196,10 +202,28 @@ public final class ConsulServer extends AbstractBehavior<WireMessage> {
     return 0;
   }
 
+  /**
+   * CPU time of a list. Both kinds visit the instances on dead nodes: the names of the services are
+   * collected from all instances (Store.Services, agent/consul/state/catalog.go), and the client's
+   * agent drops the unhealthy ones.
+   */
+  private long listNanos(ConsulCall.Query query) {
+    Catalog catalog = state.catalog;
+    long entryNanos = catalogConfig.entryCpu().toNanos();
+    return switch (query.question()) {
+      case SERVICES, WATCH ->
+          catalog.instanceCount() * catalogConfig.scanCpu().toNanos()
+              + catalog.services().size() * entryNanos;
+      case HEALTHY -> catalog.nodesOf(query.key()).size() * entryNanos;
+      case NODE, LOCK, RENEW_SESSION -> 0;
+    };
+  }
+
   @Override
   public Receive<WireMessage> createReceive() {
     return newReceiveBuilder()
         .onMessage(ConsulCall.class, this::onCall)
+        .onMessage(ListThreads.Job.class, this::onListJob)
         .onMessage(RaftMessage.class, this::onRaftMessage)
         .onMessage(RaftNode.Due.class, this::onDue)
         .onMessage(Calls.Notice.class, this::onNotice)
@@ -211,6 +235,11 @@ public final class ConsulServer extends AbstractBehavior<WireMessage> {
   private Behavior<WireMessage> onCall(ConsulCall call) {
     calls.take(call);
     return show();
+  }
+
+  private Behavior<WireMessage> onListJob(ListThreads.Job job) {
+    listThreads.run(job);
+    return this;
   }
 
   private Behavior<WireMessage> onRaftMessage(RaftMessage message) {
@@ -292,6 +321,7 @@ public final class ConsulServer extends AbstractBehavior<WireMessage> {
       Catalog catalog = state.catalog;
       return switch (query.question()) {
         case SERVICES -> new ConsulReply.Names(List.copyOf(catalog.services()));
+        case WATCH -> new ConsulReply.Index(catalog.instanceChanges());
         case NODE -> new ConsulReply.Names(List.copyOf(catalog.servicesOf(query.key())));
         case HEALTHY -> new ConsulReply.Names(catalog.healthyNodesOf(query.key()));
         case LOCK -> {
@@ -303,6 +333,21 @@ public final class ConsulServer extends AbstractBehavior<WireMessage> {
         case RENEW_SESSION ->
             sessionTimers.renew(query.key()) ? new ConsulReply.Done() : new ConsulReply.NoSuchKey();
       };
+    }
+
+    @Override
+    public boolean sendsLater(LeaderCall call, WireMessage answer) {
+      long nanos = call instanceof ConsulCall.Query query ? listNanos(query) : 0;
+      if (nanos > 0) {
+        listThreads.run(new ListThreads.Job(call.replyTo(), answer, nanos));
+      }
+      return nanos > 0;
+    }
+
+    /** A forwarded call has no time-out (Server.forward, agent/consul/rpc.go). */
+    @Override
+    public boolean waitsForSlowLeader() {
+      return true;
     }
 
     @Override

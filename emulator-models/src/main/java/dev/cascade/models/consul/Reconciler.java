@@ -209,15 +209,10 @@ final class Reconciler extends AbstractBehavior<WireMessage> {
     if (isPassing
         && listed.outcome() instanceof Outcome.Reply reply
         && reply.message() instanceof MemberCall.Members members) {
-      Set<String> known = new LinkedHashSet<>();
-      for (Address member : members.alive()) {
-        known.add(Agents.name(member));
-        pass.add(new Sighting(Agents.name(member), Seen.ALIVE));
-      }
-      for (Address member : members.failed()) {
-        known.add(Agents.name(member));
-        pass.add(new Sighting(Agents.name(member), Seen.FAILED));
-      }
+      members.alive().forEach(member -> pass.add(new Sighting(Agents.name(member), Seen.ALIVE)));
+      members.failed().forEach(member -> pass.add(new Sighting(Agents.name(member), Seen.FAILED)));
+      Set<String> known = new LinkedHashSet<>(2 * pass.size());
+      pass.forEach(sighting -> known.add(sighting.node()));
       for (String node : catalog.checked()) {
         if (!known.contains(node)) {
           pass.add(new Sighting(node, Seen.GONE));

@@ -2,6 +2,7 @@ package dev.cascade.models.raft;
 
 import dev.cascade.node.Address;
 import dev.cascade.node.Env;
+import dev.cascade.node.Guess;
 import dev.cascade.node.Outcome;
 import dev.cascade.node.WireMessage;
 import dev.cascade.random.RandomStream;
@@ -26,6 +27,20 @@ public final class Calls {
     /** Answers a call without a command. */
     WireMessage read(LeaderCall call);
 
+    /**
+     * Offers the answer of {@link #read} to a desk that needs time for it.
+     *
+     * @return whether the desk will send it; otherwise it is sent at once
+     */
+    default boolean sendsLater(LeaderCall call, WireMessage answer) {
+      return false;
+    }
+
+    /** Whether a forwarded call outlasts the hold if the member still follows the same leader. */
+    default boolean waitsForSlowLeader() {
+      return false;
+    }
+
     /** Returns the error reply for a failed call. */
     WireMessage failed(LeaderCall call, String reason);
 
@@ -42,13 +57,23 @@ public final class Calls {
   /** Timer that retries a call, or fails it if its deadline has passed. */
   private record TryDue(long call) implements Notice {}
 
+  /** Timer that fails a forwarded call unless the member still follows that leader. */
+  private record HoldOver(long call, Address leader) implements Notice {}
+
+  /** Longest wait for a slow leader. */
+  @Guess("a bound where Consul has none, as long as its longest blocking query")
+  private static final Duration SLOW_LEADER_LIMIT = Duration.ofMinutes(10);
+
   /** Consul tries again after a random part of a sixteenth of the hold (agent/consul/rpc.go). */
   private static final int RETRIES_IN_HOLD = 16;
 
+  private static final String LEADER_LOST = "the leader was lost before it answered";
+
   private static final class Open {
     final LeaderCall call;
-    final long deadlineNanos;
+    long deadlineNanos;
     boolean handedOn;
+    long forwardedNanos;
     long index;
 
     Open(LeaderCall call, long deadlineNanos) {
@@ -139,19 +164,29 @@ public final class Calls {
       Duration left = Duration.ofNanos(leftNanos);
       timers.startSingleTimer(new TryDue(number), new TryDue(number), left);
     } else {
-      call.handedOn = true;
-      env.request(
-          leader,
-          call.call::forwardedOver,
-          Duration.ofNanos(leftNanos),
-          outcome -> new Forwarded(number, outcome));
+      forward(number, call, leader, Duration.ofNanos(leftNanos));
     }
+  }
+
+  private void forward(long number, Open call, Address leader, Duration left) {
+    call.handedOn = true;
+    call.forwardedNanos = env.monotonicNanos();
+    Duration limit = left;
+    if (desk.waitsForSlowLeader()) {
+      timers.startSingleTimer(new TryDue(number), new HoldOver(number, leader), left);
+      limit = SLOW_LEADER_LIMIT;
+    }
+    env.request(leader, call.call::forwardedOver, limit, outcome -> new Forwarded(number, outcome));
   }
 
   private void answerAsLeader(long number, Open call) {
     String command = desk.command(call.call);
     if (command == null) {
-      answer(number, desk.read(call.call));
+      WireMessage answer = desk.read(call.call);
+      close(number, answer);
+      if (!desk.sendsLater(call.call, answer)) {
+        env.reply(call.call.replyTo(), answer);
+      }
       return;
     }
     call.index = node.nextIndex();
@@ -188,6 +223,8 @@ public final class Calls {
       onForwarded(forwarded);
     } else if (notice instanceof TryDue due) {
       attempt(due.call());
+    } else if (notice instanceof HoldOver over && !over.leader().equals(node.leader())) {
+      fail(over.call(), LEADER_LOST);
     }
   }
 
@@ -202,14 +239,18 @@ public final class Calls {
         forwarded.outcome() instanceof Outcome.Refused
             || (forwarded.outcome() instanceof Outcome.Reply refusal
                 && refusal.message() instanceof NotLeader);
+    long part = hold.toNanos() / RETRIES_IN_HOLD;
+    long waitedNanos = env.monotonicNanos() - call.forwardedNanos;
+    if (wasNotDone && desk.waitsForSlowLeader() && waitedNanos > part) {
+      call.deadlineNanos += waitedNanos; // the hold is for the time without a leader
+    }
     if (forwarded.outcome() instanceof Outcome.Reply reply && !wasNotDone) {
       answer(number, reply.message());
     } else if (wasNotDone || call.call.isRead()) {
-      long part = hold.toNanos() / RETRIES_IN_HOLD;
       Duration wait = Duration.ofNanos(1 + retries.nextLong(part));
       timers.startSingleTimer(new TryDue(number), new TryDue(number), wait);
     } else {
-      fail(number, "the leader was lost before it answered");
+      fail(number, LEADER_LOST);
     }
   }
 
@@ -221,11 +262,19 @@ public final class Calls {
   }
 
   private void answer(long number, WireMessage answer) {
+    Open call = close(number, answer);
+    if (call != null) {
+      env.reply(call.call.replyTo(), answer);
+    }
+  }
+
+  /** Removes a call and reports its answer; returns null if it was not open. */
+  private @Nullable Open close(long number, WireMessage answer) {
     Open call = open.remove(number);
     if (call != null) {
       timers.cancel(new TryDue(number));
       desk.answered(call.call, answer);
-      env.reply(call.call.replyTo(), answer);
     }
+    return call;
   }
 }

@@ -16,6 +16,7 @@ import java.util.Arrays;
  *            Vote, a majority      appends an empty entry, sends Append                  LEADER
  * LEADER     heartbeat, propose()  sends Append, or Install if its log was cut           LEADER
  *            due, lease is over    no majority answered: steps down, if checksQuorum     FOLLOWER
+ *            delayed, for a lease  the same                                              FOLLOWER
  *            Appended              commits what a majority has, if it ends in this term  LEADER
  *              entries missing     sends the next entries, or goes back in its log       LEADER
  * any        an earlier term       refuses a request, ignores an answer
@@ -208,6 +209,18 @@ final class Raft {
       } else {
         greet(now);
       }
+    }
+  }
+
+  /**
+   * Takes note that the member's timer has waited so long for a core. In hashicorp/raft the one
+   * goroutine that notes a follower's answers waits as long each time, so that the lease ends
+   * however many answers come. A member that counts ticks misses those of its own delay.
+   */
+  void delayed(long delayNanos, long now) {
+    boolean hasLease = role == Role.LEADER && leaseEndNanos() < Long.MAX_VALUE;
+    if (hasLease && timing.tick().isZero() && delayNanos > timing.lease().toNanos()) {
+      follow(log.term(), UNKNOWN, now);
     }
   }
 

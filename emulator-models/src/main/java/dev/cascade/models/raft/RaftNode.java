@@ -116,8 +116,9 @@ public final class RaftNode {
 
   /** Handles the expiry of the member's timer. */
   public void due() {
-    armedForNanos = NEVER;
     long now = env.monotonicNanos();
+    raft.delayed(now - armedForNanos, now);
+    armedForNanos = NEVER;
     if (raft.deadlineNanos() <= now) {
       raft.due(now);
     }

@@ -19,7 +19,7 @@ class CatalogTest {
 
     assertThat(catalog.healthyNodesOf("web")).containsExactly("a");
     assertThat(catalog.nodesOf("web")).containsExactly("a", "b");
-    assertThat(catalog.healthy()).containsEntry("web", 1);
+    assertThat(catalog.takeHealthyChanges()).containsEntry("web", 1);
     assertThat(catalog.critical()).isEqualTo(1);
   }
 
@@ -45,7 +45,34 @@ class CatalogTest {
     catalog.deregister("a", "web");
 
     assertThat(catalog.servicesOf("a")).containsExactly("db");
-    assertThat(catalog.healthy()).containsEntry("web", 0).containsEntry("db", 1);
+    assertThat(catalog.takeHealthyChanges()).containsEntry("web", 0).containsEntry("db", 1);
+  }
+
+  @Test
+  void onlyRegistrationsAndRemovalsChangeTheInstances() {
+    catalog.register("a", "web");
+    catalog.register("a", "db");
+    catalog.register("b", "web");
+    long changes = catalog.instanceChanges();
+
+    catalog.register("a", "web");
+    catalog.set("a", Catalog.Health.CRITICAL);
+    assertThat(catalog.instanceCount()).isEqualTo(3);
+    assertThat(catalog.instanceChanges()).isEqualTo(changes);
+
+    catalog.deregister("a");
+    assertThat(catalog.instanceCount()).isEqualTo(1);
+    assertThat(catalog.instanceChanges()).isGreaterThan(changes);
+  }
+
+  @Test
+  void reportsOnlyTheServicesThatChanged() {
+    catalog.register("a", "web");
+    catalog.takeHealthyChanges();
+
+    catalog.register("b", "db");
+
+    assertThat(catalog.takeHealthyChanges()).containsOnlyKeys("db");
   }
 
   @Test
@@ -67,7 +94,8 @@ class CatalogTest {
     other.restore(catalog.snapshot());
 
     assertThat(other.snapshot()).isEqualTo(catalog.snapshot());
-    assertThat(other.healthy()).containsEntry("web", 1).containsEntry("old", 0);
+    assertThat(other.takeHealthyChanges()).containsEntry("web", 1).containsEntry("old", 0);
     assertThat(other.critical()).isEqualTo(1);
+    assertThat(other.instanceCount()).isEqualTo(2);
   }
 }

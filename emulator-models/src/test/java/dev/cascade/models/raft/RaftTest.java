@@ -46,6 +46,15 @@ class RaftTest {
     assertThat(raft.role()).isEqualTo(Raft.Role.LEADER);
   }
 
+  @Test
+  void aLeaderThatWaitsForACoreLongerThanItsLeaseStepsDown() {
+    raft.delayed(TIMING.lease().toNanos(), now);
+    assertThat(raft.role()).isEqualTo(Raft.Role.LEADER);
+
+    raft.delayed(TIMING.lease().toNanos() + 1, now);
+    assertThat(raft.role()).isEqualTo(Raft.Role.FOLLOWER);
+  }
+
   /**
    * Two followers hear their leader last at the same time. The one whose ticks come earlier draws
    * the shortest wait once in ten times, and then stands before the other has counted ten ticks.

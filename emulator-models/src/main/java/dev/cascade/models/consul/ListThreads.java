@@ -1,0 +1,83 @@
+package dev.cascade.models.consul;
+
+import dev.cascade.node.Cost;
+import dev.cascade.node.Env;
+import dev.cascade.node.ProcessSpec;
+import dev.cascade.node.ReplyTo;
+import dev.cascade.node.WireMessage;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The threads on which a server builds long answers, one for each core. The server's mailbox stands
+ * for Go's queue of runnable goroutines, which has no priorities: a list goes to its end after each
+ * time slice, and while all cores are busy the server takes no message, not even Raft's.
+ */
+final class ListThreads {
+  /**
+   * The share of a host that lists can have.
+   *
+   * @param count lists that are built at a time
+   * @param timeSlice CPU time after which a list yields
+   */
+  record Cores(int count, Duration timeSlice) {}
+
+  /** An answer that is sent once its CPU time is spent; to be given to {@link #run}. */
+  record Job(ReplyTo client, WireMessage answer, long workNanos) implements WireMessage {}
+
+  private final Env<WireMessage> server;
+  private final int cores;
+  private final long sliceNanos;
+  private final ArrayDeque<ActorRef<Job>> idle = new ArrayDeque<>();
+  private int threads;
+  private @Nullable Runnable releaseServer;
+
+  ListThreads(Env<WireMessage> server, Cores cores) {
+    this.server = server;
+    this.cores = cores.count();
+    this.sliceNanos = cores.timeSlice().toNanos();
+  }
+
+  /** Runs a job's next slice. Call it in a turn of the server, which it may block. */
+  void run(Job job) {
+    if (isFull()) { // a new leader answers all its held calls in one turn
+      server.context().getSelf().tell(job);
+      return;
+    }
+    ActorRef<Job> thread = idle.isEmpty() ? spawn() : idle.pop();
+    thread.tell(job);
+    if (isFull()) {
+      releaseServer = server.block();
+    }
+  }
+
+  private boolean isFull() {
+    return idle.isEmpty() && threads == cores;
+  }
+
+  private ActorRef<Job> spawn() {
+    ActorRef<WireMessage> queue = server.context().getSelf();
+    return server.spawn(
+        "list-" + ++threads,
+        ProcessSpec.<Job>of(env -> Behaviors.receiveMessage(job -> afterSlice(env, job, queue)))
+            .cost(job -> new Cost(Math.min(job.workNanos(), sliceNanos), 0)));
+  }
+
+  private Behavior<Job> afterSlice(Env<Job> thread, Job job, ActorRef<WireMessage> queue) {
+    if (job.workNanos() > sliceNanos) {
+      queue.tell(new Job(job.client(), job.answer(), job.workNanos() - sliceNanos));
+    } else {
+      thread.reply(job.client(), job.answer());
+    }
+    idle.push(thread.context().getSelf());
+    if (releaseServer != null) {
+      releaseServer.run();
+      releaseServer = null;
+    }
+    return Behaviors.same();
+  }
+}

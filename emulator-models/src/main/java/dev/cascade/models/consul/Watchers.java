@@ -1,0 +1,88 @@
+package dev.cascade.models.consul;
+
+import dev.cascade.node.Env;
+import dev.cascade.node.Guess;
+import dev.cascade.node.MetricInfo;
+import dev.cascade.node.WireMessage;
+import dev.cascade.random.RandomStream;
+import java.time.Duration;
+import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+
+/**
+ * Programs on an agent's host that ask for the list of all services again and again, as Spring
+ * Cloud's ConsulCatalogWatch does.
+ *
+ * <p>A server builds the whole list before it decides whether a query blocks (blockingQuery,
+ * agent/consul/rpc.go). Here it always answers, and a watcher that finds no change spends the time
+ * of the blocking itself. That leaves out the second list of a query that a change wakes.
+ */
+final class Watchers {
+  static final MetricInfo SECONDS =
+      MetricInfo.histogram(
+          "consul_watch_seconds",
+          "Time until a watcher of the services has its answer, without the time of blocking; by"
+              + " result: done or failed.",
+          "entry",
+          "result");
+
+  @Guess("an HTTP client that outlasts Consul's longest blocking query")
+  private static final Duration CALL_LIMIT = Duration.ofMinutes(10);
+
+  /**
+   * A watcher's pause is over; to be given to {@link #on}.
+   *
+   * @param index the index of its last answer
+   */
+  record Due(int watcher, long index) implements WireMessage {}
+
+  private final Env<WireMessage> env;
+  private final TimerScheduler<WireMessage> timers;
+  private final ConsulClient consul;
+  private final WatchConfig config;
+
+  /** Starts the watchers, each at a random point of its cycle. */
+  Watchers(
+      Env<WireMessage> env,
+      TimerScheduler<WireMessage> timers,
+      ConsulClient consul,
+      WatchConfig config) {
+    this.env = env;
+    this.timers = timers;
+    this.consul = consul;
+    this.config = config;
+    RandomStream phases = env.random("watchers");
+    for (int watcher = 0; watcher < config.count(); watcher++) {
+      askAfter(Duration.ofNanos(1 + phases.nextLong(idleCycle().toNanos())), watcher, 0);
+    }
+  }
+
+  void on(Due due) {
+    long sinceNanos = env.monotonicNanos();
+    consul.ask(CALL_LIMIT, ConsulCall::watchServices, reply -> onReply(due, sinceNanos, reply));
+  }
+
+  private void onReply(Due due, long sinceNanos, ConsulReply reply) {
+    if (reply instanceof ConsulReply.Index now) {
+      measure("done", sinceNanos);
+      boolean isChanged = now.index() != due.index();
+      askAfter(isChanged ? config.pause() : idleCycle(), due.watcher(), now.index());
+    } else {
+      measure("failed", sinceNanos);
+      askAfter(config.pause(), due.watcher(), due.index());
+    }
+  }
+
+  private Duration idleCycle() {
+    return config.blockFor().plus(config.pause());
+  }
+
+  private void askAfter(Duration wait, int watcher, long index) {
+    timers.startSingleTimer(watcher, new Due(watcher, index), wait);
+  }
+
+  private void measure(String result, long sinceNanos) {
+    env.metrics()
+        .histogram("consul_watch_seconds", "entry", env.host().entry(), "result", result)
+        .recordNanos(env.monotonicNanos() - sinceNanos);
+  }
+}
