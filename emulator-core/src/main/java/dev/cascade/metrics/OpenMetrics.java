@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  * query takes the series for stale. A gauge is its value at the end of the tick; histograms have
  * the bounds of OpenTelemetry and five below them, each exact to 0.1 %.
  *
- * <p>A metric with very many series repeats samples as seldom as Prometheus's look-back allows, and
- * its gauges not at the tick before a change. The value at each time, and each increase, remain.
+ * <p>A metric with very many series repeats samples as seldom as Prometheus's look-back allows: its
+ * gauges always, its counts far from a change. The value at each time remains.
  */
 public final class OpenMetrics {
   /** OpenTelemetry's bounds for HTTP durations, and five shorter ones for calls within a rack. */
@@ -56,6 +56,12 @@ public final class OpenMetrics {
    * Just within those five minutes, for a metric with more than {@link SeriesStore#CROWD} series.
    */
   private static final Duration CROWD_AT_LEAST_EVERY = Duration.ofMinutes(4);
+
+  /**
+   * Time around a change in which such a metric's counts are written as often as others. Prometheus
+   * extrapolates a rate whose window has samples only in a part, and so overstates it.
+   */
+  private static final Duration NEAR_A_CHANGE = Duration.ofMinutes(5);
 
   private static final List<String> UNITS = List.of("seconds", "bytes", "ratio");
 
@@ -230,8 +236,7 @@ public final class OpenMetrics {
 
   /** Writes the samples of a counter or histogram. */
   private void forTicks(Series series, Sample sample) throws IOException {
-    Duration atLeastEvery =
-        store.isInCrowd(series) ? CROWD_AT_LEAST_EVERY : COUNTERS_AT_LEAST_EVERY;
+    boolean isInCrowd = store.isInCrowd(series);
     int written = -1;
     for (int change = 0; change < series.changes(); change++) {
       int tick = series.tickOf(change);
@@ -239,11 +244,25 @@ public final class OpenMetrics {
         // Also write the tick before the first change: a rate needs the counter's initial 0.
         written = tick - 2;
       }
-      fill(written, tick - 1, atLeastEvery, sample);
+      fillCounts(written, tick - 1, isInCrowd, sample);
       sample.at(tick);
       written = tick;
     }
-    fill(written, store.ticks() - 1, atLeastEvery, sample);
+    fillCounts(written, store.ticks() - 1, isInCrowd, sample);
+  }
+
+  /** Fills a stretch in which a count stands still; in a crowd, its middle only thinly. */
+  private void fillCounts(int written, int last, boolean isInCrowd, Sample sample)
+      throws IOException {
+    int calmFrom = latest(written, NEAR_A_CHANGE);
+    int calmUntil = store.tickAtOrBefore(store.timeNanos(last) - NEAR_A_CHANGE.toNanos());
+    if (isInCrowd && calmFrom < calmUntil) {
+      fill(written, calmFrom, COUNTERS_AT_LEAST_EVERY, sample);
+      fill(calmFrom, calmUntil, CROWD_AT_LEAST_EVERY, sample);
+      fill(calmUntil, last, COUNTERS_AT_LEAST_EVERY, sample);
+    } else {
+      fill(written, last, COUNTERS_AT_LEAST_EVERY, sample);
+    }
   }
 
   /** Writes the last tick of a stretch without changes, and some before it if it is long. */

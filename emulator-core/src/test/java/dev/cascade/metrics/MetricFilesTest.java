@@ -149,7 +149,9 @@ class MetricFilesTest {
         .collect(Collectors.joining(","));
   }
 
-  /** Issue 34. No gap is longer than 240 s, and a counter has a sample just before it grows. */
+  /**
+   * Issue 34. No gap is longer than 240 s, and none than 30 s within 300 s of a counter's change.
+   */
   @Test
   void openMetricsRepeatACrowdJustWithinTheLookBack() {
     crowdedHour();
@@ -158,8 +160,11 @@ class MetricFilesTest {
     OpenMetrics.write(store, List.of(), Instant.EPOCH, text);
 
     assertThat(after("drops_total{pod=\"0\"} ", text))
-        .startsWith("1 10,1 250,1 490,1 730,1 970,1 990,2 1000,2 1240,")
-        .endsWith(",2 3160,2 3400,2 3600");
+        .startsWith("1 10,1 40,")
+        .contains(",1 280,1 310,1 550,1 690,1 720,")
+        .contains(",1 960,1 990,2 1000,2 1030,")
+        .contains(",2 1270,2 1300,2 1540,2 1780,")
+        .endsWith(",2 3570,2 3600");
     assertThat(after("queue{host=\"a\",pod=\"0\"} ", text))
         .isEqualTo(
             "4 10,4 250,4 490,4 730,4 970,6 1000,5 1010,5 1250,5 1490,5 1730,5 1970,NaN 2000");
