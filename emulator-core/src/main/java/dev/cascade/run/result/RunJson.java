@@ -4,6 +4,8 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamWriteFeature;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
+import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -26,6 +28,11 @@ public final class RunJson {
           .enable(SerializationFeature.INDENT_OUTPUT)
           .enable(StreamWriteFeature.WRITE_BIGDECIMAL_AS_PLAIN)
           .build();
+
+  private static final ObjectWriter LINE_WRITER =
+      MAPPER.writer().without(SerializationFeature.INDENT_OUTPUT);
+  private static final ObjectReader LINE_READER =
+      MAPPER.readerFor(new TypeReference<LinkedHashMap<String, String>>() {});
 
   private RunJson() {}
 
@@ -55,8 +62,7 @@ public final class RunJson {
 
   /** Reads one line of {@code journal.jsonl}. */
   public static JournalEntry journalEntry(String line) throws IOException {
-    Map<String, String> fields =
-        MAPPER.readValue(line, new TypeReference<LinkedHashMap<String, String>>() {});
+    Map<String, String> fields = LINE_READER.readValue(line);
     String time = fields.remove("time");
     String kind = fields.remove("kind");
     String name = fields.remove("name");
@@ -87,8 +93,7 @@ public final class RunJson {
   /** JSON as text in one line. */
   public static String line(ObjectNode json) {
     try {
-      return MAPPER.writer().without(SerializationFeature.INDENT_OUTPUT).writeValueAsString(json)
-          + "\n";
+      return LINE_WRITER.writeValueAsString(json) + "\n";
     } catch (JsonProcessingException impossible) {
       throw new UncheckedIOException(impossible);
     }
