@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.agrona.collections.Long2LongCounterMap;
 import org.jspecify.annotations.Nullable;
 
 /** A host's runtime state: its cores, interface, disks, processes, open connections and history. */
@@ -61,8 +62,8 @@ final class HostRuntime implements Cpu.Clock {
   private final HostConnections connections = new HostConnections();
   private final Disks disks;
   private final Map<String, String> arguments;
-  private final Map<String, Integer> ended = new TreeMap<>();
   private final Map<String, ProcessSpec<?>> starting = new TreeMap<>();
+  private @Nullable Long2LongCounterMap ended; // lives by trace key, once a process has ended
   private @Nullable Metrics metrics;
   private @Nullable ProcessQueue firstQueue;
   private @Nullable ProcessQueue lastQueue;
@@ -180,7 +181,7 @@ final class HostRuntime implements Cpu.Clock {
     history = Hash64.combine(before.history, key);
     wireHistory = before.wireHistory;
     networkRandom = before.networkRandom; // or every boot would repeat the same draws
-    ended.putAll(before.ended);
+    ended = before.ended;
   }
 
   /** Carries active faults over a reboot of the same machine. */
@@ -275,9 +276,12 @@ final class HostRuntime implements Cpu.Clock {
     } else {
       queue.next.previous = queue.previous;
     }
+    queue.previous = null; // or one reference to it would keep all that ended after it
+    queue.next = null;
     shard.machines().unregister(queue);
     if (queue.isProcess()) {
-      ended.merge(queue.description(), 1, Integer::sum);
+      ended = ended == null ? new Long2LongCounterMap(0) : ended;
+      ended.incrementAndGet(queue.traceKey());
     }
     if (queue.openRequests > 0) {
       connections.forget(queue);
@@ -313,7 +317,7 @@ final class HostRuntime implements Cpu.Clock {
 
   /** Counts earlier processes of the same name, so that each restart gets its own random stream. */
   int livesBefore(ProcessQueue queue) {
-    return ended.getOrDefault(queue.description(), 0);
+    return ended == null ? 0 : (int) ended.get(queue.traceKey());
   }
 
   void actor(ProcessQueue queue) {
