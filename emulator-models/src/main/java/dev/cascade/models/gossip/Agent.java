@@ -103,7 +103,6 @@ final class Agent implements Memberlist.Port {
     this.costs = new Costs(config);
     this.keys = pool.keys();
     this.meter = new GossipMeter(env);
-    this.backlog = new Backlog(env, this, config.handoff());
     RandomStream random = env.random("gossip");
     ProtocolSettings protocol = config.protocol();
     long phase =
@@ -114,6 +113,7 @@ final class Agent implements Memberlist.Port {
     this.memberlist =
         new Memberlist(env.self(), protocol, keys.outgoing(), beliefs, random, this, now - phase);
     this.socket = new Socket(env, this, protocol, now - phase);
+    this.backlog = new Backlog(env, this, config.handoff(), socket.holdNanos());
     this.worker = env.spawn(Worker.NAME, Worker.spec(this));
     this.exchanges = env.spawn(Exchanges.NAME, Exchanges.spec(this));
     this.snapshot = config.snapshot().inline() ? new Snapshot(env, config, lock) : null;

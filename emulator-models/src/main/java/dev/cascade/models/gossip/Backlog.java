@@ -12,10 +12,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class Backlog {
   /**
-   * CPU time that the worker may owe. It covers the packets of an ordinary gossip interval; with
-   * more, a starved agent would fall behind later than a real one.
+   * The CPU time that the worker may owe, as a share of the time for which packets wait. With less,
+   * news that a real worker applied in time would miss their round; with more, a starved agent
+   * would fall behind later than a real one.
    */
-  private static final long CREDIT_NANOS = 5_000_000;
+  private static final double CREDIT_RATIO = 0.1;
 
   /** The least CPU time that becomes a job. Smaller jobs need more engine events. */
   static final long JOB_NANOS = 2_000_000;
@@ -27,11 +28,18 @@ final class Backlog {
   private final Agent agent;
   private final Handoff handoff;
   private final Consumer<Rumor> onDropped = this::dropped;
+  private final long creditNanos;
   private long owedNanos;
   private boolean awaitsLock;
   private @Nullable Rumor lastDropped;
 
-  Backlog(Env<?> socket, Agent agent, GossipConfig.HandoffConfig queue) {
+  /**
+   * Creates an empty backlog.
+   *
+   * @param holdNanos the longest time for which packets wait in the {@link Socket}
+   */
+  Backlog(Env<?> socket, Agent agent, GossipConfig.HandoffConfig queue, long holdNanos) {
+    this.creditNanos = Math.max(JOB_NANOS, (long) (CREDIT_RATIO * holdNanos));
     this.socket = socket;
     this.agent = agent;
     this.handoff = new Handoff(queue.capacity(), queue.priority(), queue.newestFirst());
@@ -56,7 +64,7 @@ final class Backlog {
   }
 
   private boolean mayWork() {
-    return owedNanos < CREDIT_NANOS && !agent.lock.isHeld();
+    return owedNanos < creditNanos && !agent.lock.isHeld();
   }
 
   /** Applies queued rumors, as far as credit and lock allow. */

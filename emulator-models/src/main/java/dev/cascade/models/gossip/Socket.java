@@ -44,6 +44,11 @@ final class Socket {
     this.batches = protocol.gossipNodes() > 0 && intervalNanos < protocol.probeIntervalNanos();
   }
 
+  /** The longest time for which a packet waits. */
+  long holdNanos() {
+    return batches ? intervalNanos : 0;
+  }
+
   /** Handles a packet that the listener has decoded. */
   void read(Packet packet, long nowNanos) {
     if (packet.kind() == Packet.Kind.GOSSIP) {
