@@ -76,6 +76,32 @@ class ContainerScenarioTest {
     }
   }
 
+  /** Issue 34: a thread works for a second and stops; another process reads the account at 5 s. */
+  @Test
+  void cpuTimeOfAStoppedChildStaysOnTheAccount() {
+    ProcessSpec<Object> thread =
+        ProcessSpec.<Object>of(env -> Behaviors.receiveMessage(work -> Behaviors.stopped()))
+            .cost(work -> Cost.work(Duration.ofSeconds(1)));
+    ProcessSpec<Object> reader =
+        ProcessSpec.of(
+            env -> {
+              env.context().scheduleOnce(Duration.ofSeconds(5), env.context().getSelf(), "read");
+              return Behaviors.receiveMessage(
+                  read -> {
+                    env.event("used", "nanos", Long.toString(env.control().cpuNanos("main")));
+                    return Behaviors.same();
+                  });
+            });
+    try (Engine engine =
+        start(
+            boot -> {
+              boot.start("main", program(env -> env.spawn("thread", thread).tell("work")));
+              boot.start("reader", reader);
+            })) {
+      assertThat(events(engine, 6)).containsExactly("5 reader used 1000000000");
+    }
+  }
+
   @Test
   void leakRestsWhileItsProcessIsPaused() {
     try (Engine engine = start(boot -> boot.start("main", leaking()))) {
