@@ -35,10 +35,10 @@ spec:
 
   method:
     # A release changes the tags of every agent: the pools gossip at full rate for minutes.
-    - {name: release-oregon, at: 5s, action: change-metadata, target: oregon}
-    - {name: release-virginia, at: 5s, action: change-metadata, target: virginia}
-    - {name: release-dublin, at: 5s, action: change-metadata, target: dublin}
-    - {name: release-frankfurt, at: 5s, action: change-metadata, target: frankfurt}
+    - {name: release-oregon, at: 10s, action: change-metadata, target: oregon}
+    - {name: release-virginia, at: 10s, action: change-metadata, target: virginia}
+    - {name: release-dublin, at: 10s, action: change-metadata, target: dublin}
+    - {name: release-frankfurt, at: 10s, action: change-metadata, target: frankfurt}
     - name: congestion
       at: 30s
       action: latency
@@ -49,7 +49,7 @@ spec:
 
   properties:
     - name: servers-are-not-suspected
-      always: orElse(sum(total('gossip_suspicions_total{entry="servers"}')), 0) < 1
+      always: orElse(sum(rate('gossip_suspicions_total{entry="servers"}', '10s')), 0) <= 0
     - name: agents-keep-their-members
       always: min(gauge('gossip_members{entry!="servers"}')) >= $(agents)
 

@@ -7,9 +7,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * An estimate that a run on several shards or JVMs is much slower than on one thread.
  *
- * <p>It comes from the number of events in a window, and their usual costs (docs/distributed.md
- * compares it with real runs). Times taken in a run's first seconds would tell more about the JIT
- * and other programs than about the run; they only rule out that its events are unusually costly.
+ * <p>It comes from the number of events in a window, and their usual costs on a quiet machine.
+ * Times taken in a run's first seconds would tell more about the JIT and other programs than about
+ * the run; they only rule out that its events are unusually costly.
  *
  * @param sharing how the run is shared
  * @param factor its time as a multiple of one thread's, if it goes on as it began
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param observed the virtual time that the estimate rests on
  */
 public record Slowdown(Sharing sharing, double factor, double eventsInWindow, Duration observed) {
-  /** Warm CPU time of an event: between 1 and 4 µs in most bundled scenarios. */
+  /** Time of an event in a warm JVM, as in healthcheck-storm: 3.7 million in some 10 s. */
   static final long EVENT_NANOS = 2_500;
 
   /** Time of a window for each further JVM on the same machine; measured by JvmsRatio. */
@@ -29,7 +29,7 @@ public record Slowdown(Sharing sharing, double factor, double eventsInWindow, Du
   /** Time of a window for each shard if they take turns on the cores: 20 µs for nine on two. */
   static final long YIELD_NANOS = 2_500;
 
-  /** The estimate can be off by a factor of two, so smaller ones are not told. */
+  /** Smaller estimates are not told: events twice as costly as assumed would halve them. */
   static final double FACTOR_MIN = 3;
 
   /** The measured CPU time of the shards must be at least this multiple of that of their events. */

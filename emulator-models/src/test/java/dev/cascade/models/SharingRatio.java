@@ -6,6 +6,7 @@ import dev.cascade.run.Emulation;
 import dev.cascade.run.Progress;
 import dev.cascade.run.RunListener;
 import dev.cascade.run.RunOptions;
+import dev.cascade.run.RunResult;
 import dev.cascade.scenario.Overrides;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -44,8 +45,10 @@ class SharingRatio {
    * @param seconds wall-clock time since its JVM started
    * @param threadSeconds CPU time of the first shard's thread, which other programs change less
    * @param heapBytes live heap of each JVM
+   * @param outcome trace hash and verdict
    */
-  private record Figures(double seconds, double threadSeconds, List<Long> heapBytes, String hash) {}
+  private record Figures(
+      double seconds, double threadSeconds, List<Long> heapBytes, String outcome) {}
 
   @Test
   void printGainOfTwoShardsAndTwoJvms() throws IOException {
@@ -64,12 +67,12 @@ class SharingRatio {
         run.seconds(),
         one.seconds() / run.seconds(),
         run.threadSeconds(),
-        run.hash());
+        run.outcome());
     for (long bytes : run.heapBytes()) {
       System.out.printf(" %d MB (%d %%)", bytes / 1_000_000, 100 * bytes / one.heapBytes().get(0));
     }
     System.out.println();
-    assertThat(run.hash()).isEqualTo(one.hash());
+    assertThat(run.outcome()).isEqualTo(one.outcome());
   }
 
   private static Figures measure(List<String> prefix, int shards, int jvms) throws IOException {
@@ -97,7 +100,7 @@ class SharingRatio {
     return process.inputReader().lines().toList();
   }
 
-  /** Runs the scenario, and prints its {@link Figures}, one number a line. */
+  /** Runs the scenario, and prints its {@link Figures}, one a line. */
   static final class Once implements RunListener {
     private Once() {}
 
@@ -109,7 +112,8 @@ class SharingRatio {
               .options(RunOptions.DEFAULT.shards(Integer.parseInt(arguments[0])))
               .jvms(Integer.parseInt(arguments[1]))
               .listener(new Once())) {
-        System.out.println(emulation.run().recording().traceHash());
+        RunResult result = emulation.run();
+        System.out.println(result.recording().traceHash() + ", " + result.verdict().word());
       }
     }
 

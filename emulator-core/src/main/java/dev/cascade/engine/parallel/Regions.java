@@ -132,7 +132,8 @@ public final class Regions {
     long farNanos = FAR * latencies.leastNanos();
     double workMax = UNEVEN * regions.stream().mapToLong(region -> region.work).sum() / shards;
     return Comparator.comparingDouble(
-            (Pair pair) -> pair.apartNanos() < farNanos ? 0 : Math.max(workMax, pair.work()))
+            (Pair pair) ->
+                pair.apartNanos() < farNanos ? 0 : Math.max(workMax, (double) pair.work()))
         .thenComparingLong(Pair::apartNanos);
   }
 
