@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Metrics and events of one agent. */
+@SuppressWarnings("EnumOrdinal") // arrays by ordinal: an EnumMap is one more cache miss a packet
 final class GossipMeter {
   static final List<MetricInfo> METRICS =
       List.of(
