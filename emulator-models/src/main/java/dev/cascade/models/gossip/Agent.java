@@ -97,7 +97,7 @@ final class Agent implements Memberlist.Port {
   }
 
   /** Starts the threads. */
-  Agent(Env<WireMessage> env, GossipConfig config, Beliefs beliefs, Pool pool) {
+  Agent(Env<WireMessage> env, GossipConfig config, Pool pool) {
     this.env = env;
     this.config = config;
     this.costs = new Costs(config);
@@ -110,8 +110,9 @@ final class Agent implements Memberlist.Port {
             ? (long) (random.nextDouble() * protocol.probeIntervalNanos())
             : 0;
     long now = nowNanos();
+    Roster roster = Rosters.of(env, protocol);
     this.memberlist =
-        new Memberlist(env.self(), protocol, keys.outgoing(), beliefs, random, this, now - phase);
+        new Memberlist(env.self(), protocol, keys.outgoing(), roster, random, this, now - phase);
     this.socket = new Socket(env, this, protocol, now - phase);
     this.backlog = new Backlog(env, this, config.handoff(), socket.holdNanos());
     this.worker = env.spawn(Worker.NAME, Worker.spec(this));

@@ -25,8 +25,6 @@ public final class Agents {
   /** The entry that an agent joins after it restarts with a new key. */
   final String servers;
 
-  final Beliefs beliefs;
-
   /** Creates the agents of an entry that is its own server entry; call once, at placement. */
   public Agents(String entry, GossipConfig config) {
     this(entry, config, entry);
@@ -41,7 +39,6 @@ public final class Agents {
     this.entry = entry;
     this.config = config;
     this.servers = servers;
-    this.beliefs = new Beliefs(config.protocol());
     Stream<String> others = servers.equals(entry) ? Stream.empty() : Stream.of(servers);
     this.joins = Stream.concat(others, config.joins().stream()).distinct().toList();
   }
@@ -73,7 +70,7 @@ public final class Agents {
   public ProcessSpec<WireMessage> shared(List<Address> seeds, Audience audience) {
     Agent.Pool pool =
         new Agent.Pool(seeds, false, null, audience, new Keyring(config.encryption()));
-    return Listener.spec(config, beliefs, disk -> pool);
+    return Listener.spec(config, disk -> pool);
   }
 
   /**

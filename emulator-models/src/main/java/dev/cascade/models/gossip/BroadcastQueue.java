@@ -15,7 +15,12 @@ final class BroadcastQueue {
 
   private final Cells cells;
   private Update[] entries = {};
+  private int[] bytes = {}; // of the entries, which a sender then need not read
   private Tiers tiers = new Tiers(1, 0);
+
+  /** Added to the positions in the {@link Cells}; lower values there are outdated. */
+  private int base = 1;
+
   private int end;
   private int size;
 
@@ -35,13 +40,13 @@ final class BroadcastQueue {
   /** Adds an update. News take the place of older news about the same member; intents do not. */
   void add(Update update) {
     if (!update.isIntent) {
-      int before = cells.get(update.member, Cells.POSITION);
-      if (before < end && entries[before].member == update.member) {
+      int before = cells.get(update.member, Cells.POSITION) - base;
+      if (before >= 0) {
         drop(before, tiers.of(before));
       }
     }
     if (size == 0) {
-      end = 0;
+      restart();
     }
     if (end == entries.length) {
       rebuild(tiers.count());
@@ -52,19 +57,23 @@ final class BroadcastQueue {
       leastSmallBytes = Math.min(leastSmallBytes, update.bytes);
     }
     size++;
-    place(update, append(update, 0, update.isAlive));
+    append(update, 0);
   }
 
-  private int append(Update update, int tier, boolean isLarge) {
+  /** Gives up all positions. */
+  private void restart() {
+    base = Math.addExact(base, end);
+    end = 0;
+  }
+
+  private void append(Update update, int tier) {
     entries[end] = update;
-    tiers.insert(tier, end, isLarge);
-    return end++;
-  }
-
-  private void place(Update update, int position) {
+    bytes[end] = update.bytes;
+    tiers.insert(tier, end, update.isAlive);
     if (!update.isIntent) {
-      cells.set(update.member, Cells.POSITION, position);
+      cells.set(update.member, Cells.POSITION, base + end);
     }
+    end++;
   }
 
   private void drop(int position, int tier) {
@@ -81,8 +90,9 @@ final class BroadcastQueue {
     int oldEnd = end;
     int blocks = 2 * size / BLOCK + 2;
     entries = new Update[blocks * BLOCK];
+    bytes = new int[blocks * BLOCK];
     tiers = new Tiers(tierCount, blocks);
-    end = 0;
+    restart();
     int[] tierOf = new int[BLOCK];
     for (int block = 0; block * BLOCK < oldEnd; block++) {
       long queued = 0;
@@ -94,11 +104,7 @@ final class BroadcastQueue {
       }
       for (; queued != 0; queued &= queued - 1) {
         int bit = Long.numberOfTrailingZeros(queued);
-        Update update = old[block * BLOCK + bit];
-        int position = append(update, tierOf[bit], (oldTiers.large(block) >>> bit & 1) != 0);
-        if (position != block * BLOCK + bit) {
-          place(update, position);
-        }
+        append(old[block * BLOCK + bit], tierOf[bit]);
       }
     }
   }
@@ -117,9 +123,10 @@ final class BroadcastQueue {
       rebuild(limit);
     }
     int room = cargo.room;
-    int leastBytes = Math.min(leastLargeBytes, leastSmallBytes);
-    for (int tier = 0; tier < tiers.count() && cargo.room >= leastBytes; tier++) {
+    int tier = tiers.next(0, room >= leastLargeBytes, room >= leastSmallBytes);
+    while (tier != Tiers.NONE) {
       fillFrom(tier, cargo);
+      tier = tiers.next(tier + 1, cargo.room >= leastLargeBytes, cargo.room >= leastSmallBytes);
     }
     size -= cargo.promote(tiers, limit);
     return cargo.room < room ? size : 0;
@@ -144,12 +151,12 @@ final class BroadcastQueue {
         long taken = 0;
         while (open != 0) {
           int bit = highest(open);
-          Update update = entries[block * BLOCK + bit];
-          if (update.bytes <= cargo.room) {
-            cargo.add(update);
+          int position = block * BLOCK + bit;
+          if (bytes[position] <= cargo.room) {
+            cargo.add(entries[position], bytes[position]);
             taken |= 1L << bit;
             open ^= 1L << bit;
-          } else if (update.isAlive) {
+          } else if ((large & 1L << bit) != 0) {
             wantsLarge = 0;
             open &= ~large;
           } else {
@@ -199,8 +206,9 @@ final class BroadcastQueue {
   /** Drops everything, and frees the memory. */
   void clear() {
     entries = new Update[0];
+    bytes = new int[0];
     tiers = new Tiers(1, 0);
-    end = 0;
+    restart();
     size = 0;
   }
 }

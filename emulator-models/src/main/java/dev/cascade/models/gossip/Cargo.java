@@ -24,12 +24,12 @@ final class Cargo {
     count = 0;
   }
 
-  void add(Update update) {
+  void add(Update update, int bytes) {
     if (count == updates.length) {
       grow();
     }
     updates[count++] = update;
-    room -= update.bytes;
+    room -= bytes;
   }
 
   private void grow() {

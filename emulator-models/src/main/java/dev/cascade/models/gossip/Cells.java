@@ -38,13 +38,13 @@ final class Cells {
   private static final int RANK = FAILED - 1;
   private static final int[] EMPTY = {};
 
-  private final Beliefs beliefs;
+  private final Roster roster;
   private int[] ranks = EMPTY; // with the flags
   private int[] metadata = EMPTY; // stays empty unless metadata changes
   private int[][] pages = {};
 
-  Cells(Beliefs beliefs) {
-    this.beliefs = beliefs;
+  Cells(Roster roster) {
+    this.roster = roster;
   }
 
   private int flaggedRank(int member) {
@@ -59,7 +59,7 @@ final class Cells {
   }
 
   private int[] grown(int[] values) {
-    return Arrays.copyOf(values, beliefs.size() + beliefs.size() / 8);
+    return Arrays.copyOf(values, roster.size() + roster.size() / 8);
   }
 
   int rank(int member) {
@@ -114,7 +114,7 @@ final class Cells {
     int index = member >> PAGE_BITS;
     int length = pages.length;
     if (index >= length) {
-      pages = Arrays.copyOf(pages, (beliefs.size() >> PAGE_BITS) + 1);
+      pages = Arrays.copyOf(pages, (roster.size() >> PAGE_BITS) + 1);
       Arrays.fill(pages, length, pages.length, EMPTY);
     }
     pages[index] = new int[PAGE * COLUMNS];

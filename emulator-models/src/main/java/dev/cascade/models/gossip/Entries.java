@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * the sender's roster; the wire form has addresses instead. Nothing changes once it is sent.
  */
 final class Entries {
-  private final @Nullable Beliefs home; // null if it was read from the wire
+  private final @Nullable Roster home; // null if it was read from the wire
   private final Address[] addresses; // by the numbers in members
   private final int[] members;
   private final int[] values; // ranks, then codes of intents
@@ -26,7 +26,7 @@ final class Entries {
 
   /** Lists the members of a view, and leaves room for this many intents. */
   Entries(View view, int intents) {
-    this(view.beliefs, view.beliefs.addresses(), view.size(), intents, view.cells.hasMetadata());
+    this(view.roster, view.roster.addresses(), view.size(), intents, view.cells.hasMetadata());
     for (int i = 0; i < memberCount; i++) {
       add(view.member(i), view.cells.rank(view.member(i)));
     }
@@ -36,7 +36,7 @@ final class Entries {
   }
 
   private Entries(
-      @Nullable Beliefs home, Address[] addresses, int count, int intents, boolean hasMetadata) {
+      @Nullable Roster home, Address[] addresses, int count, int intents, boolean hasMetadata) {
     this.home = home;
     this.addresses = addresses;
     this.members = new int[count + intents];
@@ -96,7 +96,7 @@ final class Entries {
   }
 
   /** Returns the members of some entries, by the numbers of the reader's roster. */
-  int[] members(Beliefs reader, int from, int to) {
+  int[] members(Roster reader, int from, int to) {
     int[] numbers = Arrays.copyOfRange(members, from, to);
     if (home == null) {
       Arrays.setAll(numbers, i -> reader.number(addresses[numbers[i]]));

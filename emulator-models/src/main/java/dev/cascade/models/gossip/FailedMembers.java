@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * memberlist has forgotten them, and keeps trying to reconnect.
  */
 final class FailedMembers {
-  private final Beliefs beliefs;
+  private final Roster roster;
   private final Cells cells;
   private final RandomStream random;
 
@@ -20,8 +20,8 @@ final class FailedMembers {
 
   private int size;
 
-  FailedMembers(Beliefs beliefs, Cells cells, RandomStream random) {
-    this.beliefs = beliefs;
+  FailedMembers(Roster roster, Cells cells, RandomStream random) {
+    this.roster = roster;
     this.cells = cells;
     this.random = random;
   }
@@ -56,7 +56,7 @@ final class FailedMembers {
     return IntStream.range(0, listed.size())
         .map(listed::get)
         .filter(this::contains)
-        .mapToObj(beliefs::address)
+        .mapToObj(roster::address)
         .toList();
   }
 
@@ -66,7 +66,7 @@ final class FailedMembers {
       int place = random.nextInt(listed.size());
       int member = listed.get(place);
       if (contains(member)) {
-        return beliefs.address(member);
+        return roster.address(member);
       }
       cells.flag(member, Cells.LISTED, false);
       listed.swap(place, listed.size() - 1);

@@ -88,7 +88,6 @@ public final class GossipModel implements Model<GossipConfig> {
         PROCESS,
         Listener.spec(
             config,
-            agents.beliefs,
             disk ->
                 Keyring.read(disk)
                     .map(changed -> new Agent.Pool(servers, false, log, audience, changed))

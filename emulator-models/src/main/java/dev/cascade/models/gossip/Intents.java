@@ -73,8 +73,8 @@ final class Intents {
   void announce(boolean isLeave, long nowNanos) {
     if (isOn) {
       isLeaving |= isLeave;
-      Intent intent = new Intent(view.beliefs.address(view.self), isLeave, clock);
-      hear(view.beliefs.updates.of(intent), nowNanos);
+      Intent intent = new Intent(view.roster.address(view.self), isLeave, clock);
+      hear(view.roster.updates.of(intent), nowNanos);
     }
   }
 
@@ -130,7 +130,7 @@ final class Intents {
     if (isLeave && view.failed().contains(member)) {
       view.failed().remove(member);
       left.add(member);
-      listener.changed(MemberEvent.Kind.LEFT, view.beliefs.address(member));
+      listener.changed(MemberEvent.Kind.LEFT, view.roster.address(member));
     }
     return true;
   }

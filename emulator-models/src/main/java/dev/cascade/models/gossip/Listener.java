@@ -38,12 +38,11 @@ final class Listener extends ExtensibleBehavior<WireMessage> {
    *
    * @param pool computes the agent's pool information from its machine's disk
    */
-  static ProcessSpec<WireMessage> spec(
-      GossipConfig config, Beliefs beliefs, Function<Disk, Agent.Pool> pool) {
+  static ProcessSpec<WireMessage> spec(GossipConfig config, Function<Disk, Agent.Pool> pool) {
     return ProcessSpec.<WireMessage>of(
             env -> {
               Agent.Pool others = pool.apply(env.disk(Disk.Lifetime.MACHINE));
-              return new Listener(env, new Agent(env, config, beliefs, others));
+              return new Listener(env, new Agent(env, config, others));
             })
         .mailbox(config.socketPackets(), Overflow.DROP_NEWEST);
   }

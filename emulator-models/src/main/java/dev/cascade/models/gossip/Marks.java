@@ -41,7 +41,7 @@ final class Marks {
   int of(Update update) {
     if (update.mark < first) {
       boolean namesAccuser = !update.isIntent && Rank.is(update.value, Rank.SUSPECT);
-      int accuser = namesAccuser ? update.from : Beliefs.NOBODY;
+      int accuser = namesAccuser ? update.from : Roster.NOBODY;
       Fact fact = new Fact(update.member, update.isIntent, update.value, accuser);
       Integer known = marks.get(fact);
       update.mark = known == null ? next(update.isAlive ? 0 : 1) : known;

@@ -60,7 +60,7 @@ final class Memberlist {
       Address self,
       ProtocolSettings protocol,
       @Nullable String key,
-      Beliefs beliefs,
+      Roster roster,
       RandomStream random,
       Port port,
       long startNanos) {
@@ -69,9 +69,9 @@ final class Memberlist {
     this.key = key;
     this.random = random;
     this.port = port;
-    this.sizes = beliefs.sizes;
-    this.cargo = beliefs.cargo;
-    this.view = new View(self, beliefs, random, protocol);
+    this.sizes = roster.sizes;
+    this.cargo = roster.cargo;
+    this.view = new View(self, roster, random, protocol);
     this.broadcasts = new BroadcastQueue(view.cells);
     this.intents = new Intents(protocol, view, effort, port);
     this.members = new Members(protocol, view, broadcasts, intents, health, effort, port);
@@ -237,7 +237,9 @@ final class Memberlist {
 
   /** Applies all rumors of a packet, in their order. */
   void hear(Packet packet, long nowNanos) {
-    members.hear(packet.updates(), nowNanos);
+    for (Update update : packet.updates()) {
+      members.hear(update, nowNanos);
+    }
   }
 
   /** Applies the next {@code count} rumors of a hand-off queue. */
@@ -283,7 +285,7 @@ final class Memberlist {
 
     @Override
     public void pingSuspect(Address to, long number, News suspicion) {
-      Update update = view.beliefs.updates.of(suspicion);
+      Update update = view.roster.updates.of(suspicion);
       int bytes =
           Sizes.COMPOUND
               + Sizes.PART

@@ -54,7 +54,7 @@ final class Members {
     this.view = view;
     this.cells = view.cells;
     this.seen = view.seen;
-    this.updates = view.beliefs.updates;
+    this.updates = view.roster.updates;
     this.broadcasts = broadcasts;
     this.intents = intents;
     this.health = health;
@@ -62,7 +62,7 @@ final class Members {
     this.listener = listener;
     this.suspicions = new Suspicions(protocol, cells);
     this.self = view.self;
-    Address me = view.beliefs.address(self);
+    Address me = view.roster.address(self);
     this.latest = new News(new Belief(me, State.ALIVE, 1, 0), me, News.UNDATED);
   }
 
@@ -74,7 +74,7 @@ final class Members {
   /** Starts in an established pool, with all members known and alive. */
   void start(List<Address> pool, long nowNanos) {
     int rank = Rank.of(latest.about());
-    for (int member : pool.stream().mapToInt(view.beliefs::number).toArray()) {
+    for (int member : pool.stream().mapToInt(view.roster::number).toArray()) {
       view.put(member, rank, nowNanos);
     }
     view.jump();
@@ -116,13 +116,6 @@ final class Members {
   /** Applies news that did not come in a packet. */
   void hear(News news, long nowNanos) {
     apply(updates.of(news), nowNanos);
-  }
-
-  /** Applies the rumors of a packet. */
-  void hear(Update[] received, long nowNanos) {
-    for (Update update : received) {
-      hear(update, nowNanos);
-    }
   }
 
   /** Applies a rumor of a packet. */
@@ -239,7 +232,7 @@ final class Members {
   }
 
   private void changed(MemberEvent.Kind kind, int member) {
-    listener.changed(kind, view.beliefs.address(member));
+    listener.changed(kind, view.roster.address(member));
   }
 
   private void spread(Update news) {
@@ -252,7 +245,7 @@ final class Members {
    * intents are not passed on.
    */
   void merge(Entries table, int from, int to, long nowNanos) {
-    int[] members = table.members(view.beliefs, from, to);
+    int[] members = table.members(view.roster, from, to);
     for (int i = from; i < to; i++) {
       int member = members[i - from];
       if (i >= table.memberCount()) {
@@ -284,7 +277,7 @@ final class Members {
   void due(long nowNanos) {
     if (nextNanos() <= nowNanos) {
       for (int member : suspicions.due(nowNanos)) {
-        listener.declared(view.beliefs.address(member));
+        listener.declared(view.roster.address(member));
         int rank = Rank.as(cells.rank(member), Rank.DEAD);
         apply(updates.news(member, rank, cells.metadata(member), self, nowNanos), nowNanos);
       }

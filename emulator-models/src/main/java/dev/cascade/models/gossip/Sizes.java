@@ -26,6 +26,10 @@ record Sizes(int metadataBytes, int nameBytes) {
 
   private static final int LONGEST_SHORT_NAME = 31;
 
+  static Sizes of(ProtocolSettings protocol) {
+    return new Sizes(protocol.metadataBytes(), protocol.nameBytes());
+  }
+
   int nameLength(Address member) {
     return nameBytes == 0 ? Agents.name(member).length() : nameBytes;
   }

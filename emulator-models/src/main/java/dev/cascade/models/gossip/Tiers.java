@@ -12,6 +12,8 @@ final class Tiers {
 
   static final int NONE = -1;
 
+  private static final int LAST_BIT = Long.SIZE - 1;
+
   private final int count;
 
   /** By block: the mask of its large entries, then the mask of each tier. */
@@ -19,6 +21,11 @@ final class Tiers {
 
   /** By group and tier: the blocks with large entries, then those with small ones. */
   private final long[] groups;
+
+  // The tiers with large entries, and those with small ones. The last bit stands for all further
+  // tiers, and stays set.
+  private long tiersWithLarge;
+  private long tiersWithSmall;
 
   Tiers(int count, int blockCount) {
     this.count = count;
@@ -68,8 +75,29 @@ final class Tiers {
     blocks[block * (count + 1) + 1 + tier] = bits;
     int at = 2 * ((block >> BITS) * count + tier);
     long others = ~(1L << block);
-    groups[at] = (groups[at] & others) | any(bits & large) << block;
-    groups[at + 1] = (groups[at + 1] & others) | any(bits & ~large) << block;
+    long withLarge = (groups[at] & others) | any(bits & large) << block;
+    long withSmall = (groups[at + 1] & others) | any(bits & ~large) << block;
+    groups[at] = withLarge;
+    groups[at + 1] = withSmall;
+    for (int other = 2 * tier;
+        groups.length > 2 * count && other < groups.length;
+        other += 2 * count) {
+      withLarge |= groups[other];
+      withSmall |= groups[other + 1];
+    }
+    int bit = Math.min(tier, LAST_BIT);
+    long kept = tier < LAST_BIT ? ~(1L << tier) : -1;
+    tiersWithLarge = (tiersWithLarge & kept) | any(withLarge) << bit;
+    tiersWithSmall = (tiersWithSmall & kept) | any(withSmall) << bit;
+  }
+
+  /**
+   * The first tier from this one on that may have a wanted entry; {@link #NONE} if there is none.
+   */
+  int next(int from, boolean wantsLarge, boolean wantsSmall) {
+    long wanted = (wantsLarge ? tiersWithLarge : 0) | (wantsSmall ? tiersWithSmall : 0);
+    long ahead = wanted >>> Math.min(from, LAST_BIT);
+    return ahead == 0 || from == count ? NONE : from + Long.numberOfTrailingZeros(ahead);
   }
 
   /** 1 if a bit is set, else 0; a branch here would be mispredicted half of the time. */

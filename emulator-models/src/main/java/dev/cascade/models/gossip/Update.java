@@ -56,7 +56,7 @@ final class Update {
 
   /** Wraps a rumor without numbers. */
   static Update of(Rumor rumor) {
-    return new Update(rumor, null, Beliefs.NOBODY, Beliefs.NOBODY, 0);
+    return new Update(rumor, null, Roster.NOBODY, Roster.NOBODY, 0);
   }
 
   @JsonCreator(mode = JsonCreator.Mode.DELEGATING)

@@ -13,7 +13,7 @@ final class Updates {
 
   final Marks marks;
 
-  private final Beliefs beliefs;
+  private final Roster roster;
 
   /** By member, the alive message that a merged table gave last. */
   private @Nullable Update[] undated = new @Nullable Update[0];
@@ -21,39 +21,39 @@ final class Updates {
   /** Own copies of other rosters' updates, by hash; a newer one takes the place of an older. */
   private @Nullable Update[] copies = new @Nullable Update[COPIES_PER_MEMBER];
 
-  Updates(Beliefs beliefs, Marks marks) {
-    this.beliefs = beliefs;
+  Updates(Roster roster, Marks marks) {
+    this.roster = roster;
     this.marks = marks;
   }
 
   Update of(Rumor rumor) {
-    int member = beliefs.number(rumor.member());
-    return of(rumor, member, rumor instanceof News news ? beliefs.number(news.from()) : member);
+    int member = roster.number(rumor.member());
+    return of(rumor, member, rumor instanceof News news ? roster.number(news.from()) : member);
   }
 
   private Update of(Rumor rumor, int member, int from) {
-    int name = beliefs.nameLength(member);
+    int name = roster.nameLength(member);
     int bytes;
     if (rumor instanceof Intent) {
       bytes = Sizes.intent(name);
     } else if (rumor.isUrgent()) {
-      bytes = beliefs.sizes.alive(name);
+      bytes = roster.sizes.alive(name);
     } else {
-      bytes = Sizes.accusation(name, beliefs.nameLength(from));
+      bytes = Sizes.accusation(name, roster.nameLength(from));
     }
     return new Update(rumor, this, member, from, bytes + Sizes.PART);
   }
 
   Update news(int member, int rank, int metadata, int from, long bornNanos) {
-    Address origin = beliefs.address(from);
-    Belief about = Belief.of(beliefs.address(member), rank, metadata);
+    Address origin = roster.address(from);
+    Belief about = Belief.of(roster.address(member), rank, metadata);
     return of(new News(about, origin, bornNanos), member, from);
   }
 
   /** Returns the alive message for an entry of a table; joiners queue thousands of the same. */
   Update undatedAlive(int member, int rank, int metadata) {
     if (member >= undated.length) {
-      undated = Arrays.copyOf(undated, 2 * beliefs.size());
+      undated = Arrays.copyOf(undated, 2 * roster.size());
     }
     Update update = undated[member];
     if (update == null || update.value != rank || update.metadata != metadata) {
@@ -69,8 +69,8 @@ final class Updates {
   }
 
   private Update copy(Update foreign) {
-    if (copies.length < COPIES_PER_MEMBER * beliefs.size()) {
-      copies = new @Nullable Update[2 * Integer.highestOneBit(COPIES_PER_MEMBER * beliefs.size())];
+    if (copies.length < COPIES_PER_MEMBER * roster.size()) {
+      copies = new @Nullable Update[2 * Integer.highestOneBit(COPIES_PER_MEMBER * roster.size())];
     }
     int place = foreign.hashCode() & (copies.length - 1);
     Update copy = copies[place];

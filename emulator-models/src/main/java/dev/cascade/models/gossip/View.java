@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * probe round ends and are then removed without a tombstone, so stale news can resurrect them.
  */
 final class View {
-  final Beliefs beliefs;
+  final Roster roster;
   final Cells cells;
   final Seen seen;
 
@@ -33,25 +33,25 @@ final class View {
   private int statusBytes;
 
   /** An empty table. */
-  View(Address self, Beliefs beliefs, RandomStream random, ProtocolSettings protocol) {
-    this.beliefs = beliefs;
-    this.cells = new Cells(beliefs);
-    this.seen = new Seen(beliefs.updates.marks);
-    this.self = beliefs.number(self);
+  View(Address self, Roster roster, RandomStream random, ProtocolSettings protocol) {
+    this.roster = roster;
+    this.cells = new Cells(roster);
+    this.seen = new Seen(roster.updates.marks);
+    this.self = roster.number(self);
     this.random = random;
     this.forgetsDead = protocol.forgetsDead();
-    this.failed = new FailedMembers(beliefs, cells, random);
+    this.failed = new FailedMembers(roster, cells, random);
     this.deaths = new Moments(protocol.deadForNanos());
   }
 
   /** The belief about a member; null if it is unknown. */
   @Nullable Belief of(Address member) {
-    int number = beliefs.find(member);
-    return number == Beliefs.NOBODY || cells.rank(number) == Rank.UNKNOWN ? null : belief(number);
+    int number = roster.find(member);
+    return number == Roster.NOBODY || cells.rank(number) == Rank.UNKNOWN ? null : belief(number);
   }
 
   private Belief belief(int member) {
-    return Belief.of(beliefs.address(member), cells.rank(member), cells.metadata(member));
+    return Belief.of(roster.address(member), cells.rank(member), cells.metadata(member));
   }
 
   /** Members, dead ones included. */
@@ -98,7 +98,7 @@ final class View {
     return IntStream.range(0, size())
         .map(order::get)
         .filter(member -> Rank.isLiving(cells.rank(member)))
-        .mapToObj(beliefs::address)
+        .mapToObj(roster::address)
         .toList();
   }
 
@@ -118,7 +118,7 @@ final class View {
     int before = cells.rank(member);
     cells.rank(member, rank);
     if (Rank.isLiving(rank) != Rank.isLiving(before)) {
-      aliveNameBytes += (Rank.isLiving(rank) ? 1 : -1) * beliefs.nameLength(member);
+      aliveNameBytes += (Rank.isLiving(rank) ? 1 : -1) * roster.nameLength(member);
     }
     if (Rank.is(before, Rank.DEAD)) {
       dead--;
@@ -130,10 +130,10 @@ final class View {
     if (before == Rank.UNKNOWN) {
       order.add(member);
       order.swap(size() - 1, random.nextInt(size()));
-      bytes += beliefs.sizes.entry(beliefs.nameLength(member));
+      bytes += roster.sizes.entry(roster.nameLength(member));
       if (!cells.has(member, Cells.FAILED | Cells.LEFT)) {
         statuses++;
-        statusBytes += Sizes.status(beliefs.nameLength(member));
+        statusBytes += Sizes.status(roster.nameLength(member));
       }
     }
   }
@@ -169,7 +169,7 @@ final class View {
       if (forgetsDead && isLongDead(member, nowNanos)) {
         cells.rank(member, Rank.UNKNOWN);
         dead--;
-        bytes -= beliefs.sizes.entry(beliefs.nameLength(member));
+        bytes -= roster.sizes.entry(roster.nameLength(member));
       } else {
         order.set(kept++, member);
       }
@@ -201,20 +201,34 @@ final class View {
 
   /** Picks distinct other members at random that are alive and not suspected. */
   List<Address> pickAlive(int count, @Nullable Address except) {
-    int excepted = except == null ? Beliefs.NOBODY : beliefs.find(except);
+    int excepted = except == null ? Roster.NOBODY : roster.find(except);
     return pick(count, member -> member != excepted && Rank.is(cells.rank(member), Rank.ALIVE));
   }
 
   /** Like memberlist, it gives up after three tries per table entry. */
   private List<Address> pick(int count, IntPredicate isWanted) {
-    List<Address> picked = new ArrayList<>(count);
-    for (long tries = 3L * size(); tries > 0 && picked.size() < count; tries--) {
+    int[] picked = new int[Math.min(count, size())];
+    int found = 0;
+    for (long tries = 3L * size(); tries > 0 && found < count; tries--) {
       int member = order.get(random.nextInt(size()));
-      if (member != self && isWanted.test(member) && !picked.contains(beliefs.address(member))) {
-        picked.add(beliefs.address(member));
+      if (member != self && isWanted.test(member) && !isAmong(member, picked, found)) {
+        picked[found++] = member;
       }
     }
-    return picked;
+    List<Address> addresses = new ArrayList<>(found);
+    for (int i = 0; i < found; i++) {
+      addresses.add(roster.address(picked[i]));
+    }
+    return addresses;
+  }
+
+  private static boolean isAmong(int member, int[] members, int count) {
+    for (int i = 0; i < count; i++) {
+      if (members[i] == member) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Forgets everything: the agent has ended. */

@@ -21,17 +21,17 @@ class CostsTest {
   /** The measurements are single ones, on a busy machine. */
   private static final double TOLERANCE_PERCENT = 10;
 
-  private static Memberlist agent(Beliefs beliefs, Address self, List<Address> pool) {
+  private static Memberlist agent(Roster roster, Address self, List<Address> pool) {
     Memberlist agent =
-        new Memberlist(self, Lan.PROTOCOL, null, beliefs, RandomStream.of(1), new QuietPort(), 0);
+        new Memberlist(self, Lan.PROTOCOL, null, roster, RandomStream.of(1), new QuietPort(), 0);
     agent.start(pool, 0);
     return agent;
   }
 
   private static double joinSeconds(GossipConfig config, int members) {
-    Beliefs beliefs = new Beliefs(Lan.PROTOCOL);
-    Memberlist server = agent(beliefs, Lan.member(0), Lan.members(members));
-    Memberlist joiner = agent(beliefs, Lan.member(members), List.of());
+    Roster roster = new Roster(Lan.PROTOCOL);
+    Memberlist server = agent(roster, Lan.member(0), Lan.members(members));
+    Memberlist joiner = agent(roster, Lan.member(members), List.of());
     Merge merge = new Merge(joiner, new Costs(config), config.snapshot(), server.table());
     long nanos = 0;
     while (!merge.isDone()) {

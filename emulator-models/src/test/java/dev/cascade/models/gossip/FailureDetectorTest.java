@@ -44,7 +44,7 @@ class FailureDetectorTest {
             pool.get(0),
             Lan.PROTOCOL,
             null,
-            new Beliefs(Lan.PROTOCOL),
+            new Roster(Lan.PROTOCOL),
             RandomStream.of(1),
             new Port(),
             0);

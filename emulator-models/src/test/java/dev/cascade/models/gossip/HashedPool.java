@@ -31,7 +31,7 @@ final class HashedPool {
 
   private final ProtocolSettings protocol;
   private final double lossRatio;
-  private final List<Beliefs> shards;
+  private final List<Roster> shards;
   private final boolean isSerialized;
   private final RandomStream random = RandomStream.of(7);
   private final Map<Address, Node> nodes = new LinkedHashMap<>();
@@ -55,7 +55,7 @@ final class HashedPool {
       ProtocolSettings protocol,
       int size,
       double lossRatio,
-      List<Beliefs> shards,
+      List<Roster> shards,
       boolean isSerialized) {
     this.protocol = protocol;
     this.lossRatio = lossRatio;

@@ -34,9 +34,9 @@ class HistoryTest {
       String recorded) {
     ProtocolSettings protocol = Lan.protocol(3, metadataBytes, detector, hasIntents, 5 * SECOND);
     HashedPool one =
-        new HashedPool(protocol, size, lossRatio, List.of(new Beliefs(protocol)), false);
-    List<Beliefs> shards =
-        Stream.generate(() -> new Beliefs(protocol, SHORT_WINDOW)).limit(3).toList();
+        new HashedPool(protocol, size, lossRatio, List.of(new Roster(protocol)), false);
+    List<Roster> shards =
+        Stream.generate(() -> new Roster(protocol, SHORT_WINDOW)).limit(3).toList();
     HashedPool spread = new HashedPool(protocol, size, lossRatio, shards, true);
 
     String hash = Long.toHexString(one.run(seconds, gapMillis));

@@ -17,7 +17,7 @@ class IntentsTest {
   private static final Address X = Address.of("x-1", "agent");
 
   private final List<MemberEvent.Kind> events = new ArrayList<>();
-  private final Beliefs beliefs = new Beliefs(Lan.PROTOCOL);
+  private final Roster roster = new Roster(Lan.PROTOCOL);
   private final Memberlist.Port port =
       new QuietPort() {
         @Override
@@ -26,7 +26,7 @@ class IntentsTest {
         }
       };
   private final Memberlist agent =
-      new Memberlist(SELF, Lan.PROTOCOL, null, beliefs, RandomStream.of(1), port, 0);
+      new Memberlist(SELF, Lan.PROTOCOL, null, roster, RandomStream.of(1), port, 0);
   private final View view = agent.view();
   private final Intents intents = agent.intents();
   private final Members members = agent.members();

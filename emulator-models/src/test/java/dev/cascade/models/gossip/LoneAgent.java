@@ -40,13 +40,7 @@ final class LoneAgent extends QuietPort {
     List<Address> pool = Lan.members(members);
     this.memberlist =
         new Memberlist(
-            pool.get(0),
-            Lan.PROTOCOL,
-            null,
-            new Beliefs(Lan.PROTOCOL),
-            RandomStream.of(1),
-            this,
-            0);
+            pool.get(0), Lan.PROTOCOL, null, new Roster(Lan.PROTOCOL), RandomStream.of(1), this, 0);
     memberlist.start(pool, 0);
   }
 

@@ -22,7 +22,7 @@ class MembersTest {
 
   private final List<String> heard = new ArrayList<>();
   private final ProtocolSettings protocol = Lan.PROTOCOL;
-  private final View view = new View(SELF, new Beliefs(protocol), RandomStream.of(1), protocol);
+  private final View view = new View(SELF, new Roster(protocol), RandomStream.of(1), protocol);
   private final BroadcastQueue broadcasts = new BroadcastQueue(view.cells);
   private final Effort effort = new Effort();
   private final Intents intents = new Intents(protocol, view, effort, new Listener());

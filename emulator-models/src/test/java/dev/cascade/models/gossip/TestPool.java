@@ -4,7 +4,6 @@ import dev.cascade.node.Address;
 import dev.cascade.random.RandomStream;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,18 +24,29 @@ final class TestPool {
 
   private static final int MEMBERS_AT_ONCE = 250;
 
-  private final Beliefs beliefs;
+  private final Roster roster;
   private final Map<Address, Member> members = new LinkedHashMap<>();
-  private final PriorityQueue<Alarm> alarms =
-      new PriorityQueue<>(Comparator.comparingLong(Alarm::atNanos).thenComparing(Alarm::number));
+  private final PriorityQueue<Alarm> alarms = new PriorityQueue<>();
   private final ArrayDeque<Delivery> deliveries = new ArrayDeque<>();
+  private final ArrayDeque<Exchange> exchanges = new ArrayDeque<>();
   private long alarmsSet;
   private long nowNanos;
   private long packets;
+  private boolean isExchanging;
+  private boolean recordsAges;
 
-  private record Alarm(long atNanos, long number, Member member) {}
+  private record Alarm(long atNanos, long number, Member member) implements Comparable<Alarm> {
+    @Override
+    public int compareTo(Alarm other) {
+      return atNanos == other.atNanos
+          ? Long.compare(number, other.number)
+          : Long.compare(atNanos, other.atNanos);
+    }
+  }
 
   private record Delivery(Member to, Packet packet) {}
+
+  private record Exchange(Member asker, Member peer) {}
 
   private final class Member extends QuietPort {
     final Memberlist memberlist;
@@ -47,10 +57,10 @@ final class TestPool {
     private long alarmNanos = Long.MAX_VALUE;
     private boolean isKilled;
 
-    Member(Address self, ProtocolSettings protocol, Beliefs beliefs, RandomStream random) {
+    Member(Address self, ProtocolSettings protocol, Roster roster, RandomStream random) {
       long phase = (long) (random.nextDouble() * protocol.probeIntervalNanos());
       this.memberlist =
-          new Memberlist(self, protocol, null, beliefs, random, this, nowNanos - phase);
+          new Memberlist(self, protocol, null, roster, random, this, nowNanos - phase);
     }
 
     @Override
@@ -61,7 +71,21 @@ final class TestPool {
 
     @Override
     public void learnt(News news) {
-      member(news.member()).ages.add((nowNanos - news.bornNanos()) / 1e9);
+      if (recordsAges) {
+        member(news.member()).ages.add((nowNanos - news.bornNanos()) / 1e9);
+      }
+    }
+
+    @Override
+    public void exchange(Address with) {
+      if (isExchanging && !member(with).isKilled) {
+        exchanges.add(new Exchange(this, member(with)));
+      }
+    }
+
+    void merge(Wire.Table table) {
+      memberlist.merge(table, 0, table.entries(), nowNanos);
+      arm();
     }
 
     /** Makes sure that the member wakes up in time. */
@@ -96,10 +120,10 @@ final class TestPool {
 
   /** A pool whose members' tickers started at random times. */
   TestPool(int size, ProtocolSettings protocol, RandomStream random) {
-    this.beliefs = new Beliefs(protocol);
+    this.roster = new Roster(protocol);
     List<Address> addresses = Lan.members(size);
     for (Address address : addresses) {
-      Member member = new Member(address, protocol, beliefs, random.fork(address.host()));
+      Member member = new Member(address, protocol, roster, random.fork(address.host()));
       members.put(address, member);
       member.memberlist.start(List.of(address), nowNanos);
     }
@@ -130,10 +154,22 @@ final class TestPool {
       Delivery delivery = deliveries.remove();
       delivery.to().receive(delivery.packet());
     }
+    while (!exchanges.isEmpty()) {
+      Exchange exchange = exchanges.remove();
+      Wire.Table pushed = exchange.asker().memberlist.table();
+      exchange.asker().merge(exchange.peer().memberlist.table());
+      exchange.peer().merge(pushed);
+    }
   }
 
-  /** Makes a member broadcast new metadata. */
+  /** Lets periodic exchanges of tables happen; joiners then also push theirs, and tell Serf. */
+  void exchangeTables() {
+    isExchanging = true;
+  }
+
+  /** Makes a member broadcast new metadata; from now on {@link #ages} are recorded. */
   void changeMetadata(Address address) {
+    recordsAges = true;
     Member member = member(address);
     member.memberlist.members().changeMetadata(nowNanos);
     member.arm();
@@ -141,12 +177,17 @@ final class TestPool {
 
   /** Starts a new member, which takes the table of one that is there. */
   void join(Address address, Address seed, ProtocolSettings protocol, RandomStream random) {
-    Member member = new Member(address, protocol, beliefs, random);
+    Member member = new Member(address, protocol, roster, random);
     members.put(address, member);
     member.memberlist.start(List.of(), nowNanos);
-    Entries table = member(seed).memberlist.table().listed();
-    member.memberlist.members().merge(table, 0, table.size(), nowNanos);
-    member.arm();
+    if (isExchanging) {
+      member.exchange(seed);
+      deliver();
+      member.memberlist.intents().announce(false, nowNanos);
+      member.arm();
+    } else {
+      member.merge(member(seed).memberlist.table());
+    }
   }
 
   /** Kills a member without notifying the others. */

@@ -6,10 +6,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Numbers the members that the agents of one entry in one shard have heard of, so that their tables
- * can be arrays. The numbers differ between rosters: no order, choice or message depends on them.
+ * Numbers the members that the agents of a shard have heard of, so that their tables can be arrays.
+ * The numbers differ between rosters: no order, choice or message depends on them.
  */
-final class Beliefs {
+final class Roster {
   /** The number of a member that nobody here has heard of. */
   static final int NOBODY = -1;
 
@@ -20,17 +20,17 @@ final class Beliefs {
   final Cargo cargo = new Cargo();
 
   private final Map<Address, Integer> numbers = new LinkedHashMap<>();
-  private final Map<Beliefs, int[]> translations = new LinkedHashMap<>();
+  private final Map<Roster, int[]> translations = new LinkedHashMap<>();
   private Address[] addresses = new Address[8];
   private int[] nameLengths = new int[8];
 
-  Beliefs(ProtocolSettings protocol) {
+  Roster(ProtocolSettings protocol) {
     this(protocol, Marks.WINDOW);
   }
 
   /** Creates a roster whose agents remember this many facts as {@link Seen}. */
-  Beliefs(ProtocolSettings protocol, int window) {
-    this.sizes = new Sizes(protocol.metadataBytes(), protocol.nameBytes());
+  Roster(ProtocolSettings protocol, int window) {
+    this.sizes = Sizes.of(protocol);
     this.updates = new Updates(this, new Marks(window));
   }
 
@@ -76,7 +76,7 @@ final class Beliefs {
    * Returns a cache that gives this roster's number plus one for each number of another roster; the
    * caller fills in what is still 0.
    */
-  int[] translation(Beliefs other, int length) {
+  int[] translation(Roster other, int length) {
     int[] known = translations.getOrDefault(other, new int[0]);
     if (known.length < length) {
       known = Arrays.copyOf(known, length);
