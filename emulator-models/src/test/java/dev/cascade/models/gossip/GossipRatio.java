@@ -17,18 +17,21 @@ import dev.cascade.scenario.ScenarioReader;
 import dev.cascade.scenario.ScenarioSource;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
-import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 /**
- * Compares Cascade with a bare loop of its memberlist code, with 2,000 agents. Five members a
- * second join, and die a minute later. The bare loop has no network, mailboxes, CPU or accounts. No
- * test run includes it: docs/performance.md has the command.
+ * Measures the protocol's code with 2,000 agents: in a bare loop without network, mailboxes, CPU or
+ * accounts, and in Cascade. No test run includes it: docs/performance.md has the command.
  */
 class GossipRatio {
   private static final int AGENTS = 2000;
+  private static final int SERVERS = 3; // they are never replaced
+  private static final long SECOND = 1_000_000_000L;
+  private static final long REPLACEMENT_NANOS = 400_000_000L;
   private static final long GAP_NANOS = 200_000_000L;
   private static final int LIVING = 300; // for a minute, five a second
   private static final int WARM_UP_SECONDS = 70; // until members die as fast as they join
@@ -40,37 +43,76 @@ class GossipRatio {
   /** CPU time of the whole process between the end of the warm-up and the end. */
   private static final class Watch {
     private long startNanos;
-    private double cpuSeconds;
+    private long startPackets;
+    private long cpuNanos;
+    private long packets;
+    private long heapBytes;
 
-    void at(long emulatedSeconds) {
+    /** Notes the progress; {@code sent} is 0 if the packets cannot be counted yet. */
+    void at(long emulatedSeconds, long sent) {
       if (emulatedSeconds >= WARM_UP_SECONDS && startNanos == 0) {
         startNanos = SYSTEM.getProcessCpuTime();
+        startPackets = sent;
       }
-      if (emulatedSeconds >= END_SECONDS && cpuSeconds == 0) {
-        cpuSeconds = (SYSTEM.getProcessCpuTime() - startNanos) / 1e9;
+      if (emulatedSeconds >= END_SECONDS && cpuNanos == 0) {
+        cpuNanos = SYSTEM.getProcessCpuTime() - startNanos;
+        packets = sent - startPackets;
+        System.gc();
+        heapBytes = ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
       }
     }
 
-    double timesRealTime() {
-      return (END_SECONDS - WARM_UP_SECONDS) / cpuSeconds;
+    void print(String what) {
+      int seconds = END_SECONDS - WARM_UP_SECONDS;
+      System.out.printf(
+          Locale.ROOT,
+          "%s: %.1f emulated seconds in a second of CPU time, in %d MB%s%n",
+          what,
+          seconds * 1e9 / cpuNanos,
+          heapBytes / 1_000_000,
+          packets == 0
+              ? ""
+              : String.format(
+                  Locale.ROOT,
+                  "; %,d packets a second, %.2f µs each",
+                  packets / seconds,
+                  cpuNanos / 1e3 / packets));
     }
   }
 
+  /** Five members a second join, and die a minute later. */
   @Test
-  void protocolCodeAloneTakesMostOfTheTime() {
+  void cascadeSendsAsManyPacketsAsTheBareLoop() {
     Watch bare = new Watch();
     long barePackets = runBare(bare);
+    bare.print("5 joins and 5 deaths a second, bare loop");
     Watch cascade = new Watch();
     double packets = runCascade(cascade);
+    cascade.print("5 joins and 5 deaths a second, Cascade");
 
-    System.out.printf(
-        "2,000 agents, 5 joins and 5 deaths a second: bare loop %.1f times real time, Cascade %.1f,"
-            + " ratio %.2f%n",
-        bare.timesRealTime(),
-        cascade.timesRealTime(),
-        cascade.timesRealTime() / bare.timesRealTime());
     // The bare loop has no Serf, whose intents make some more packets.
     assertThat(packets).as("packets").isCloseTo(barePackets, withinPercentage(25));
+  }
+
+  /** The incident's workload: random agents die and are replaced, with intents and exchanges. */
+  @Test
+  void replacesAgentsInTheBareLoop() {
+    RandomStream random = RandomStream.of(1);
+    TestPool pool = new TestPool(AGENTS, Lan.PROTOCOL, random);
+    pool.exchangeTables();
+    List<Address> running = new ArrayList<>(Lan.members(AGENTS));
+    Watch watch = new Watch();
+    for (int joined = 0; joined * REPLACEMENT_NANOS < END_SECONDS * SECOND; joined++) {
+      watch.at(joined * REPLACEMENT_NANOS / SECOND, pool.packets());
+      Address next = Lan.member(AGENTS + joined);
+      pool.remove(running.set(random.nextInt(SERVERS, AGENTS), next));
+      pool.join(next, running.get(joined % SERVERS), Lan.PROTOCOL, random.fork(next.host()));
+      pool.run(REPLACEMENT_NANOS);
+    }
+    watch.at(END_SECONDS, pool.packets());
+    watch.print("2.5 replacements a second, bare loop");
+
+    assertThat(pool.states(running.get(0))).hasSize(AGENTS).containsOnly(State.ALIVE);
   }
 
   /** Returns the number of packets sent. */
@@ -78,7 +120,7 @@ class GossipRatio {
     RandomStream random = RandomStream.of(1);
     TestPool pool = new TestPool(AGENTS, Lan.PROTOCOL, random);
     for (int joined = 0; joined < END_SECONDS * 5; joined++) {
-      watch.at(joined / 5);
+      watch.at(joined / 5, pool.packets());
       Address next = Lan.member(AGENTS + joined);
       pool.join(next, Lan.member(random.nextInt(AGENTS)), Lan.PROTOCOL, random.fork(next.host()));
       if (joined >= LIVING) {
@@ -86,7 +128,7 @@ class GossipRatio {
       }
       pool.run(GAP_NANOS);
     }
-    watch.at(END_SECONDS);
+    watch.at(END_SECONDS, pool.packets());
     return pool.packets();
   }
 
@@ -112,11 +154,11 @@ class GossipRatio {
                   new RunListener() {
                     @Override
                     public void onProgress(Progress progress) {
-                      watch.at(progress.time().toSeconds());
+                      watch.at(progress.time().toSeconds(), 0);
                     }
                   })
               .run();
-      watch.at(Duration.ofSeconds(END_SECONDS).toSeconds());
+      watch.at(END_SECONDS, 0);
       return Objects.requireNonNull(result.findings().measurements().get("packets"));
     }
   }
