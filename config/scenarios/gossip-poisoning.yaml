@@ -49,20 +49,41 @@ spec:
     agentWaits: false
     agentLeaves: false
 
-    # ---- the mesh, before Consul 1.2.3 (Consul pull request 4511)
-    # It has a tenth of the members and of the news. So that it is as close to its limits as the
-    # real one, it sends a tenth of the packets, and has a tenth of the room in queues and files.
-    others: 24                # members outside the cluster
+    # ---- the mesh: Consul 1.2.2, scaled by ten
+    # A tenth of the members make a tenth of the news. So that agents and servers are as close to their
+    # limits as at the true size, whatever recurs is a tenth as frequent, and queues and files have a tenth
+    # of the room. Work for a message takes 10 times as long, and work for each member 100 times.
+    others: 2                 # members outside the cluster
     probeInterval: 10s
     gossipInterval: 2s
-    tcpTimeout: 30s           # tuned: three times memberlist's, as an exchange takes five times as long
-    encryption: null
+    pushPullInterval: 5m
+    reconnectInterval: 5m
+    tcpTimeout: 100s
     handoff: {capacity: 102, priority: false, newestFirst: false}
+    fixedHandoff: {capacity: 102, priority: true, newestFirst: true}   # Consul 1.2.3
+    packetCpu: 890us
+    newsCpu: 330us
+    tableEntry: 1ms
+    costs: {change: 380us, merge: 1600us, status: 200us, listQueue: {scan: 3600ns, sort: 35us}}
+    timeSlice: 100ms
+    snapshotEvents: 102
+    snapshotBytes: 13107
+    podRewrite: 20ms
+    snapshotLine: 137us
+    diskThroughput: 1.6MB/s
+    nameBytes: 35
     inlineSnapshot: true      # an agent writes its file of members while news wait
-    podRewrite: 15s           # of that file; tuned: ten times 1.5 s, on a disk that unpacks images
     maxExchanges: 100000      # of member tables at a time: no limit
-    tableEntry: 1250us        # CPU time; tuned: 25 us on 2 cores, times 100 for fewer joins and shorter tables
-    timeSlice: 100ms          # tuned: ten times that of Go's scheduler
+    encryption: null
+
+    # ---- Consul and Vault
+    serverCores: 4
+    raftMultiplier: 5
+    catalog: {scanCpu: 2500us, entryCpu: 100us}
+    watcherHosts: 2
+    watchers: {count: 100, pause: 10s, blockFor: 20s}
+    newPods: 200
+    leases: 30000
 
     # ---- what is given
     flapping: true
@@ -89,28 +110,41 @@ spec:
         gossip: &mesh
           probeInterval: $(probeInterval)
           gossipInterval: $(gossipInterval)
+          pushPullInterval: $(pushPullInterval)
+          reconnectInterval: $(reconnectInterval)
           tcpTimeout: $(tcpTimeout)
           encryption: $(encryption)
           handoff: $(handoff)
-          snapshot: &snapshot
+          maxExchanges: $(maxExchanges)
+          nameBytes: $(nameBytes)
+          packetCpu: $(packetCpu)
+          newsCpu: $(newsCpu)
+          entryCpu: $(tableEntry)
+          costs: $(costs)
+          timeSlice: $(timeSlice)
+          snapshot:
             inline: $(inlineSnapshot)
-            capacity: 102
-            limitBytes: 9800   # 200 members
-            rewrite: 150ms
+            capacity: $(snapshotEvents)
+            limitBytes: $(snapshotBytes)
+            rewrite: $(podRewrite)
+            lineCpu: $(snapshotLine)
+            throughput: $(diskThroughput)
+
+    - name: watchers
+      model: consul-agent
+      replicas: $(watcherHosts)
+      config:
+        servers: consul
+        watchers: $(watchers)
+        gossip: *mesh
 
     - name: consul
       model: consul
       replicas: 3
       config:
-        server: {messageCpu: 8ms}   # tuned
-        gossip:
-          <<: *mesh
-          joins: [others, vault]
-          cores: 1
-          cpuDiscipline: first-come-first-served
-          timeSlice: $(timeSlice)
-          entryCpu: $(tableEntry)
-          maxExchanges: $(maxExchanges)
+        server: {raftMultiplier: $(raftMultiplier)}
+        catalog: $(catalog)
+        gossip: {<<: *mesh, joins: [others, watchers, vault], cores: $(serverCores)}
 
     - name: vault
       model: vault
@@ -118,7 +152,7 @@ spec:
       config:
         consul: consul
         sealed: true    # until the step open-vault
-        leases: 30000   # tuned, with messageCpu: a new active server reads them for 4 minutes
+        leases: $(leases)
         gossip: *mesh
 
     - name: deployer
@@ -163,9 +197,7 @@ spec:
                 share: $(agents)
                 waits: $(agentWaits)
                 leaves: $(agentLeaves)
-                gossip:
-                  <<: *mesh
-                  snapshot: {<<: *snapshot, rewrite: $(podRewrite)}
+                gossip: *mesh
               - share: $(shippers)
                 shipper: &logs
                   broker: kafka
@@ -237,7 +269,7 @@ spec:
 
     # The post-mortem does not say what ended the evictions.
     - name: stop-evictions
-      when: total('scheduler_pods_bound_total') > $(quiet) + $(chatty)
+      when: total('scheduler_pods_bound_total') > $(newPods)
       after: $(diagnosis)
       action: pause
       target: development-control/node-lifecycle-controller
@@ -269,6 +301,7 @@ spec:
       set:
         deployments.quiet.sidecars.0.gossip.encryption: {key: $(key)}
         deployments.chatty.sidecars.0.gossip.encryption: {key: $(key)}
+    - {<<: *encrypt, name: encrypt-watchers, when: "event('hand-out-key')", target: watchers}
     - &redeploy
       name: redeploy
       when: event('hand-out-key')
@@ -282,9 +315,9 @@ spec:
       target: consul
       set:
         gossip.encryption: {key: $(key)}
-        gossip.handoff: {capacity: 102}
+        gossip.handoff: $(fixedHandoff)
         gossip.snapshot.inline: false
-        gossip.maxExchanges: 64   # 128 on 2 cores
+        gossip.maxExchanges: 128
 
   # Warnings are links in the chain; the others are damage.
   properties:
@@ -386,13 +419,14 @@ spec:
     - name: alive-first
       description: "Consul 1.2.3: agents apply news of live members first, and the newest first."
       set:
-        configuration.handoff: {capacity: 102}
+        configuration.handoff.priority: true
+        configuration.handoff.newestFirst: true
     - name: background-snapshot
       description: "Consul 1.2.3: news do not wait for the file of members."
       set: {configuration.inlineSnapshot: false}
     - name: exchange-limit
       description: "Consul 1.2.3: servers limit the exchanges of tables at a time."
-      set: {configuration.maxExchanges: 64}
+      set: {configuration.maxExchanges: 128}
     - name: consul-1.2.3
       description: All three changes of Consul 1.2.3.
       combine: [alive-first, background-snapshot, exchange-limit]

@@ -1,10 +1,5 @@
-# gossip-poisoning with the incident's 2,000 workloads and Kubernetes' own eviction rates:
-#
-#     ./cascade run gossip-poisoning --values config/values/gossip-poisoning-full.yaml --no-metric-files
-#
-# Its metric files would take gigabytes. The mesh keeps a tenth of its size; docs/performance.md says why.
-# The mitigations small-clusters, sparse, one-cluster and two-daemons fit only the small size.
-duration: 12h
+duration: 10h
+sampling: 30s
 configuration:
   nodes: 80
   quiet: 1700
@@ -16,7 +11,28 @@ configuration:
     secondaryRate: 0.01/s
     unhealthyZoneThreshold: 55%
     largeClusterSizeThreshold: 50
-  agents: 10%
+  others: 20
+  watcherHosts: 20
+  watchers: {count: 100, pause: 1s, blockFor: 2s}
+  catalog: {scanCpu: 2500ns, entryCpu: 10us}
+  newPods: 41000
+  probeInterval: 1s
+  gossipInterval: 200ms
+  pushPullInterval: 30s
+  reconnectInterval: 30s
+  tcpTimeout: 10s
+  handoff: {capacity: 1024}
+  fixedHandoff: {capacity: 1024}
+  packetCpu: 89us
+  newsCpu: 33us
+  tableEntry: 10us
+  costs: {change: 38us, merge: 16us, status: 2us, listQueue: {scan: 36ns, sort: 350ns}}
+  timeSlice: 10ms
+  snapshotEvents: 1024
+  snapshotBytes: 131072
+  podRewrite: 2ms
+  snapshotLine: 1370ns
+  diskThroughput: 160MB/s
   longFlapping: true
-  diagnosis: 7h
-  research: 1h
+  diagnosis: 0s
+  research: 40m
