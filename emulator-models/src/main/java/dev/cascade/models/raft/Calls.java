@@ -8,6 +8,7 @@ import dev.cascade.node.WireMessage;
 import dev.cascade.random.RandomStream;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
@@ -223,7 +224,7 @@ public final class Calls {
       onForwarded(forwarded);
     } else if (notice instanceof TryDue due) {
       attempt(due.call());
-    } else if (notice instanceof HoldOver over && !over.leader().equals(node.leader())) {
+    } else if (notice instanceof HoldOver over && !Objects.equals(over.leader(), node.leader())) {
       fail(over.call(), LEADER_LOST);
     }
   }
