@@ -13,9 +13,12 @@ import java.util.function.Predicate;
 final class BroadcastQueue {
   private static final int BLOCK = 1 << Tiers.BITS;
 
+  /** An array with this many times the positions that it needs is rebuilt, to free memory. */
+  private static final int SPARSE = 8;
+
   private final Cells cells;
   private Update[] entries = {};
-  private int[] bytes = {}; // of the entries, which a sender then need not read
+  private char[] bytes = {}; // of the entries, which a sender then need not read
   private Tiers tiers = new Tiers(1, 0);
 
   /** Added to the positions in the {@link Cells}; lower values there are outdated. */
@@ -48,7 +51,7 @@ final class BroadcastQueue {
     if (size == 0) {
       restart();
     }
-    if (end == entries.length) {
+    if (end == entries.length || entries.length > SPARSE * (size + BLOCK)) {
       rebuild(tiers.count());
     }
     if (update.isAlive) {
@@ -68,7 +71,7 @@ final class BroadcastQueue {
 
   private void append(Update update, int tier) {
     entries[end] = update;
-    bytes[end] = update.bytes;
+    bytes[end] = (char) Math.min(update.bytes, Character.MAX_VALUE); // no packet is as large
     tiers.insert(tier, end, update.isAlive);
     if (!update.isIntent) {
       cells.set(update.member, Cells.POSITION, base + end);
@@ -83,14 +86,14 @@ final class BroadcastQueue {
     }
   }
 
-  /** Closes the gaps, and leaves room for as many entries again. */
+  /** Closes the gaps, and leaves room for half as many entries again. */
   private void rebuild(int tierCount) {
     Update[] old = entries;
     Tiers oldTiers = tiers;
     int oldEnd = end;
-    int blocks = 2 * size / BLOCK + 2;
+    int blocks = (size + size / 2) / BLOCK + 2;
     entries = new Update[blocks * BLOCK];
-    bytes = new int[blocks * BLOCK];
+    bytes = new char[blocks * BLOCK];
     tiers = new Tiers(tierCount, blocks);
     restart();
     int[] tierOf = new int[BLOCK];
@@ -140,7 +143,7 @@ final class BroadcastQueue {
     // All ones while entries of that size are wanted, else 0.
     long wantsLarge = cargo.room >= leastLargeBytes ? -1 : 0;
     long wantsSmall = cargo.room >= leastSmallBytes ? -1 : 0;
-    for (int group = (end - 1) >> 2 * Tiers.BITS; group >= 0; group--) {
+    for (int group = (end - 1) >> (2 * Tiers.BITS); group >= 0; group--) {
       long withLarge = tiers.blocksWithLarge(tier, group);
       long withSmall = tiers.blocksWithSmall(tier, group);
       long blocks = (withLarge & wantsLarge) | (withSmall & wantsSmall);
@@ -206,7 +209,7 @@ final class BroadcastQueue {
   /** Drops everything, and frees the memory. */
   void clear() {
     entries = new Update[0];
-    bytes = new int[0];
+    bytes = new char[0];
     tiers = new Tiers(1, 0);
     restart();
     size = 0;

@@ -18,7 +18,7 @@ final class Rank {
   private static final int STATE_BITS = 2;
   private static final int STATE = (1 << STATE_BITS) - 1;
   private static final int MAX_INCARNATION = (1 << (BITS - STATE_BITS)) - 1;
-  private static final State[] STATES = State.values();
+  private static final State[] STATES = {State.ALIVE, State.SUSPECT, State.DEAD};
 
   private Rank() {}
 
@@ -28,7 +28,13 @@ final class Rank {
           "The member (%s) has refuted or changed its metadata more than %d times. Maybe shorten the run?"
               .formatted(belief.member(), MAX_INCARNATION));
     }
-    return (int) belief.incarnation() << STATE_BITS | (belief.state().ordinal() + ALIVE);
+    int state =
+        switch (belief.state()) {
+          case ALIVE -> ALIVE;
+          case SUSPECT -> SUSPECT;
+          case DEAD -> DEAD;
+        };
+    return (int) belief.incarnation() << STATE_BITS | state;
   }
 
   static int incarnation(int rank) {

@@ -91,7 +91,7 @@ class GossipRatio {
     cascade.print("5 joins and 5 deaths a second, Cascade");
 
     // The bare loop has no Serf, whose intents make some more packets.
-    assertThat(packets).as("packets").isCloseTo(barePackets, withinPercentage(25));
+    assertThat(packets).as("packets").isCloseTo((double) barePackets, withinPercentage(25));
   }
 
   /** The incident's workload: random agents die and are replaced, with intents and exchanges. */

@@ -119,6 +119,7 @@ final class HashedPool {
     }
   }
 
+  @SuppressWarnings("EnumOrdinal") // another order of the states changes the hashes, nothing else
   private void mix(Belief belief) {
     mix(belief.member().key(), belief.state().ordinal(), belief.incarnation(), belief.metadata());
   }
