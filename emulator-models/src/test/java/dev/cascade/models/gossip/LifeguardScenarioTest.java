@@ -12,6 +12,7 @@ import dev.cascade.scenario.ScenarioSource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -30,6 +31,7 @@ class LifeguardScenarioTest {
   private static final ScenarioReader READER =
       new ScenarioReader(
           ModelCatalog.load().withBuiltIns(MetricVocabulary.ENGINE_METRICS, List.of()));
+  private static final Path RUNS = Path.of("target", "lifeguard-grid.csv");
 
   // The paper's table III.
   private static final List<Integer> ANOMALIES = List.of(1, 4, 8, 12, 16, 20, 24, 28, 32);
@@ -115,24 +117,22 @@ class LifeguardScenarioTest {
   }
 
   /**
-   * Prints the figures of docs/models/gossip.md, and writes each run to target/lifeguard-grid.csv.
-   * The paper's sums are from its table IV, and for 16 anomalies from the coordinates of figure 2.
+   * Prints the figures of docs/models/gossip.md, and writes each run to {@link #RUNS}. The paper's
+   * sums are from its table IV, and for 16 anomalies from the coordinates of figure 2.
    */
   @Test
   @EnabledIfSystemProperty(named = "cascade.full", matches = "true")
   void detectorsRankOverTheGridAsInThePaper() throws IOException {
+    Files.writeString(
+        RUNS, "detector,anomalies,stall_ms,gap_ms,false_positives,at_healthy,packets\n");
     List<Count> counts = new ArrayList<>();
+    for (String detector : List.of("buddy", "lha-suspicion", "lifeguard")) {
+      counts.addAll(runAll(detector, 16));
+    }
     for (int anomalies : ANOMALIES) {
       counts.addAll(runAll("swim", anomalies));
       counts.addAll(runAll("lha-probe", anomalies));
     }
-    for (String detector : List.of("buddy", "lha-suspicion", "lifeguard")) {
-      counts.addAll(runAll(detector, 16));
-    }
-    List<String> lines = new ArrayList<>();
-    lines.add("detector,anomalies,stall_ms,gap_ms,false_positives,at_healthy,packets");
-    counts.forEach(count -> lines.add(count.csv()));
-    Files.write(Path.of("target", "lifeguard-grid.csv"), lines);
 
     System.out.println("whole grid");
     double swim = show(counts, "swim", 339_002);
@@ -149,11 +149,14 @@ class LifeguardScenarioTest {
     assertThat(Math.max(suspicion, lifeguard)).isLessThan(probeOfSixteen / 10);
   }
 
-  private static List<Count> runAll(String detector, int anomalies) {
-    return STALL_MILLIS.stream()
-        .flatMap(stall -> GAP_MILLIS.stream().map(gap -> new Cell(anomalies, stall, gap)))
-        .map(cell -> run(detector, cell))
-        .toList();
+  private static List<Count> runAll(String detector, int anomalies) throws IOException {
+    List<Count> counts =
+        STALL_MILLIS.stream()
+            .flatMap(stall -> GAP_MILLIS.stream().map(gap -> new Cell(anomalies, stall, gap)))
+            .map(cell -> run(detector, cell))
+            .toList();
+    Files.write(RUNS, counts.stream().map(Count::csv).toList(), StandardOpenOption.APPEND);
+    return counts;
   }
 
   /** Prints and returns a detector's false positives. */
