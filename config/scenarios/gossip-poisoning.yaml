@@ -56,7 +56,7 @@ spec:
     others: 2                 # members outside the cluster
     probeInterval: 10s
     gossipInterval: 2s
-    pushPullInterval: 5m
+    pushPullInterval: 1m
     reconnectInterval: 5m
     tcpTimeout: 100s
     handoff: {capacity: 102, priority: false, newestFirst: false}
@@ -70,8 +70,8 @@ spec:
     snapshotBytes: 13107
     podRewrite: 20ms
     snapshotLine: 137us
-    diskThroughput: 1.6MB/s
-    nameBytes: 35
+    diskThroughput: 50kB/s
+    nameBytes: 40
     inlineSnapshot: true      # an agent writes its file of members while news wait
     maxExchanges: 100000      # of member tables at a time: no limit
     encryption: null
@@ -79,9 +79,9 @@ spec:
     # ---- Consul and Vault
     serverCores: 4
     raftMultiplier: 5
-    catalog: {scanCpu: 2500us, entryCpu: 100us}
+    catalog: {scanCpu: 250us, entryCpu: 100us}
     watcherHosts: 2
-    watchers: {count: 100, pause: 10s, blockFor: 20s}
+    watchers: 70
     newPods: 200
     leases: 30000
 
@@ -135,7 +135,7 @@ spec:
       replicas: $(watcherHosts)
       config:
         servers: consul
-        watchers: $(watchers)
+        watchers: {count: $(watchers)}
         gossip: *mesh
 
     - name: consul

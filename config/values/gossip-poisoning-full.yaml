@@ -1,4 +1,4 @@
-duration: 10h
+duration: 11h
 sampling: 30s
 configuration:
   nodes: 80
@@ -13,7 +13,6 @@ configuration:
     largeClusterSizeThreshold: 50
   others: 20
   watcherHosts: 20
-  watchers: {count: 100, pause: 1s, blockFor: 2s}
   catalog: {scanCpu: 2500ns, entryCpu: 10us}
   newPods: 41000
   probeInterval: 1s
@@ -32,7 +31,7 @@ configuration:
   snapshotBytes: 131072
   podRewrite: 2ms
   snapshotLine: 1370ns
-  diskThroughput: 160MB/s
+  diskThroughput: 5MB/s
   longFlapping: true
   diagnosis: 0s
   research: 40m
