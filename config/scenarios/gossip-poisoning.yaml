@@ -70,18 +70,20 @@ spec:
     snapshotBytes: 13107
     podRewrite: 20ms
     snapshotLine: 137us
-    diskThroughput: 50kB/s
+    diskThroughput: 1.6MB/s
+    slowHosts: 2
+    slowRewrite: 10s
     nameBytes: 40
     inlineSnapshot: true      # an agent writes its file of members while news wait
     maxExchanges: 100000      # of member tables at a time: no limit
     encryption: null
 
     # ---- Consul and Vault
-    serverCores: 4
+    serverCores: 1
     raftMultiplier: 5
     catalog: {scanCpu: 250us, entryCpu: 100us}
-    watcherHosts: 2
-    watchers: 70
+    watcherHosts: 1
+    watchers: 35
     newPods: 200
     leases: 30000
 
@@ -122,13 +124,22 @@ spec:
           entryCpu: $(tableEntry)
           costs: $(costs)
           timeSlice: $(timeSlice)
-          snapshot:
+          snapshot: &snapshot
             inline: $(inlineSnapshot)
             capacity: $(snapshotEvents)
             limitBytes: $(snapshotBytes)
             rewrite: $(podRewrite)
             lineCpu: $(snapshotLine)
             throughput: $(diskThroughput)
+
+    - name: slow
+      model: consul-agent
+      replicas: $(slowHosts)
+      config:
+        servers: consul
+        gossip:
+          <<: *mesh
+          snapshot: {<<: *snapshot, rewrite: $(slowRewrite)}
 
     - name: watchers
       model: consul-agent
@@ -144,7 +155,7 @@ spec:
       config:
         server: {raftMultiplier: $(raftMultiplier)}
         catalog: $(catalog)
-        gossip: {<<: *mesh, joins: [others, watchers, vault], cores: $(serverCores)}
+        gossip: {<<: *mesh, joins: [others, slow, watchers, vault], cores: $(serverCores)}
 
     - name: vault
       model: vault

@@ -31,7 +31,11 @@ configuration:
   snapshotBytes: 131072
   podRewrite: 2ms
   snapshotLine: 1370ns
-  diskThroughput: 5MB/s
+  diskThroughput: 160MB/s
+  slowHosts: 20
+  slowRewrite: 1s
+  serverCores: 4
+  watchers: 70
   longFlapping: true
   diagnosis: 0s
   research: 40m

@@ -23,6 +23,12 @@ final class Agent implements Memberlist.Port {
   /** A file that tells whether an agent has run on this machine before. */
   private static final String STARTED = "gossip/started";
 
+  /** Probe intervals after which the first pods of a run have joined. */
+  private static final int PROBES_TO_FORM = 60;
+
+  /** Pods that start within this time count as having run before (docs/models/pods.md). */
+  private static final long FIRST_PODS_NANOS = 60_000_000_000L;
+
   final GossipConfig config;
   final Keyring keys;
   final Memberlist memberlist;
@@ -47,6 +53,12 @@ final class Agent implements Memberlist.Port {
 
   /** The time of the worker's alarm; not in the future from its ringing to the worker's turn. */
   private long armedForNanos;
+
+  /**
+   * When the agent of a first pod moves to a random point of its round of probes. Without that, all
+   * of them would forget the dead in the same minute, and cause waves that no old pool has.
+   */
+  private long jumpNanos = Long.MAX_VALUE;
 
   /**
    * The pool information that an agent starts with.
@@ -126,6 +138,9 @@ final class Agent implements Memberlist.Port {
     memberlist.start(knowsPool ? pool.members() : List.of(), now);
     if (snapshot != null) {
       snapshot.start(memberlist.view().alive());
+    }
+    if (!Agents.ownsHost(env.self()) && now < FIRST_PODS_NANOS) {
+      jumpNanos = now + PROBES_TO_FORM * protocol.probeIntervalNanos();
     }
     isAlone = !knowsPool && !seeds.isEmpty();
     if (!knowsPool) {
@@ -249,6 +264,10 @@ final class Agent implements Memberlist.Port {
     long now = nowNanos();
     catchUp();
     backlog.work(now);
+    if (now >= jumpNanos) {
+      jumpNanos = Long.MAX_VALUE;
+      memberlist.view().jump();
+    }
     if (stalls.isOn(now)) {
       memberlist.dueWithoutSending(now);
     } else {

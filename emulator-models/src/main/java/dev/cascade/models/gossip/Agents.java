@@ -99,10 +99,12 @@ public final class Agents {
 
   /** An agent's name in its pool: its host's, or its container's where it shares the host. */
   public static String name(Address agent) {
+    return ownsHost(agent) ? agent.host() : agent.topProcess();
+  }
+
+  static boolean ownsHost(Address agent) {
     String path = agent.toString(); // allocates no string: packet sizing calls this
-    boolean ownsHost =
-        path.length() == agent.host().length() + ON_HOST.length() && path.endsWith(ON_HOST);
-    return ownsHost ? agent.host() : agent.topProcess();
+    return path.length() == agent.host().length() + ON_HOST.length() && path.endsWith(ON_HOST);
   }
 
   /** Returns the command that makes an agent leave gracefully and exit; send it to {@code desk}. */
