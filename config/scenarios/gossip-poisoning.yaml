@@ -9,89 +9,87 @@ metadata:
     send logs and metrics to Kafka. Whenever the network to Kafka returns, the
     shippers read their backlog through the node's container daemon. A node whose
     daemon does not answer loses its workloads, and starting them overloads the next
-    daemon. Each new agent joins the gossip mesh and asks the Consul servers for all
-    members, of which there are more and more. Consul loses its leader, Vault seals
-    itself, and deployments fail until operators encrypt the mesh. After "On
-    Infrastructure at Scale: A Cascading Failure of Distributed Systems" (Target,
-    January 2019), with a tenth of its mesh.
+    daemon. Each new agent joins the gossip mesh, where members with slow disks keep
+    the dead alive, and Consul's catalog, which programs keep asking for. Consul loses
+    its leader, Vault seals itself, and deployments fail until operators encrypt the
+    mesh. After "On Infrastructure at Scale: A Cascading Failure of Distributed Systems"
+    (Target, January 2019). The default size is scaled to a tenth.
 spec:
-  # A tenth of the incident. For 2,000 workloads: --values config/values/gossip-poisoning-full.yaml
-  duration: 5h30m
-  warmup: 4m
-  sampling: 10s
+  # Scaled to a tenth. config/values/gossip-poisoning-full.yaml has the true values and their sources.
+  duration: 4h
+  warmup: 10m
+  sampling: 20s
 
   network:
     synRetransmits: [1s, 3s, 7s]   # Linux before 6.5
 
-  # Values without a source are guesses.
   configuration:
-    # ---- the clusters
+    # ---- a tenth as many
     nodes: 8
     quiet: 170                # workloads that log 5 lines a second
-    chatty: 30                # 400 a second; tuned: half of the nodes get four, which fill their daemon's threads
+    chatty: 30                # 400 a second
+    others: 2                 # members outside the cluster, on which the deployer starts instances
+    slowHosts: 2              # members outside the cluster whose disks are slow
+    snapshotEvents: 102
+    snapshotBytes: 13107
+    handoff: {capacity: 102, priority: false, newestFirst: false}
+    fixedHandoff: {capacity: 102, priority: true, newestFirst: true}   # Consul 1.2.3
+
+    # ---- ten times as long, as a tenth of the members make a tenth of the news
+    probeInterval: 10s
+    gossipInterval: 2s
+    pushPullInterval: 5m
+    reconnectInterval: 5m
+    tcpTimeout: 100s
+    timeSlice: 100ms
+    packetCpu: 890us
+    newsCpu: 330us
+    podRewrite: 20ms          # sync of an agent's file of members
+    slowRewrite: 10s
+
+    # ---- 100 times as long for each member, as lists are a tenth as long and as frequent
+    tableEntry: 1ms
+    snapshotLine: 137us
+    diskThroughput: 1.6MB/s
+    costs: {change: 380us, merge: 1600us, status: 200us, listQueue: {scan: 3600ns, sort: 35us}}
+    catalog: {scanCpu: 250us, entryCpu: 100us}
+
+    # ---- a tenth of the watchers for each core of a server, which has one core in place of four
+    serverCores: 1
+    watcherHosts: 1
+    watchers: 35              # programs on each host that watch Consul's list of services
+
+    # ---- chosen for this size
     productionNodes: 2
     production: 16            # workloads
-    cores: 16
-    eviction:                 # Kubernetes 1.12, tuned, so that 8 nodes evict as steadily as 80
+    eviction:                 # so that 8 nodes evict as steadily as 80
       by: pods
       rate: 0.02/s
       secondaryRate: 0.005/s
       unhealthyZoneThreshold: 70%
       largeClusterSizeThreshold: 5
+    longFlapping: false
+    newPods: 200              # at which operators notice the cascade
+    diagnosis: 50m            # from then until they stop it
+    research: 20m             # from then until they encrypt the mesh
+
+    # ---- the same at both sizes; values without a source are guesses
+    flapping: true
+    cores: 16
     readLine: 600us           # CPU time of the daemon for a log line; tuned: one core a node
     pull: 95s                 # and for an image; tuned: 50 pods take 20 minutes ("over 15" in Kubernetes issue 12099)
-
-    # ---- the sidecars
     shippers: 100%            # of the workloads have their own
     shipperBackoff: 1s        # longest wait before a reconnect, as with Kafka's Java producer
     shipperJitter: 20%
     agents: 100%              # of the workloads have one
     agentWaits: false
     agentLeaves: false
-
-    # ---- the mesh: Consul 1.2.2, scaled by ten
-    # A tenth of the members make a tenth of the news. So that agents and servers are as close to their
-    # limits as at the true size, whatever recurs is a tenth as frequent, and queues and files have a tenth
-    # of the room. Work for a message takes 10 times as long, and work for each member 100 times.
-    others: 2                 # members outside the cluster
-    probeInterval: 10s
-    gossipInterval: 2s
-    pushPullInterval: 1m
-    reconnectInterval: 5m
-    tcpTimeout: 100s
-    handoff: {capacity: 102, priority: false, newestFirst: false}
-    fixedHandoff: {capacity: 102, priority: true, newestFirst: true}   # Consul 1.2.3
-    packetCpu: 890us
-    newsCpu: 330us
-    tableEntry: 1ms
-    costs: {change: 380us, merge: 1600us, status: 200us, listQueue: {scan: 3600ns, sort: 35us}}
-    timeSlice: 100ms
-    snapshotEvents: 102
-    snapshotBytes: 13107
-    podRewrite: 20ms
-    snapshotLine: 137us
-    diskThroughput: 1.6MB/s
-    slowHosts: 2
-    slowRewrite: 10s
-    nameBytes: 40
-    inlineSnapshot: true      # an agent writes its file of members while news wait
-    maxExchanges: 100000      # of member tables at a time: no limit
+    nameBytes: 40             # of a pod's name
+    inlineSnapshot: true      # Consul 1.2.2: an agent writes its file of members while news wait
+    maxExchanges: 100000      # Consul 1.2.2: no limit
+    raftMultiplier: 5         # Consul's default
+    leases: 30000             # that a new active Vault server reads
     encryption: null
-
-    # ---- Consul and Vault
-    serverCores: 1
-    raftMultiplier: 5
-    catalog: {scanCpu: 250us, entryCpu: 100us}
-    watcherHosts: 1
-    watchers: 35
-    newPods: 200
-    leases: 30000
-
-    # ---- what is given
-    flapping: true
-    longFlapping: false
-    diagnosis: 75m            # from the cascade becoming visible until operators stop it
-    research: 40m             # from then until they encrypt the mesh; in fact days
     key: second
 
   topology:
@@ -353,7 +351,7 @@ spec:
       for: 30m
     - name: mesh-keeps-up
       severity: warn
-      always: orElse(sum(increase('gossip_news_dropped_total', '1m')), 0) < 1000
+      always: orElse(sum(increase('gossip_news_dropped_total', '1m')), 0) < $(quiet) + $(chatty)
     - name: dead-stay-dead
       symptom: "gossip brought dead Consul members back to life, {} times in all"
       severity: warn
@@ -427,6 +425,12 @@ spec:
       description: The mesh has the key from the start, so that operators only restart Consul.
       set:
         configuration.encryption: {key: second}
+    - name: fast-disks
+      description: No member has a slow disk.
+      set: {topology.slow.gossip.snapshot.rewrite: $(podRewrite)}
+    - name: no-watchers
+      description: No program watches Consul's list of services.
+      set: {configuration.watchers: 0}
     - name: alive-first
       description: "Consul 1.2.3: agents apply news of live members first, and the newest first."
       set:
@@ -509,4 +513,10 @@ spec:
       mesh-keeps-up: {violatedIn: [0, 0.3]}
       dead-stay-dead: {violatedIn: [0, 0.3]}
     consul-1.2.3: *no-ghosts
+    fast-disks: *no-ghosts
+    no-watchers:
+      <<: *outage
+      consul-answers: holds
+      vault-stays-open: holds
+      deployments-succeed: holds
     vault-retries: {<<: *outage, vault-stays-open: holds, deployments-succeed: {violatedIn: [0.1, 1]}}

@@ -1,41 +1,54 @@
+# gossip-poisoning at its true size; docs/incidents/gossip-poisoning.md has the results.
+#
+#     CASCADE_JAVA_OPTS=-Xmx12g ./cascade run gossip-poisoning --values config/values/gossip-poisoning-full.yaml --no-metric-files
+#
+# Given: by the post-mortem, Consul 1.2.2 or Kubernetes 1.12. Measured: docs/models/gossip.md and consul.md.
+# The mitigations small-clusters, sparse, one-cluster and two-daemons fit only the small size.
 duration: 11h
 sampling: 30s
 configuration:
-  nodes: 80
-  quiet: 1700
+  # ---- given
+  quiet: 1700                 # 2,000 workloads; the share of chatty ones is tuned, so that half of the nodes get four
   chatty: 300
-  productionNodes: 10
-  production: 80
+  newPods: 41000
+  diagnosis: 0s
+  longFlapping: true
   eviction:
     rate: 0.1/s
     secondaryRate: 0.01/s
     unhealthyZoneThreshold: 55%
     largeClusterSizeThreshold: 50
-  others: 20
-  watcherHosts: 20
-  catalog: {scanCpu: 2500ns, entryCpu: 10us}
-  newPods: 41000
   probeInterval: 1s
   gossipInterval: 200ms
   pushPullInterval: 30s
   reconnectInterval: 30s
   tcpTimeout: 10s
+  timeSlice: 10ms
   handoff: {capacity: 1024}
   fixedHandoff: {capacity: 1024}
+  snapshotEvents: 1024
+  snapshotBytes: 131072
+
+  # ---- measured
   packetCpu: 89us
   newsCpu: 33us
   tableEntry: 10us
-  costs: {change: 38us, merge: 16us, status: 2us, listQueue: {scan: 36ns, sort: 350ns}}
-  timeSlice: 10ms
-  snapshotEvents: 1024
-  snapshotBytes: 131072
-  podRewrite: 2ms
   snapshotLine: 1370ns
+  costs: {change: 38us, merge: 16us, status: 2us, listQueue: {scan: 36ns, sort: 350ns}}
+  catalog: {scanCpu: 2500ns, entryCpu: 10us}
+
+  # ---- guessed
+  nodes: 80
+  productionNodes: 10
+  production: 80
+  others: 20
+  podRewrite: 2ms
   diskThroughput: 160MB/s
+  serverCores: 4
+  research: 40m               # in fact days
+
+  # ---- guessed, and needed: without the first two no phantoms, without the others no slow Consul
   slowHosts: 20
   slowRewrite: 1s
-  serverCores: 4
+  watcherHosts: 20
   watchers: 70
-  longFlapping: true
-  diagnosis: 0s
-  research: 40m
