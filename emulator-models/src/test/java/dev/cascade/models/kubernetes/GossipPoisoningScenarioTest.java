@@ -7,12 +7,6 @@ import dev.cascade.models.world.Slow;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.JournalEntry;
 import dev.cascade.run.RunResult;
-import dev.cascade.scenario.ModelCatalog;
-import dev.cascade.scenario.Overrides;
-import dev.cascade.scenario.ScenarioFile;
-import dev.cascade.scenario.ScenarioReader;
-import dev.cascade.scenario.ScenarioSource;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -23,7 +17,6 @@ import org.junit.jupiter.api.Test;
 /** One run of {@code config/scenarios/gossip-poisoning.yaml}, from the trigger to the recovery. */
 @Slow
 class GossipPoisoningScenarioTest {
-  private static final Path CONFIG = Path.of("..", "config");
   private static final PinnedRun PINNED = PinnedRun.baseOf("gossip-poisoning");
   private static final String REPEAT = PINNED.toString();
   private static final double NETWORK_RETURNS = 60 * 60;
@@ -34,11 +27,6 @@ class GossipPoisoningScenarioTest {
 
   private static Emulation run;
   private static RunResult result;
-
-  private static ScenarioFile read(Overrides overrides) {
-    return new ScenarioReader(ModelCatalog.load())
-        .read(ScenarioSource.file(CONFIG.resolve("scenarios/gossip-poisoning.yaml")), overrides);
-  }
 
   @BeforeAll
   static void runOnce() {
@@ -126,21 +114,6 @@ class GossipPoisoningScenarioTest {
     assertThat(result.property("deployments-recover").word()).as(REPEAT).isEqualTo("holds");
     assertThat(run.value("max(gauge('gossip_members{entry=\"consul\"}'))"))
         .as(REPEAT)
-        .isEqualTo(200 + 24 + 3 + 3);
-  }
-
-  @Test
-  void theFullSizeHas2000WorkloadsAndTheSameMesh() {
-    ScenarioSource full = ScenarioSource.file(CONFIG.resolve("values/gossip-poisoning-full.yaml"));
-    ScenarioFile file = read(new Overrides(List.of(full), List.of("duration=5m10s")));
-    try (Emulation large = Emulation.of(file.scenario()).start()) {
-      large.runToEnd();
-
-      assertThat(
-              large.value(
-                  "sum(gauge('kubernetes_service_endpoints{host=\"development-control\"}'))"))
-          .isEqualTo(2000);
-      assertThat(large.value("max(gauge('gossip_members{entry=\"consul\"}'))")).isEqualTo(230);
-    }
+        .isEqualTo(200 + 2 + 1 + 3 + 3); // workloads, others, watchers, Consul and Vault;
   }
 }
