@@ -17,7 +17,7 @@ metadata:
 spec:
   # Scaled to a tenth. config/values/gossip-poisoning-full.yaml has the true values and their sources.
   duration: 4h
-  warmup: 10m
+  warmup: 4m
   sampling: 20s
 
   network:

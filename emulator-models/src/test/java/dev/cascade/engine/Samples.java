@@ -11,6 +11,7 @@ import dev.cascade.scenario.Settings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.AnnotatedType;
+import java.lang.reflect.Array;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -123,6 +124,11 @@ final class Samples {
     if (type == long[].class) {
       return List.of(new long[0], new long[] {0, 7, Long.MAX_VALUE});
     }
+    if (type.isArray()) {
+      List<Object> items = of(type.getComponentType());
+      Object[] none = (Object[]) Array.newInstance(type.getComponentType(), 0);
+      return List.of(none, items.toArray(none));
+    }
     return factoryMade(type);
   }
 
@@ -133,7 +139,11 @@ final class Samples {
         factory.setAccessible(true);
         List<Object> values = new ArrayList<>();
         for (Object from : of(factory.getParameterTypes()[0])) {
-          values.add(call(() -> factory.invoke(null, from)));
+          try {
+            values.add(call(() -> factory.invoke(null, from)));
+          } catch (IllegalStateException beyondItsLimits) {
+            // as a gossip member with 2^40 incarnations; a type without any sample fails its test
+          }
         }
         return values;
       }

@@ -28,7 +28,8 @@ class WireMessagesTest {
   /**
    * Whether a message is never sent over the network. Many actors use {@link WireMessage} for
    * messages to themselves, too: the outcome of a request, code to run later, one of their actors,
-   * a connection that they keep open, or the state of a request in a proxy.
+   * a connection that they keep open, an answer to send later, or the state of a request in a
+   * proxy.
    */
   private static boolean staysOnItsHost(Class<?> type) {
     return type.isRecord()
@@ -41,6 +42,7 @@ class WireMessagesTest {
                         || component == KeptConnections.Connection.class
                         || component == KeptConnections.Event.class
                         || component == Runnable.class
+                        || component == WireMessage.class
                         || component.getName().equals("dev.cascade.models.balancer.Exchange")
                         || component.getPackageName().equals("java.util.function"));
   }

@@ -38,7 +38,13 @@ final class Update {
   int mark = Marks.NONE;
 
   /** The wire form: one of the two is null. */
-  record Written(@Nullable News news, @Nullable Intent intent) {}
+  record Written(@Nullable News news, @Nullable Intent intent) {
+    Written {
+      if ((news == null) == (intent == null)) {
+        throw new IllegalArgumentException("An update must be either news or an intent.");
+      }
+    }
+  }
 
   Update(Rumor rumor, @Nullable Updates home, int member, int from, int bytes) {
     this.rumor = rumor;

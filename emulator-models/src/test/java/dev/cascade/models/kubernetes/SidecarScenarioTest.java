@@ -95,7 +95,9 @@ class SidecarScenarioTest {
     String agents =
         "sum(rate('container_cpu_usage_nanoseconds_total{container=\"shop.consul\"}', '30s'))";
     String quiet = SCENARIO.formatted("{pull: 25s}");
-    String busy = quiet.replace("[shop/web]", "[shop/web], gossip: {entryCpu: 1m, tcpTimeout: 1h}");
+    // The metric counts work when it ends; with this discipline exchanges work in time slices.
+    String slow = "{entryCpu: 1m, tcpTimeout: 1h, cpuDiscipline: first-come-first-served}";
+    String busy = quiet.replace("[shop/web]", "[shop/web], gossip: " + slow);
     try (Emulation run = start(quiet, 1)) {
       run.advanceTo(Duration.ofSeconds(105));
 
