@@ -2,6 +2,7 @@ package dev.cascade.engine;
 
 import dev.cascade.node.Inbox;
 import dev.cascade.node.WireMessage;
+import java.util.Objects;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +23,9 @@ final class ProcessInbox implements Inbox {
   private int size;
   private long untilNanos;
   private long readNanos = -1;
+
+  @SuppressWarnings("unused") // so that the compiler keeps the reads ahead
+  private int touched;
 
   ProcessInbox(HostRuntime host, ProcessQueue process, Predicate<WireMessage> canWait) {
     this.shard = host.shard();
@@ -70,6 +74,7 @@ final class ProcessInbox implements Inbox {
     while (taken != null) {
       Message datagram = taken;
       taken = datagram.nextHeld;
+      touched += datagram.sizeBytes() + Objects.hashCode(datagram.from); // overlaps cache misses
       Message before = null;
       Message after = sorted;
       while (after != null && after.precedes(datagram)) {

@@ -60,6 +60,9 @@ final class Agent implements Memberlist.Port {
    */
   private long jumpNanos = Long.MAX_VALUE;
 
+  @SuppressWarnings("unused") // so that the compiler keeps the reads of prefetch
+  private long touched;
+
   /**
    * The pool information that an agent starts with.
    *
@@ -261,6 +264,7 @@ final class Agent implements Memberlist.Port {
 
   /** The worker's turn: applies news, runs expired timers, and pays for both. */
   void due(Env<?> thread) {
+    prefetch();
     long now = nowNanos();
     catchUp();
     backlog.work(now);
@@ -286,6 +290,15 @@ final class Agent implements Memberlist.Port {
     arm(plan(now));
     socket.pay(now);
     meter.show(memberlist);
+  }
+
+  /**
+   * Reads the objects that a turn needs. In a large pool none of them is in the CPU's caches; these
+   * reads overlap, while those of the turn would wait for each other. The sum means nothing.
+   */
+  private void prefetch() {
+    touched += socket.nextNanos(0) + costs.packets(1) + (backlog.isDue() || lock.isHeld() ? 1 : 0);
+    touched += memberlist.prefetch();
   }
 
   /** Reports to the log reader only that this agent goes silent. */

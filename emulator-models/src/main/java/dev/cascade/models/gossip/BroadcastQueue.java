@@ -40,6 +40,14 @@ final class BroadcastQueue {
     return size;
   }
 
+  /** Reads the newest entry and its masks; see {@link Memberlist#prefetch}. */
+  long prefetch() {
+    int last = end - 1;
+    return size == 0
+        ? 0
+        : tiers.prefetch(last >> Tiers.BITS) + bytes[last] + (entries[last] == null ? 0 : 1);
+  }
+
   /** Adds an update. News take the place of older news about the same member; intents do not. */
   void add(Update update) {
     if (!update.isIntent) {

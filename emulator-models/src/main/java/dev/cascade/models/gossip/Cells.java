@@ -62,6 +62,11 @@ final class Cells {
     return Arrays.copyOf(values, roster.size() + roster.size() / 8);
   }
 
+  /** See {@link Memberlist#prefetch}. */
+  int prefetch() {
+    return ranks.length + pages.length;
+  }
+
   int rank(int member) {
     return flaggedRank(member) & RANK;
   }

@@ -52,6 +52,11 @@ final class Intents {
     return queue.size();
   }
 
+  /** See {@link Memberlist#prefetch}. */
+  long prefetch() {
+    return queue.prefetch();
+  }
+
   /** Number of members that have left on purpose. */
   int left() {
     return left.size();

@@ -134,6 +134,19 @@ final class Memberlist {
     return broadcasts.size();
   }
 
+  /** Reads the objects of a turn ahead of it, and returns a meaningless sum. */
+  long prefetch() {
+    return view.prefetch()
+        + broadcasts.prefetch()
+        + intents.prefetch()
+        + members.nextNanos()
+        + prober.nextNanos()
+        + gossip.nextNanos()
+        + health.score()
+        + effort.staleNews
+        + protocol.gossipNodes();
+  }
+
   private boolean hasNothingToSpread() {
     return broadcasts.size() == 0 && intents.queued() == 0;
   }
@@ -237,9 +250,7 @@ final class Memberlist {
 
   /** Applies all rumors of a packet, in their order. */
   void hear(Packet packet, long nowNanos) {
-    for (Update update : packet.updates()) {
-      members.hear(update, nowNanos);
-    }
+    members.hear(packet.updates(), nowNanos);
   }
 
   /** Applies the next {@code count} rumors of a hand-off queue. */

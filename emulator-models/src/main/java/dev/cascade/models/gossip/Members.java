@@ -42,6 +42,9 @@ final class Members {
   private News latest;
   private boolean isLeaving;
 
+  @SuppressWarnings("unused") // so that the compiler keeps the reads ahead
+  private long touched;
+
   Members(
       ProtocolSettings protocol,
       View view,
@@ -116,6 +119,20 @@ final class Members {
   /** Applies news that did not come in a packet. */
   void hear(News news, long nowNanos) {
     apply(updates.of(news), nowNanos);
+  }
+
+  /** Applies the rumors of a packet, after a pass that overlaps their cache misses. */
+  void hear(Update[] rumors, long nowNanos) {
+    long sum = 0;
+    for (Update rumor : rumors) {
+      if (rumor.home == updates && !seen.contains(rumor)) {
+        sum += cells.rank(rumor.member) + cells.get(rumor.member, Cells.POSITION);
+      }
+    }
+    touched += sum;
+    for (Update rumor : rumors) {
+      hear(rumor, nowNanos);
+    }
   }
 
   /** Applies a rumor of a packet. */

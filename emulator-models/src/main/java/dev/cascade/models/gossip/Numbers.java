@@ -11,6 +11,11 @@ final class Numbers {
     return size;
   }
 
+  /** See {@link Memberlist#prefetch}. */
+  int prefetch() {
+    return members.length;
+  }
+
   int get(int index) {
     return members[index];
   }

@@ -23,6 +23,11 @@ final class Seen {
     return word < words.length && (words[word] & 1L << bit) != 0;
   }
 
+  /** See {@link Memberlist#prefetch}. */
+  int prefetch() {
+    return words.length;
+  }
+
   void add(Update update) {
     int mark = marks.of(update);
     if (first != marks.first()) {

@@ -13,7 +13,7 @@ record Stalls(long startNanos, long stallNanos, long freeNanos, long endNanos) {
   static final Stalls NONE = new Stalls(0, 0, 1, 0);
 
   boolean isOn(long nowNanos) {
-    return nowNanos < overNanos(nowNanos);
+    return stallNanos > 0 && nowNanos < overNanos(nowNanos);
   }
 
   /** Returns the end of the most recently started stall; now if none has started. */

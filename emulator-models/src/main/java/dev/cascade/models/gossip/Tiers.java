@@ -13,6 +13,7 @@ final class Tiers {
   static final int NONE = -1;
 
   private static final int LAST_BIT = Long.SIZE - 1;
+  private static final int TIERS_PER_CACHE_LINE = 4; // of a group's masks
 
   private final int count;
 
@@ -52,6 +53,15 @@ final class Tiers {
 
   long blocksWithSmall(int tier, int group) {
     return groups[2 * (group * count + tier) + 1];
+  }
+
+  /** Reads the masks of a block and of its group; see {@link Memberlist#prefetch}. */
+  long prefetch(int block) {
+    long sum = large(block) + entries(count / 2, block) + entries(count - 1, block);
+    for (int tier = 0; tier < count; tier += TIERS_PER_CACHE_LINE) {
+      sum += blocksWithLarge(tier, block >> BITS);
+    }
+    return sum;
   }
 
   /** Puts a free position into a tier. */

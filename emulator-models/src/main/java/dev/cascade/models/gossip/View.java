@@ -59,6 +59,11 @@ final class View {
     return order.size();
   }
 
+  /** See {@link Memberlist#prefetch}. */
+  int prefetch() {
+    return order.prefetch() + cells.prefetch() + seen.prefetch() + failed.size();
+  }
+
   /** The member at a place in the order. */
   int member(int place) {
     return order.get(place);

@@ -8,16 +8,17 @@ import dev.cascade.node.ProcessSpec;
 import dev.cascade.node.WireMessage;
 import java.time.Duration;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
+import org.apache.pekko.actor.typed.ExtensibleBehavior;
+import org.apache.pekko.actor.typed.Signal;
+import org.apache.pekko.actor.typed.TypedActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
-import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
  * Applies an agent's news, runs its timers, and answers pings over connections. Datagrams fill the
  * socket's mailbox, not this one, so no timer is lost.
  */
-final class Worker extends AbstractBehavior<WireMessage> {
+final class Worker extends ExtensibleBehavior<WireMessage> {
   static final String NAME = "worker";
 
   /** Interval between join attempts: Consul's retry_interval. */
@@ -36,7 +37,6 @@ final class Worker extends AbstractBehavior<WireMessage> {
   private final Alarm alarm;
 
   private Worker(Env<WireMessage> env, TimerScheduler<WireMessage> timers, Agent agent) {
-    super(env.context());
     this.env = env;
     this.timers = timers;
     this.agent = agent;
@@ -48,25 +48,40 @@ final class Worker extends AbstractBehavior<WireMessage> {
     return ProcessSpec.of(env -> Behaviors.withTimers(timers -> new Worker(env, timers, agent)));
   }
 
+  /** Tests the types itself: a receive builder's handlers are three more cache misses a turn. */
   @Override
-  public Receive<WireMessage> createReceive() {
-    return newReceiveBuilder()
-        .onMessage(Agent.Due.class, due -> onDue())
-        .onMessage(Connected.class, this::onConnected)
-        .onMessage(Agent.Join.class, this::onJoin)
-        .onMessage(Agent.Leave.class, this::onLeave)
-        .onMessage(Wire.Ping.class, ping -> later(() -> onPing(ping)))
-        .onMessage(MemberCall.class, call -> later(() -> env.reply(call.replyTo(), answer(call))))
-        .onMessage(Command.Leave.class, leave -> later(agent::leave))
-        .onMessage(Command.ChangeMetadata.class, change -> later(agent::changeMetadata))
-        .onMessage(Command.Die.class, die -> onDie())
-        .onMessage(Command.Stall.class, this::onStall)
-        .build();
+  public Behavior<WireMessage> receive(
+      TypedActorContext<WireMessage> context, WireMessage message) {
+    if (message instanceof Agent.Due) {
+      agent.due(env);
+    } else if (message instanceof Connected connected) {
+      onConnected(connected);
+    } else if (message instanceof Agent.Join join) {
+      onJoin(join);
+    } else if (message instanceof Agent.Leave leave) {
+      onLeave(leave);
+    } else if (message instanceof Wire.Ping ping) {
+      later(() -> onPing(ping));
+    } else if (message instanceof MemberCall call) {
+      later(() -> env.reply(call.replyTo(), answer(call)));
+    } else if (message instanceof Command.Leave) {
+      later(agent::leave);
+    } else if (message instanceof Command.ChangeMetadata) {
+      later(agent::changeMetadata);
+    } else if (message instanceof Command.Die) {
+      onDie();
+    } else if (message instanceof Command.Stall stall) {
+      onStall(stall);
+    } else {
+      return Behaviors.unhandled();
+    }
+    return this;
   }
 
-  private Behavior<WireMessage> onDue() {
-    agent.due(env);
-    return this;
+  @Override
+  public Behavior<WireMessage> receiveSignal(
+      TypedActorContext<WireMessage> context, Signal signal) {
+    return Behaviors.unhandled();
   }
 
   /** Replaces the time of its next turn for news and timers. */
@@ -83,30 +98,27 @@ final class Worker extends AbstractBehavior<WireMessage> {
         outcome -> new Connected(number, outcome));
   }
 
-  private Behavior<WireMessage> onConnected(Connected connected) {
+  private void onConnected(Connected connected) {
     if (connected.outcome() instanceof Outcome.Reply reply
         && reply.message() instanceof Wire.Pong pong
         && agent.keys.accepts(pong.key())) {
       agent.memberlist.connected(connected.number());
     }
-    return this;
   }
 
-  private Behavior<WireMessage> onJoin(Agent.Join join) {
+  private void onJoin(Agent.Join join) {
     if (join == Agent.Join.NOW) {
       agent.afterStall(agent::join);
     } else {
       timers.startSingleTimer(Agent.Join.NOW, Agent.Join.NOW, UNTIL_NEXT_JOIN);
     }
-    return this;
   }
 
   /**
    * Defers work during a stall without blocking the worker, as each connection has its own thread.
    */
-  private Behavior<WireMessage> later(Runnable work) {
+  private void later(Runnable work) {
     agent.afterStall(work);
-    return this;
   }
 
   private void onPing(Wire.Ping ping) {
@@ -126,25 +138,22 @@ final class Worker extends AbstractBehavior<WireMessage> {
     return new MemberCall.Members(view.aliveMembers(), view.failed().all());
   }
 
-  private Behavior<WireMessage> onStall(Command.Stall stall) {
+  private void onStall(Command.Stall stall) {
     long now = agent.nowNanos();
     agent.stall(new Stalls(now, stall.stallNanos(), stall.freeNanos(), now + stall.duringNanos()));
-    return this;
   }
 
-  private Behavior<WireMessage> onDie() {
+  private void onDie() {
     agent.silent();
     env.control().kill(env.self().topProcess());
-    return this;
   }
 
-  private Behavior<WireMessage> onLeave(Agent.Leave leave) {
+  private void onLeave(Agent.Leave leave) {
     switch (leave) {
       case ANNOUNCED -> timers.startSingleTimer(Agent.Leave.LATE, Agent.Leave.LATE, UNTIL_TOLD);
       case LATE -> agent.leaveNow();
       case TOLD -> timers.startSingleTimer(Agent.Leave.OVER, Agent.Leave.OVER, UNTIL_TOLD);
       case OVER -> env.control().kill(env.self().topProcess());
     }
-    return this;
   }
 }
