@@ -16,7 +16,7 @@ metadata:
     (Target, January 2019). The default size is scaled to a tenth.
 spec:
   # Scaled to a tenth. config/values/gossip-poisoning-full.yaml has the true values and their sources.
-  duration: 4h
+  duration: 4h30m
   warmup: 4m
   sampling: 20s
 
@@ -70,7 +70,7 @@ spec:
       largeClusterSizeThreshold: 5
     longFlapping: false
     newPods: 200              # at which operators notice the cascade
-    diagnosis: 50m            # from then until they stop it
+    diagnosis: 75m            # from then until they stop it
     research: 20m             # from then until they encrypt the mesh
 
     # ---- the same at both sizes; values without a source are guesses

@@ -114,7 +114,9 @@ public final class Exchange {
         byte[] message = mesh.receive(member);
         waitedNanos[member] += System.nanoTime() - begun;
         read(message, all, member);
-      } else if (member != self) {
+      } else if (!speaks[member]) {
+        // This JVM, too, must go by what the others assume of it: a datagram that went into an
+        // inbox has no event, so that its true next time can be later.
         for (int i = 0; i < layout.shardsOf(member); i++) {
           int shard = layout.firstShard(member) + i;
           all[shard].quiet(quietNanos[shard]);
