@@ -10,7 +10,7 @@ metadata:
     shippers read their backlog through the node's container daemon. A node whose
     daemon does not answer loses its workloads, and starting them overloads the next
     daemon. Each new agent joins the gossip mesh, where members with slow disks keep
-    the dead alive, and Consul's catalog, which programs keep asking for. Consul loses
+    the dead alive. Consul's catalog grows, and programs keep asking for it. Consul loses
     its leader, Vault seals itself, and deployments fail until operators encrypt the
     mesh. After "On Infrastructure at Scale: A Cascading Failure of Distributed Systems"
     (Target, January 2019). The default size is scaled to a tenth.
@@ -337,7 +337,7 @@ spec:
     # Ten times the 2 ms a second that the shippers of a workload usually take.
     - name: shippers-stay-calm
       severity: warn
-      always: sum(rate('shipper_cpu_nanoseconds_total', '10s')) < 2e7 * ($(quiet) + $(chatty))
+      always: sum(rate('shipper_cpu_nanoseconds_total', '20s')) < 2e7 * ($(quiet) + $(chatty))
     - name: nodes-stay-ready
       symptom: "development's ready nodes fell, to {} at worst"
       severity: warn

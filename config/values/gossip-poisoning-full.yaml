@@ -8,8 +8,6 @@ duration: 11h
 sampling: 30s
 configuration:
   # ---- given
-  quiet: 1700                 # 2,000 workloads; the share of chatty ones is tuned, so that half of the nodes get four
-  chatty: 300
   newPods: 41000
   diagnosis: 0s
   longFlapping: true
@@ -36,6 +34,10 @@ configuration:
   snapshotLine: 1370ns
   costs: {change: 38us, merge: 16us, status: 2us, listQueue: {scan: 36ns, sort: 350ns}}
   catalog: {scanCpu: 2500ns, entryCpu: 10us}
+
+  # ---- tuned, as the post-mortem gives only their sum: half of the nodes get four chatty ones
+  quiet: 1700
+  chatty: 300
 
   # ---- guessed
   nodes: 80
