@@ -17,10 +17,10 @@ final class Tiers {
 
   private final int count;
 
-  /** By block: the mask of its large entries, then the mask of each tier. */
+  /** Bit masks of each block: one of its large entries, then one for each tier. */
   private final long[] blocks;
 
-  /** By group and tier: the blocks with large entries, then those with small ones. */
+  /** Bit masks of each group and tier: blocks with large entries, then blocks with small ones. */
   private final long[] groups;
 
   // The tiers with large entries, and those with small ones. The last bit stands for all further

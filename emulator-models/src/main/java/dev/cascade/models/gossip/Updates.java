@@ -15,7 +15,7 @@ final class Updates {
 
   private final Roster roster;
 
-  /** By member, the alive message that a merged table gave last. */
+  /** The last alive message from a merged table, indexed by member. */
   private @Nullable Update[] undated = new @Nullable Update[0];
 
   /** Own copies of other rosters' updates, by hash; a newer one takes the place of an older. */
