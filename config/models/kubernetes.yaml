@@ -58,7 +58,9 @@ deployments: []
 #       path. (a text)
 #       name:
 
-#       HTTP path of the requests that the endpoint answers, such as /health. (a text; required)
+#       HTTP path of the requests that the endpoint answers, such as /health. In a pattern, {id}
+#       stands for one segment and a last ** for the rest; an exact path comes before patterns, and
+#       these are tried in order. (a text; required)
 #       path:
 
 #       CPU time of a request; it takes longer while others use the cores. (a duration such as
@@ -487,6 +489,20 @@ deployments: []
 
 #         Memory that a run uses while it lasts. (a size such as 512Mi)
 #         extraMemory: 0B
+
+#       Status, headers and body of its answers; 200 without content if absent. (a mapping)
+#       response:
+
+#         Status, from 200 to 599; callers count 400 and above as failed. (a whole number)
+#         status: 200
+
+#         Headers that real clients get. Emulated callers read only Retry-After, in seconds. (a
+#         mapping by name, each a text)
+#         headers: {}
+
+#         Text that real clients get, in UTF-8; its size replaces the responseBody. They get an
+#         empty body if absent. (a text)
+#         body:
 
 #     Rejects requests whose clients have stopped waiting, and limits the server's own calls to the
 #     time that the request has left. (true or false)

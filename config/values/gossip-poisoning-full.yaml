@@ -4,11 +4,11 @@
 #
 # Given: by the post-mortem, Consul 1.2.2 or Kubernetes 1.12. Measured: docs/models/gossip.md and consul.md.
 # The mitigations small-clusters, sparse, one-cluster and two-daemons fit only the small size.
-duration: 11h
+duration: 12h
 sampling: 30s
 configuration:
   # ---- given
-  newPods: 41000
+  newPods: 39000              # with the first 2,000, the mesh has then had 41,000 members
   diagnosis: 0s
   longFlapping: true
   eviction:
@@ -47,7 +47,6 @@ configuration:
   podRewrite: 2ms
   diskThroughput: 160MB/s
   serverCores: 4
-  research: 40m               # in fact days
 
   # ---- guessed, and needed: without the first two no phantoms, without the others no slow Consul
   slowHosts: 20

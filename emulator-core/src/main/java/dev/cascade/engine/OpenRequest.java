@@ -20,7 +20,7 @@ final class OpenRequest {
   private final ProcessQueue client;
   private final Address server;
   private final WireRequest request;
-  private final Duration timeout;
+  private Duration timeout;
   private final BiFunction<Outcome, Boolean, ?> whenDone;
   private final long startNanos;
   private final HostRuntime host;
@@ -221,6 +221,14 @@ final class OpenRequest {
       host.shard().schedule(host, retransmit, nextNanos);
       host.shard().schedule(host, timedOut, halfOpenUntilNanos);
     }
+  }
+
+  /** Moves the time-out to the next instant. */
+  void giveUp() {
+    timeout = Duration.ofNanos(host.nowNanos() - startNanos);
+    connectTimeout = null;
+    host.shard().cancel(timedOut);
+    timeOutAfter(Duration.ZERO);
   }
 
   /** Whether only the kernel still knows it; its client has had the outcome. */

@@ -152,6 +152,15 @@ final class ProcessEnv<C> implements Env<C>, HostControl, Fleet {
   }
 
   @Override
+  public void giveUp(ReplyTo connection) {
+    boolean isOwn = isAlive() && connection.client().equals(self);
+    OpenRequest open = isOwn ? host.connections().find(connection.connection()) : null;
+    if (open != null && !open.isOrphan()) {
+      open.giveUp();
+    }
+  }
+
+  @Override
   public void limitPorts(EphemeralPorts ports) {
     if (isAlive()) {
       host.connections().limitPorts(host, queue.top().processName(), ports);

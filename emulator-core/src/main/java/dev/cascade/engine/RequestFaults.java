@@ -2,6 +2,7 @@ package dev.cascade.engine;
 
 import dev.cascade.network.Hop;
 import dev.cascade.node.Address;
+import dev.cascade.node.PathPattern;
 import dev.cascade.node.Purpose;
 import dev.cascade.node.WireMessage;
 import dev.cascade.node.WireRequest;
@@ -97,7 +98,9 @@ final class RequestFaults {
     WireRequest request = (WireRequest) message.payload;
     Bill bill = bill(message);
     if (bill.cause.purpose() == Purpose.CONNECTION
-        || (fault.path() == null ? bill.isProbe : !fault.path().equals(request.subject()))
+        || (fault.path() == null
+            ? bill.isProbe
+            : !PathPattern.matches(fault.path(), request.subject()))
         || !hop.leads(fault.callers(), fault.servers())
         || !(fault.servers().namesProcesses() || isOfClient(request, message.to(), hop))) {
       return false;

@@ -98,6 +98,16 @@ public interface Env<C> {
   }
 
   /**
+   * Makes an open request of this process time out now, as when a client closes its connection;
+   * does nothing if it has ended.
+   *
+   * @throws UnsupportedOperationException by default; Cascade's own hosts implement it
+   */
+  default void giveUp(ReplyTo connection) {
+    throw notImplemented("giveUp");
+  }
+
+  /**
    * Limits the ports from which this process, with its parents and children, sends each {@link
    * TcpRequest}; unlimited before.
    *

@@ -7,6 +7,7 @@ import dev.cascade.network.HostSet;
 import dev.cascade.node.DiskSpace;
 import dev.cascade.node.Facility;
 import dev.cascade.node.HostInfo;
+import dev.cascade.node.PathPattern;
 import dev.cascade.node.Reference;
 import dev.cascade.node.Roles;
 import dev.cascade.node.Suggestion;
@@ -130,11 +131,15 @@ public final class FaultReach {
       return null;
     }
     List<String> served = topology.offer(servers.get(0)).paths();
-    return served == null || served.isEmpty() || served.contains(path)
+    return served == null || served.isEmpty() || served.stream().anyMatch(one -> overlap(one, path))
         ? null
         : new Miss(
             "`%s` has no endpoint `%s`".formatted(servers.get(0), path),
             ("Check the path." + Suggestion.maybe(path, served)).trim());
+  }
+
+  private static boolean overlap(String one, String other) {
+    return PathPattern.matches(one, other) || PathPattern.matches(other, one);
   }
 
   // ---- hosts

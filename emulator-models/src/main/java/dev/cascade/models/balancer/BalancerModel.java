@@ -12,6 +12,7 @@ import dev.cascade.node.HostSpec;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Model;
 import dev.cascade.node.Offer;
+import dev.cascade.node.PathPattern;
 import dev.cascade.node.Placement;
 import dev.cascade.node.Reference;
 import dev.cascade.node.Suggestion;
@@ -117,7 +118,7 @@ public final class BalancerModel implements Model<BalancerConfig> {
     List<String> served = others.offer(config.target()).paths();
     if (config.retries() != null && served != null) {
       for (String path : config.retries().nonIdempotentPaths()) {
-        if (!served.contains(path)) {
+        if (PathPattern.first(served, path) == null) {
           others.problem(
               entry,
               path,

@@ -8,6 +8,7 @@ import dev.cascade.models.http.HttpResponse;
 import dev.cascade.models.http.Retries;
 import dev.cascade.models.http.RetryOn;
 import dev.cascade.node.Outcome;
+import dev.cascade.node.PathPattern;
 import dev.cascade.random.RandomStream;
 import java.time.Duration;
 import java.util.List;
@@ -78,7 +79,7 @@ final class RetryRules {
   boolean repeats(String path, TryResult result) {
     Outcome outcome = result.outcome();
     boolean unsent = !result.connected();
-    if (!unsent && given.nonIdempotentPaths().contains(path)) {
+    if (!unsent && PathPattern.first(given.nonIdempotentPaths(), path) != null) {
       return false;
     }
     // nginx alone counts a connect timeout among the timeouts.

@@ -1,6 +1,7 @@
 package dev.cascade.models.http;
 
 import dev.cascade.node.Offer;
+import dev.cascade.node.PathPattern;
 import dev.cascade.node.Reference;
 import dev.cascade.node.Suggestion;
 import dev.cascade.node.Surroundings;
@@ -32,7 +33,7 @@ public record AskedPath(String target, String path) {
 
   private void check(String entry, Surroundings others, Offer offer) {
     List<String> served = offer.paths();
-    if (served == null || served.contains(path)) {
+    if (served == null || PathPattern.first(served, path) != null) {
       return;
     }
     String where = served.isEmpty() ? target : path;

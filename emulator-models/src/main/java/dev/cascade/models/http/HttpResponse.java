@@ -1,7 +1,12 @@
 package dev.cascade.models.http;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import dev.cascade.node.WireMessage;
 import java.time.Duration;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The answer to a request.
@@ -9,8 +14,14 @@ import java.time.Duration;
  * @param status as in RFC 9110: 200, 404, 503
  * @param bodyBytes size of the body
  * @param retryAfterNanos wait that the server asks for before a retry, as in Retry-After; 0 if none
+ * @param content headers and body for real client code; null if the server has none configured
  */
-public record HttpResponse(int status, int bodyBytes, long retryAfterNanos) implements WireMessage {
+public record HttpResponse(
+    int status,
+    int bodyBytes,
+    long retryAfterNanos,
+    @JsonInclude(Include.NON_NULL) @Nullable Content content)
+    implements WireMessage {
   /** Status line and headers: a guess. */
   private static final int HEADER_BYTES = 300;
 
@@ -38,6 +49,11 @@ public record HttpResponse(int status, int bodyBytes, long retryAfterNanos) impl
   /** An upstream request timed out. */
   public static final HttpResponse GATEWAY_TIMEOUT = new HttpResponse(504);
 
+  /** An answer without content. */
+  public HttpResponse(int status, int bodyBytes, long retryAfterNanos) {
+    this(status, bodyBytes, retryAfterNanos, null);
+  }
+
   /** An answer without Retry-After. */
   public HttpResponse(int status, int bodyBytes) {
     this(status, bodyBytes, 0);
@@ -45,12 +61,30 @@ public record HttpResponse(int status, int bodyBytes, long retryAfterNanos) impl
 
   /** Returns a copy that asks for this wait before a retry. */
   public HttpResponse retryAfter(Duration wait) {
-    return new HttpResponse(status, bodyBytes, wait.toNanos());
+    return new HttpResponse(status, bodyBytes, wait.toNanos(), content);
   }
 
   /** An answer without a body. */
   public HttpResponse(int status) {
     this(status, 0);
+  }
+
+  /** The headers that a real client sees, with Retry-After in whole seconds, rounded up. */
+  public SortedMap<String, String> headers() {
+    SortedMap<String, String> headers = new TreeMap<>();
+    if (content != null) {
+      headers.putAll(content.headers());
+    }
+    if (retryAfterNanos > 0) {
+      long seconds = Duration.ofNanos(retryAfterNanos - 1).toSeconds() + 1;
+      headers.put("retry-after", String.valueOf(seconds));
+    }
+    return headers;
+  }
+
+  /** The body that a real client sees. */
+  public String body() {
+    return content == null ? "" : content.body();
   }
 
   @Override

@@ -3,6 +3,7 @@ package dev.cascade.models.kubernetes;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.node.Durations;
+import dev.cascade.node.PathPattern;
 import dev.cascade.node.Suggestion;
 import java.time.Duration;
 import java.util.List;
@@ -53,7 +54,7 @@ public record WebhookConfig(
       }
     }
     List<String> paths = deployments.get(names.indexOf(deployment)).paths();
-    if (!paths.contains(path)) {
+    if (PathPattern.first(paths, path) == null) {
       throw new IllegalArgumentException(
           "The webhook needs a server in %s with an endpoint for its path (%s).%s"
               .formatted(deployment, path, Suggestion.maybe(path, paths)));

@@ -4,6 +4,7 @@ import dev.cascade.models.discovery.DnsClient;
 import dev.cascade.models.http.Ending;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Metrics;
+import dev.cascade.node.PathPattern;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -11,8 +12,11 @@ import java.util.Map;
 import java.util.Objects;
 
 /** Client-side metrics of one host. */
-final class ClientMeter {
-  static final List<MetricInfo> DOCUMENTATION =
+public final class ClientMeter {
+  /** Labels the requests that match none of the paths. */
+  public static final String OTHER = "other";
+
+  public static final List<MetricInfo> DOCUMENTATION =
       List.of(
           MetricInfo.counter(
                   "http_client_requests_total",
@@ -69,31 +73,15 @@ final class ClientMeter {
   private final Metrics.Gauge vus;
   private final Metrics metrics;
   private final String load;
+  private final List<String> paths;
   private long successes;
 
-  ClientMeter(Metrics metrics, String load, List<PathWeight> paths) {
+  /** Creates the series of a load; requests name their path by its index in these. */
+  public ClientMeter(Metrics metrics, String load, List<String> paths) {
     this.metrics = metrics;
     this.load = load;
-    for (PathWeight path : paths) {
-      String[] labels = {"load", load, "path", path.path()};
-      Map<Ending, Metrics.Counter> byEnding = new EnumMap<>(Ending.class);
-      for (Ending ending : Ending.values()) {
-        byEnding.put(
-            ending,
-            metrics.counter(
-                "http_client_requests_total",
-                "load",
-                load,
-                "path",
-                path.path(),
-                "outcome",
-                ending.label()));
-      }
-      ended.add(byEnding);
-      failed.add(metrics.counter("http_client_requests_failed", labels));
-      attempts.add(metrics.counter("http_client_attempts_total", labels));
-      durations.add(metrics.histogram("http_client_request_duration_seconds", labels));
-    }
+    this.paths = List.copyOf(paths);
+    paths.forEach(this::add);
     goodput = metrics.gauge("http_client_goodput", "load", load);
     goodput.set(0);
     open = metrics.gauge("http_client_requests_open", "load", load);
@@ -104,11 +92,38 @@ final class ClientMeter {
     droppedIterations = metrics.counter("http_client_dropped_iterations_total", "load", load);
   }
 
-  void attempted(int path) {
+  private void add(String path) {
+    String[] labels = {"load", load, "path", path};
+    Map<Ending, Metrics.Counter> byEnding = new EnumMap<>(Ending.class);
+    for (Ending ending : Ending.values()) {
+      byEnding.put(
+          ending,
+          metrics.counter(
+              "http_client_requests_total", "load", load, "path", path, "outcome", ending.label()));
+    }
+    ended.add(byEnding);
+    failed.add(metrics.counter("http_client_requests_failed", labels));
+    attempts.add(metrics.counter("http_client_attempts_total", labels));
+    durations.add(metrics.histogram("http_client_request_duration_seconds", labels));
+  }
+
+  /** Returns the index for a path that real code asks for: that of its pattern, or of OTHER. */
+  public int indexOf(String path) {
+    String pattern = PathPattern.first(paths, path);
+    if (pattern != null) {
+      return paths.indexOf(pattern);
+    }
+    if (attempts.size() == paths.size()) {
+      add(OTHER);
+    }
+    return paths.size();
+  }
+
+  public void attempted(int path) {
     attempts.get(path).increment();
   }
 
-  void ended(int path, Ending ending, long nanos) {
+  public void ended(int path, Ending ending, long nanos) {
     Objects.requireNonNull(ended.get(path).get(ending)).increment();
     durations.get(path).recordNanos(nanos);
     if (ending == Ending.SUCCESS) {
@@ -118,7 +133,7 @@ final class ClientMeter {
     }
   }
 
-  void rateLimited() {
+  public void rateLimited() {
     metrics.counter("http_client_rate_limited_total", "load", load).increment();
   }
 
@@ -126,7 +141,7 @@ final class ClientMeter {
     retriesDenied.increment();
   }
 
-  void droppedIteration() {
+  public void droppedIteration() {
     droppedIterations.increment();
   }
 
@@ -134,7 +149,7 @@ final class ClientMeter {
     vus.set(now);
   }
 
-  void secondPassed(int openNow) {
+  public void secondPassed(int openNow) {
     open.set(openNow);
     goodput.set((double) successes);
     successes = 0;

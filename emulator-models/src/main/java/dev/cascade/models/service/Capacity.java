@@ -37,9 +37,9 @@ final class Capacity {
   }
 
   /** Returns the requests per second that reach an endpoint. */
-  static double askedPerSecond(Endpoint endpoint, List<Demand> asked) {
+  static double askedPerSecond(Endpoint endpoint, ServerConfig server, List<Demand> asked) {
     return Demand.total(
-        asked.stream().filter(demand -> demand.path().equals(endpoint.path())).toList());
+        asked.stream().filter(demand -> server.serves(endpoint, demand.path())).toList());
   }
 
   /** Returns the requests per second that one server can handle if all go to this endpoint. */
@@ -67,7 +67,7 @@ final class Capacity {
     double all = 0;
     List<Utilization> resources = new ArrayList<>();
     for (Endpoint endpoint : server.endpoints()) {
-      double perSecond = askedPerSecond(endpoint, asked);
+      double perSecond = askedPerSecond(endpoint, server, asked);
       double threads = perSecond * endpoint.seconds(answers);
       cpu += perSecond * endpoint.cpuSeconds();
       occupied += threads;
@@ -119,7 +119,7 @@ final class Capacity {
     Map<String, Double> shares = new TreeMap<>();
     for (Endpoint endpoint : server.endpoints()) {
       CallList calls = new CallList(endpoint.calls());
-      double perSecond = askedPerSecond(endpoint, asked) / replicas;
+      double perSecond = askedPerSecond(endpoint, server, asked) / replicas;
       for (Demand sent : calls.demandsFor(new Demand("", endpoint.path(), perSecond, perSecond))) {
         if (calls.all().stream().anyMatch(call -> opensConnections(call, sent, others))) {
           shares.merge(sent.target(), ports.shareFor(sent, others), Double::sum);

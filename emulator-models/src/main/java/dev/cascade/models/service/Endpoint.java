@@ -7,6 +7,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.models.call.Call;
 import dev.cascade.models.call.CallList;
+import dev.cascade.models.http.HttpResponse;
 import dev.cascade.models.http.RateLimit;
 import dev.cascade.node.Guess;
 import dev.cascade.node.MemoryUse;
@@ -27,7 +28,7 @@ public record Endpoint(
         @SameAs("path")
         String name,
     @JsonPropertyDescription(
-            "HTTP path of the requests that the endpoint answers, such as /health.")
+            "HTTP path of the requests that the endpoint answers, such as /health. In a pattern, {id} stands for one segment and a last ** for the rest; an exact path comes before patterns, and these are tried in order.")
         String path,
     @JsonProperty(defaultValue = "0s")
         @JsonPropertyDescription(
@@ -74,7 +75,10 @@ public record Endpoint(
         boolean blocking,
     @JsonPropertyDescription(
             "Job of which each served request leaves one more copy running until the program ends, like a timer or a watch that is never stopped; none if absent.")
-        @Nullable Job leakedJob) {
+        @Nullable Job leakedJob,
+    @JsonPropertyDescription(
+            "Status, headers and body of its answers; 200 without content if absent.")
+        @Nullable Response response) {
 
   public Endpoint {
     calls = List.copyOf(calls);
@@ -122,6 +126,7 @@ public record Endpoint(
         null,
         defaultOf(Endpoint.class, "extraMemory"),
         false,
+        null,
         null);
   }
 
@@ -152,6 +157,13 @@ public record Endpoint(
         maxConcurrency,
         List.of(),
         defaultOf(Endpoint.class, "responseBody"));
+  }
+
+  /** The answer to a request that has succeeded. */
+  HttpResponse answer() {
+    return response == null
+        ? new HttpResponse(HttpResponse.OK.status(), (int) responseBody.bytes())
+        : response.message(responseBody);
   }
 
   /** Returns a copy with calls. */

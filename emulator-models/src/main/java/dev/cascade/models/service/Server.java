@@ -11,6 +11,7 @@ import dev.cascade.node.Env;
 import dev.cascade.node.MemoryAccount;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Metrics;
+import dev.cascade.node.PathPattern;
 import dev.cascade.node.ProcessSpec;
 import dev.cascade.node.WorkerPool;
 import dev.cascade.random.RandomStream;
@@ -35,6 +36,7 @@ public final class Server implements WorkerPool.Service<HttpRequest> {
 
   private final Env<?> env;
   private final List<Endpoint> endpoints;
+  private final List<String> paths;
   private final boolean deadlines;
   private final List<HttpResponse> answers = new ArrayList<>();
   private final Map<String, Integer> kinds = new HashMap<>(); // lookups only, never iterated
@@ -58,6 +60,7 @@ public final class Server implements WorkerPool.Service<HttpRequest> {
     ServerConfig config = program.config();
     this.env = env;
     this.endpoints = config.endpoints();
+    this.paths = config.paths();
     this.deadlines = config.deadlines();
     this.loops =
         endpoints.stream().anyMatch(Endpoint::blocking) ? new EventLoops(config.threads()) : null;
@@ -73,8 +76,7 @@ public final class Server implements WorkerPool.Service<HttpRequest> {
     // with the same seed can be compared with and without part of the load.
     for (Endpoint endpoint : endpoints) {
       kinds.put(endpoint.path(), kinds.size());
-      answers.add(
-          new HttpResponse(HttpResponse.OK.status(), (int) endpoint.responseBody().bytes()));
+      answers.add(endpoint.answer());
       cpuStreams.add(env.random("cpu " + endpoint.path()));
       holdStreams.add(env.random("hold " + endpoint.path()));
       errorStreams.add(
@@ -241,7 +243,10 @@ public final class Server implements WorkerPool.Service<HttpRequest> {
 
   @Override
   public int kindOf(HttpRequest request) {
-    return kinds.getOrDefault(request.path(), endpoints.size());
+    Integer exact = kinds.get(request.path());
+    return exact != null
+        ? exact
+        : kinds.getOrDefault(PathPattern.first(paths, request.path()), endpoints.size());
   }
 
   @Override

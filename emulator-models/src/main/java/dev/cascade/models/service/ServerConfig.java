@@ -12,6 +12,7 @@ import dev.cascade.node.Durations;
 import dev.cascade.node.EphemeralPorts;
 import dev.cascade.node.Facility;
 import dev.cascade.node.MemoryUse;
+import dev.cascade.node.PathPattern;
 import dev.cascade.node.QueueSpec;
 import dev.cascade.node.Reference;
 import dev.cascade.node.Utilization;
@@ -246,7 +247,7 @@ public record ServerConfig(
   /** Returns the downstream demand caused by the given incoming demand. */
   public List<Demand> demandsOnBehalf(Demand asked) {
     return endpoints.stream()
-        .filter(endpoint -> endpoint.path().equals(asked.path()))
+        .filter(endpoint -> serves(endpoint, asked.path()))
         .flatMap(endpoint -> new CallList(endpoint.calls()).demandsFor(asked).stream())
         .toList();
   }
@@ -258,6 +259,11 @@ public record ServerConfig(
   double admittedPerSecond(Endpoint endpoint) {
     return Math.min(
         RateLimit.sharedPerSecond(rateLimit), RateLimit.sharedPerSecond(endpoint.rateLimit()));
+  }
+
+  /** Whether requests for a path go to this one of its endpoints. */
+  boolean serves(Endpoint endpoint, String path) {
+    return endpoint.path().equals(PathPattern.first(paths(), path));
   }
 
   /** The paths that it answers, in the order of its endpoints. */
@@ -289,7 +295,7 @@ public record ServerConfig(
   /** Returns the response time in seconds without queueing; 0 for an unknown path. */
   public double secondsToAnswer(String path, ToDoubleBiFunction<String, String> answers) {
     return endpoints.stream()
-        .filter(endpoint -> endpoint.path().equals(path))
+        .filter(endpoint -> serves(endpoint, path))
         .mapToDouble(endpoint -> endpoint.seconds(answers))
         .findFirst()
         .orElse(0);

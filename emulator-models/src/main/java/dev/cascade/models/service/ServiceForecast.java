@@ -28,7 +28,7 @@ final class ServiceForecast implements Forecast<ServiceConfig> {
     double most = base + (double) (server.places() + server.queue().capacity()) * perRequest;
     double mostExtra = 0;
     for (Endpoint endpoint : server.endpoints()) {
-      double perSecond = Capacity.askedPerSecond(endpoint, asked) / replicas;
+      double perSecond = Capacity.askedPerSecond(endpoint, server, asked) / replicas;
       long extra = endpoint.extraMemory().bytes();
       usual += perSecond * endpoint.seconds(others::secondsToAnswer) * (perRequest + extra);
       mostExtra = Math.max(mostExtra, (double) Capacity.threads(endpoint, server) * extra);
@@ -69,7 +69,10 @@ final class ServiceForecast implements Forecast<ServiceConfig> {
     double errors =
         config.endpoints().stream()
             .mapToDouble(
-                one -> Capacity.askedPerSecond(one, asked) * one.errorRate().value() / replicas)
+                one ->
+                    Capacity.askedPerSecond(one, config.server(), asked)
+                        * one.errorRate().value()
+                        / replicas)
             .sum();
     LogConfig logs = config.logs();
     double always =

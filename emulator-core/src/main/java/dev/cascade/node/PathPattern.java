@@ -1,0 +1,49 @@
+package dev.cascade.node;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Matches request paths. In a pattern the segment {@code {name}} or {@code *} stands for any one
+ * segment, and a last segment {@code **} for the rest of the path.
+ */
+public final class PathPattern {
+  private static final String REST = "**";
+
+  private PathPattern() {}
+
+  /** Returns the pattern that equals the path, or else the first that matches; null if none. */
+  public static @Nullable String first(List<String> patterns, String path) {
+    if (patterns.contains(path)) {
+      return path;
+    }
+    return patterns.stream().filter(one -> matches(one, path)).findFirst().orElse(null);
+  }
+
+  /** Whether a path equals or matches a pattern. */
+  public static boolean matches(String pattern, String path) {
+    if (pattern.equals(path)) {
+      return true;
+    }
+    if (pattern.indexOf('{') < 0 && pattern.indexOf('*') < 0) {
+      return false;
+    }
+    String[] wanted = pattern.split("/", -1);
+    String[] given = path.split("/", -1);
+    boolean takesRest = wanted[wanted.length - 1].equals(REST);
+    int fixed = takesRest ? wanted.length - 1 : wanted.length;
+    if (takesRest ? given.length < fixed : given.length != fixed) {
+      return false;
+    }
+    for (int i = 0; i < fixed; i++) {
+      if (isVariable(wanted[i]) ? given[i].isEmpty() : !wanted[i].equals(given[i])) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private static boolean isVariable(String segment) {
+    return segment.equals("*") || (segment.startsWith("{") && segment.endsWith("}"));
+  }
+}
