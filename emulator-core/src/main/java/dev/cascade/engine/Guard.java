@@ -2,6 +2,8 @@ package dev.cascade.engine;
 
 import dev.cascade.time.Moment;
 import java.util.List;
+import org.apache.pekko.actor.typed.SupervisorStrategy;
+import org.apache.pekko.actor.typed.internal.RestartSupervisor;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -85,6 +87,24 @@ public final class Guard {
             + MessageType.nameOf(payload)
             + "). Hosts communicate only over the network: use env.send with the receiver's"
             + " Address.");
+  }
+
+  /** Fails the run if a message ends a back-off that Pekko has drawn from ThreadLocalRandom. */
+  void checkRestart(ProcessQueue target, Object payload) {
+    if (payload instanceof RestartSupervisor.ScheduledRestart restart
+        && restart.owner().org$apache$pekko$actor$typed$internal$RestartSupervisor$$strategy
+            instanceof SupervisorStrategy.Backoff backoff
+        && backoff.randomFactor() != 0) {
+      fail(
+          RunFailure.Kind.MODEL,
+          target.description(),
+          ("%s is supervised by SupervisorStrategy.restartWithBackoff with a randomFactor (%s), for"
+                  + " which Pekko's RestartSupervisor.calculateDelay calls ThreadLocalRandom: no two"
+                  + " runs would be the same. Use the factor 0.0, and draw the minBackoff from"
+                  + " env.random.")
+              .formatted(target.description(), backoff.randomFactor()),
+          null);
+    }
   }
 
   /** Checks that a system message, such as watch or stop, does not cross hosts. */

@@ -176,6 +176,7 @@ final class ProcessQueue
   @Override
   public void enqueue(ActorRef receiver, Envelope envelope) {
     shard.guard().checkContact(this, envelope.message());
+    shard.guard().checkRestart(this, envelope.message());
     ProcessQueue teller = shard.current();
     if (teller != null && teller.dead && !MessageType.isSignal(envelope.message())) {
       return; // discard messages from a killed process

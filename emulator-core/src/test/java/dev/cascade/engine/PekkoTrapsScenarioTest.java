@@ -972,6 +972,29 @@ class PekkoTrapsScenarioTest {
   }
 
   @Test
+  void aBackOffWithARandomFactorFailsTheRunAndIsNamed() {
+    RunFailure failure =
+        Exercise.failing(
+            env ->
+                Behaviors.setup(
+                    context -> {
+                      ActorRef<Object> child =
+                          context.spawn(
+                              Behaviors.supervise(failing(env))
+                                  .onFailure(
+                                      SupervisorStrategy.restartWithBackoff(ms(10), ms(100), 0.2)),
+                              "child");
+                      if (env.host().name().equals("node-2")) {
+                        context.scheduleOnce(ms(10), child, "fail");
+                      }
+                      return Behaviors.empty();
+                    }));
+
+    assertThat(failure.message())
+        .contains("node-2", "randomFactor (0.2)", "RestartSupervisor.calculateDelay");
+  }
+
+  @Test
   void aLimitOfRestartsCountsInRealTime() {
     // Trap 3 itself: three failures never fall within 9 s of virtual time, but they do within 9 s
     // of wall time, so the third exceeds the limit.
