@@ -122,6 +122,7 @@ public final class EmulationAssert extends AbstractAssert<EmulationAssert, Emula
   public EmulationAssert isRepeatable() {
     Scenario scenario = actual.scenario();
     RunResult first = Emulation.of(scenario).options(RunOptions.DEFAULT.checked(true)).run();
+    new RunAssert(first).requireNoFailure();
     Replay second = new Replay(scenario, first.options(), RunListener.NONE);
     Replay.Parting parting = second.compare(first.recording().checkpoints()).parting();
     if (parting != null) {
@@ -197,8 +198,10 @@ public final class EmulationAssert extends AbstractAssert<EmulationAssert, Emula
       Evaluation<Result> evaluation =
           Evaluation.of(
               Result.class,
-              (variant, run) ->
-                  run.findings().missedSteps().isEmpty() ? judge.apply(run) : Result.UNKNOWN);
+              (variant, run) -> {
+                new RunAssert(run).requireNoFailure();
+                return run.findings().missedSteps().isEmpty() ? judge.apply(run) : Result.UNKNOWN;
+              });
       List<Long> all = Runner.seeds(actual.scenario().timing().seed(), runsMax);
       try (Batch<Result> batch = on.start(List.of(Variant.of(what, actual)), all, evaluation)) {
         for (Finished<Result> run : batch) {

@@ -1,6 +1,7 @@
 package dev.cascade.testkit;
 
 import dev.cascade.analysis.AnswerSearch;
+import dev.cascade.engine.RunFailure;
 import dev.cascade.property.TimelineFinding;
 import dev.cascade.random.DurationText;
 import dev.cascade.run.PropertyVerdict;
@@ -41,6 +42,10 @@ record FailedRun(RunResult result, @Nullable String test) {
     Scenario scenario = result.scenario();
     StringJoiner lines = new StringJoiner(System.lineSeparator());
     lines.add(message);
+    RunFailure failed = result.end().failure();
+    if (failed != null) {
+      lines.add("  failed in %s: %s".formatted(failed.actor(), failed.message()));
+    }
     result.findings().properties().forEach(property -> lines.add("  " + line(property)));
     result.findings().timeline().stream()
         .filter(TimelineVerdict::isScored)

@@ -102,6 +102,7 @@ public final class RunAssert extends AbstractAssert<RunAssert, RunResult> {
   /** Asserts that a measurement lies between two numbers, these included. */
   public RunAssert measures(String measurement, double least, double most) {
     isNotNull();
+    requireNoFailure();
     if (!actual.findings().measurements().containsKey(measurement)) {
       throw deviation("The run has no measurement (%s).".formatted(measurement));
     }
@@ -161,6 +162,7 @@ public final class RunAssert extends AbstractAssert<RunAssert, RunResult> {
 
   private Answer answer() {
     isNotNull();
+    requireNoFailure();
     if (answer == null) {
       answer = Ablation.answer(actual, Ablation.UNLIMITED);
     }
@@ -191,6 +193,7 @@ public final class RunAssert extends AbstractAssert<RunAssert, RunResult> {
 
   private RunAssert is(String property, Result expected) {
     isNotNull();
+    requireNoFailure();
     PropertyVerdict verdict = actual.property(property);
     named = verdict;
     requireTelling(verdict);
@@ -209,6 +212,13 @@ public final class RunAssert extends AbstractAssert<RunAssert, RunResult> {
       throw deviation(
           trivial.sentence(property.name())
               + " An assertion on it gives the same result for any system.");
+    }
+  }
+
+  /** A run that a model has ended proves nothing, even by a violation before its end. */
+  void requireNoFailure() {
+    if (actual.end().failure() != null) {
+      throw deviation("Expected a complete run, but it failed.");
     }
   }
 
