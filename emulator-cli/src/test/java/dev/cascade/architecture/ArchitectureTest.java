@@ -146,6 +146,7 @@ class ArchitectureTest {
             .filter(c -> c.isAssignableTo(Model.class))
             .filter(c -> c.getPackageName().startsWith("dev.cascade.models"))
             .filter(c -> !c.isInterface() && !isAbstract(c))
+            .filter(c -> !c.getSimpleName().equals("CodeModel")) // made by a test, with its code
             .map(JavaClass::getName)
             .toList();
     List<String> registered =

@@ -70,6 +70,8 @@ final class Orders {
     EXCEPTIONS.put("dev.cascade.metrics.Readings", "remembers what was looked up");
     EXCEPTIONS.put("dev.cascade.network.Network", "answers for links by their ends");
     EXCEPTIONS.put("dev.cascade.property.TickView", "remembers what was read at one tick");
+    EXCEPTIONS.put("dev.cascade.models.code.CallRewriter", "remembers what was looked up");
+    EXCEPTIONS.put("dev.cascade.models.code.Sentry", "answers whether a generator is a copy's own");
     EXCEPTIONS.put("dev.cascade.models.service.Server", "answers for endpoints by path");
   }
 

@@ -65,6 +65,9 @@ final class Rules {
   private static final String MODELS = "dev.cascade.models..";
   private static final String ENGINE = "dev.cascade.engine..";
 
+  /** Gives users' code the JDK's interfaces, and rewrites its classes (docs/adr/0016). */
+  private static final String CODE = "dev.cascade.models.code";
+
   /** Core is what is neither a model nor the command line. */
   private static final DescribedPredicate<JavaClass> IN_CORE =
       resideInAPackage("dev.cascade..")
@@ -73,7 +76,7 @@ final class Rules {
 
   /** Packages that may have exemptions: those that drive a run, not the emulated code. */
   static final List<String> PACKAGES_WITH_EXCEPTIONS =
-      List.of("dev.cascade.engine", "dev.cascade.run", "dev.cascade.cluster");
+      List.of("dev.cascade.engine", "dev.cascade.run", "dev.cascade.cluster", CODE);
 
   /** Classes that may use clocks, entropy or threads, each with its reason. */
   static final Map<String, String> EXCEPTIONS =
@@ -103,6 +106,7 @@ final class Rules {
               "waits a limited time for other JVMs; one thread that joins again after a cut"),
           Map.entry("dev.cascade.cluster.Children", "one thread that reads a child's stderr"),
           Map.entry("dev.cascade.cluster.Parent", "one thread that waits for the parent's end"),
+          Map.entry(CODE + ".CodeProcess", "a Random for users' code, seeded from the run's"),
           Map.entry("dev.cascade.cluster.ClusterKey", "secrets must be random"));
 
   static final List<Ban> CLOCKS_ENTROPY_THREADS =
@@ -303,6 +307,8 @@ final class Rules {
         classes()
             .that()
             .resideInAPackage(MODELS)
+            .and()
+            .resideOutsideOfPackage(CODE)
             .should()
             .onlyDependOnClassesThat(
                 describe(

@@ -43,7 +43,7 @@ public final class EntryPlacement {
   }
 
   /** Returns the placement for a model with this configuration. */
-  <C> Placement<C> with(C config) {
+  public <C> Placement<C> with(C config) {
     return new View<>(() -> config);
   }
 

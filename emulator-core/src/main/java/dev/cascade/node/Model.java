@@ -35,6 +35,11 @@ public interface Model<C> {
   /** Puts an entry's processes on hosts. Called once for each entry in every shard. */
   void place(Placement<C> placement);
 
+  /** The same, for a model whose processes depend on the settings of other entries. */
+  default void place(Placement<C> placement, Surroundings others) {
+    place(placement);
+  }
+
   /**
    * Other entries that this configuration refers to; they must exist and have one of the allowed
    * models.

@@ -38,7 +38,7 @@ public record Design(EngineSettings settings, List<Entry> entries) {
     }
     for (MethodStep step : MetricVocabulary.steps(scenario)) {
       if (step.deed() instanceof MethodStep.Configure configure) {
-        entries.add(entry(configure.entry()).release(step.name()));
+        entries.add(entry(configure.entry(), others).release(step.name()));
       }
     }
     EngineSettings settings =
@@ -52,9 +52,12 @@ public record Design(EngineSettings settings, List<Entry> entries) {
     return new Design(settings, entries);
   }
 
-  private static <C> Entry entry(TopologyEntry<C> entry) {
-    return Entry.of(
-        entry.name(), entry.model(), entry.config(), entry.replicas(), Blueprint.zonesOf(entry));
+  private static <C> Entry entry(TopologyEntry<C> entry, Surroundings others) {
+    return new Entry(
+        entry.name(),
+        placement -> entry.model().place(placement.with(entry.config()), others),
+        entry.replicas(),
+        Blueprint.zonesOf(entry));
   }
 
   private static Entry withSessions(TopologyEntry<?> entry, Surroundings others) {
@@ -65,7 +68,7 @@ public record Design(EngineSettings settings, List<Entry> entries) {
         limits.put(name, limit);
       }
     }
-    Entry plain = entry(entry);
+    Entry plain = entry(entry, others);
     return new Entry(
         plain.name(),
         plain.place().andThen(placement -> limits.forEach(placement::sessions)),

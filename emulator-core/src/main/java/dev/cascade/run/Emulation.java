@@ -1,5 +1,6 @@
 package dev.cascade.run;
 
+import dev.cascade.engine.RunFailure;
 import dev.cascade.engine.WorkCounts;
 import dev.cascade.engine.host.CpuUse;
 import dev.cascade.metrics.Readings;
@@ -14,6 +15,7 @@ import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.ScenarioBuilder;
 import dev.cascade.scenario.ScenarioFile;
 import dev.cascade.scenario.Timing;
+import dev.cascade.scenario.TopologyEntry;
 import dev.cascade.scenario.patch.ScenarioPatch;
 import dev.cascade.schedule.Schedule;
 import java.time.Duration;
@@ -141,6 +143,17 @@ public final class Emulation implements AutoCloseable {
         scenario.active(),
         (changes(patch, "seed") ? written : scenario.timing()).seed(),
         (changes(patch, "schedule") ? written : scenario.timing()).schedule());
+  }
+
+  /**
+   * The same emulation with a test's own entry, not started. The entry replaces the load or entry
+   * of its name, if there is one, and keeps its zones unless it has some.
+   *
+   * @throws dev.cascade.scenario.ScenarioException if the result cannot be run
+   */
+  public Emulation with(TopologyEntry<?> entry) {
+    Timing timing = scenario.timing();
+    return variant(file().with(entry), scenario.active(), timing.seed(), timing.schedule());
   }
 
   private static boolean changes(ScenarioPatch patch, String key) {
@@ -394,8 +407,16 @@ public final class Emulation implements AutoCloseable {
    * where there is no data.
    *
    * @throws dev.cascade.property.ExpressionException if the expression is invalid
+   * @throws IllegalStateException if the run has failed, since its numbers then prove nothing
    */
   public @Nullable Double value(String expression) {
+    RunFailure failure = finished != null ? finished.result().end().failure() : running().failure();
+    if (failure != null) {
+      throw new IllegalStateException(
+          "The run failed at %s in %s: %s"
+              .formatted(DurationText.format(now()), failure.actor(), failure.message()),
+          failure.cause());
+    }
     Readings readings = readings();
     return Expression.number(expression, MetricVocabulary.vocabulary(scenario))
         .measure(readings, readings.store().ticks() - 1);

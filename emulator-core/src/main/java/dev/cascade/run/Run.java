@@ -185,6 +185,10 @@ public final class Run implements AutoCloseable {
     return failure != null || ending != null;
   }
 
+  @Nullable RunFailure failure() {
+    return failure;
+  }
+
   /**
    * Advances to the next tick or step, but not past the given time. Pauses do not affect the run's
    * result.

@@ -68,6 +68,13 @@ public final class ModelCatalog {
     return new ModelCatalog(all, metrics, events);
   }
 
+  /** Returns a copy that has this model under its name. */
+  ModelCatalog with(Model<?> model) {
+    SortedMap<String, Model<?>> all = new TreeMap<>(models);
+    all.put(model.name(), model);
+    return new ModelCatalog(all, metrics, events);
+  }
+
   /** Whether the model that this catalog has under a model's name behaves as that one does. */
   boolean standsFor(Model<?> model) {
     Model<?> known = models.get(model.name());

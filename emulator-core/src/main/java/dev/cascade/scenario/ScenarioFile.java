@@ -152,10 +152,35 @@ public final class ScenarioFile {
     return derived(given.patched(patch));
   }
 
+  /**
+   * The file with an entry whose model it need not know, in place of any of the same name.
+   *
+   * @throws ScenarioException if the result cannot be run
+   */
+  public ScenarioFile with(TopologyEntry<?> entry) {
+    checkWritten();
+    ScenarioPatch patch = ScenarioPatch.EMPTY;
+    for (Section section : List.of(Section.TOPOLOGY, Section.LOAD)) {
+      if (given.names(section).contains(entry.name())) {
+        patch = patch.remove(section.key + "." + entry.name());
+      }
+    }
+    patch = patch.add(Section.TOPOLOGY.key, Rendering.value(entry));
+    List<String> zones = scenario().entry(entry.name()).map(TopologyEntry::zones).orElse(List.of());
+    if (entry.zones().isEmpty() && !zones.isEmpty()) {
+      patch = patch.set("topology." + entry.name() + ".zones", zones);
+    }
+    return derived(given.patched(patch), catalog.with(entry.model()));
+  }
+
   private ScenarioFile derived(ScenarioDocument changed) {
+    return derived(changed, catalog);
+  }
+
+  private ScenarioFile derived(ScenarioDocument changed, ModelCatalog models) {
     Problems problems = new Problems();
     Tree uses = given.get(Section.EXPERIMENTS) == null ? also : null;
-    ScenarioFile file = new ScenarioFile(changed, uses, contained, catalog, problems, false);
+    ScenarioFile file = new ScenarioFile(changed, uses, contained, models, problems, false);
     problems.throwIfAny();
     return file;
   }

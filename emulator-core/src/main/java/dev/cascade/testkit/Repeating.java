@@ -10,6 +10,7 @@ import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.ScenarioException;
 import dev.cascade.scenario.ScenarioReader;
 import dev.cascade.scenario.ScenarioSource;
+import java.lang.reflect.Modifier;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.ServiceConfigurationError;
@@ -61,7 +62,9 @@ final class Repeating {
     }
   }
 
+  /** Whether a model is built in. One that is not public is no service: it holds a test's code. */
   static boolean isOwn(Model<?> model) {
-    return model.getClass().getName().startsWith(OWN_MODELS);
+    Class<?> type = model.getClass();
+    return type.getName().startsWith(OWN_MODELS) && Modifier.isPublic(type.getModifiers());
   }
 }

@@ -1,0 +1,65 @@
+package dev.cascade.models.code;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.instrument.Instrumentation;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.jar.Attributes;
+import java.util.jar.JarEntry;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
+import javax.management.JMException;
+import javax.management.ObjectName;
+import org.jspecify.annotations.Nullable;
+
+/** The Java agent that this JVM loads into itself, by its command JVMTI.agent_load; no API. */
+public final class Agent {
+  private static volatile @Nullable Instrumentation given;
+
+  private Agent() {}
+
+  /** Called by the JVM. */
+  public static void agentmain(String arguments, Instrumentation instrumentation) {
+    given = instrumentation;
+  }
+
+  /** Loads the agent, and returns what the JVM has given it. */
+  static Instrumentation load() throws IOException, JMException, ReflectiveOperationException {
+    Path jar = Files.createTempFile("cascade-agent", ".jar");
+    jar.toFile().deleteOnExit();
+    write(jar);
+    Object answer =
+        ManagementFactory.getPlatformMBeanServer()
+            .invoke(
+                new ObjectName("com.sun.management:type=DiagnosticCommand"),
+                "jvmtiAgentLoad",
+                new Object[] {new String[] {"\"" + jar + "\""}},
+                new String[] {String[].class.getName()});
+    // The JVM starts agents in the system class loader, which need not be this class's.
+    var field =
+        ClassLoader.getSystemClassLoader()
+            .loadClass(Agent.class.getName())
+            .getDeclaredField("given");
+    field.setAccessible(true);
+    if (field.get(null) instanceof Instrumentation instrumentation) {
+      return instrumentation;
+    }
+    throw new JMException(String.valueOf(answer).strip());
+  }
+
+  private static void write(Path jar) throws IOException {
+    Manifest manifest = new Manifest();
+    manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
+    manifest.getMainAttributes().putValue("Agent-Class", Agent.class.getName());
+    manifest.getMainAttributes().putValue("Can-Retransform-Classes", "true");
+    String file = Agent.class.getName().replace('.', '/') + ".class";
+    try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar), manifest);
+        InputStream own = Objects.requireNonNull(Agent.class.getResourceAsStream("/" + file))) {
+      out.putNextEntry(new JarEntry(file));
+      own.transferTo(out);
+    }
+  }
+}

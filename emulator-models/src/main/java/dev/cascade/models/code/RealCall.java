@@ -1,0 +1,216 @@
+package dev.cascade.models.code;
+
+import static dev.cascade.models.code.RealCall.Kind.BLOCKING;
+import static dev.cascade.models.code.RealCall.Kind.CLOCK;
+import static dev.cascade.models.code.RealCall.Kind.NETWORK;
+import static dev.cascade.models.code.RealCall.Kind.RANDOM;
+import static dev.cascade.models.code.RealCall.Kind.THREAD;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A rule for calls that leave the emulation, and the table of all such rules.
+ *
+ * @param owner matches the type that a call names, as in {@code java.lang.System}
+ * @param method matches the start of its name and descriptor, as in {@code nanoTime()J}
+ * @param applies decides by the receiver, if there is one, and the arguments
+ */
+record RealCall(
+    Kind kind, Pattern owner, Pattern method, BiPredicate<Sentry, @Nullable Object[]> applies) {
+
+  enum Kind {
+    CLOCK("which reads the real clock. Use host.clock() or host.nanoTime()"),
+    RANDOM("which draws numbers that the run's seed does not decide. Use host.random()"),
+    THREAD("which runs code on a real thread or timer. Use host.scheduler()"),
+    NETWORK("which uses the real network. Use host.httpClient()"),
+    BLOCKING("which would block the emulation. Use sendAsync, callbacks and host.scheduler()");
+
+    private final String advice;
+
+    Kind(String advice) {
+      this.advice = advice;
+    }
+
+    String explanation() {
+      return advice + ", or test this code against a real port with emulation.expose(...).";
+    }
+
+    /** Whether the call is prevented; others go on, so that no library is left half changed. */
+    boolean mustNotRun() {
+      return this == NETWORK || this == BLOCKING;
+    }
+  }
+
+  private static final String CONCURRENT = "java.util.concurrent.[\\w.]+";
+  private static final String STAGES = "java.util.concurrent.Complet(ableFuture|ionStage)";
+  private static final String GENERATORS =
+      "java.util.(Random|SplittableRandom|concurrent.ThreadLocalRandom|random.RandomGenerator.*)"
+          + "|java.security.SecureRandom";
+
+  /** The first rule that matches a call judges it. */
+  static final List<RealCall> ALL =
+      List.of(
+          always(CLOCK, "java.lang.System", "nanoTime|currentTimeMillis"),
+          ifLast(CLOCK, "java.time.[\\w.]+", "now\\(Ljava/time/Clock", RealCall::isSystemClock),
+          always(CLOCK, "java.time.[\\w.]+", "now\\("),
+          ifFirst(
+              CLOCK, "java.time.(Clock|InstantSource)", "instant|millis", RealCall::isSystemClock),
+          always(CLOCK, "java.util.(Date|GregorianCalendar)", "<init>\\(\\)"),
+          always(CLOCK, "java.util.Calendar", "getInstance"),
+          // Failsafe stamps every attempt, which matters only to code that reads the stamps.
+          always(CLOCK, "dev.failsafe.[\\w.]*Execution\\w*", "getElapsed|getStartTime"),
+          always(CLOCK, "dev.failsafe.event.\\w+", "getElapsed|getStartTime"),
+          ifFirst(
+              CLOCK, "dev.failsafe.RetryPolicyConfig", "getMaxDuration", RealCall::hasMaxDuration),
+          always(RANDOM, "java.lang.(Strict)?Math", "random"),
+          always(RANDOM, "java.util.UUID", "randomUUID"),
+          always(RANDOM, "java.util.Collections", "shuffle\\(Ljava/util/List;\\)"),
+          rule(RANDOM, "java.util.Collections", "shuffle", (by, all) -> isForeign(by, all[1])),
+          rule(
+              RANDOM,
+              GENERATORS,
+              "next|ints|longs|doubles|split|generateSeed",
+              (by, all) -> isForeign(by, all[0])),
+          always(THREAD, "java.lang.Thread(.Builder.*)?", "start"),
+          always(THREAD, "java.util.Timer", "schedule"),
+          ifFirst(THREAD, CONCURRENT, "execute|submit|schedule|invoke", RealCall::isRealExecutor),
+          ifLast(THREAD, STAGES, "\\w+Async\\(.*/Executor;\\)", RealCall::isRealExecutor),
+          ifFirst(THREAD, STAGES, "\\w+Async\\(", stage -> !(stage instanceof HostFuture)),
+          ifFirst(
+              THREAD,
+              STAGES,
+              "orTimeout|completeOnTimeout",
+              stage -> !(stage instanceof HostFuture) && isPending(stage)),
+          ifFirst(NETWORK, "java.net.http.HttpClient", "send", RealCall::isOfJdk),
+          always(
+              NETWORK, "java.net.Socket", "connect|<init>\\(Ljava/(lang/String|net/InetAddress)"),
+          always(NETWORK, "java.nio.channels.\\w*SocketChannel", "connect|open\\(Ljava/net/Socket"),
+          always(
+              NETWORK,
+              "java.net.HttpURLConnection|javax.net.ssl.HttpsURLConnection",
+              "connect|getResponseCode|get(In|Out)putStream"),
+          ifFirst(BLOCKING, "java.lang.Thread", "sleep", time -> !isZero(time)),
+          ifLast(BLOCKING, "java.util.concurrent.TimeUnit", "sleep", time -> !isZero(time)),
+          always(BLOCKING, "java.lang.Object", "wait\\("),
+          always(BLOCKING, "java.util.concurrent.locks.(LockSupport|Condition)", "park|await"),
+          ifFirst(
+              BLOCKING,
+              "java.util.concurrent.\\w*Future\\w*",
+              "(get|join)\\(",
+              RealCall::isPending),
+          rule(
+              BLOCKING,
+              "java.util.concurrent.(Semaphore|CountDownLatch|\\w*Blocking\\w+)",
+              "acquire|await|take|(tryAcquire|poll)\\(J",
+              (by, all) -> isEmpty(all[0]) && !(all.length == 3 && isZero(all[1]))));
+
+  /** Constructors and methods that seed their receiver. */
+  static final Pattern SEEDS_RECEIVER =
+      Pattern.compile("java.util.(Splittable)?Random.(<init>|setSeed)\\(J\\)V");
+
+  /** Methods that return a generator that is seeded, or derived from one that was checked. */
+  static final Pattern SEEDS_RESULT =
+      Pattern.compile(
+          "java.util.(random.\\S+|Random|SplittableRandom).(create\\([J\\[]|split\\(|from\\(|copy).*");
+
+  /**
+   * Methods whose reading of the clock decides nothing, by the sources of Resilience4j 2.3.0,
+   * Failsafe 3.3.2 and Jackson 2.21, which seeds a hash table. Rules above catch the uses of
+   * Failsafe's stamps.
+   */
+  private static final Pattern HARMLESS =
+      Pattern.compile(
+          "io.github.resilience4j.\\w+.(event|registry).Abstract"
+              + "(Bulkhead|CircuitBreaker|RateLimiter|Registry|Retry|TimeLimiter)Event.<init>"
+              + "|dev.failsafe.ExecutionImpl.(preExecute|getElapsedTime|getElapsedAttemptTime)"
+              + "|dev.failsafe.event.ExecutionEvent.get\\w+"
+              + "|dev.failsafe.internal.RetryPolicyExecutor.onFailure"
+              + "|com.fasterxml.jackson.core.sym.ByteQuadsCanonicalizer.createRoot");
+
+  static boolean isHarmless(String caller) {
+    return HARMLESS.matcher(caller).matches();
+  }
+
+  /** Returns the way out for a library's method, after a space; empty if none is known. */
+  static String hint(String caller) {
+    if (caller.startsWith("io.github.resilience4j.circuitbreaker.CircuitBreakerConfig.")) {
+      return " Resilience4j's breaker needs clock(clock) and"
+          + " currentTimestampFunction(Clock::millis, MILLISECONDS).";
+    } else if (caller.startsWith("io.github.resilience4j.core.IntervalFunction")) {
+      return " Give Resilience4j an IntervalFunction that draws its jitter from host.random().";
+    }
+    return "";
+  }
+
+  private static RealCall rule(
+      Kind kind, String owner, String method, BiPredicate<Sentry, @Nullable Object[]> applies) {
+    return new RealCall(kind, Pattern.compile(owner), Pattern.compile(method), applies);
+  }
+
+  private static RealCall always(Kind kind, String owner, String method) {
+    return rule(kind, owner, method, (by, all) -> true);
+  }
+
+  private static RealCall ifFirst(Kind kind, String owner, String method, Predicate<Object> test) {
+    return rule(kind, owner, method, (by, all) -> holds(test, all[0]));
+  }
+
+  private static RealCall ifLast(Kind kind, String owner, String method, Predicate<Object> test) {
+    return rule(kind, owner, method, (by, all) -> holds(test, all[all.length - 1]));
+  }
+
+  private static boolean holds(Predicate<Object> test, @Nullable Object value) {
+    return value != null && test.test(value);
+  }
+
+  private static boolean isOfJdk(Object value) {
+    String module = value.getClass().getModule().getName();
+    return module != null && (module.startsWith("java.") || module.startsWith("jdk."));
+  }
+
+  /** The JDK's offset and tick clocks show the clock under them only in their text. */
+  private static boolean isSystemClock(Object clock) {
+    return isOfJdk(clock) && clock.toString().matches(".*\\bSystem(Clock|InstantSource)\\b.*");
+  }
+
+  /** A generator with a fixed seed that others made is foreign too: copies and runs share it. */
+  private static boolean isForeign(Sentry by, @Nullable Object generator) {
+    return generator != null && isOfJdk(generator) && !by.owns(generator);
+  }
+
+  private static boolean isRealExecutor(Object value) {
+    return value instanceof ThreadPoolExecutor || (value instanceof Executor && isOfJdk(value));
+  }
+
+  private static boolean isPending(Object value) {
+    return value instanceof Future<?> future && !future.isDone();
+  }
+
+  private static boolean isZero(@Nullable Object time) {
+    return time instanceof Long amount && amount <= 0;
+  }
+
+  private static boolean isEmpty(@Nullable Object awaited) {
+    return (awaited instanceof Semaphore permits && permits.availablePermits() <= 0)
+        || (awaited instanceof CountDownLatch latch && latch.getCount() > 0)
+        || (awaited instanceof Collection<?> queue && queue.isEmpty());
+  }
+
+  private static boolean hasMaxDuration(Object config) {
+    try {
+      return config.getClass().getMethod("getMaxDuration").invoke(config) != null;
+    } catch (ReflectiveOperationException unreadable) {
+      throw new LinkageError("Failsafe's RetryPolicyConfig has changed.", unreadable);
+    }
+  }
+}

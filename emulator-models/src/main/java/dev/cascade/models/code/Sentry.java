@@ -1,0 +1,137 @@
+package dev.cascade.models.code;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.WeakHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Watches the turns of one copy. It keeps the first failure and throws it when the turn ends, since
+ * futures and libraries swallow what is thrown inside them.
+ */
+final class Sentry {
+  private static final ThreadLocal<@Nullable Sentry> IN_TURN = new ThreadLocal<>();
+
+  private final String host;
+  private final List<String> allowed;
+  private final boolean detects;
+  private final Set<Object> generators = Collections.newSetFromMap(new WeakHashMap<>());
+  private volatile @Nullable Throwable failure; // a foreign thread may set it
+
+  Sentry(String host, List<String> allowed, boolean detects) {
+    this.host = host;
+    this.allowed = allowed;
+    this.detects = detects;
+  }
+
+  /** The sentry of the copy that this thread is running; null if there is none. */
+  static @Nullable Sentry current() {
+    return IN_TURN.get();
+  }
+
+  /** Runs a turn of the copy, and throws its first failure. */
+  void turn(Runnable work) {
+    IN_TURN.set(this);
+    try {
+      work.run();
+    } catch (RuntimeException | AssertionError thrown) {
+      fail(thrown);
+    } finally {
+      IN_TURN.set(null);
+    }
+    if (detects) {
+      Instrumenting.checkComplete();
+    }
+    Throwable first = failure;
+    if (first instanceof RuntimeException unchecked) {
+      throw unchecked;
+    } else if (first instanceof Error error) {
+      throw error;
+    } else if (first != null) {
+      throw new IllegalStateException(first);
+    }
+  }
+
+  /** Fails the run at the end of the turn. */
+  void fail(Throwable cause) {
+    if (failure == null) {
+      failure = cause;
+    }
+  }
+
+  /** Fails the run, and returns an exception for the caller to throw. */
+  IllegalStateException refuse(String message) {
+    IllegalStateException refusal = new IllegalStateException(message);
+    fail(refusal);
+    return refusal;
+  }
+
+  IllegalStateException refuseToBlock(String call) {
+    return refuse("The code calls %s, %s".formatted(call, RealCall.Kind.BLOCKING.explanation()));
+  }
+
+  /** Refuses the use of a service of the host by anything but its own copy. */
+  void checkTurn(String service) {
+    Sentry caller = current();
+    if (!equals(caller)) {
+      throw (caller == null ? this : caller)
+          .refuse(
+              ("The %s of %s is used by %s. Maybe a field is shared between copies or runs, or the"
+                      + " code has a thread of its own? Use it only in that host's tasks.")
+                  .formatted(
+                      service,
+                      host,
+                      caller == null
+                          ? "the thread (" + Thread.currentThread().getName() + ")"
+                          : "the code on " + caller.host));
+    }
+  }
+
+  /** Notes a random generator that this copy has seeded. */
+  void own(Object generator) {
+    generators.add(generator);
+  }
+
+  boolean owns(Object generator) {
+    return generators.contains(generator);
+  }
+
+  /** Judges a call that is about to be made. */
+  void check(RealCall rule, @Nullable Object[] values, String call, String caller) {
+    if (!detects || !applies(rule, values) || allowed.contains(caller) || isInitializingClass()) {
+      return;
+    }
+    IllegalStateException refusal =
+        refuse(
+            "%s calls %s, %s%s If the call cannot affect the result, allow it with JavaCode.allowing(\"%s\")."
+                .formatted(caller, call, rule.kind().explanation(), RealCall.hint(caller), caller));
+    if (rule.kind().mustNotRun()) {
+      throw refusal;
+    }
+  }
+
+  private boolean applies(RealCall rule, @Nullable Object[] values) {
+    try {
+      return rule.applies().test(this, values);
+    } catch (RuntimeException | Error broken) { // the caller might swallow it
+      fail(broken);
+      throw broken;
+    }
+  }
+
+  /** A class is initialized once in a JVM, so a verdict on that would depend on earlier tests. */
+  private static boolean isInitializingClass() {
+    return StackWalker.getInstance()
+        .walk(
+            frames ->
+                frames
+                    .takeWhile(frame -> !isTurn(frame))
+                    .anyMatch(frame -> frame.getMethodName().equals("<clinit>")));
+  }
+
+  private static boolean isTurn(StackWalker.StackFrame frame) {
+    return frame.getClassName().equals(Sentry.class.getName())
+        && frame.getMethodName().equals("turn");
+  }
+}
