@@ -32,8 +32,8 @@ record FailedRun(RunResult result, @Nullable String test) {
   static final class Failure extends AssertionFailedError {
     private static final long serialVersionUID = 1;
 
-    Failure(String message) {
-      super(message);
+    Failure(String message, @Nullable Throwable cause) {
+      super(message, cause);
     }
   }
 
@@ -66,7 +66,7 @@ record FailedRun(RunResult result, @Nullable String test) {
     String command = Repeating.command(result, begun.path().resolve("scenario.yaml"), test);
     lines.add("  run: " + begun.finish(result, AnswerSearch.of(result), command).path());
     lines.add("  repeat: " + command);
-    return new Failure(lines.toString());
+    return new Failure(lines.toString(), failed == null ? null : failed.cause());
   }
 
   private static String line(PropertyVerdict property) {

@@ -1,6 +1,8 @@
 package dev.cascade.testkit;
 
+import dev.cascade.engine.RunFailure;
 import dev.cascade.run.Emulation;
+import dev.cascade.run.batch.Finished;
 import dev.cascade.run.batch.Runner;
 import dev.cascade.scenario.TopologyEntry;
 import java.util.List;
@@ -15,6 +17,19 @@ import org.jspecify.annotations.Nullable;
  * @param runner the test's own runner; null to have one made for each assertion
  */
 record Studies(Emulation emulation, List<Long> seeds, @Nullable Runner runner) {
+  private static final Runner.Listener REFUSE_FAILED =
+      new Runner.Listener() {
+        @Override
+        public void onFinished(Finished<?> run) {
+          RunFailure failure = run.result().end().failure();
+          if (failure != null) {
+            throw new AssertionError(
+                "The run with seed %d failed in %s: %s"
+                    .formatted(run.seed(), failure.actor(), failure.message()),
+                failure.cause());
+          }
+        }
+      };
 
   /**
    * Runs a study. Behaviors and predicates of a test may share its fields, so unless the test has
@@ -34,7 +49,7 @@ record Studies(Emulation emulation, List<Long> seeds, @Nullable Runner runner) {
                 .map(TopologyEntry::model)
                 .allMatch(Repeating::isOwn);
     try (Runner own = isSerial ? Runner.inCallingThread() : Runner.onAllCores()) {
-      return study.apply(own);
+      return study.apply(own.listener(REFUSE_FAILED));
     }
   }
 

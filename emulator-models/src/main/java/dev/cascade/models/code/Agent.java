@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The Java agent that this JVM loads into itself, by its command JVMTI.agent_load; no API. */
 public final class Agent {
+  @SuppressWarnings("UnusedVariable") // load() reads it by reflection
   private static volatile @Nullable Instrumentation given;
 
   private Agent() {}

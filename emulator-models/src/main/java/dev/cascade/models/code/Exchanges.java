@@ -39,6 +39,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Exchanges {
   private static final Duration FOREVER = Duration.ofNanos(HostScheduler.FOREVER_NANOS);
+  private static final long SECOND_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final Env<CodeProcess.Step> env;
   private final Sentry sentry;
@@ -46,6 +47,8 @@ final class Exchanges {
   private final ClientMeter meter;
   private final SortedMap<String, Target> targets = new TreeMap<>();
   private int open;
+  private boolean isMeterDue;
+  private boolean hasEnded; // a request, in this second
 
   private static final class Target {
     final RoundRobin turns;
@@ -67,11 +70,24 @@ final class Exchanges {
     this.timers = new HostScheduler(env, sentry);
     this.meter = new ClientMeter(env.metrics(), env.host().entry(), paths);
     upstreams.forEach(this::follow);
-    sentry.turn(
-        () -> {
-          var unused =
-              timers.scheduleWithFixedDelay(() -> meter.secondPassed(open), 1, 1, TimeUnit.SECONDS);
-        });
+  }
+
+  /** Updates the gauges at the next full second; an idle copy costs no events. */
+  private void meterSoon() {
+    if (!isMeterDue) {
+      isMeterDue = true;
+      long wait = SECOND_NANOS - env.monotonicNanos() % SECOND_NANOS;
+      var unused = timers.schedule(this::onSecondPassed, wait, TimeUnit.NANOSECONDS);
+    }
+  }
+
+  private void onSecondPassed() {
+    meter.secondPassed(open);
+    isMeterDue = false;
+    if (hasEnded) {
+      hasEnded = false;
+      meterSoon(); // the goodput falls back to zero
+    }
   }
 
   private void follow(String name, Upstream upstream) {
@@ -102,6 +118,7 @@ final class Exchanges {
     }
     Exchange exchange = new Exchange(request, target, toConnect);
     open++;
+    meterSoon();
     exchange.send();
     return exchange.answer.thenCompose(answer -> Response.read(request, answer, handler));
   }
@@ -187,6 +204,8 @@ final class Exchanges {
         return;
       }
       open--;
+      hasEnded = true;
+      meterSoon();
       meter.ended(label, Ending.of(outcome), env.monotonicNanos() - startNanos);
       if (Ending.failure(outcome) == RetryOn.TOO_MANY_REQUESTS) {
         meter.rateLimited();

@@ -133,7 +133,7 @@ final class HostScheduler implements ScheduledExecutorService {
 
   @Override
   public void execute(Runnable command) {
-    accept(new Task<>(callable(command, null), 0, false), 0, TimeUnit.NANOSECONDS);
+    var unused = submit(command);
   }
 
   @Override

@@ -34,7 +34,7 @@ final class Instrumenting implements ClassFileTransformer {
           "org/apache/logging/");
 
   private static boolean isInstalled;
-  private static volatile @Nullable IllegalStateException gap;
+  private static volatile @Nullable String gap; // a class that could not be rewritten, and why
 
   private final List<ProtectionDomain> cascade =
       List.of(Env.class.getProtectionDomain(), Host.class.getProtectionDomain());
@@ -61,7 +61,7 @@ final class Instrumenting implements ClassFileTransformer {
         | UnmodifiableClassException
         | RuntimeException
         | LinkageError failed) {
-      throw unable("this JVM", failed);
+      throw unable("this JVM (" + failed + ")", failed);
     }
   }
 
@@ -80,19 +80,19 @@ final class Instrumenting implements ClassFileTransformer {
 
   /** Throws if a class could not be rewritten. */
   static void checkComplete() {
-    IllegalStateException seen = gap;
+    String seen = gap;
     if (seen != null) {
-      throw seen;
+      throw unable(seen, null);
     }
   }
 
-  private static IllegalStateException unable(String where, Throwable cause) {
+  private static IllegalStateException unable(String where, @Nullable Throwable cause) {
     return new IllegalStateException(
-        ("Calls to the real clock, randomness and threads cannot be detected in %s (%s). The"
+        ("Calls to the real clock, randomness and threads cannot be detected in %s. The"
                 + " detection needs net.bytebuddy:byte-buddy, which AssertJ brings, in a version"
                 + " that reads your classes, and a JVM that loads agents"
                 + " (-XX:+EnableDynamicAgentLoading). JavaCode.withoutDetection() runs without it.")
-            .formatted(where, cause),
+            .formatted(where),
         cause);
   }
 
@@ -136,7 +136,7 @@ final class Instrumenting implements ClassFileTransformer {
           ? CallRewriter.rewrite(bytes)
           : null;
     } catch (RuntimeException | LinkageError failed) { // the JVM would ignore it
-      gap = unable(String.valueOf(name), failed);
+      gap = "%s (%s)".formatted(name, failed);
       return null;
     }
   }

@@ -42,6 +42,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.slf4j.LoggerFactory;
 
 /** Calls that leave the emulation fail the run, even if they are caught; their twins do not. */
+@SuppressWarnings({
+  "FutureReturnValueIgnored",
+  "JavaUtilDate",
+  "UnusedCollectionModifiedInPlace"
+}) // only the calls matter
 class DetectionScenarioTest {
   private static final Random SHARED = new Random(7);
   private static final Clock SYSTEM = Clock.systemUTC();
@@ -189,6 +194,7 @@ class DetectionScenarioTest {
         List.of(
             () -> EmulationAssertions.assertThat(emulation.withSeed(1).run()).violates("busy"),
             () -> EmulationAssertions.assertThat(emulation).isRepeatable(),
+            () -> EmulationAssertions.assertThat(emulation).mitigation("second").beats("base"),
             () ->
                 EmulationAssertions.assertThat(emulation)
                     .claim("anything", run -> true)

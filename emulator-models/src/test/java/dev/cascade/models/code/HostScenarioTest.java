@@ -14,8 +14,10 @@ import dev.cascade.models.service.ServiceModel;
 import dev.cascade.run.Emulation;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.Settings;
+import dev.cascade.scenario.TopologyEntry;
 import dev.cascade.scenario.patch.ScenarioPatch;
 import dev.cascade.testkit.EmulationAssertions;
+import dev.cascade.testkit.Processes;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -27,6 +29,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Function;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Test;
 
 /** The services of a host behave as the JDK's do, in emulated time. */
@@ -81,6 +84,32 @@ class HostScenarioTest {
             emulation.counter(
                 "http_client_requests_total{load=\"users\",path=\"/orders/{id}\",outcome=\"success\"}"))
         .isEqualTo(1);
+  }
+
+  @Test
+  void gaugesFollowARequestThatSpansSeconds() {
+    // It is sent at 1.5 s, and answered just after 6 s.
+    Emulation emulation =
+        Shop.with(
+                host ->
+                    host.scheduler()
+                        .schedule(
+                            () -> send(host.httpClient(), order().timeout(ofSeconds(9))),
+                            1500,
+                            MILLISECONDS),
+                PAUSE)
+            .start();
+    List<Double> open = new ArrayList<>();
+    List<Double> goodput = new ArrayList<>();
+    for (int second : new int[] {1, 4, 9}) {
+      emulation.advanceTo(ofSeconds(second));
+      open.add(emulation.gauge("http_client_requests_open"));
+      goodput.add(emulation.gauge("http_client_goodput"));
+    }
+    emulation.close();
+
+    assertThat(open).containsExactly(0.0, 1.0, 0.0);
+    assertThat(goodput).containsOnly(0.0);
   }
 
   @Test
@@ -269,6 +298,72 @@ class HostScenarioTest {
         .claim("it runs", run -> run.end().failure() == null)
         .holdsInAtLeast(0.5)
         .withConfidence(0.8);
+  }
+
+  @Test
+  void aServerGetsPathAndHeadersButNoDeadlineAndMayAskForAWait() {
+    TopologyEntry<?> server =
+        Processes.<dev.cascade.models.http.HttpRequest>process(
+            "api",
+            env ->
+                Behaviors.receiveMessage(
+                    asked -> {
+                      seen.add(asked.path() + " " + asked.headers() + " " + asked.deadlineNanos());
+                      env.reply(
+                          asked.replyTo(),
+                          dev.cascade.models.http.HttpResponse.TOO_MANY_REQUESTS.retryAfter(
+                              ofSeconds(3)));
+                      return Behaviors.same();
+                    }));
+    Emulation emulation =
+        Shop.with(
+            host ->
+                send(host.httpClient(), order().header("End-User", "jason"))
+                    .thenAccept(
+                        r ->
+                            note(
+                                host,
+                                r.statusCode() + " " + r.headers().allValues("Retry-After"))));
+
+    assertThat(ran(emulation.with(server)).counter("http_client_rate_limited_total")).isEqualTo(1);
+    assertThat(seen).containsExactly("/orders/7 {end-user=jason} -1", "0 429 [3]");
+  }
+
+  @Test
+  void aUriCanNameAServiceOfACluster() {
+    String cluster =
+        """
+        {name: cluster, model: kubernetes, replicas: 1, config: {warmStart: true, deployments: [
+          {name: cart, replicas: 1, cores: 0.5, nodePorts: [30080],
+           server: {threads: 2, queue: {capacity: 5}, endpoints: [{path: /, hold: 1ms}]}}]}}""";
+    Emulation emulation =
+        Shop.with(host -> {})
+            .with(ScenarioPatch.EMPTY.add("topology", cluster))
+            .with(everySecond("http://cart.cluster/").calling("cluster/cart").entry("users", 1));
+
+    assertThat(ran(emulation).counter("http_client_requests_total{path=\"/\",outcome=\"success\"}"))
+        .isEqualTo(10);
+  }
+
+  @Test
+  void requestsFollowAnAutoscaledTarget() {
+    // At 2 % CPU the autoscaler adds a second replica; then the first one is cut off.
+    Emulation emulation =
+        Shop.with(
+                everySecond("http://api/orders/1"),
+                1,
+                CUT.replace("api", "api-1").replace("1s", "100s"))
+            .with(
+                ScenarioPatch.EMPTY
+                    .set("duration", "120s")
+                    .add(
+                        "topology",
+                        "{name: scaler, model: autoscaler, config: {target: api, minReplicas: 1,"
+                            + " maxReplicas: 2, averageUtilization: 1%, startTime: 1s}}"));
+
+    assertThat(
+            ran(emulation).value("rate('http_client_requests_total{outcome=\"success\"}', '10s')"))
+        .isGreaterThanOrEqualTo(0.5);
   }
 
   @Test
