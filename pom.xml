@@ -62,6 +62,7 @@
     <jspecify.version>1.0.1</jspecify.version>
     <slf4j.version>2.0.17</slf4j.version>
     <logback.version>1.6.6</logback.version>
+    <netty.version>4.2.22.Final</netty.version>
     <picocli.version>4.7.7</picocli.version>
 
     <!-- Tests -->
@@ -149,6 +150,13 @@
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-statistics-bom</artifactId>
         <version>${commons-statistics.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.netty</groupId>
+        <artifactId>netty-bom</artifactId>
+        <version>${netty.version}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>

@@ -97,6 +97,7 @@ final class Rules {
           Map.entry(
               "dev.cascade.run.remote.Workers",
               "threads that stand for other JVMs; waits for idle ones"),
+          Map.entry("dev.cascade.run.Exposure", "follows the wall clock for real clients"),
           Map.entry("dev.cascade.run.remote.RunPool", "one thread for each of many runs"),
           Map.entry("dev.cascade.run.batch.Runner", "ends a search after a time limit"),
           Map.entry("dev.cascade.run.remote.RunServer", "the same for runs of another JVM"),

@@ -50,6 +50,7 @@ final class AnswerWords {
     if (facts.harm() == null && violated == null) {
       sentences.addAll(properties.undisturbed());
     }
+    sentences.addAll(RealClientWords.of(run.result(), facts));
     return sentences;
   }
 

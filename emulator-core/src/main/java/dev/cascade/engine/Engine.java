@@ -204,6 +204,23 @@ public final class Engine implements AutoCloseable {
     return eventsOfMembers;
   }
 
+  // ---- real clients, with one shard
+
+  /** Sets the receiver of the processes' outputs. */
+  public void sendOutputTo(Outputs outputs) {
+    shard().transport().sendOutputTo(outputs);
+  }
+
+  /** Time of the next event, in nanoseconds since the start. */
+  public long nextEventNanos() {
+    return shard().nextTimeNanos();
+  }
+
+  /** Whether a new connection would be refused now, by the server's kernel or by a cut. */
+  public boolean refuses(Address client, Address server) {
+    return shard().transport().refuses(client, server);
+  }
+
   // ---- results
 
   /** Message counts by outcome. */

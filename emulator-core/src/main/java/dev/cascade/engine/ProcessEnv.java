@@ -19,6 +19,7 @@ import dev.cascade.node.Metrics;
 import dev.cascade.node.Outcome;
 import dev.cascade.node.ProcessSpec;
 import dev.cascade.node.Purpose;
+import dev.cascade.node.RealClients;
 import dev.cascade.node.ReplyTo;
 import dev.cascade.node.WireMessage;
 import dev.cascade.node.WireRequest;
@@ -505,6 +506,13 @@ final class ProcessEnv<C> implements Env<C>, HostControl, Fleet {
     }
     if (isAlive()) {
       host.event(self.toString(), name, fields);
+    }
+  }
+
+  @Override
+  public void output(RealClients.Output output) {
+    if (isAlive()) {
+      host.shard().transport().outputs().send(host.info().entry(), host.nowNanos(), output);
     }
   }
 

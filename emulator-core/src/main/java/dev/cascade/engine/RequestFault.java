@@ -10,9 +10,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param path the only subject that it affects; null for all requests but health checks
  * @param ratio share of these requests that it affects, 0 to 1
+ * @param count how many it affects at most; each shard counts for itself
  */
 public record RequestFault(
-    HostSet callers, HostSet servers, @Nullable String path, double ratio, Effect effect) {
+    HostSet callers,
+    HostSet servers,
+    @Nullable String path,
+    double ratio,
+    long count,
+    Effect effect) {
   /** The fault's effect on a request. */
   public sealed interface Effect {}
 

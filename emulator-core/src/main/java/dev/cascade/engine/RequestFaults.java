@@ -19,6 +19,7 @@ final class RequestFaults {
 
   private final Shard shard;
   private final Map<String, InForce> byStep = new LinkedHashMap<>();
+  private final Map<String, Long> affected = new LinkedHashMap<>(); // by step
   private final Set<String> reached = new TreeSet<>();
 
   /**
@@ -98,6 +99,7 @@ final class RequestFaults {
     WireRequest request = (WireRequest) message.payload;
     Bill bill = bill(message);
     if (bill.cause.purpose() == Purpose.CONNECTION
+        || affected.getOrDefault(one.step(), 0L) >= fault.count()
         || (fault.path() == null
             ? bill.isProbe
             : !PathPattern.matches(fault.path(), request.subject()))
@@ -125,7 +127,8 @@ final class RequestFaults {
     return Objects.requireNonNull(request.bill, "a request always has a bill");
   }
 
-  private static void count(HostRuntime host, InForce one, String action) {
+  private void count(HostRuntime host, InForce one, String action) {
+    affected.merge(one.step(), 1L, Long::sum);
     host.metrics()
         .counter("fault_requests_total", "step", one.step(), "action", action)
         .increment();

@@ -29,6 +29,7 @@ final class Transport {
   private final Network network;
   private final boolean checked;
   private final Handshakes handshakes;
+  private Outputs outputs = Outputs.NONE;
 
   Transport(Shard shard, Network network, boolean checked) {
     this.shard = shard;
@@ -44,6 +45,28 @@ final class Transport {
 
   Network network() {
     return network;
+  }
+
+  Outputs outputs() {
+    return outputs;
+  }
+
+  void sendOutputTo(Outputs newOutputs) {
+    outputs = newOutputs;
+  }
+
+  /** Whether a connection between two processes of this shard would be refused; changes nothing. */
+  boolean refuses(Address from, Address to) {
+    Fate.Kind way = network.foresee(endOf(from), endOf(to), hopOrNull(from, to));
+    if (way != Fate.Kind.DELIVERED) {
+      return way == Fate.Kind.REJECTED;
+    }
+    HostRuntime host = shard.machines().host(to.host());
+    ProcessQueue process = shard.machines().process(to);
+    return host != null
+        && host.isUp()
+        && (process == null || process.isDead())
+        && network.foresee(endOf(to), endOf(from), null) == Fate.Kind.DELIVERED;
   }
 
   /** Applies or lifts link faults; queued messages continue at the new link rates. */

@@ -1,9 +1,11 @@
 package dev.cascade.fault;
 
+import static dev.cascade.fault.FaultChecks.requireCount;
 import static dev.cascade.fault.FaultChecks.requireDuration;
 import static dev.cascade.fault.FaultChecks.requireLatency;
 import static dev.cascade.fault.FaultDocs.AGAINST;
 import static dev.cascade.fault.FaultDocs.CALLER;
+import static dev.cascade.fault.FaultDocs.COUNT;
 import static dev.cascade.fault.FaultDocs.DIRECTION;
 import static dev.cascade.fault.FaultDocs.DURATION;
 import static dev.cascade.fault.FaultDocs.HOSTS;
@@ -154,6 +156,9 @@ public sealed interface Fault {
 
     /** The share of these requests that is affected. */
     Ratio share();
+
+    /** The number of requests after which it ends; no limit if absent. */
+    @Nullable Integer count();
 
     @Override
     default boolean hasNoAmount() {
@@ -469,10 +474,28 @@ public sealed interface Fault {
               "Status of the failed answers, from 400 to 599. In a protocol without statuses the connection is reset instead.")
           @JsonProperty(defaultValue = "500")
           int status,
-      @JsonPropertyDescription(DURATION) @Nullable Duration duration)
+      @JsonPropertyDescription(DURATION) @Nullable Duration duration,
+      @JsonPropertyDescription(COUNT) @Nullable Integer count)
       implements OnRequests {
+    /** Creates a fault without a count. */
+    public Errors(
+        Target target,
+        @Nullable Target against,
+        @Nullable String path,
+        Ratio share,
+        int status,
+        @Nullable Duration duration) {
+      this(target, against, path, share, status, duration, null);
+    }
+
+    /** Fails the next requests that reach a target, of any caller. */
+    public static Errors next(int count, String target, int status) {
+      return new Errors(Target.of(target), null, null, new Ratio(1), status, null, count);
+    }
+
     public Errors {
       requireDuration(duration);
+      requireCount(count);
       if (status < 400 || status > 599) {
         throw new IllegalArgumentException(
             "The status (" + status + ") of an error must be from 400 to 599. Maybe 503?");
@@ -499,9 +522,27 @@ public sealed interface Fault {
       @JsonPropertyDescription(SHARE) @JsonProperty(defaultValue = "100%") Ratio share,
       @JsonPropertyDescription("Time that the fault adds to each affected request.")
           Duration latency,
-      @JsonPropertyDescription(DURATION) @Nullable Duration duration)
+      @JsonPropertyDescription(DURATION) @Nullable Duration duration,
+      @JsonPropertyDescription(COUNT) @Nullable Integer count)
       implements OnRequests {
+    /** Creates a fault without a count. */
+    public Delay(
+        Target target,
+        @Nullable Target against,
+        @Nullable String path,
+        Ratio share,
+        Duration latency,
+        @Nullable Duration duration) {
+      this(target, against, path, share, latency, duration, null);
+    }
+
+    /** Delays the next requests that reach a target, of any caller. */
+    public static Delay next(int count, String target, Duration latency) {
+      return new Delay(Target.of(target), null, null, new Ratio(1), latency, null, count);
+    }
+
     public Delay {
+      requireCount(count);
       requireLatency(latency);
       requireDuration(duration);
     }

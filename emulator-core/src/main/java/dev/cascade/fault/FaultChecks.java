@@ -8,6 +8,13 @@ import org.jspecify.annotations.Nullable;
 final class FaultChecks {
   private FaultChecks() {}
 
+  static void requireCount(@Nullable Integer count) {
+    if (count != null && count < 1) {
+      throw new IllegalArgumentException(
+          "The count (" + count + ") must be at least 1. Maybe leave it out?");
+    }
+  }
+
   static void requireDuration(@Nullable Duration duration) {
     if (duration != null && (duration.isNegative() || duration.isZero())) {
       throw new IllegalArgumentException(

@@ -33,9 +33,15 @@ public final class FaultText {
   /** Describes some requests: {@code 5 % of the requests from checkout to payments for /charge}. */
   static String requests(Fault.OnRequests fault) {
     Target caller = fault.against();
-    return "%sthe requests%s to %s%s"
+    Integer count = fault.count();
+    String some = fault.share().value() == 1 ? "" : share(fault.share()) + " of ";
+    return "%s%s to %s%s"
         .formatted(
-            fault.share().value() == 1 ? "" : share(fault.share()) + " of ",
+            count == null
+                ? some + "the requests"
+                : some.isEmpty()
+                    ? count == 1 ? "the next request" : "the next " + count + " requests"
+                    : "%sthe requests, %d in all,".formatted(some, count),
             caller == null ? "" : " from " + hosts(caller),
             hosts(fault.target()),
             fault.path() == null ? "" : " for " + fault.path());

@@ -185,6 +185,20 @@ public final class Network {
     return fate;
   }
 
+  /** Whether a cut would swallow or reject a message, or let it pass; changes nothing. */
+  public Fate.Kind foresee(LinkEnd from, LinkEnd to, @Nullable Hop hop) {
+    Fate.Kind kind = Fate.Kind.DELIVERED;
+    for (LinkFault fault : active) {
+      if (fault.fits(from.host(), to.host(), hop)) {
+        if (fault.effect() instanceof LinkFault.Swallow) {
+          return Fate.Kind.CUT;
+        }
+        kind = fault.effect() instanceof LinkFault.Reject ? Fate.Kind.REJECTED : kind;
+      }
+    }
+    return kind;
+  }
+
   /** Whether no link loses anything now. */
   public boolean isLossless() {
     return isUniform() && standard.loss == 0;

@@ -269,6 +269,9 @@ public interface Env<C> {
    */
   void event(String name, String... fields);
 
+  /** Passes a message to the real port of this process's entry; lost if there is none. */
+  default void output(RealClients.Output output) {}
+
   /** This process's counters, gauges and histograms. */
   Metrics metrics();
 

@@ -2,6 +2,7 @@ package dev.cascade.run;
 
 import dev.cascade.engine.EngineSettings;
 import dev.cascade.engine.Entry;
+import dev.cascade.fault.Fault;
 import dev.cascade.node.SessionLimit;
 import dev.cascade.node.Surroundings;
 import dev.cascade.scenario.MethodStep;
@@ -44,12 +45,22 @@ public record Design(EngineSettings settings, List<Entry> entries) {
     EngineSettings settings =
         new EngineSettings(
             scenario.timing().seed(),
-            options.shards(),
+            countsRequests(scenario) ? 1 : options.shards(),
             new NetworkWiring(scenario, blueprint).network(),
             options.checked(),
             options.clock(),
             scenario.timing().schedule());
     return new Design(settings, entries);
+  }
+
+  /** Whether a fault counts requests at several hosts, which only a single shard has in order. */
+  static boolean countsRequests(Scenario scenario) {
+    return MetricVocabulary.steps(scenario).stream()
+        .anyMatch(
+            step ->
+                step.deed() instanceof MethodStep.Inject inject
+                    && inject.fault() instanceof Fault.OnRequests requests
+                    && requests.count() != null);
   }
 
   private static <C> Entry entry(TopologyEntry<C> entry, Surroundings others) {

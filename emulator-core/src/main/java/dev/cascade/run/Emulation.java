@@ -3,11 +3,15 @@ package dev.cascade.run;
 import dev.cascade.engine.RunFailure;
 import dev.cascade.engine.WorkCounts;
 import dev.cascade.engine.host.CpuUse;
+import dev.cascade.fault.Fault;
 import dev.cascade.metrics.Readings;
 import dev.cascade.metrics.SeriesStore;
 import dev.cascade.node.Suggestion;
+import dev.cascade.port.Attempt;
+import dev.cascade.port.HttpPort;
 import dev.cascade.property.Expression;
 import dev.cascade.random.DurationText;
+import dev.cascade.scenario.Exposed;
 import dev.cascade.scenario.Latest;
 import dev.cascade.scenario.MethodStep;
 import dev.cascade.scenario.ModelCatalog;
@@ -18,6 +22,7 @@ import dev.cascade.scenario.Timing;
 import dev.cascade.scenario.TopologyEntry;
 import dev.cascade.scenario.patch.ScenarioPatch;
 import dev.cascade.schedule.Schedule;
+import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -50,6 +55,7 @@ public final class Emulation implements AutoCloseable {
   private boolean isBrief;
   private boolean isControl;
   private @Nullable Run run;
+  private @Nullable Exposure exposure;
   private @Nullable Finished finished;
   private volatile boolean stopped;
   private volatile Runnable onStop = () -> {};
@@ -285,6 +291,9 @@ public final class Emulation implements AutoCloseable {
           "The emulation is started already. Maybe withSeed() or withMitigation() for a new"
               + " emulation?");
     }
+    if (exposure != null) {
+      return startExposed(exposure, Duration.ZERO);
+    }
     if (ownJvms > 1 && jvms == null) {
       jvms = Jvms.start(ownJvms);
     }
@@ -300,6 +309,9 @@ public final class Emulation implements AutoCloseable {
   }
 
   private RunOptions usedOptions() {
+    if (exposure != null) {
+      return options.shards(1).pace(Pace.MAX); // the exposure sets the pace
+    }
     return isBesideControls() ? options.shards(1) : options;
   }
 
@@ -336,9 +348,17 @@ public final class Emulation implements AutoCloseable {
   /** Advances to this virtual time since the start, or until the run ends. */
   public Emulation advanceTo(Duration time) {
     while (!isOver() && running().nowNanos() < time.toNanos()) {
-      running().advanceTo(time.toNanos());
+      step(time.toNanos());
     }
     return this;
+  }
+
+  private void step(long untilNanos) {
+    if (exposure != null && exposure.isOpen()) {
+      exposure.advance(running(), untilNanos);
+    } else {
+      running().advanceTo(untilNanos);
+    }
   }
 
   /** Advances by this amount of virtual time, or until the run ends. */
@@ -362,6 +382,149 @@ public final class Emulation implements AutoCloseable {
     return true;
   }
 
+  /**
+   * Injects a fault now, as a step {@code injected-1}, {@code injected-2} and so on. It is in force
+   * when this method returns.
+   *
+   * @throws dev.cascade.scenario.ScenarioException if its target does not exist
+   */
+  public Emulation inject(Fault fault) {
+    if (!isStarted()) {
+      start();
+    }
+    Injecting.check(fileOf(Injecting.with(scenario, fault, Duration.ZERO)).get());
+    synchronized (lock()) {
+      // If steps were done at this instant, no other can join them.
+      for (Duration at : List.of(now(), now().plusNanos(1))) {
+        if (goOnAs(Injecting.with(scenario, fault, at))) {
+          running().advanceTo(at.toNanos());
+          if (exposure != null) {
+            exposure.followTargets(running());
+          }
+          if (!isOver()) {
+            return this;
+          }
+        }
+      }
+    }
+    throw new IllegalStateException(
+        isOver()
+            ? "The run is over at %s, so no fault can be injected. Maybe a longer duration, or no steadyState?"
+                .formatted(DurationText.instant(now()))
+            : "No fault can be injected into a run with control runs, and none with a count on several shards. Maybe add it to the method?");
+  }
+
+  // ---- real clients
+
+  /**
+   * Offers an entry, or a service of a cluster, to real HTTP clients on a free port of loopback.
+   * The emulation is started if need be, skips its warm-up, and from then on follows the wall clock
+   * in the background. Methods that advance it wait for that.
+   *
+   * @return the port's address, such as {@code http://127.0.0.1:43827/}
+   * @throws IllegalArgumentException if there is no such target
+   */
+  public URI expose(String target) {
+    if (exposure != null && isStarted() && Exposed.find(scenario, target).isPresent()) {
+      return address(target);
+    }
+    PortReport before = portReport();
+    if (finished != null || (before != null && before.requests() > 0)) {
+      throw new IllegalStateException(
+          "It is too late to expose (%s). Maybe expose all targets before the first request?"
+              .formatted(target));
+    }
+    Duration reached = isStarted() ? now() : Duration.ZERO;
+    Exposure ports = open(target, 0);
+    ports.stopBackground();
+    if (run != null) {
+      run.close(); // a run with one more load takes its place
+    }
+    startExposed(ports, reached);
+    ports.runInBackground(running());
+    return address(target);
+  }
+
+  /**
+   * Like {@link #expose}, but for a chosen port and before the start. The emulation then follows
+   * the wall clock only while it is being run or advanced.
+   *
+   * @param port 0 for any free one
+   * @throws java.io.UncheckedIOException if the port cannot be used
+   */
+  public Emulation exposing(String target, int port) {
+    if (isStarted()) {
+      throw new IllegalStateException("The emulation is started already. Maybe expose()?");
+    }
+    open(target, port);
+    return this;
+  }
+
+  private Exposure open(String target, int port) {
+    Exposure.check(scenario, options, hasJvms(), !controls.isEmpty());
+    ScenarioPatch patch = Exposed.patch(scenario, target);
+    if (!patch.equals(ScenarioPatch.EMPTY)) {
+      Emulation patched = with(patch);
+      scenario = patched.scenario;
+      file = patched.file;
+    }
+    if (exposure == null) {
+      exposure = new Exposure();
+    }
+    exposure.open(Exposed.find(scenario, target).orElseThrow().load(), port);
+    return exposure;
+  }
+
+  private Emulation startExposed(Exposure ports, Duration reached) {
+    Exposure.check(scenario, options, hasJvms(), !controls.isEmpty());
+    for (Exposed load : Exposed.of(scenario)) {
+      ports.open(load.load(), 0); // those that nobody has asked for yet
+    }
+    Rehearsal.of(scenario);
+    variants.started(this);
+    run = run(scenario.arrivals(List.of()));
+    run.start();
+    ports.begin(run, Math.max(reached.toNanos(), scenario.timing().warmup().toNanos()));
+    return this;
+  }
+
+  /** The address of an exposed target. */
+  public URI address(String target) {
+    return port(target).uri();
+  }
+
+  /** The requests that real clients have sent to an exposed target so far. */
+  public List<Attempt> attempts(String target) {
+    return port(target).attempts();
+  }
+
+  private HttpPort port(String target) {
+    String load = Exposed.find(scenario, target).map(Exposed::load).orElse("");
+    HttpPort port = exposure == null ? null : exposure.ports().get(load);
+    if (port == null) {
+      throw new IllegalArgumentException(
+          "The target (%s) is not exposed. Maybe expose() it first?".formatted(target));
+    }
+    return port;
+  }
+
+  /** How well real clients were served so far; null if nothing was exposed. */
+  public @Nullable PortReport portReport() {
+    synchronized (lock()) {
+      return exposure == null ? null : exposure.report();
+    }
+  }
+
+  /** Closes the real ports; the rest of the run no longer waits for the wall clock. */
+  public Emulation closePorts() {
+    if (exposure != null) {
+      exposure.close();
+    }
+    return this;
+  }
+
+  // ---- ticks and steps
+
   /** Advances to the next tick, where metrics are sampled and properties evaluated. */
   public Emulation advanceToTick() {
     return isOver() ? this : advanceTo(Duration.ofNanos(running().nextTickNanos()));
@@ -380,7 +543,7 @@ public final class Emulation implements AutoCloseable {
           "The method has no step (%s).%s".formatted(step, Suggestion.maybe(step, steps)));
     }
     while (!isOver() && !hasDone(step)) {
-      running().advanceTo(Long.MAX_VALUE);
+      step(Long.MAX_VALUE);
     }
     if (!hasDone(step)) {
       throw new IllegalStateException(
@@ -396,6 +559,11 @@ public final class Emulation implements AutoCloseable {
 
   private boolean hasDone(String step) {
     return finished != null ? finished.stepsDone().contains(step) : running().hasDone(step);
+  }
+
+  /** Keeps the run still, even if it follows the wall clock in the background. */
+  private Object lock() {
+    return run == null ? this : run;
   }
 
   private Readings readings() {
@@ -418,8 +586,10 @@ public final class Emulation implements AutoCloseable {
           failure.cause());
     }
     Readings readings = readings();
-    return Expression.number(expression, MetricVocabulary.vocabulary(scenario))
-        .measure(readings, readings.store().ticks() - 1);
+    Expression number = Expression.number(expression, MetricVocabulary.vocabulary(scenario));
+    synchronized (lock()) {
+      return number.measure(readings, readings.store().ticks() - 1);
+    }
   }
 
   /** Work done so far, by the outcome for its caller. */
@@ -472,9 +642,10 @@ public final class Emulation implements AutoCloseable {
       try (ControlRuns others = new ControlRuns(controls, this::control, listener, isBeside)) {
         onStop(others::stop);
         while (!going.isOver()) {
-          going.advanceTo(Long.MAX_VALUE);
+          step(Long.MAX_VALUE);
         }
-        RunResult own = going.result();
+        closePorts();
+        RunResult own = going.result(portReport());
         going.close(); // other JVMs are free for the control runs
         result = controls.isEmpty() ? own : own.measured(others.less(own));
       } finally {
@@ -506,6 +677,7 @@ public final class Emulation implements AutoCloseable {
   /** Releases the resources of this emulation and of its variants that are still running. */
   @Override
   public void close() {
+    closePorts();
     variants.closeAll();
     if (run != null) {
       run.close();

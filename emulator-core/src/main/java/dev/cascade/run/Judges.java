@@ -156,7 +156,7 @@ final class Judges {
   }
 
   /** Computes the verdicts of a run that ended at the last tick for the given reason. */
-  RunResult.Findings findings(Ending ending, List<MissedFault> missed) {
+  RunResult.Findings findings(Ending ending, List<MissedFault> missed, boolean isTooLate) {
     List<PropertyVerdict> verdicts = new ArrayList<>();
     List<PropertyResult> results = watch.finish();
     for (int i = 0; i < results.size(); i++) {
@@ -187,7 +187,7 @@ final class Judges {
     List<TimelineVerdict> entries =
         timeline.finish().stream().map(finding -> verdict(finding, isSpared)).toList();
     Verdict verdict = verdict(ending, matches(verdicts, entries));
-    if (verdict == Verdict.PASS && !MissedFault.required(missed).isEmpty()) {
+    if (isTooLate || (verdict == Verdict.PASS && !MissedFault.required(missed).isEmpty())) {
       verdict = Verdict.INCONCLUSIVE;
     }
     return new RunResult.Findings(

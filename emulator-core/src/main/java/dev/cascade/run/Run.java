@@ -10,6 +10,7 @@ import dev.cascade.engine.remote.Workforce;
 import dev.cascade.metrics.Readings;
 import dev.cascade.metrics.SeriesStore;
 import dev.cascade.node.Metrics;
+import dev.cascade.node.RealClients;
 import dev.cascade.property.Occurrence;
 import dev.cascade.run.method.Method;
 import dev.cascade.scenario.Scenario;
@@ -27,7 +28,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One execution of a scenario. The engine runs to the next tick or step and pauses all shards; then
- * metrics are sampled and evaluated, and faults and operator actions are applied.
+ * metrics are sampled and evaluated, and faults and operator actions are applied. A thread that
+ * reads while another one advances the run holds its lock.
  */
 public final class Run implements AutoCloseable {
   /** A paced run moves this often on the wall clock: often enough to look smooth. */
@@ -66,6 +68,7 @@ public final class Run implements AutoCloseable {
   private final ShardChoice shardChoice;
   private final Requests requests;
   private final Method method;
+  private final ArrivalLog arrivals;
   private final Judges judges;
   private final List<Occurrence> stepsSinceTick = new ArrayList<>();
   private final Set<String> stepsDone = new LinkedHashSet<>();
@@ -140,6 +143,12 @@ public final class Run implements AutoCloseable {
     this.stopped = stopped;
     this.witness = witness;
     this.control = control;
+    this.arrivals = new ArrivalLog(scenario);
+    boolean counts = Design.countsRequests(scenario);
+    if (counts && workforce != null) {
+      throw new UnsupportedScenarioException(
+          "A fault with a count needs all hosts in one JVM. Maybe leave out --jvms or --cluster?");
+    }
     Timing timing = scenario.timing();
     this.endNanos = timing.duration().toNanos();
     this.samplingNanos = timing.sampling().toNanos();
@@ -150,7 +159,7 @@ public final class Run implements AutoCloseable {
     this.metrics = new ShardMetrics(witness::watching);
     Design design = Design.of(scenario, blueprint, options);
     this.engine = new Engine(design.settings(), design.entries(), metrics, workforce);
-    boolean mayChoose = scenario.timing().schedule() == null && !options.isRealTime();
+    boolean mayChoose = scenario.timing().schedule() == null && !options.isRealTime() && !counts;
     this.shardChoice = new ShardChoice(mayChoose ? options.shardsMax() : 1, engine::prospect);
     this.mayWarn = options.pace().isMax();
     this.requests = new Requests(engine, endNanos / samplingNanos);
@@ -181,7 +190,7 @@ public final class Run implements AutoCloseable {
   }
 
   /** Whether the run has ended, for any reason. */
-  boolean isOver() {
+  synchronized boolean isOver() {
     return failure != null || ending != null;
   }
 
@@ -193,7 +202,7 @@ public final class Run implements AutoCloseable {
    * Advances to the next tick or step, but not past the given time. Pauses do not affect the run's
    * result.
    */
-  void advanceTo(long timeNanos) {
+  synchronized void advanceTo(long timeNanos) {
     advance(
         Math.min(
             Math.min(timeNanos, endNanos),
@@ -206,17 +215,32 @@ public final class Run implements AutoCloseable {
   }
 
   /** Virtual time, in nanoseconds since the start. */
-  long nowNanos() {
+  synchronized long nowNanos() {
     return engine.nowNanos();
   }
 
   /** Time of the next tick, in nanoseconds since the start. */
-  long nextTickNanos() {
+  synchronized long nextTickNanos() {
     return Math.min(endNanos, lastTickNanos + samplingNanos);
   }
 
+  /** The earliest time to which it must be advanced for anything to happen. */
+  long nextDueNanos() {
+    long event = arrivals.hasUndelivered() ? nowNanos() : engine.nextEventNanos();
+    return Math.min(Math.min(nextTickNanos(), method.nextTimeNanos()) - 1, event) + 1;
+  }
+
+  /** Lets something arrive from a real port, after the steps of this instant. */
+  void arrive(String load, RealClients.Kind kind, long request, String path) {
+    arrivals.add(new RealClients.Arrival(nowNanos(), load, kind, request, path));
+  }
+
+  Engine engine() {
+    return engine;
+  }
+
   /** Whether a step of the method was done. */
-  boolean hasDone(String step) {
+  synchronized boolean hasDone(String step) {
     return stepsDone.contains(step);
   }
 
@@ -235,9 +259,10 @@ public final class Run implements AutoCloseable {
    *
    * @return false if a run of that scenario would not have reached the current state
    */
-  boolean goOnAs(Scenario next) {
+  synchronized boolean goOnAs(Scenario next) {
     if (isOver()
         || !scenario.differsInStepsAtMost(next)
+        || (Design.countsRequests(next) && (engine.shards() > 1 || engine.teamwork() != null))
         || !method.takeStepsOf(next, engine.nowNanos())) {
       return false;
     }
@@ -250,16 +275,16 @@ public final class Run implements AutoCloseable {
   }
 
   /** Work done so far, by cause and outcome. */
-  WorkCounts work() {
+  synchronized WorkCounts work() {
     return engine.work();
   }
 
-  Map<String, CpuUse> cpuUse() {
+  synchronized Map<String, CpuUse> cpuUse() {
     return engine.cpuUse();
   }
 
   /** Aborts the run at its current time. */
-  void giveUp() {
+  synchronized void giveUp() {
     if (!isOver()) {
       ending = Ending.STOPPED;
     }
@@ -277,7 +302,7 @@ public final class Run implements AutoCloseable {
         next = Math.min(timeNanos, engine.nowNanos() + slice);
         clock.await((long) (next / pace.factor()));
       }
-      engine.runUntil(next);
+      engine.runUntil(Math.min(next, arrivals.deliver(engine)));
       failure = engine.failure();
       checkWhetherToEnd();
     }
@@ -389,6 +414,11 @@ public final class Run implements AutoCloseable {
 
   /** Builds the result; call it once, after the run has ended. */
   RunResult result() {
+    return result(null);
+  }
+
+  /** Builds the result of a run that may have had real ports. */
+  RunResult result(@Nullable PortReport ports) {
     long now = engine.nowNanos();
     MessageCounts messages = engine.messages();
     WorkCounts work = engine.work();
@@ -401,11 +431,12 @@ public final class Run implements AutoCloseable {
     if (how == Ending.COMPLETED) {
       judges.testAfter(now);
     }
-    RunResult.Findings findings = judges.findings(how, method.finish());
+    RunResult.Findings findings =
+        judges.findings(how, method.finish(), ports != null && ports.isTooLate());
     journal.end(now, how, findings.verdict());
     return new RunResult(
-        scenario,
-        options.shards(engine.shards()),
+        arrivals.into(scenario),
+        options.shards(engine.shards()).pace(ports == null ? options.pace() : new Pace(1)),
         new RunResult.End(how, Duration.ofNanos(now), clock.elapsed(), failure),
         findings,
         new RunResult.Recording(
@@ -420,7 +451,8 @@ public final class Run implements AutoCloseable {
             recorder.checkpoints(),
             engine.scheduleCounts(),
             engine.lag(),
-            engine.teamwork()));
+            engine.teamwork(),
+            ports));
   }
 
   private static RunFailure unbalanced(long now, MessageCounts messages) {

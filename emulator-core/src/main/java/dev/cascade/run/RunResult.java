@@ -129,6 +129,7 @@ public record RunResult(
    * @param schedule counts of scheduling choices; null if they were not tracked
    * @param lag how far the run fell behind the wall clock; null in virtual time
    * @param teamwork how several JVMs shared the run; null if there was only one
+   * @param ports how well real clients were served; null if there were none, and in a replay
    */
   public record Recording(
       String traceHash,
@@ -142,10 +143,41 @@ public record RunResult(
       Checkpoints checkpoints,
       @Nullable ScheduleCounts schedule,
       @Nullable Lag lag,
-      @Nullable Teamwork teamwork) {
+      @Nullable Teamwork teamwork,
+      @Nullable PortReport ports) {
     public Recording {
       metrics = List.copyOf(metrics);
       journal = List.copyOf(journal);
+    }
+
+    /** Creates the recording of a run without real clients. */
+    public Recording(
+        String traceHash,
+        long events,
+        MessageCounts messages,
+        WorkCounts work,
+        SeriesStore series,
+        List<MetricInfo> metrics,
+        List<JournalEntry> journal,
+        Requests requests,
+        Checkpoints checkpoints,
+        @Nullable ScheduleCounts schedule,
+        @Nullable Lag lag,
+        @Nullable Teamwork teamwork) {
+      this(
+          traceHash,
+          events,
+          messages,
+          work,
+          series,
+          metrics,
+          journal,
+          requests,
+          checkpoints,
+          schedule,
+          lag,
+          teamwork,
+          null);
     }
 
     /** Creates the recording of a run in virtual time and in one JVM. */
@@ -218,8 +250,14 @@ public record RunResult(
             new Checkpoints(List.of()),
             recording.schedule(),
             recording.lag(),
-            recording.teamwork());
+            recording.teamwork(),
+            recording.ports());
     return RunResultCopy.of(this).recording(counts).build();
+  }
+
+  /** Whether the run can be repeated with changes, to test causes and remedies. */
+  public boolean isOpenToTrials() {
+    return !options.isRealTime() && scenario.arrivals() == null;
   }
 
   /** Whether the run matched its expectations. */

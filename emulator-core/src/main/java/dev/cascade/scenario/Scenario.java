@@ -1,5 +1,6 @@
 package dev.cascade.scenario;
 
+import dev.cascade.node.RealClients.Arrival;
 import dev.cascade.node.Surroundings;
 import dev.cascade.property.Expectations;
 import dev.cascade.property.PropertySpec;
@@ -15,6 +16,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +42,7 @@ import org.jspecify.annotations.Nullable;
  * @param switchedOff disabled parts of the file
  * @param active the mitigations that are switched on in this value
  * @param merged the scenario as a file of its own, overlays merged in, that reads back to it
+ * @param arrivals what its real clients did in one run, in time order; null if there were none
  */
 @RecordBuilder
 public record Scenario(
@@ -59,7 +62,8 @@ public record Scenario(
     List<Mitigation> mitigations,
     SwitchedOff switchedOff,
     List<String> active,
-    String merged) {
+    String merged,
+    @Nullable List<Arrival> arrivals) {
   /** The key in {@code expect} for the scenario without mitigations. */
   public static final String BASE = "base";
 
@@ -74,6 +78,47 @@ public record Scenario(
     expect = Collections.unmodifiableMap(new LinkedHashMap<>(expect));
     mitigations = List.copyOf(mitigations);
     active = List.copyOf(active);
+    arrivals = arrivals == null ? null : List.copyOf(arrivals);
+  }
+
+  /** Creates a scenario without arrivals. */
+  public Scenario(
+      Metadata metadata,
+      Timing timing,
+      NetworkSpec network,
+      List<TopologyEntry<?>> topology,
+      List<LinkRule> links,
+      List<MethodStep> method,
+      List<MethodStep> rollbacks,
+      @Nullable SteadyState steadyState,
+      List<PropertySpec> properties,
+      Map<String, List<Limit>> thresholds,
+      TimelineSpec timeline,
+      Map<String, String> measurements,
+      Map<String, Expectations> expect,
+      List<Mitigation> mitigations,
+      SwitchedOff switchedOff,
+      List<String> active,
+      String merged) {
+    this(
+        metadata,
+        timing,
+        network,
+        topology,
+        links,
+        method,
+        rollbacks,
+        steadyState,
+        properties,
+        thresholds,
+        timeline,
+        measurements,
+        expect,
+        mitigations,
+        switchedOff,
+        active,
+        merged,
+        null);
   }
 
   /** Begins to build a scenario in Java. */
@@ -86,6 +131,11 @@ public record Scenario(
     return seed == timing.seed() ? this : with(timing.seed(seed), document().with("seed", seed));
   }
 
+  /** Returns a copy that repeats these arrivals of real clients; any change drops them again. */
+  public Scenario arrivals(List<Arrival> recorded) {
+    return ScenarioCopy.of(this).arrivals(recorded).build();
+  }
+
   /** Whether another scenario has the same system and properties, whatever its steps are. */
   public boolean differsInStepsAtMost(Scenario other) {
     return Rendering.withoutSteps(this).equals(Rendering.withoutSteps(other));
@@ -93,7 +143,9 @@ public record Scenario(
 
   /** Returns a copy with another message schedule; null removes it. */
   public Scenario schedule(@Nullable Schedule schedule) {
-    return with(timing.schedule(schedule), document().scheduled(schedule));
+    Scenario scheduled = with(timing.schedule(schedule), document().scheduled(schedule));
+    boolean isSame = Objects.equals(schedule, timing.schedule());
+    return isSame && arrivals != null ? scheduled.arrivals(arrivals) : scheduled;
   }
 
   /** Finds an entry or load by name. */
@@ -206,6 +258,6 @@ public record Scenario(
   }
 
   Scenario with(Timing newTiming, ScenarioDocument document) {
-    return ScenarioCopy.of(this).timing(newTiming).merged(document.text()).build();
+    return ScenarioCopy.of(this).timing(newTiming).merged(document.text()).arrivals(null).build();
   }
 }

@@ -34,6 +34,9 @@ final class Repeating {
    */
   static String command(RunResult result, Path file, @Nullable String test) {
     Scenario scenario = result.scenario();
+    if (scenario.arrivals() != null && isSaidBy(scenario, file)) {
+      return "./cascade replay " + Shell.quoted(String.valueOf(file.getParent()));
+    }
     if (isSaidBy(scenario, file)) {
       String checked = result.options().checked() ? " --check" : "";
       String time = result.options().isRealTime() ? " --time real" : "";

@@ -26,6 +26,9 @@ public final class RunAssert extends AbstractAssert<RunAssert, RunResult> {
 
   RunAssert(RunResult actual) {
     super(actual, RunAssert.class);
+    if (actual != null) {
+      ClientAssert.abortIfLate(actual.recording().ports());
+    }
   }
 
   /** Asserts that the run meets the scenario's expectations and that no property is trivial. */

@@ -53,10 +53,10 @@ public final class ReplayCommand implements Callable<Integer> {
    */
   static Scenario scenario(RunFolder folder) {
     folder.requireRepeatable();
-    return new ScenarioReader(Models.catalog())
-        .read(ScenarioSource.file(folder.scenarioFile()), Overrides.NONE)
-        .scenario()
-        .seed(folder.about().seed());
+    return folder.asRun(
+        new ScenarioReader(Models.catalog())
+            .read(ScenarioSource.file(folder.scenarioFile()), Overrides.NONE)
+            .scenario());
   }
 
   @Override

@@ -9,6 +9,7 @@ import dev.cascade.cli.batch.SavedRun;
 import dev.cascade.cli.batch.VariantRuns;
 import dev.cascade.cli.batch.WhatHelpsText;
 import dev.cascade.cli.option.BatchOptions;
+import dev.cascade.cli.option.ExposeOption;
 import dev.cascade.cli.option.OutputOptions;
 import dev.cascade.cli.option.Repeat;
 import dev.cascade.cli.option.RunningOptions;
@@ -42,6 +43,7 @@ import picocli.CommandLine.Option;
 public final class RunCommand implements Callable<Integer> {
   @Mixin ScenarioOptions which = new ScenarioOptions();
   @Mixin RunningOptions how = new RunningOptions();
+  @Mixin ExposeOption expose = new ExposeOption();
   @Mixin BatchOptions many = new BatchOptions();
   @Mixin OutputOptions output = new OutputOptions();
 
@@ -58,7 +60,13 @@ public final class RunCommand implements Callable<Integer> {
           "--what-helps repeats the run, and a run in real time cannot be repeated exactly. Maybe"
               + " leave out --time real?");
     }
+    expose.refuse(
+        whatHelps || how.causes,
+        "cannot be used with --what-helps or --causes: they repeat the run with changes, and"
+            + " recorded arrivals cannot react. Maybe a run of its own with each --mitigation?");
     ScenarioFile file = which.readToRun(output);
+    expose.refuse(
+        !file.experiments().isEmpty(), "is about one run. Maybe choose one with --experiment?");
     if (!file.experiments().isEmpty()) {
       if (whatHelps) {
         throw new UsageException(
@@ -68,6 +76,7 @@ public final class RunCommand implements Callable<Integer> {
     }
     Scenario scenario = how.variant(file);
     List<Long> seeds = how.seedsOf(scenario);
+    expose.refuse(seeds.size() > 1, "is about one run. Maybe --seed in place of --seeds?");
     if (seeds.size() > 1) {
       if (whatHelps) {
         throw new UsageException(
@@ -83,7 +92,10 @@ public final class RunCommand implements Callable<Integer> {
           "%s is about several runs, and this is one. Maybe add --seeds 1..10, or leave it out?"
               .formatted(many.noRunFolders ? "--no-run-folders" : "--resume"));
     }
-    return one(file, Emulation.of(file, how.mitigations(), seeds.get(0), how.schedule)).code;
+    ScenarioFile whole = expose.withLoads(file, how.mitigations());
+    try (Emulation emulation = Emulation.of(whole, how.mitigations(), seeds.get(0), how.schedule)) {
+      return one(whole, emulation).code;
+    }
   }
 
   private ExitCode one(ScenarioFile file, Emulation emulation) {
@@ -92,7 +104,7 @@ public final class RunCommand implements Callable<Integer> {
     emulation.options(options);
     SavedRun.Page page = how.pageOfOne();
     long budget = how.causesBudget(true);
-    String command = Repeat.command(which, how, scenario);
+    String command = Repeat.command(which, how, scenario) + expose.typed();
     ProgressView view =
         new ProgressView(output, scenario.metadata().name() + "  seed " + scenario.timing().seed());
     RunListener listener = output.quiet ? view.warningsOnly() : view;
@@ -102,7 +114,7 @@ public final class RunCommand implements Callable<Integer> {
       try {
         RunFolderWriter begun = how.begin(scenario, Instant.now());
         emulation.jvms(jvms).listener(SavedRun.keeping(begun, command, listener));
-        RunResult result = SavedRun.orDiscard(begun, emulation::run);
+        RunResult result = SavedRun.orDiscard(begun, () -> run(emulation));
         view.done();
         Answer answer = answer(file, result, command, budget);
         tell(result, answer, command); // before the files: writing them takes a while
@@ -118,6 +130,13 @@ public final class RunCommand implements Callable<Integer> {
     }
     kept.requireSaved();
     return ExitCode.of(kept.result());
+  }
+
+  private RunResult run(Emulation emulation) {
+    expose.open(emulation);
+    emulation.start();
+    expose.announce(emulation, output.screen().err());
+    return emulation.runToEnd();
   }
 
   private Answer answer(ScenarioFile file, RunResult result, String command, long budget) {

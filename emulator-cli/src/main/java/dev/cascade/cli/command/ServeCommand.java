@@ -7,11 +7,13 @@ import dev.cascade.cli.UsageException;
 import dev.cascade.cli.live.Drill;
 import dev.cascade.cli.live.LiveServer;
 import dev.cascade.cli.live.Session;
+import dev.cascade.cli.option.ExposeOption;
 import dev.cascade.cli.option.MitigationsOption;
 import dev.cascade.cli.option.OutputOptions;
 import dev.cascade.cli.option.ScenarioOptions;
 import dev.cascade.cli.text.RankingText;
 import dev.cascade.cli.text.StepText;
+import dev.cascade.run.Emulation;
 import dev.cascade.run.result.RemedyResult;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.ScenarioFile;
@@ -61,6 +63,7 @@ public final class ServeCommand implements Callable<Integer> {
               + " compared with the scenario's mitigations.")
   private boolean isDrill;
 
+  @Mixin ExposeOption expose = new ExposeOption();
   @Mixin OutputOptions output = new OutputOptions();
 
   @Override
@@ -72,17 +75,23 @@ public final class ServeCommand implements Callable<Integer> {
       throw new UsageException(
           "--drill compares with a run without mitigations. Maybe leave out --mitigation?");
     }
-    ScenarioFile file = which.readToRun(output);
+    expose.refuse(isDrill, "cannot be used with --drill, which pauses and repeats the run.");
+    ScenarioFile file = expose.withLoads(which.readToRun(output), mitigations.names);
     long chosen = seed == null ? file.scenario().timing().seed() : seed;
     ScenarioReader reader = new ScenarioReader(Models.catalog());
     CountDownLatch end = new CountDownLatch(1);
     Interrupts interrupts = Interrupts.onFirst(end::countDown);
     Drill drill = isDrill ? new Drill(ServeCommand::ranked) : null;
-    try (Session session = new Session(reader, file.text(), mitigations.names, chosen, drill);
+    try (Session session =
+            new Session(reader, file.text(), mitigations.names, chosen, drill, expose::open);
         LiveServer server = new LiveServer(session, Models.catalog(), StepText::words, port)) {
       session.start();
       PrintWriter out = output.screen().out();
       out.println("  Open  " + server.address());
+      Emulation exposed = session.exposed();
+      if (exposed != null) {
+        expose.announce(exposed, out);
+      }
       out.println("  Ctrl-C ends it.");
       out.flush();
       end.await();

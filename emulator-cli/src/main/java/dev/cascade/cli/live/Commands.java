@@ -48,6 +48,9 @@ final class Commands {
   }
 
   private void perform(String command, JsonNode json) {
+    if (KNOWN.contains(command) && !command.equals("act") && !command.equals("apply")) {
+      session.refuseIfExposed("pause the run, change its speed or go to another history");
+    }
     switch (command) {
       case "play" -> {
         double speed = json.path("speed").asDouble(0);

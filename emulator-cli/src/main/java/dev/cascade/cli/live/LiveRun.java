@@ -13,13 +13,18 @@ import dev.cascade.run.RunListener;
 import dev.cascade.run.RunResult;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.graph.SystemGraph;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /** An active run. One branch can hand it to another, which continues from the same point. */
 final class LiveRun implements AutoCloseable {
+  /** The longest that a command waits while the run follows the wall clock. */
+  private static final long MOMENT_NANOS = 200_000_000;
+
   private final Emulation emulation;
   private final Readings readings;
   private final MetricIndex metrics;
@@ -57,11 +62,15 @@ final class LiveRun implements AutoCloseable {
 
   /** Creates the run, paused before its first event. */
   static LiveRun begin(Scenario scenario) {
+    return begin(scenario, emulation -> {});
+  }
+
+  /** The same with the real ports that a caller opens. */
+  static LiveRun begin(Scenario scenario, Consumer<Emulation> opening) {
     Ear ear = new Ear();
-    return new LiveRun(
-        Emulation.of(scenario).listener(ear).start(),
-        new MetricIndex(MetricVocabulary.metrics(scenario)),
-        ear);
+    Emulation emulation = Emulation.of(scenario).listener(ear);
+    opening.accept(emulation);
+    return new LiveRun(emulation.start(), new MetricIndex(MetricVocabulary.metrics(scenario)), ear);
   }
 
   /**
@@ -71,10 +80,24 @@ final class LiveRun implements AutoCloseable {
     return emulation.goOnAs(next);
   }
 
-  /** Advances to the next tick; returns false if the run ended first. */
+  Emulation emulation() {
+    return emulation;
+  }
+
+  boolean isExposed() {
+    return emulation.portReport() != null;
+  }
+
+  /** Advances to the next tick, or with real clients for a moment; returns whether it ticked. */
   boolean advance() {
     int ticks = readings.store().ticks();
-    emulation.advanceToTick();
+    if (isExposed()) {
+      long sampling = emulation.scenario().timing().sampling().toNanos();
+      long tick = (nowNanos() / sampling + 1) * sampling;
+      emulation.advanceTo(Duration.ofNanos(Math.min(tick, nowNanos() + MOMENT_NANOS)));
+    } else {
+      emulation.advanceToTick();
+    }
     return readings.store().ticks() > ticks;
   }
 

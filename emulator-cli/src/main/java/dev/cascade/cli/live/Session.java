@@ -2,6 +2,7 @@ package dev.cascade.cli.live;
 
 import dev.cascade.property.MonitorState;
 import dev.cascade.random.DurationText;
+import dev.cascade.run.Emulation;
 import dev.cascade.run.RunResult;
 import dev.cascade.scenario.Overrides;
 import dev.cascade.scenario.Scenario;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +40,7 @@ public final class Session implements AutoCloseable {
   private final PlayedScenario original;
   private final Remedies remedies;
   private final @Nullable Drill drill;
+  private final @Nullable Emulation exposed;
   private final Orders orders = new Orders();
   private final RestingRuns resting = new RestingRuns();
   private final Thread thread = new Thread(this::run, "live");
@@ -71,6 +74,22 @@ public final class Session implements AutoCloseable {
       List<String> mitigations,
       long seed,
       @Nullable Drill drill) {
+    this(reader, text, mitigations, seed, drill, emulation -> {});
+  }
+
+  /**
+   * Creates a session that may have real clients. Their run follows the wall clock, and can be
+   * neither paused nor repeated.
+   *
+   * @param opening opens the real ports of the first emulation
+   */
+  public Session(
+      ScenarioReader reader,
+      String text,
+      List<String> mitigations,
+      long seed,
+      @Nullable Drill drill,
+      Consumer<Emulation> opening) {
     this.reader = reader;
     this.seed = seed;
     this.drill = drill;
@@ -81,13 +100,15 @@ public final class Session implements AutoCloseable {
     Scenario scenario = read(original, mitigations);
     this.current = new Branch(1, origin, original, scenario, new Recording(scenario.timing()));
     this.branchesMade = 1;
-    current.start(LiveRun.begin(scenario), this);
+    LiveRun first = LiveRun.begin(scenario, opening);
+    this.exposed = first.isExposed() ? first.emulation() : null;
+    current.start(first, this);
     branches.add(current);
   }
 
   /** Starts accepting commands; a drill also starts playing. */
   public void start() {
-    if (drill != null) {
+    if (drill != null || isExposed()) {
       play(Double.POSITIVE_INFINITY, Long.MAX_VALUE, false);
     }
     thread.setDaemon(true);
@@ -97,6 +118,25 @@ public final class Session implements AutoCloseable {
   /** The drill that is played; null if there is none. */
   @Nullable Drill drill() {
     return drill;
+  }
+
+  /** The emulation that has real clients; null if there are none. */
+  public @Nullable Emulation exposed() {
+    return exposed;
+  }
+
+  boolean isExposed() {
+    return exposed != null;
+  }
+
+  /** Refuses what would pause or repeat a run with real clients. */
+  void refuseIfExposed(String what) {
+    if (isExposed()) {
+      throw new RefusedException(
+          400,
+          "Real clients take part and cannot wait or repeat, so you cannot %s. Maybe serve it without --expose?"
+              .formatted(what));
+    }
   }
 
   Remedies remedies() {
@@ -145,7 +185,7 @@ public final class Session implements AutoCloseable {
   /** Whether a spare run, kept for actions in the past, should advance. */
   boolean hasToRepeat() {
     boolean isFree = drill == null || (drill.isOver() && drill.left() == 0);
-    return isFree && resting.hasWork(current);
+    return isFree && !isExposed() && resting.hasWork(current);
   }
 
   /** Moment that the page shows; while the run is repeated, the one that it goes to. */
@@ -294,6 +334,7 @@ public final class Session implements AutoCloseable {
   private Duration timeOfAction(@Nullable Duration at) {
     if (at != null && at.toNanos() < momentNanos()) {
       refuseInDrill("nobody can act in the past. Maybe move the slider to its end?");
+      refuseIfExposed("act in the past");
     }
     Duration when = at == null ? Duration.ofNanos(momentNanos()) : at;
     if (when.compareTo(current.scenario().timing().duration()) >= 0) {
@@ -435,6 +476,9 @@ public final class Session implements AutoCloseable {
     Scenario scenario = read(file, current.scenario().active());
     Branch next = branch(words, atNanos, file, scenario, current.recording().until(atNanos));
     boolean isAhead = current.nowNanos() <= atNanos && current.canGoOnAs(scenario);
+    if (!isAhead) {
+      refuseIfExposed("take this step, which needs a run from the start");
+    }
     LiveRun going = isAhead ? current.handOver() : resting.take(scenario, atNanos);
     begin(next, going == null ? LiveRun.begin(scenario) : going);
     // After an action in the past, show its effects from that time on.
@@ -475,10 +519,10 @@ public final class Session implements AutoCloseable {
   private synchronized void show(Branch next, long toNanos) {
     Branch first = branches.get(0);
     Branch beside = next == first ? current : first;
-    if (beside.isUnfinished()) {
+    if (beside.isUnfinished() && !isExposed()) {
       beside.start(runOf(beside), this);
     }
-    compared = beside;
+    compared = isExposed() ? null : beside;
     current = next;
     replayedToNanos = toNanos;
     trouble = "";

@@ -98,6 +98,7 @@ final class StateJson {
     json.put("playing", session.isPlaying());
     json.put("speed", Double.isInfinite(session.speed()) ? 0 : session.speed());
     json.put("replayingTo", session.isReplaying() ? seconds(session.replayedToNanos()) : 0);
+    json.put("exposed", session.isExposed());
     json.put("trouble", session.trouble());
     Drill drill = session.drill();
     if (drill != null) {

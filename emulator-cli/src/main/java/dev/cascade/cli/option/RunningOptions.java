@@ -102,7 +102,7 @@ public final class RunningOptions {
       names = "--causes",
       description =
           "Proves the causes of harm by repeating a run without steps, however long that takes.")
-  private boolean causes;
+  public boolean causes;
 
   @Option(
       names = "--no-causes",

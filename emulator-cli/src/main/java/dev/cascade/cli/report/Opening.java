@@ -74,10 +74,10 @@ final class Opening {
       sentence(suggestion);
       html.close("p");
     }
-    if (answer.hasUntestedCauses() && !run.about().isRealTime()) {
+    if (answer.hasUntestedCauses() && run.about().isOpenToTrials()) {
       command("Test the causes: ", "--causes", "");
     }
-    if (hasRemedies && !run.about().isRealTime()) {
+    if (hasRemedies && run.about().isOpenToTrials()) {
       List<String> untried = answer.untried();
       int more = untried.size() - REMEDIES_MAX;
       String names = String.join(", ", untried.subList(0, Math.min(REMEDIES_MAX, untried.size())));

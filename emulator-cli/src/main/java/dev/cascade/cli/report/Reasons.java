@@ -76,7 +76,10 @@ public final class Reasons {
           switch (verdict) {
             case PASS -> "as expected" + with;
             case FAIL -> String.join(", ", deviations) + with;
-            case INCONCLUSIVE -> String.join(", ", doubts);
+            case INCONCLUSIVE ->
+                doubts.isEmpty()
+                    ? "the emulation lagged behind its real clients"
+                    : String.join(", ", doubts);
           };
       case STEADY_STATE -> "the steady state was not met, so no step ran";
       case TIME_LIMIT -> "the time limit was reached";

@@ -1,5 +1,6 @@
 package dev.cascade.cli.report;
 
+import dev.cascade.run.PortReport;
 import dev.cascade.run.result.Results;
 import dev.cascade.run.result.RunInfo;
 
@@ -43,10 +44,14 @@ final class RunFacts {
           "class",
           "notice");
     }
+    PortReport ports = about.realClients();
+    if (ports != null) {
+      html.element("p", ports.words(), "class", ports.isTooLate() ? "notice" : "quiet");
+    }
     for (String jvm : TeamworkWords.of(about)) {
       html.element("p", jvm, "class", "quiet");
     }
-    String again = about.isRealTime() ? "run again with" : "repeat with";
+    String again = about.isOpenToTrials() ? "repeat with" : "run again with";
     html.open("p", "class", "repeat").element("span", again, "class", "quiet").text(" ");
     html.element("code", about.command()).close("p").close("section");
   }

@@ -20,6 +20,7 @@ import dev.cascade.property.analysis.Claim;
 import dev.cascade.property.analysis.Units;
 import dev.cascade.random.DurationText;
 import dev.cascade.run.MetricVocabulary;
+import dev.cascade.run.PortReport;
 import dev.cascade.run.PropertyVerdict;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.Shell;
@@ -70,7 +71,7 @@ public final class Summary {
   public static void print(
       RunResult result, Answer answer, String command, Paint paint, PrintWriter out) {
     Summary summary = new Summary(result, paint, out);
-    AnswerText.print(answer, command, !result.options().isRealTime(), out);
+    AnswerText.print(answer, command, result.isOpenToTrials(), out);
     summary.properties();
     summary.thresholds();
     summary.timeline();
@@ -416,6 +417,10 @@ public final class Summary {
     for (int i = 0; i < jvms.size(); i++) {
       Wrapping.of((i == 0 ? "  jvms     " : "           ") + jvms.get(i), 13, TERMINAL_COLUMNS)
           .forEach(out::println);
+    }
+    PortReport ports = result.recording().ports();
+    if (ports != null) {
+      println("  clients  " + ports.words(), 11);
     }
     if (result.options().isRealTime()) {
       out.println("  seed     %d".formatted(seed));

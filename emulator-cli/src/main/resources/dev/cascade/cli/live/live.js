@@ -6,7 +6,7 @@ const {h, fill, time, number} = LiveText;
 const $ = id => document.getElementById(id);
 const token = location.hash.slice(1);
 const runs = new Map(); // what is known of each history, by its number
-const state = {scenario: null, branches: [], current: 0, compared: 0, playing: false, replayingTo: 0, drill: null};
+const state = {scenario: null, branches: [], current: 0, compared: 0, playing: false, replayingTo: 0, drill: null, exposed: false};
 let looked = null; // the moment in the past that is shown; null for the latest
 let chosen = null; // the column that somebody chose for the second chart
 let wanted = false;
@@ -58,7 +58,7 @@ function hear(news) {
     Object.assign(run, {now: part.now, end: part.end, partial: part.partial});
   }
   if (news.branches || news.current !== state.current) looked = null;
-  for (const key of ['current', 'compared', 'playing', 'replayingTo', 'trouble', 'drill']) state[key] = news[key];
+  for (const key of ['current', 'compared', 'playing', 'replayingTo', 'trouble', 'drill', 'exposed']) state[key] = news[key];
   // A system without users and services has only other numbers to show.
   if (isNew && current().columns.length) $('more').open = current().columns.every(column => column.group === 'others');
   draw();
@@ -117,18 +117,20 @@ function draw() {
 function drawTime() {
   const run = current(), duration = state.scenario.duration;
   $('play').textContent = state.playing ? 'Pause' : 'Play';
-  for (const id of ['play', 'step', 'violation']) $(id).disabled = !!run.end && !state.playing;
+  for (const id of ['play', 'step', 'violation']) $(id).disabled = state.exposed || (!!run.end && !state.playing);
+  $('speed').disabled = state.exposed;
+  if (state.exposed) $('speed').value = '1';
   $('clock').textContent = time(shownTime()) + ' of ' + time(duration);
   if (looked == null) $('slider').value = run.now;
   $('do').textContent = looked == null ? 'Do it now' : 'Do it at ' + time(looked);
   $('partial').hidden = !run.partial;
-  let words = state.playing ? 'Running.' : 'Paused.';
+  let words = state.exposed ? 'Running by the wall clock, for real clients.' : state.playing ? 'Running.' : 'Paused.';
   if (run.end) {
     words = run.end.failure ? 'The run failed: ' + run.end.failure
-      : 'The run is over (' + run.end.ending + '). Trace hash ' + run.end.hash + '. Look back, or act in its past.';
+      : 'The run is over (' + run.end.ending + '). Trace hash ' + run.end.hash + (state.exposed ? '.' : '. Look back, or act in its past.');
   }
   if (state.replayingTo) words = 'Repeating the run up to ' + time(state.replayingTo) + ', now at ' + time(run.now) + '.';
-  else if (looked != null) words = 'Looking back at ' + time(looked) + (isHidden() ? '. To act, move the slider to its end.' : '. What you do now happens then, in a new history.');
+  else if (looked != null) words = 'Looking back at ' + time(looked) + (hasOneHistory() ? '. To act, move the slider to its end.' : '. What you do now happens then, in a new history.');
   if (state.trouble) words = 'The run ended: ' + state.trouble;
   if ($('moment').textContent !== words) $('moment').textContent = words;
   const steps = stepsOf(run);
@@ -150,6 +152,7 @@ const withCode = text => text.split('`').map((part, i) => i % 2 ? h('code', {}, 
 
 /** Whether what goes wrong is hidden. */
 const isHidden = () => !!state.drill && !state.drill.over;
+const hasOneHistory = () => isHidden() || state.exposed;
 
 function drawDrill() {
   const run = current(), drill = state.drill;
@@ -157,8 +160,9 @@ function drawDrill() {
   $('answer').hidden = !told.length;
   fill($('answer'), told, () => told.map(sentence => h('span', {}, ...withCode(sentence), ' ')));
   $('drill').hidden = !drill;
-  $('save').hidden = $('branches-part').hidden = isHidden();
-  $('do').disabled = isHidden() && looked != null;
+  $('save').hidden = isHidden();
+  $('branches-part').hidden = hasOneHistory();
+  $('do').disabled = hasOneHistory() && looked != null;
   if (!drill) return;
   fill($('drill'), drill, () => {
     if (drill.over && drill.paged == null) return [h('p', {}, 'Nobody was paged in this run.')];
@@ -299,7 +303,7 @@ function drawSteps() {
     h('time', {}, step.at == null ? 'when ' + step.when : time(step.at)), step.does,
     h('span', {class: 'tag'}, step.idle ? 'no effect' : step.over ? 'over' : step.done ? 'done' : 'to come'),
     step.byHand ? h('span', {class: 'tag'}, 'by hand') : null,
-    isHidden() ? null : h('button', {'aria-label': 'Leave out ' + step.name, onclick: () => command({do: 'remove', step: step.name})}, 'Leave out')))
+    hasOneHistory() ? null : h('button', {'aria-label': 'Leave out ' + step.name, onclick: () => command({do: 'remove', step: step.name})}, 'Leave out')))
     : [h('li', {class: 'quiet'}, 'None.')]);
 }
 
@@ -330,10 +334,10 @@ function drawMitigations() {
   const view = {
     active: branch ? branch.mitigations : [], applied: branch ? branch.applied : [],
     when: looked == null ? 'now' : 'at ' + time(looked),
-    canApply: looked == null ? !current().end : !isHidden(), canRepeat: !isHidden(),
+    canApply: looked == null ? !current().end : !hasOneHistory(), canRepeat: !hasOneHistory(),
   };
   $('mitigations-part').hidden = !all.length;
-  $('repeating').hidden = isHidden();
+  $('repeating').hidden = hasOneHistory();
   fill($('mitigations'), [all, view], () => all.map(each => LiveRemedies.item(each, view,
     name => command({do: 'apply', name, at: looked}), (name, on) => command({do: 'mitigate', name, on}))));
 }

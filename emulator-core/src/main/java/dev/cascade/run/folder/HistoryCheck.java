@@ -39,7 +39,7 @@ public final class HistoryCheck implements Run.Check {
    * @throws RunFolderException if the run followed the wall clock, or a file cannot be read
    */
   public static void require(RunFolder folder, Scenario scenario) {
-    Scenario seeded = scenario.seed(folder.about().seed());
+    Scenario seeded = folder.asRun(scenario);
     HistoryCheck check = of(folder, seeded);
     Run.Witness toTheEnd = (engine, timeNanos) -> !check.comparer.isThrough();
     try (Run run =

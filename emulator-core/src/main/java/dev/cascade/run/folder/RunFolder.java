@@ -11,7 +11,10 @@ import dev.cascade.run.result.ResultMapper;
 import dev.cascade.run.result.Results;
 import dev.cascade.run.result.RunInfo;
 import dev.cascade.run.result.RunJson;
+import dev.cascade.scenario.Exposed;
 import dev.cascade.scenario.ModelCatalog;
+import dev.cascade.scenario.Scenario;
+import java.io.BufferedReader;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -139,6 +142,25 @@ public final class RunFolder {
   /** The scenario as it was run, its mitigations merged in. */
   public Path scenarioFile() {
     return path.resolve("scenario.yaml");
+  }
+
+  /**
+   * Completes the scenario that was read from {@link #scenarioFile} with the run's other inputs:
+   * its seed, and the arrivals of real clients.
+   */
+  public Scenario asRun(Scenario read) {
+    Scenario seeded = read.seed(about().seed());
+    if (Exposed.of(seeded).isEmpty()) {
+      return seeded;
+    }
+    return seeded.arrivals(
+        read(
+            ArrivalsFile.NAME,
+            file -> {
+              try (BufferedReader in = Files.newBufferedReader(file)) {
+                return ArrivalsFile.read(in);
+              }
+            }));
   }
 
   /** All series, at full precision. */

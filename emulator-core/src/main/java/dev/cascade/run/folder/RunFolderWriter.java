@@ -4,6 +4,7 @@ import static dev.cascade.run.folder.RunFolderException.unwritable;
 
 import dev.cascade.metrics.LatencyLog;
 import dev.cascade.metrics.SeriesFile;
+import dev.cascade.node.RealClients.Arrival;
 import dev.cascade.run.JournalEntry;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.Snapshot;
@@ -28,6 +29,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -286,6 +288,12 @@ public final class RunFolderWriter {
     }
     try (OutputStream out = stream("histories.bin")) {
       recording.checkpoints().write(out);
+    }
+    List<Arrival> arrivals = result.scenario().arrivals();
+    if (arrivals != null) {
+      try (BufferedWriter out = writer(ArrivalsFile.NAME)) {
+        ArrivalsFile.write(arrivals, out);
+      }
     }
     text("cascade.log", RunLog.of(result));
     text("junit.xml", JunitXml.of(result));

@@ -38,9 +38,16 @@ final class MessageInjection {
     Target against = requests.against();
     HostSet callers = against == null ? new HostSet.All() : targets.set(against, step);
     HostSet servers = select(requests.target());
+    Integer count = requests.count();
     engine.applyFault(
         step,
-        new RequestFault(callers, servers, requests.path(), requests.share().value(), effect));
+        new RequestFault(
+            callers,
+            servers,
+            requests.path(),
+            requests.share().value(),
+            count == null ? Long.MAX_VALUE : count,
+            effect));
     footprint.await(step);
     return () -> engine.liftFault(step);
   }

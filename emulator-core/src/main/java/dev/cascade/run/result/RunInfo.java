@@ -8,6 +8,7 @@ import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import dev.cascade.engine.Lag;
 import dev.cascade.engine.Teamwork;
+import dev.cascade.run.PortReport;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.Verdict;
 import dev.cascade.run.Version;
@@ -52,6 +53,7 @@ public record RunInfo(
     @JsonProperty("virtualSeconds") Duration virtualTime,
     @Nullable BigDecimal wallSeconds,
     @JsonInclude(Include.NON_NULL) @Nullable WallClockLag wallClockLag,
+    @JsonInclude(Include.NON_NULL) @Nullable PortReport realClients,
     @JsonInclude(Include.NON_EMPTY) List<Jvm> jvms,
     @JsonInclude(Include.NON_NULL) @JsonSetter(nulls = Nulls.SET) @Nullable List<LostJvm> lostJvms,
     long events,
@@ -158,6 +160,7 @@ public record RunInfo(
         result.end().virtualTime(),
         wallSeconds(result),
         WallClockLag.of(result),
+        result.recording().ports(),
         Jvm.of(result),
         LostJvm.of(result),
         result.recording().events(),
@@ -187,6 +190,7 @@ public record RunInfo(
         reached,
         null,
         null,
+        null,
         List.of(),
         null,
         0,
@@ -197,6 +201,12 @@ public record RunInfo(
   @JsonIgnore
   public boolean isRealTime() {
     return "real".equals(timeMode);
+  }
+
+  /** Whether the run can be repeated with changes, to test causes and remedies. */
+  @JsonIgnore
+  public boolean isOpenToTrials() {
+    return !isRealTime() && realClients == null;
   }
 
   /** The trace hash; null in real time, where runs are not reproducible. */

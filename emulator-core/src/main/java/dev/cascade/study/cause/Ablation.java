@@ -60,7 +60,7 @@ public final class Ablation {
    * cannot be repeated, or the budget would not settle the first episode that has steps.
    */
   public int leastRuns() {
-    if (result.end().ending() != Ending.COMPLETED || result.options().isRealTime()) {
+    if (result.end().ending() != Ending.COMPLETED || !result.isOpenToTrials()) {
       return 0;
     }
     int runs =

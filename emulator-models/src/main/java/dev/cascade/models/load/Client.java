@@ -139,9 +139,7 @@ final class Client extends AbstractBehavior<Client.Command> {
     this.keysRandom = env.random("keys");
     this.keys = tables.keys();
     this.mix = new PathMix(paths);
-    this.meter =
-        new ClientMeter(
-            env.metrics(), env.host().entry(), paths.stream().map(PathWeight::path).toList());
+    this.meter = new ClientMeter(env.metrics(), env.host().entry(), config.pathNames());
     this.retrier = new Retrier(config.retries(), env.random("backoff"));
     this.turns = RoundRobin.after(targetsRandom.nextInt(targets.size()));
     this.headers = Headers.of(config.headers());

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 @RecordBuilder
 public record LoadConfig(
     @JsonPropertyDescription(
-            "Executor that starts the requests: at a rate, by virtual users or by timers.")
+            "Executor that starts the requests: at a rate, by virtual users, by timers, or by real clients of a port (--expose), whose paths only label the metrics.")
         Executor executor,
     @JsonPropertyDescription(
             "Entry of the topology that receives the requests, or a service of a cluster, such as"
@@ -109,7 +109,9 @@ public record LoadConfig(
     /** By users whose number changes in stages. */
     RAMPING_VUS,
     /** By timers that go off at a fixed rate, together or spread. */
-    TIMERS
+    TIMERS,
+    /** By real programs, through a port that {@code --expose} opens. */
+    REAL_CLIENTS
   }
 
   /** How requests at a rate follow each other. */
@@ -138,7 +140,13 @@ public record LoadConfig(
       throw new IllegalArgumentException(
           "The connections would not stay open. Maybe idleTimeout: 90s, or protocol: http2?");
     }
-    if ((path == null) == paths.isEmpty()) {
+    boolean isReal = executor == Executor.REAL_CLIENTS;
+    if (isReal && (retries != null || connections != null)) {
+      throw new IllegalArgumentException(
+          "The %s are up to the real clients. Maybe leave them out?"
+              .formatted(retries != null ? "retries" : "connections"));
+    }
+    if ((path == null) == paths.isEmpty() && !(isReal && path == null)) {
       throw new IllegalArgumentException(
           "A load needs either path or paths"
               + (path == null ? "." : ", not both.")
@@ -411,6 +419,22 @@ public record LoadConfig(
   /** The paths that are asked for, with their weights; at least one. */
   public List<PathWeight> mix() {
     return path == null ? paths : List.of(new PathWeight(path, 1));
+  }
+
+  List<String> pathNames() {
+    return mix().stream().map(PathWeight::path).toList();
+  }
+
+  boolean isReal() {
+    return executor == Executor.REAL_CLIENTS;
+  }
+
+  /** Refuses an action that would steer real clients. */
+  void requireEmulated() {
+    if (isReal()) {
+      throw new IllegalArgumentException(
+          "The target is a load of real clients, which no step can steer. Maybe another load?");
+    }
   }
 
   ConnectionReuse reuse() {

@@ -6,6 +6,7 @@ import dev.cascade.node.Action;
 import dev.cascade.node.Address;
 import dev.cascade.node.Boot;
 import dev.cascade.node.Demand;
+import dev.cascade.node.EventInfo;
 import dev.cascade.node.Facility;
 import dev.cascade.node.Forecast;
 import dev.cascade.node.HostSpec;
@@ -14,6 +15,7 @@ import dev.cascade.node.Model;
 import dev.cascade.node.Offer;
 import dev.cascade.node.Placement;
 import dev.cascade.node.Rate;
+import dev.cascade.node.RealClients;
 import dev.cascade.node.Reference;
 import dev.cascade.node.SteppedLoad;
 import dev.cascade.node.Surroundings;
@@ -23,9 +25,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** Load generators on dedicated hosts. */
-public final class LoadModel implements Model<LoadConfig>, SteppedLoad<LoadConfig> {
+public final class LoadModel
+    implements Model<LoadConfig>, SteppedLoad<LoadConfig>, RealClients<LoadConfig> {
   /** The process of each host. */
   public static final String PROCESS = "users";
 
@@ -89,7 +93,21 @@ public final class LoadModel implements Model<LoadConfig>, SteppedLoad<LoadConfi
     String name = boot.host().name();
     int number = Integer.parseInt(name.substring(name.lastIndexOf('-') + 1)) - 1;
     Upstream upstream = new Upstream(targets, boot.registry(config.target()).orElse(null));
-    boot.start(PROCESS, Client.spec(config, tables, new LoadShare(number, hosts), upstream));
+    if (!config.isReal()) {
+      boot.start(PROCESS, Client.spec(config, tables, new LoadShare(number, hosts), upstream));
+    } else {
+      boot.start(RealClients.PROCESS, RealClient.spec(config, tables, upstream));
+    }
+  }
+
+  @Override
+  public @Nullable String exposed(LoadConfig config) {
+    return config.isReal() ? config.target() : null;
+  }
+
+  @Override
+  public List<EventInfo> events() {
+    return RealClient.EVENTS;
   }
 
   @Override
@@ -108,6 +126,10 @@ public final class LoadModel implements Model<LoadConfig>, SteppedLoad<LoadConfi
       new AskedPath(config.target(), asked.path()).check(entry, others);
     }
     config.reuse().check(entry, config.target(), others);
+    if (config.isReal() && others.replicas(entry) != 1) {
+      others.problem(
+          entry, "real-clients", "A load of real clients has one host. Maybe replicas: 1?");
+    }
   }
 
   @Override
@@ -137,6 +159,10 @@ public final class LoadModel implements Model<LoadConfig>, SteppedLoad<LoadConfi
           "%d timers of %s call %s at once every %s."
               .formatted(
                   timers.count(), entry, config.target(), DurationText.format(timers.interval())));
+    }
+    if (config.isReal()) {
+      return List.of(
+          "Load of %s on %s: whatever real clients send.".formatted(entry, config.target()));
     }
     if (peak == 0 && config.peakUsers() == 0) {
       return List.of(

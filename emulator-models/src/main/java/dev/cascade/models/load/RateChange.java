@@ -43,6 +43,7 @@ final class RateChange implements Action<LoadConfig, RateChange.To> {
 
   @Override
   public void check(LoadConfig config, To to) {
+    config.requireEmulated();
     if (to.rate().isFactor() && !config.isOpen()) {
       throw new IllegalArgumentException(
           "The rate (%s) is a multiple, but a load of virtual users or timers has no rate. Maybe executor: constant-arrival-rate?"

@@ -41,6 +41,7 @@ final class SendAction implements Action<LoadConfig, SendAction.Requests> {
 
   @Override
   public void check(LoadConfig config, Requests requests) {
+    config.requireEmulated();
     if (requests.count() > config.maxVus()) {
       throw new IllegalArgumentException(
           "The count (%d) is above the load's maxVUs (%d). Maybe raise the maxVUs?"

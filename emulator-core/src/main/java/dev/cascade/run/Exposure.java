@@ -1,0 +1,308 @@
+package dev.cascade.run;
+
+import dev.cascade.node.Address;
+import dev.cascade.node.RealClients;
+import dev.cascade.node.RealClients.Arrival;
+import dev.cascade.node.RealClients.Kind;
+import dev.cascade.port.HttpPort;
+import dev.cascade.scenario.Scenario;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.HdrHistogram.Histogram;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Joins a run to real ports. It advances the run to each event and arrival when the wall clock gets
+ * there. The run stays in virtual time: it only records when each arrival came, so that it can be
+ * repeated.
+ */
+final class Exposure implements AutoCloseable {
+  /** Requests that may wait for the emulation; further ones get 503. */
+  private static final int WAITING_MAX = 50_000;
+
+  /** Requests of one run, some 400 bytes of heap each; the run ends with the last. */
+  private static final int REQUESTS_MAX = 1_000_000;
+
+  /** Long paths count as one more request for each this many characters. */
+  private static final int PATH_CHARACTERS = 200;
+
+  /** Longest sleep: a request to stop is seen within this time. */
+  private static final long SLEEP_NANOS_MAX = 20_000_000;
+
+  /** Emulated time in which each load has told its targets. */
+  private static final long BOOT_NANOS = 1_000_000;
+
+  private final WallClock clock = new WallClock();
+  private final Map<String, HttpPort> ports = new LinkedHashMap<>(); // by load
+  private final Map<String, List<Address>> targets = new LinkedHashMap<>();
+  private final Queue<Arrival> inbox = new ConcurrentLinkedQueue<>();
+  private final AtomicInteger waiting = new AtomicInteger();
+  private final Semaphore news = new Semaphore(0);
+  private final Histogram lagNanos = new Histogram(2);
+  private long requests;
+  private long weight;
+  private long late;
+
+  /** The wall clock's reading at emulated time zero; null until the clock runs. */
+  private volatile @Nullable Long zeroNanos;
+
+  private volatile boolean isClosed;
+  private volatile @Nullable Thread background;
+  private volatile @Nullable Throwable escaped;
+
+  /**
+   * Refuses what cannot be combined with real clients.
+   *
+   * @throws UnsupportedScenarioException with the reason
+   */
+  static void check(Scenario scenario, RunOptions options, boolean hasJvms, boolean hasControls) {
+    String problem = null;
+    if (hasJvms || options.isRealTime() || scenario.timing().schedule() != null) {
+      problem = "one JVM, virtual time and no schedule. Maybe leave out those options?";
+    } else if (!options.pace().isMax() && options.pace().factor() != 1) {
+      problem = "the speed 1x, as their time-outs follow the wall clock. Maybe leave out --speed?";
+    } else if (hasControls) {
+      problem =
+          "measurements without control runs, as those would have no clients. Maybe remove each minus?";
+    }
+    if (problem != null) {
+      throw new UnsupportedScenarioException("Real clients need " + problem);
+    }
+  }
+
+  /**
+   * Opens a load's port, unless it has one.
+   *
+   * @param port 0 for any free one
+   * @throws UncheckedIOException if the port cannot be used
+   */
+  void open(String load, int port) {
+    if (ports.containsKey(load)) {
+      return;
+    }
+    HttpPort.Owner owner =
+        new HttpPort.Owner() {
+          @Override
+          public long nowNanos() {
+            return wallNanos();
+          }
+
+          @Override
+          public boolean offer(long timeNanos, Kind kind, long request, String path) {
+            if (kind == Kind.REQUEST && waiting.get() >= WAITING_MAX) {
+              return false;
+            }
+            waiting.incrementAndGet();
+            inbox.add(new Arrival(timeNanos, load, kind, request, path));
+            news.release();
+            return true;
+          }
+        };
+    try {
+      ports.put(load, new HttpPort(port, owner));
+    } catch (IOException taken) {
+      throw new UncheckedIOException(
+          "The port (%d) cannot be used: %s. Maybe port 0, for a free one?"
+              .formatted(port, taken.getMessage()),
+          taken);
+    }
+  }
+
+  /** The ports, by the names of their loads. */
+  Map<String, HttpPort> ports() {
+    return ports;
+  }
+
+  /** Whether the run follows the wall clock: until the ports are closed. */
+  boolean isOpen() {
+    return !isClosed;
+  }
+
+  /** The emulated time that the wall clock has reached. */
+  private long wallNanos() {
+    Long zero = zeroNanos;
+    return zero == null ? 0 : clock.elapsedNanos() - zero;
+  }
+
+  /** Takes a new run to a time as fast as it goes, and starts the clock there. */
+  void begin(Run run, long fromNanos) {
+    run.engine().sendOutputTo(this::send);
+    long start = Math.max(fromNanos, BOOT_NANOS);
+    while (!run.isOver() && run.nowNanos() < start) {
+      run.advanceTo(start);
+    }
+    followTargets(run);
+    zeroNanos = clock.elapsedNanos() - run.nowNanos();
+  }
+
+  /** Lets a thread of its own advance the run; other threads then only wait for it. */
+  void runInBackground(Run run) {
+    Thread thread =
+        new Thread(
+            () -> {
+              try {
+                while (Thread.currentThread().equals(background) && !run.isOver()) {
+                  drive(run, Long.MAX_VALUE);
+                }
+              } catch (RuntimeException | Error failed) {
+                escaped = failed;
+              }
+              if (Thread.currentThread().equals(background)) {
+                ports.values().forEach(HttpPort::close); // nobody would answer any more
+              }
+            },
+            "cascade-clock");
+    thread.setDaemon(true);
+    background = thread;
+    thread.start();
+  }
+
+  /** Ends the thread of {@link #runInBackground}, if there is one. */
+  void stopBackground() {
+    Thread thread = background;
+    background = null;
+    news.release();
+    try {
+      if (thread != null) {
+        thread.join();
+      }
+    } catch (InterruptedException stopped) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Lets a little time pass on the wall clock and in the run, but not past a time. */
+  void advance(Run run, long untilNanos) {
+    if (escaped != null) {
+      throw new IllegalStateException("The emulation has failed: " + escaped, escaped);
+    }
+    if (background == null) {
+      drive(run, untilNanos);
+    } else {
+      clock.await(clock.elapsedNanos() + Duration.ofMillis(1).toNanos());
+    }
+    if (Thread.currentThread().isInterrupted()) {
+      run.giveUp();
+    }
+  }
+
+  private void drive(Run run, long untilNanos) {
+    long dueNanos;
+    synchronized (run) {
+      news.drainPermits();
+      catchUp(run, untilNanos);
+      if (run.isOver() || run.nowNanos() >= untilNanos || !inbox.isEmpty()) {
+        return;
+      }
+      dueNanos = Math.min(untilNanos, run.nextDueNanos());
+    }
+    try {
+      long sleep = Math.min(SLEEP_NANOS_MAX, dueNanos - wallNanos());
+      if (news.tryAcquire(sleep, TimeUnit.NANOSECONDS)) {
+        news.release(); // the next round takes it
+      }
+    } catch (InterruptedException stopped) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Advances to the first arrival that waits, or else to the wall clock's time. */
+  private void catchUp(Run run, long untilNanos) {
+    if (run.isOver()) {
+      return;
+    }
+    long wall = wallNanos();
+    Arrival first = inbox.peek();
+    long due = first == null ? wall : first.timeNanos();
+    if (due > run.nowNanos()) {
+      run.advanceTo(Math.min(untilNanos, due));
+    } else if (first != null) {
+      inbox.remove();
+      waiting.decrementAndGet();
+      enter(run, first);
+    }
+    followTargets(run);
+  }
+
+  private void enter(Run run, Arrival arrival) {
+    run.arrive(arrival.load(), arrival.kind(), arrival.request(), arrival.path());
+    if (arrival.kind() == Kind.REQUEST) {
+      requests++;
+      weight += 1 + arrival.path().length() / PATH_CHARACTERS;
+      if (weight >= REQUESTS_MAX) {
+        run.giveUp();
+      }
+    }
+  }
+
+  /** Closes each port while all addresses of its target refuse connections. */
+  void followTargets(Run run) {
+    if (isClosed || run.isOver()) {
+      return;
+    }
+    targets.forEach(
+        (load, addresses) -> {
+          HttpPort port = Objects.requireNonNull(ports.get(load));
+          Address from = RealClients.process(load);
+          boolean refuses =
+              !addresses.isEmpty()
+                  && addresses.stream().allMatch(to -> run.engine().refuses(from, to));
+          if (refuses && port.isListening()) {
+            port.stopListening();
+            run.arrive(load, Kind.CLOSED, 0, "");
+          } else if (!refuses && !port.isListening()) {
+            port.listen();
+            if (port.isListening()) {
+              run.arrive(load, Kind.OPENED, 0, "");
+            }
+          }
+        });
+  }
+
+  private void send(String load, long timeNanos, RealClients.Output output) {
+    HttpPort port = ports.get(load);
+    if (isClosed || port == null) {
+      return;
+    }
+    if (output instanceof RealClients.Targets now) {
+      targets.put(load, now.addresses());
+      return;
+    }
+    if (output instanceof RealClients.Response response) {
+      port.answer(response);
+    } else if (output instanceof RealClients.Reset reset) {
+      port.reset(reset.request());
+    }
+    long lag = Math.max(0, wallNanos() - timeNanos);
+    lagNanos.recordValue(lag);
+    late += lag > PortReport.LATE.toNanos() ? 1 : 0;
+  }
+
+  /** The figures so far; the caller holds the run's lock, or the run has ended. */
+  PortReport report() {
+    return new PortReport(
+        requests,
+        ports.values().stream().mapToLong(HttpPort::rejected).sum(),
+        late,
+        Duration.ofNanos(lagNanos.getValueAtPercentile(50)),
+        Duration.ofNanos(lagNanos.getMaxValue()),
+        weight >= REQUESTS_MAX);
+  }
+
+  @Override
+  public void close() {
+    stopBackground();
+    isClosed = true;
+    ports.values().forEach(HttpPort::close);
+  }
+}

@@ -1,0 +1,88 @@
+package dev.cascade.run;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import dev.cascade.node.RealClients;
+import dev.cascade.node.RealClients.Arrival;
+import dev.cascade.node.RealClients.Kind;
+import dev.cascade.port.HttpPort;
+import dev.cascade.scenario.Exposed;
+import dev.cascade.scenario.Scenario;
+import java.io.IOException;
+import java.net.Socket;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Loads the classes that real requests need, with a run and a port that are thrown away. Else the
+ * first answers would be a second late.
+ */
+final class Rehearsal implements HttpPort.Owner {
+  private static final int REQUESTS = 200;
+  private static final long GAP_NANOS = 2_000_000;
+  private static final int PATIENCE_MILLIS = 10_000;
+
+  private volatile @Nullable HttpPort answering;
+
+  private Rehearsal() {}
+
+  static void of(Scenario scenario) {
+    emulate(scenario);
+    try {
+      new Rehearsal().ask();
+    } catch (IOException noPort) {
+      // The real ports are open already; only their first request is slower.
+    }
+  }
+
+  private static void emulate(Scenario scenario) {
+    List<Arrival> arrivals = new ArrayList<>();
+    for (Exposed exposed : Exposed.of(scenario)) {
+      List<String> offered = scenario.surroundings().offer(exposed.target()).paths();
+      List<String> paths = Objects.requireNonNullElse(offered, List.of("/"));
+      for (int i = 0; i < REQUESTS && !paths.isEmpty(); i++) {
+        long at = arrivals.size() * GAP_NANOS;
+        arrivals.add(new Arrival(at, exposed.load(), Kind.REQUEST, i, paths.get(i % paths.size())));
+      }
+    }
+    long end = Math.max(scenario.timing().sampling().toNanos(), 2 * arrivals.size() * GAP_NANOS);
+    try (Run run =
+        new Run(
+            scenario.arrivals(arrivals),
+            RunOptions.DEFAULT,
+            RunListener.NONE,
+            () -> false,
+            Run.Witness.NONE,
+            true)) {
+      run.start();
+      while (!run.isOver() && run.nowNanos() < end) {
+        run.advanceTo(end);
+      }
+    }
+  }
+
+  private void ask() throws IOException {
+    try (HttpPort port = new HttpPort(0, this);
+        Socket client = new Socket(port.uri().getHost(), port.uri().getPort())) {
+      answering = port;
+      client.setSoTimeout(PATIENCE_MILLIS);
+      client.getOutputStream().write("GET / HTTP/1.0\r\n\r\n".getBytes(US_ASCII));
+      client.getInputStream().readAllBytes();
+    }
+  }
+
+  @Override
+  public long nowNanos() {
+    return 0;
+  }
+
+  @Override
+  public boolean offer(long timeNanos, Kind kind, long request, String path) {
+    Objects.requireNonNull(answering)
+        .answer(new RealClients.Response(request, 200, new TreeMap<>(), ""));
+    return true;
+  }
+}

@@ -1,0 +1,59 @@
+package dev.cascade.run.folder;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.cascade.node.RealClients.Arrival;
+import dev.cascade.node.RealClients.Kind;
+import dev.cascade.run.result.RunJson;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.Writer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/** The arrivals of real clients, one JSON object a line. */
+final class ArrivalsFile {
+  static final String NAME = "arrivals.jsonl";
+
+  private ArrivalsFile() {}
+
+  static void write(List<Arrival> arrivals, Writer out) throws IOException {
+    for (Arrival arrival : arrivals) {
+      ObjectNode line =
+          RunJson.MAPPER
+              .createObjectNode()
+              .put("timeNanos", arrival.timeNanos())
+              .put("load", arrival.load())
+              .put("kind", arrival.kind().name().toLowerCase(Locale.ROOT));
+      if (arrival.request() != 0) {
+        line.put("request", arrival.request());
+      }
+      if (!arrival.path().isEmpty()) {
+        line.put("path", arrival.path());
+      }
+      out.write(RunJson.line(line));
+    }
+  }
+
+  static List<Arrival> read(BufferedReader in) throws IOException {
+    List<Arrival> arrivals = new ArrayList<>();
+    long before = 0;
+    for (String text = in.readLine(); text != null; text = in.readLine()) {
+      JsonNode line = RunJson.MAPPER.readTree(text);
+      long time = line.path("timeNanos").asLong(-1);
+      if (time < before) {
+        throw new IOException("line %d lacks a time in order".formatted(arrivals.size() + 1));
+      }
+      before = time;
+      arrivals.add(
+          new Arrival(
+              time,
+              line.path("load").asText(),
+              Kind.valueOf(line.path("kind").asText().toUpperCase(Locale.ROOT)),
+              line.path("request").asLong(),
+              line.path("path").asText()));
+    }
+    return arrivals;
+  }
+}

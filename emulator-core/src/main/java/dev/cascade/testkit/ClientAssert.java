@@ -1,0 +1,113 @@
+package dev.cascade.testkit;
+
+import dev.cascade.port.Attempt;
+import dev.cascade.random.DurationText;
+import dev.cascade.run.PortReport;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.assertj.core.api.AbstractAssert;
+import org.jspecify.annotations.Nullable;
+import org.opentest4j.TestAbortedException;
+
+/**
+ * Assertions on the attempts that real clients have made at a port so far. Attempts with the same
+ * path and query count as one request.
+ */
+public final class ClientAssert extends AbstractAssert<ClientAssert, List<Attempt>> {
+  private static final int SHOWN = 10;
+
+  ClientAssert(List<Attempt> attempts, @Nullable PortReport ports) {
+    super(attempts, ClientAssert.class);
+    abortIfLate(ports);
+  }
+
+  /** A machine that is too slow makes a test neither pass nor fail. */
+  static void abortIfLate(@Nullable PortReport ports) {
+    if (ports != null && ports.isTooLate()) {
+      throw new TestAbortedException("The run is inconclusive: " + ports.words());
+    }
+  }
+
+  /** Asserts the number of attempts for a path with its query, such as {@code /orders/7}. */
+  public ClientAssert madeAttempts(String uri, int count) {
+    List<Attempt> own = actual.stream().filter(one -> one.uri().equals(uri)).toList();
+    if (own.size() != count) {
+      throw failed(
+          "Expected %d attempts for %s, but there were %d.".formatted(count, uri, own.size()),
+          own.isEmpty() ? actual : own);
+    }
+    return this;
+  }
+
+  /** Asserts that there were requests, and that none had more attempts than this. */
+  public ClientAssert madeAtMostAttemptsEach(int count) {
+    if (actual.isEmpty()) {
+      throw failed("Expected requests, but none has arrived.", actual);
+    }
+    Map<String, List<Attempt>> byUri =
+        actual.stream()
+            .collect(Collectors.groupingBy(Attempt::uri, LinkedHashMap::new, Collectors.toList()));
+    for (List<Attempt> own : byUri.values()) {
+      if (own.size() > count) {
+        throw failed(
+            "Expected at most %d attempts for each request, but %s had %d."
+                .formatted(count, own.get(0).uri(), own.size()),
+            own);
+      }
+    }
+    return this;
+  }
+
+  /**
+   * Asserts that an attempt which began after a time has succeeded within a limit, and that none
+   * which began after the limit has failed.
+   *
+   * @param since emulated time, such as that at which a fault ended
+   */
+  public ClientAssert recovered(Duration since, Duration within) {
+    Duration limit = since.plus(within);
+    String expected =
+        "Expected recovery within %s after %s, but "
+            .formatted(DurationText.format(within), DurationText.instant(since));
+    List<Attempt> after = from(since);
+    if (after.stream()
+        .noneMatch(one -> one.succeeded() && one.at().plus(one.took()).compareTo(limit) <= 0)) {
+      throw failed(expected + "no attempt succeeded in that time.", after);
+    }
+    List<Attempt> failed = from(limit).stream().filter(Attempt::failed).toList();
+    if (!failed.isEmpty()) {
+      throw failed(expected + "%d later attempts failed.".formatted(failed.size()), failed);
+    }
+    return this;
+  }
+
+  /** Asserts that attempts which began after an emulated time have failed, and none succeeded. */
+  public ClientAssert keptFailing(Duration since) {
+    List<Attempt> ended =
+        from(since).stream().filter(one -> one.end() != Attempt.End.OPEN).toList();
+    List<Attempt> good = ended.stream().filter(Attempt::succeeded).toList();
+    if (ended.isEmpty() || !good.isEmpty()) {
+      throw failed(
+          "Expected only failures after %s, but %d of %d attempts succeeded."
+              .formatted(DurationText.instant(since), good.size(), ended.size()),
+          good);
+    }
+    return this;
+  }
+
+  private List<Attempt> from(Duration time) {
+    return actual.stream().filter(one -> one.at().compareTo(time) >= 0).toList();
+  }
+
+  private AssertionError failed(String message, List<Attempt> shown) {
+    String lines =
+        shown.stream()
+            .limit(SHOWN)
+            .map(one -> System.lineSeparator() + "  " + one)
+            .collect(Collectors.joining());
+    return failure("%s", message + lines);
+  }
+}

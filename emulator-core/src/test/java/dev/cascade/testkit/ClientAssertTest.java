@@ -1,0 +1,50 @@
+package dev.cascade.testkit;
+
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.cascade.port.Attempt;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ClientAssertTest {
+  private final ClientAssert client =
+      new ClientAssert(
+          List.of(
+              attempt(1, "/orders/1", 503),
+              attempt(2, "/orders/1", 200),
+              attempt(3, "/orders/2", 503),
+              attempt(4, "/orders/3", 200)),
+          null);
+
+  private static Attempt attempt(int second, String uri, int status) {
+    return new Attempt(ofSeconds(second), "GET", uri, Attempt.End.ANSWERED, status, ofMillis(10));
+  }
+
+  @Test
+  void countsAttemptsOfEachRequest() {
+    client.madeAttempts("/orders/1", 2).madeAtMostAttemptsEach(2);
+    assertThatThrownBy(() -> client.madeAttempts("/orders/2", 2))
+        .hasMessageContaining("3.000s GET /orders/2: 503 after 10 ms");
+    assertThatThrownBy(() -> client.madeAtMostAttemptsEach(1))
+        .hasMessageContaining("/orders/1 had 2");
+  }
+
+  @Test
+  void recoveryNeedsASuccessAndNoLaterFailure() {
+    client.recovered(ofSeconds(1), ofSeconds(3));
+    assertThatThrownBy(() -> client.recovered(ofSeconds(1), ofMillis(1500)))
+        .hasMessageContaining("1 later attempts failed");
+    assertThatThrownBy(() -> client.recovered(ofSeconds(5), ofSeconds(1)))
+        .hasMessageContaining("no attempt succeeded");
+  }
+
+  @Test
+  void clientWithoutAttemptsPassesNothing() {
+    ClientAssert idle = new ClientAssert(List.of(), null);
+    assertThatThrownBy(() -> idle.madeAtMostAttemptsEach(3)).isInstanceOf(AssertionError.class);
+    assertThatThrownBy(() -> idle.keptFailing(ofSeconds(0))).isInstanceOf(AssertionError.class);
+    assertThatThrownBy(() -> client.keptFailing(ofSeconds(3))).hasMessageContaining("1 of 2");
+  }
+}

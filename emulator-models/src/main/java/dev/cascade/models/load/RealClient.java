@@ -1,0 +1,177 @@
+package dev.cascade.models.load;
+
+import dev.cascade.models.discovery.Upstream;
+import dev.cascade.models.http.Ending;
+import dev.cascade.models.http.Headers;
+import dev.cascade.models.http.HttpRequest;
+import dev.cascade.models.http.HttpResponse;
+import dev.cascade.models.http.RetryOn;
+import dev.cascade.models.keys.Keys;
+import dev.cascade.node.Address;
+import dev.cascade.node.Env;
+import dev.cascade.node.EventInfo;
+import dev.cascade.node.Outcome;
+import dev.cascade.node.Overflow;
+import dev.cascade.node.ProcessSpec;
+import dev.cascade.node.RealClients;
+import dev.cascade.node.RealClients.Arrival;
+import dev.cascade.node.ReplyTo;
+import dev.cascade.node.RoundRobin;
+import dev.cascade.random.RandomStream;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.javadsl.Receive;
+import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+import org.jspecify.annotations.Nullable;
+
+/** Stands for the clients of a real port: it sends their requests, and hands the outcomes back. */
+final class RealClient extends AbstractBehavior<Object> {
+  static final List<EventInfo> EVENTS =
+      List.of(
+          new EventInfo(
+              "port-closed",
+              List.of(),
+              "The target of real clients refuses connections, and so does their port. Attempts are not seen until it opens."),
+          new EventInfo(
+              "port-opened", List.of(), "The port of real clients accepts connections again."));
+
+  private record Answered(long request, int path, long startNanos, Outcome outcome) {}
+
+  private record Moved(List<Address> targets) {}
+
+  private enum Booted {
+    INSTANCE
+  }
+
+  private enum SecondPassed {
+    INSTANCE
+  }
+
+  private final Env<Object> env;
+  private final LoadConfig config;
+  private final @Nullable Keys keys;
+  private final RandomStream keysRandom;
+  private final RandomStream targetsRandom;
+  private final RoundRobin turns = RoundRobin.after(0);
+  private final SortedMap<String, String> headers;
+  private final ClientMeter meter;
+  private final Map<Long, ReplyTo> open = new LinkedHashMap<>(); // at most maxVUs
+  private List<Address> targets;
+
+  private RealClient(
+      Env<Object> env,
+      TimerScheduler<Object> timers,
+      LoadConfig config,
+      Tables tables,
+      Upstream upstream) {
+    super(env.context());
+    this.env = env;
+    this.config = config;
+    this.keys = tables.keys();
+    this.keysRandom = env.random("keys");
+    this.targetsRandom = env.random("targets");
+    this.headers = Headers.of(config.headers());
+    this.meter = new ClientMeter(env.metrics(), env.host().entry(), config.pathNames());
+    this.targets = upstream.addresses();
+    timers.startSingleTimer(Booted.INSTANCE, Duration.ZERO); // the port listens only after the boot
+    ActorRef<Object> self = getContext().getSelf();
+    upstream.watch(env, config.target(), config.dns(), now -> self.tell(new Moved(now)));
+    timers.startTimerAtFixedRate(SecondPassed.INSTANCE, Duration.ofSeconds(1));
+  }
+
+  static ProcessSpec<Object> spec(LoadConfig config, Tables tables, Upstream upstream) {
+    ProcessSpec<Object> spec =
+        ProcessSpec.of(
+            env ->
+                Behaviors.withTimers(
+                    timers -> new RealClient(env, timers, config, tables, upstream)));
+    return spec.mailbox(2 * config.maxVus() + 10, Overflow.DROP_NEWEST);
+  }
+
+  @Override
+  public Receive<Object> createReceive() {
+    return newReceiveBuilder()
+        .onMessage(Arrival.class, this::onArrival)
+        .onMessage(Answered.class, this::onAnswered)
+        .onMessage(Booted.class, booted -> onMoved(new Moved(targets)))
+        .onMessage(Moved.class, this::onMoved)
+        .onMessage(SecondPassed.class, second -> onSecondPassed())
+        .build();
+  }
+
+  private Behavior<Object> onArrival(Arrival arrival) {
+    switch (arrival.kind()) {
+      case REQUEST -> send(arrival);
+      case LEFT -> {
+        ReplyTo connection = open.get(arrival.request());
+        if (connection != null) {
+          env.giveUp(connection);
+        }
+      }
+      case CLOSED -> env.event("port-closed");
+      case OPENED -> env.event("port-opened");
+    }
+    return this;
+  }
+
+  private void send(Arrival arrival) {
+    if (open.size() >= config.maxVus()) {
+      meter.droppedIteration();
+      env.output(new RealClients.Reset(arrival.request()));
+      return;
+    }
+    int path = meter.indexOf(arrival.path());
+    meter.attempted(path);
+    long start = env.monotonicNanos();
+    long key = keys == null ? HttpRequest.UNKNOWN : keys.draw(keysRandom);
+    boolean isRandom = config.pick() == LoadConfig.Pick.RANDOM;
+    env.request(
+        isRandom ? targetsRandom.pick(targets) : turns.next(targets),
+        connection -> {
+          open.put(arrival.request(), connection);
+          long unknown = HttpRequest.UNKNOWN; // a real client does not tell its deadline
+          return new HttpRequest(
+              arrival.path(), connection, unknown, unknown, key, headers, env.host().entry());
+        },
+        config.timeout(),
+        outcome -> new Answered(arrival.request(), path, start, outcome));
+  }
+
+  private Behavior<Object> onAnswered(Answered answered) {
+    Outcome outcome = answered.outcome();
+    open.remove(answered.request());
+    if (Ending.failure(outcome) == RetryOn.TOO_MANY_REQUESTS) {
+      meter.rateLimited();
+    }
+    meter.ended(answered.path(), Ending.of(outcome), env.monotonicNanos() - answered.startNanos());
+    env.output(output(answered.request(), outcome));
+    return this;
+  }
+
+  private static RealClients.Output output(long request, Outcome outcome) {
+    if (outcome instanceof Outcome.Reply reply && reply.message() instanceof HttpResponse http) {
+      return new RealClients.Response(request, http.status(), http.headers(), http.body());
+    }
+    return outcome instanceof Outcome.TimedOut
+        ? new RealClients.Silence(request)
+        : new RealClients.Reset(request);
+  }
+
+  private Behavior<Object> onMoved(Moved moved) {
+    targets = moved.targets();
+    env.output(new RealClients.Targets(targets));
+    return this;
+  }
+
+  private Behavior<Object> onSecondPassed() {
+    meter.secondPassed(open.size());
+    return this;
+  }
+}
