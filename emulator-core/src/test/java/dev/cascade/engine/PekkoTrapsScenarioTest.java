@@ -973,8 +973,9 @@ class PekkoTrapsScenarioTest {
 
   @Test
   void aBackOffWithARandomFactorFailsTheRunAndIsNamed() {
-    RunFailure failure =
-        Exercise.failing(
+    // The runs fail when their back-offs end, so at different times.
+    List<RunFailure> failures =
+        Exercise.failures(
             env ->
                 Behaviors.setup(
                     context -> {
@@ -990,8 +991,12 @@ class PekkoTrapsScenarioTest {
                       return Behaviors.empty();
                     }));
 
-    assertThat(failure.message())
-        .contains("node-2", "randomFactor (0.2)", "RestartSupervisor.calculateDelay");
+    assertThat(failures)
+        .isNotEmpty()
+        .allSatisfy(
+            failure ->
+                assertThat(failure.message())
+                    .contains("node-2", "randomFactor (0.2)", "RestartSupervisor.calculateDelay"));
   }
 
   @Test
