@@ -26,6 +26,32 @@
       <outputDirectory>bin</outputDirectory>
       <lineEnding>dos</lineEnding>
     </file>
+    <!-- The test kit, as a Maven repository. -->
+    <file>
+      <source>${project.basedir}/../pom.xml</source>
+      <outputDirectory>repository/dev/cascade/cascade/${project.version}</outputDirectory>
+      <destName>cascade-${project.version}.pom</destName>
+    </file>
+    <file>
+      <source>${project.basedir}/../emulator-core/pom.xml</source>
+      <outputDirectory>repository/dev/cascade/emulator-core/${project.version}</outputDirectory>
+      <destName>emulator-core-${project.version}.pom</destName>
+    </file>
+    <file>
+      <source>${project.build.directory}/lib/emulator-core-${project.version}.jar</source>
+      <outputDirectory>repository/dev/cascade/emulator-core/${project.version}</outputDirectory>
+      <destName>emulator-core-${project.version}.jar</destName>
+    </file>
+    <file>
+      <source>${project.basedir}/../emulator-models/pom.xml</source>
+      <outputDirectory>repository/dev/cascade/emulator-models/${project.version}</outputDirectory>
+      <destName>emulator-models-${project.version}.pom</destName>
+    </file>
+    <file>
+      <source>${project.build.directory}/lib/emulator-models-${project.version}.jar</source>
+      <outputDirectory>repository/dev/cascade/emulator-models/${project.version}</outputDirectory>
+      <destName>emulator-models-${project.version}.jar</destName>
+    </file>
   </files>
   <fileSets>
     <fileSet>

@@ -18,6 +18,11 @@ public final class Home {
     return Path.of(System.getProperty("cascade.home", "."), "config");
   }
 
+  /** The Maven repository with the test kit; only the zip has one. */
+  public static Path repository() {
+    return config().resolveSibling("repository");
+  }
+
   private static Path scenarios() {
     return config().resolve("scenarios");
   }

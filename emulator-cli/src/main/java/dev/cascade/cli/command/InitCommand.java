@@ -118,6 +118,7 @@ public final class InitCommand implements Callable<Integer> {
     }
     text =
         text.replace("@SCHEMA@", schemaLine())
+            .replace("@REPOSITORY@", repository())
             .replace("@NAME@", name)
             .replace("@CLASS@", className());
     for (String key : versions.stringPropertyNames()) {
@@ -132,6 +133,25 @@ public final class InitCommand implements Callable<Integer> {
     return Files.exists(schema)
         ? "# yaml-language-server: $schema=%s%n".formatted(schema.toUri()).replace("\r", "")
         : "";
+  }
+
+  /** Returns the part of a pom that points Maven to the test kit of the zip; empty without one. */
+  private static String repository() {
+    Path folder = Home.repository().toAbsolutePath().normalize();
+    return !Files.isDirectory(folder)
+        ? ""
+        : """
+          <repositories>
+            <repository>
+              <id>cascade</id>
+              <url>%s</url>
+              <releases><checksumPolicy>ignore</checksumPolicy></releases>
+              <snapshots><checksumPolicy>ignore</checksumPolicy><updatePolicy>always</updatePolicy></snapshots>
+            </repository>
+          </repositories>
+
+        """
+            .formatted(folder.toUri().toASCIIString().replace("&", "&amp;"));
   }
 
   private static InputStream resource(String name) {

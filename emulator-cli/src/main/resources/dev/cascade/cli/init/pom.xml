@@ -13,8 +13,8 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
   </properties>
 
-  <dependencies>
-    <!-- Cascade, from your repository: mvn install in its source tree puts it there. -->
+@REPOSITORY@  <dependencies>
+    <!-- Cascade: from the repository folder of its zip, or from yours after mvn install in its source tree. -->
     <dependency>
       <groupId>dev.cascade</groupId>
       <artifactId>emulator-models</artifactId>
