@@ -78,9 +78,14 @@ class ExposeIT {
     assertThat(Files.readString(folder.resolve("report.html"))).contains("1 real request; lag");
     Said replay = cli.call("replay", folder.toString());
     assertThat(replay.code()).as(replay.toString()).isZero();
-    Said again = cli.keeping("run", folder.resolve("scenario.yaml").toString());
-    assertThat(again.code()).isEqualTo(2);
-    assertThat(again.err().replaceAll("\\s+", " ")).contains("Recorded arrivals cannot react");
+    for (Said changed :
+        List.of(
+            cli.keeping("run", folder.resolve("scenario.yaml").toString()),
+            cli.call("rescue", folder.toString()),
+            cli.call("shrink", folder.toString()))) {
+      assertThat(changed.code()).isEqualTo(2);
+      assertThat(changed.err().replaceAll("\\s+", " ")).contains("Recorded arrivals cannot react");
+    }
   }
 
   @ParameterizedTest

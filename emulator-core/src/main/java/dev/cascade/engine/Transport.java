@@ -11,6 +11,7 @@ import dev.cascade.node.KeepaliveProbe;
 import dev.cascade.node.Observation;
 import dev.cascade.node.Outcome;
 import dev.cascade.node.Purpose;
+import dev.cascade.node.RealClients;
 import dev.cascade.node.ReplyTo;
 import dev.cascade.node.WireMessage;
 import dev.cascade.node.WireRequest;
@@ -94,7 +95,10 @@ final class Transport {
   /** An operator's command on a host's console. */
   void command(HostRuntime host, Address process, WireMessage payload, Duration delay) {
     Address console = Address.of(host.name(), "console");
-    Message message = message(Message.Kind.DATAGRAM, payload, console, process, null);
+    Message message =
+        payload instanceof RealClients.Arrival // no step has caused it
+            ? new Message(Message.Kind.DATAGRAM, payload, console, process, null, 0, 0)
+            : message(Message.Kind.DATAGRAM, payload, console, process, null);
     shard.ledger().sent();
     long loopback = network.loopbackNanos(host.networkRandom());
     shard.send(host, message, shard.nowNanos() + delay.toNanos() + loopback);

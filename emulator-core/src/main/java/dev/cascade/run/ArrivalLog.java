@@ -13,6 +13,7 @@ import java.util.Objects;
 /** The arrivals of a run's real clients. New and recorded ones enter the engine the same way. */
 final class ArrivalLog {
   private final List<Arrival> all;
+  private final boolean areExpected;
   private int delivered;
 
   /**
@@ -29,7 +30,13 @@ final class ArrivalLog {
                   + " or switch the load off?")
               .formatted(exposed.get(0).load(), exposed.get(0).target()));
     }
+    this.areExpected = !exposed.isEmpty();
     this.all = new ArrayList<>(Objects.requireNonNullElse(scenario.arrivals(), List.of()));
+  }
+
+  /** Whether the scenario takes real clients. */
+  boolean areExpected() {
+    return areExpected;
   }
 
   void add(Arrival arrival) {
@@ -54,6 +61,6 @@ final class ArrivalLog {
 
   /** Returns the scenario with all arrivals so far, if it takes real clients. */
   Scenario into(Scenario scenario) {
-    return Exposed.of(scenario).isEmpty() ? scenario : scenario.arrivals(all);
+    return areExpected ? scenario.arrivals(all) : scenario;
   }
 }

@@ -342,7 +342,10 @@ public final class Run implements AutoCloseable {
             judges.states(),
             control,
             engine.eventsOfMembers()));
-    if (!control && clock.elapsedNanos() - snapshotNanos >= SNAPSHOT_EVERY_NANOS) {
+    // Real clients would have to wait while a snapshot is written.
+    if (!control
+        && !arrivals.areExpected()
+        && clock.elapsedNanos() - snapshotNanos >= SNAPSHOT_EVERY_NANOS) {
       listener.onSnapshot(
           new Snapshot(now, series, MetricVocabulary.metrics(scenario), journal.entries()));
       snapshotNanos = clock.elapsedNanos();

@@ -131,6 +131,7 @@ public final class RescueCommand implements Callable<Integer> {
   }
 
   private RescuePlan plan(RunFolder run) {
+    run.requireEmulatedClients();
     ScenarioFile file =
         new ScenarioReader(Models.catalog())
             .readToRun(ScenarioSource.file(run.scenarioFile()), Overrides.NONE);

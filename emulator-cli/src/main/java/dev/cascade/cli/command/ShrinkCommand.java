@@ -52,6 +52,7 @@ public final class ShrinkCommand implements Callable<Integer> {
     ShrunkFile.check(file, how);
     RunFolder folder = run.folder();
     folder.requireRepeatable();
+    folder.requireEmulatedClients();
     Violations.first(folder, property);
     HistoryCheck.require(folder, ReplayCommand.scenario(folder));
     ShrunkFile shrunk = ShrunkFile.of(folder, property, file, how, jvms, resume, output);

@@ -110,6 +110,20 @@ public final class RunFolder {
     }
   }
 
+  /**
+   * Rejects a run that cannot be repeated with changes.
+   *
+   * @throws RunFolderException if real clients took part
+   */
+  public void requireEmulatedClients() {
+    if (Files.exists(path.resolve(ArrivalsFile.NAME))) {
+      throw new RunFolderException(
+          ("The run (%s) had real clients. Recorded arrivals cannot react, so no change can be"
+                  + " tested on them. Maybe run the clients again, with --mitigation?")
+              .formatted(argument()));
+    }
+  }
+
   /** When each violated property was first violated, by name. */
   public Map<String, Duration> firstViolations() {
     Map<String, Duration> first = new TreeMap<>();

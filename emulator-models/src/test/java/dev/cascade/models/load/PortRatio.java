@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.locks.LockSupport;
 import org.HdrHistogram.Histogram;
+import org.junit.jupiter.api.Test;
 
 /**
  * The latency of an exposed port beside that of a bare Netty server, at 1,000 requests a second on
@@ -57,9 +58,8 @@ final class PortRatio {
           - {name: api, model: service, config: {threads: 1, queue: {capacity: 100}, endpoints: [{path: /}]}}
       """;
 
-  private PortRatio() {}
-
-  public static void main(String[] arguments) throws IOException {
+  @Test
+  void comparesWithABareServer() throws IOException {
     EventLoopGroup thread = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
     ScenarioFile file =
         new ScenarioReader(ModelCatalog.load())
