@@ -14,9 +14,9 @@ server: {}
 #   rpcHoldTimeout, from memory. (a duration such as 500ms)
 #   leaderlessHold: 7s
 
-#   Limit of open calls of a server; more are refused. Consul 1.2.3 has no such limit: its rate
-#   limit is in client agents, and off by default. The default is a guess: a bound for the
-#   emulator's memory. (a whole number)
+#   Limit of open calls of a server; more are refused. Lists that the leader builds do not count.
+#   Consul 1.2.3 has no such limit: its rate limit is in client agents, and off by default. The
+#   default is a guess: a bound for the emulator's memory. (a whole number)
 #   openCalls: 1000
 
 #   Number of log entries after which the server writes a snapshot of its state and cuts the log.
@@ -211,8 +211,8 @@ gossip: {}
 #   cpuDiscipline: processor-sharing
 
 #   CPU time after which a table exchange yields to other threads; only first-come-first-served
-#   makes them wait that long. The default is forcePreemptNS of Go's scheduler (runtime/proc.go). (a
-#   duration such as 500ms)
+#   makes them wait that long. A Consul server's lists yield as often, under any discipline. The
+#   default is forcePreemptNS of Go's scheduler (runtime/proc.go). (a duration such as 500ms)
 #   timeSlice: 10ms
 
 #   Further CPU times, and the broadcast queue of 2018. (a mapping)

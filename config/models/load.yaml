@@ -4,8 +4,8 @@
 # sources: docs/models/load.md.
 
 # Executor that starts the requests: at a rate, by virtual users, by timers, or by real clients of a
-# port (--expose), whose paths only label the metrics. (one of constant-arrival-rate,
-# ramping-arrival-rate, constant-vus, ramping-vus, timers, real-clients; required)
+# port (--expose). (one of constant-arrival-rate, ramping-arrival-rate, constant-vus, ramping-vus,
+# timers, real-clients; required)
 # executor:
 
 # Entry of the topology that receives the requests, or a service of a cluster, such as cluster/web.

@@ -223,8 +223,8 @@ gossip: {}
 #   cpuDiscipline: processor-sharing
 
 #   CPU time after which a table exchange yields to other threads; only first-come-first-served
-#   makes them wait that long. The default is forcePreemptNS of Go's scheduler (runtime/proc.go). (a
-#   duration such as 500ms)
+#   makes them wait that long. A Consul server's lists yield as often, under any discipline. The
+#   default is forcePreemptNS of Go's scheduler (runtime/proc.go). (a duration such as 500ms)
 #   timeSlice: 10ms
 
 #   Further CPU times, and the broadcast queue of 2018. (a mapping)

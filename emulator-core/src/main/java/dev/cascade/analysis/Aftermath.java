@@ -193,7 +193,10 @@ final class Aftermath {
     }
     List<End> changes = new ArrayList<>();
     DoneStep cause = lastCause();
-    if (cause != null && cause.undone() != null && cause.undone().equals(cause.over())) {
+    if (cause != null
+        && cause.undone() != null
+        && cause.undone().equals(cause.over())
+        && (episode.proved() || cause.undone().compareTo(episode.from()) > 0)) {
       changes.add(new End(End.Reason.FAULT_ENDED, cause.name(), cause.undone(), null, false));
     }
     for (DoneStep step : reach.near(episode.loads())) {

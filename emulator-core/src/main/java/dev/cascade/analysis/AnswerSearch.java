@@ -49,8 +49,25 @@ public final class AnswerSearch {
     this.violated = violations.first(!ofUsers.isEmpty() || steady != null);
     Stream<Episode> violation =
         Stream.ofNullable(violated == null ? null : episode(violated, reach))
+            .map(one -> ofUsers.isEmpty() ? withFollowing(one) : one)
             .filter(one -> ofUsers.stream().allMatch(other -> areApart(one, other)));
     this.episodes = Stream.concat(ofUsers.stream(), violation).toList();
+  }
+
+  /** Extends the episode of a violation over the violations that begin before it is over. */
+  private Episode withFollowing(Episode first) {
+    Episode whole = first;
+    for (Violated next : violations.passing()) {
+      Episode other = episode(next, reach);
+      if (other != null && !areApart(whole, other) && other.to().compareTo(whole.to()) > 0) {
+        whole =
+            EpisodeCopy.of(whole)
+                .to(other.to())
+                .lastsToEnd(whole.lastsToEnd() || other.lastsToEnd())
+                .build();
+      }
+    }
+    return whole;
   }
 
   private static boolean areApart(Episode one, Episode other) {

@@ -49,6 +49,20 @@ final class Violations {
         .orElse(null);
   }
 
+  /**
+   * The violations that can pass, the earliest first, without warnings. A missed deadline or an
+   * exceeded total stays violated even if the system recovers.
+   */
+  List<Violated> passing() {
+    return all().stream()
+        .filter(verdict -> verdict.counts() && verdict.spec().eventually() == null)
+        .filter(
+            verdict ->
+                verdict.thresholds().isEmpty() && !verdict.spec().expression().contains("total("))
+        .map(this::violated)
+        .toList();
+  }
+
   /** Whether a property measures users' requests, which the answer tells anyway. */
   private boolean isOfUsers(PropertyVerdict verdict) {
     String expression = verdict.spec().expression();

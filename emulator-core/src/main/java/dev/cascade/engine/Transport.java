@@ -95,10 +95,13 @@ final class Transport {
   /** An operator's command on a host's console. */
   void command(HostRuntime host, Address process, WireMessage payload, Duration delay) {
     Address console = Address.of(host.name(), "console");
-    Message message =
-        payload instanceof RealClients.Arrival // no step has caused it
-            ? new Message(Message.Kind.DATAGRAM, payload, console, process, null, 0, 0)
-            : message(Message.Kind.DATAGRAM, payload, console, process, null);
+    if (payload instanceof RealClients.Arrival) { // it has no step as cause, and keeps its order
+      shard.ledger().sent();
+      Message arrival = new Message(Message.Kind.DATAGRAM, payload, console, process, null, 0, 0);
+      shard.send(host, arrival, shard.nowNanos() + 1);
+      return;
+    }
+    Message message = message(Message.Kind.DATAGRAM, payload, console, process, null);
     shard.ledger().sent();
     long loopback = network.loopbackNanos(host.networkRandom());
     shard.send(host, message, shard.nowNanos() + delay.toNanos() + loopback);

@@ -43,6 +43,21 @@ public final class PathPattern {
     return true;
   }
 
+  /** Whether a pattern matches some path that begins with the segments of a prefix. */
+  public static boolean reaches(String pattern, String prefix) {
+    String[] wanted = pattern.split("/", -1);
+    String[] given = prefix.split("/", 0);
+    for (int i = 0; i < given.length; i++) {
+      if (i == wanted.length - 1 && wanted[i].equals(REST)) {
+        return true;
+      }
+      if (i >= wanted.length || !(isVariable(wanted[i]) || wanted[i].equals(given[i]))) {
+        return false;
+      }
+    }
+    return true;
+  }
+
   private static boolean isVariable(String segment) {
     return segment.equals("*") || (segment.startsWith("{") && segment.endsWith("}"));
   }

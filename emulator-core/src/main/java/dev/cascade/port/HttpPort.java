@@ -56,7 +56,7 @@ public final class HttpPort implements AutoCloseable {
     long nowNanos();
 
     /** Takes a request, or the news that its client has left; false if there is no room for it. */
-    boolean offer(long timeNanos, Kind kind, long request, String path);
+    boolean offer(long timeNanos, Kind kind, long request, String uri);
   }
 
   /**
@@ -196,7 +196,7 @@ public final class HttpPort implements AutoCloseable {
     long now = owner.nowNanos();
     synchronized (attempts) {
       long request = attempts.size() + 1L;
-      if (!owner.offer(now, Kind.REQUEST, request, uri.split("[?#]", 2)[0])) {
+      if (!owner.offer(now, Kind.REQUEST, request, uri)) {
         return 0;
       }
       attempts.add(

@@ -419,7 +419,8 @@ public final class Emulation implements AutoCloseable {
   /**
    * Offers an entry, or a service of a cluster, to real HTTP clients on a free port of loopback.
    * The emulation is started if need be, skips its warm-up, and from then on follows the wall clock
-   * in the background. Methods that advance it wait for that.
+   * in the background. Methods that advance it wait for that. One that was started before is
+   * repeated up to its current time.
    *
    * @return the port's address, such as {@code http://127.0.0.1:43827/}
    * @throws IllegalArgumentException if there is no such target
@@ -495,12 +496,23 @@ public final class Emulation implements AutoCloseable {
 
   /** The requests that real clients have sent to an exposed target so far. */
   public List<Attempt> attempts(String target) {
+    requireNoFailure();
     return port(target).attempts();
   }
 
+  /** The last time at which a target's port refused connections; null if it never did. */
+  public @Nullable Duration refusedUntil(String target) {
+    synchronized (lock()) {
+      return exposure == null ? null : exposure.refusedUntil(loadOf(target));
+    }
+  }
+
+  private String loadOf(String target) {
+    return Exposed.find(scenario, target).map(Exposed::load).orElse("");
+  }
+
   private HttpPort port(String target) {
-    String load = Exposed.find(scenario, target).map(Exposed::load).orElse("");
-    HttpPort port = exposure == null ? null : exposure.ports().get(load);
+    HttpPort port = exposure == null ? null : exposure.ports().get(loadOf(target));
     if (port == null) {
       throw new IllegalArgumentException(
           "The target (%s) is not exposed. Maybe expose() it first?".formatted(target));
@@ -578,17 +590,21 @@ public final class Emulation implements AutoCloseable {
    * @throws IllegalStateException if the run has failed, since its numbers then prove nothing
    */
   public @Nullable Double value(String expression) {
+    requireNoFailure();
+    Readings readings = readings();
+    Expression number = Expression.number(expression, MetricVocabulary.vocabulary(scenario));
+    synchronized (lock()) {
+      return number.measure(readings, readings.store().ticks() - 1);
+    }
+  }
+
+  private void requireNoFailure() {
     RunFailure failure = finished != null ? finished.result().end().failure() : running().failure();
     if (failure != null) {
       throw new IllegalStateException(
           "The run failed at %s in %s: %s"
               .formatted(DurationText.format(now()), failure.actor(), failure.message()),
           failure.cause());
-    }
-    Readings readings = readings();
-    Expression number = Expression.number(expression, MetricVocabulary.vocabulary(scenario));
-    synchronized (lock()) {
-      return number.measure(readings, readings.store().ticks() - 1);
     }
   }
 

@@ -12,8 +12,9 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Queue;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -33,8 +34,8 @@ final class Exposure implements AutoCloseable {
   /** Requests of one run, some 400 bytes of heap each; the run ends with the last. */
   private static final int REQUESTS_MAX = 1_000_000;
 
-  /** Long paths count as one more request for each this many characters. */
-  private static final int PATH_CHARACTERS = 200;
+  /** Long URIs count as one more request for each this many characters. */
+  private static final int URI_CHARACTERS = 200;
 
   /** Longest sleep: a request to stop is seen within this time. */
   private static final long SLEEP_NANOS_MAX = 20_000_000;
@@ -45,12 +46,14 @@ final class Exposure implements AutoCloseable {
   private final WallClock clock = new WallClock();
   private final Map<String, HttpPort> ports = new LinkedHashMap<>(); // by load
   private final Map<String, List<Address>> targets = new LinkedHashMap<>();
+  private final Set<String> refusing = new TreeSet<>();
+  private final Map<String, Duration> refusedUntil = new LinkedHashMap<>();
   private final Queue<Arrival> inbox = new ConcurrentLinkedQueue<>();
   private final AtomicInteger waiting = new AtomicInteger();
+  private final AtomicInteger weight = new AtomicInteger();
   private final Semaphore news = new Semaphore(0);
   private final Histogram lagNanos = new Histogram(2);
   private long requests;
-  private long weight;
   private long late;
 
   /** The wall clock's reading at emulated time zero; null until the clock runs. */
@@ -98,18 +101,23 @@ final class Exposure implements AutoCloseable {
           }
 
           @Override
-          public boolean offer(long timeNanos, Kind kind, long request, String path) {
+          public boolean offer(long timeNanos, Kind kind, long request, String uri) {
             if (kind == Kind.REQUEST && waiting.get() >= WAITING_MAX) {
               return false;
             }
             waiting.incrementAndGet();
-            inbox.add(new Arrival(timeNanos, load, kind, request, path));
+            if (kind == Kind.REQUEST) {
+              weight.addAndGet(1 + uri.length() / URI_CHARACTERS);
+            }
+            inbox.add(new Arrival(timeNanos, load, kind, request, uri.split("[?#]", 2)[0]));
             news.release();
             return true;
           }
         };
     try {
-      ports.put(load, new HttpPort(port, owner));
+      HttpPort opened = new HttpPort(port, owner);
+      opened.stopListening(); // until the clock runs
+      ports.put(load, opened);
     } catch (IOException taken) {
       throw new UncheckedIOException(
           "The port (%d) cannot be used: %s. Maybe port 0, for a free one?"
@@ -141,8 +149,9 @@ final class Exposure implements AutoCloseable {
     while (!run.isOver() && run.nowNanos() < start) {
       run.advanceTo(start);
     }
-    followTargets(run);
     zeroNanos = clock.elapsedNanos() - run.nowNanos();
+    refusing.clear();
+    followTargets(run);
   }
 
   /** Lets a thread of its own advance the run; other threads then only wait for it. */
@@ -238,8 +247,7 @@ final class Exposure implements AutoCloseable {
     run.arrive(arrival.load(), arrival.kind(), arrival.request(), arrival.path());
     if (arrival.kind() == Kind.REQUEST) {
       requests++;
-      weight += 1 + arrival.path().length() / PATH_CHARACTERS;
-      if (weight >= REQUESTS_MAX) {
+      if (weight.get() >= REQUESTS_MAX) {
         run.giveUp();
       }
     }
@@ -250,23 +258,28 @@ final class Exposure implements AutoCloseable {
     if (isClosed || run.isOver()) {
       return;
     }
-    targets.forEach(
-        (load, addresses) -> {
-          HttpPort port = Objects.requireNonNull(ports.get(load));
+    ports.forEach(
+        (load, port) -> {
           Address from = RealClients.process(load);
-          boolean refuses =
-              !addresses.isEmpty()
-                  && addresses.stream().allMatch(to -> run.engine().refuses(from, to));
-          if (refuses && port.isListening()) {
+          List<Address> addresses = targets.getOrDefault(load, List.of());
+          if (!addresses.isEmpty()
+              && addresses.stream().allMatch(to -> run.engine().refuses(from, to))) {
             port.stopListening();
-            run.arrive(load, Kind.CLOSED, 0, "");
-          } else if (!refuses && !port.isListening()) {
+          } else if (!port.isListening()) {
             port.listen();
-            if (port.isListening()) {
-              run.arrive(load, Kind.OPENED, 0, "");
-            }
+          }
+          if (!port.isListening() || refusing.contains(load)) {
+            refusedUntil.put(load, Duration.ofNanos(run.nowNanos()));
+          }
+          if (port.isListening() ? refusing.remove(load) : refusing.add(load)) {
+            run.arrive(load, port.isListening() ? Kind.OPENED : Kind.CLOSED, 0, "");
           }
         });
+  }
+
+  /** The last time at which a load's port refused connections; null if it never did. */
+  @Nullable Duration refusedUntil(String load) {
+    return refusedUntil.get(load);
   }
 
   private void send(String load, long timeNanos, RealClients.Output output) {
@@ -296,7 +309,7 @@ final class Exposure implements AutoCloseable {
         late,
         Duration.ofNanos(lagNanos.getValueAtPercentile(50)),
         Duration.ofNanos(lagNanos.getMaxValue()),
-        weight >= REQUESTS_MAX);
+        weight.get() >= REQUESTS_MAX);
   }
 
   @Override

@@ -2,11 +2,13 @@ package dev.cascade.run;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import dev.cascade.node.Model;
 import dev.cascade.node.RealClients;
 import dev.cascade.node.RealClients.Arrival;
 import dev.cascade.node.RealClients.Kind;
 import dev.cascade.port.HttpPort;
 import dev.cascade.scenario.Exposed;
+import dev.cascade.scenario.ModelCatalog;
 import dev.cascade.scenario.Scenario;
 import java.io.IOException;
 import java.net.Socket;
@@ -30,12 +32,19 @@ final class Rehearsal implements HttpPort.Owner {
   private Rehearsal() {}
 
   static void of(Scenario scenario) {
-    emulate(scenario);
+    if (scenario.topology().stream().allMatch(entry -> isBuiltIn(entry.model()))) {
+      emulate(scenario); // a test's own code could notice the invented requests
+    }
     try {
       new Rehearsal().ask();
     } catch (IOException noPort) {
       // The real ports are open already; only their first request is slower.
     }
+  }
+
+  private static boolean isBuiltIn(Model<?> model) {
+    return model.getClass().getName().startsWith("dev.cascade.models.")
+        && ModelCatalog.load().models().values().stream().anyMatch(model.getClass()::isInstance);
   }
 
   private static void emulate(Scenario scenario) {
@@ -80,7 +89,7 @@ final class Rehearsal implements HttpPort.Owner {
   }
 
   @Override
-  public boolean offer(long timeNanos, Kind kind, long request, String path) {
+  public boolean offer(long timeNanos, Kind kind, long request, String uri) {
     Objects.requireNonNull(answering)
         .answer(new RealClients.Response(request, 200, new TreeMap<>(), ""));
     return true;

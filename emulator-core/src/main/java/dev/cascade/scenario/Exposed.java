@@ -2,7 +2,6 @@ package dev.cascade.scenario;
 
 import dev.cascade.node.RealClients;
 import dev.cascade.node.Suggestion;
-import dev.cascade.random.DurationText;
 import dev.cascade.scenario.patch.ScenarioPatch;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -63,11 +62,6 @@ public record Exposed(String load, String target) {
     load.put("name", freeName(scenario, target.replace('/', '-') + "-clients"));
     load.put("executor", "real-clients");
     load.put("target", target);
-    load.put("timeout", DurationText.format(scenario.timing().duration())); // clients have theirs
-    List<String> paths = scenario.surroundings().offer(target).paths();
-    if (paths != null) {
-      load.put("paths", paths.stream().map(path -> Map.of("path", path)).toList());
-    }
     return ScenarioPatch.EMPTY.add(Section.LOAD.key, load);
   }
 

@@ -19,8 +19,17 @@ import org.opentest4j.TestAbortedException;
 public final class ClientAssert extends AbstractAssert<ClientAssert, List<Attempt>> {
   private static final int SHOWN = 10;
 
-  ClientAssert(List<Attempt> attempts, @Nullable PortReport ports) {
+  private final Duration now;
+  private final @Nullable Duration refusedUntil;
+
+  ClientAssert(
+      List<Attempt> attempts,
+      Duration now,
+      @Nullable Duration refusedUntil,
+      @Nullable PortReport ports) {
     super(attempts, ClientAssert.class);
+    this.now = now;
+    this.refusedUntil = refusedUntil;
     abortIfLate(ports);
   }
 
@@ -33,6 +42,7 @@ public final class ClientAssert extends AbstractAssert<ClientAssert, List<Attemp
 
   /** Asserts the number of attempts for a path with its query, such as {@code /orders/7}. */
   public ClientAssert madeAttempts(String uri, int count) {
+    requireAllSeen();
     List<Attempt> own = actual.stream().filter(one -> one.uri().equals(uri)).toList();
     if (own.size() != count) {
       throw failed(
@@ -44,6 +54,7 @@ public final class ClientAssert extends AbstractAssert<ClientAssert, List<Attemp
 
   /** Asserts that there were requests, and that none had more attempts than this. */
   public ClientAssert madeAtMostAttemptsEach(int count) {
+    requireAllSeen();
     if (actual.isEmpty()) {
       throw failed("Expected requests, but none has arrived.", actual);
     }
@@ -63,7 +74,7 @@ public final class ClientAssert extends AbstractAssert<ClientAssert, List<Attemp
 
   /**
    * Asserts that an attempt which began after a time has succeeded within a limit, and that none
-   * which began after the limit has failed.
+   * which began after the limit has failed, or has been open for as long.
    *
    * @param since emulated time, such as that at which a fault ended
    */
@@ -72,16 +83,29 @@ public final class ClientAssert extends AbstractAssert<ClientAssert, List<Attemp
     String expected =
         "Expected recovery within %s after %s, but "
             .formatted(DurationText.format(within), DurationText.instant(since));
+    if (now.compareTo(limit) < 0) {
+      throw failed(
+          expected + "it is only %s. Maybe advance further?".formatted(DurationText.instant(now)),
+          List.of());
+    }
+    if (refusedUntil != null && refusedUntil.compareTo(limit) >= 0) {
+      throw failed(expected + "the port refused connections after that.", List.of());
+    }
     List<Attempt> after = from(since);
     if (after.stream()
         .noneMatch(one -> one.succeeded() && one.at().plus(one.took()).compareTo(limit) <= 0)) {
       throw failed(expected + "no attempt succeeded in that time.", after);
     }
-    List<Attempt> failed = from(limit).stream().filter(Attempt::failed).toList();
+    List<Attempt> failed =
+        from(limit).stream().filter(one -> one.failed() || hangs(one, within)).toList();
     if (!failed.isEmpty()) {
       throw failed(expected + "%d later attempts failed.".formatted(failed.size()), failed);
     }
     return this;
+  }
+
+  private boolean hangs(Attempt attempt, Duration patience) {
+    return attempt.end() == Attempt.End.OPEN && attempt.at().plus(patience).compareTo(now) < 0;
   }
 
   /** Asserts that attempts which began after an emulated time have failed, and none succeeded. */
@@ -96,6 +120,15 @@ public final class ClientAssert extends AbstractAssert<ClientAssert, List<Attemp
           good);
     }
     return this;
+  }
+
+  private void requireAllSeen() {
+    if (refusedUntil != null) {
+      throw failed(
+          "The attempts cannot be counted, as the port refused connections until %s. Maybe count them in the client?"
+              .formatted(DurationText.instant(refusedUntil)),
+          List.of());
+    }
   }
 
   private List<Attempt> from(Duration time) {

@@ -42,7 +42,8 @@ public final class EmulationAssert extends AbstractAssert<EmulationAssert, Emula
 
   /** Starts assertions on the real clients of an exposed target, as far as they have got. */
   public ClientAssert clientOf(String target) {
-    return new ClientAssert(actual.attempts(target), actual.portReport());
+    return new ClientAssert(
+        actual.attempts(target), actual.now(), actual.refusedUntil(target), actual.portReport());
   }
 
   /** Sets the number of runs after which the test is inconclusive; 1000 by default. */

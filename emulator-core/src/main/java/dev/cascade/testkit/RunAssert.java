@@ -26,7 +26,7 @@ public final class RunAssert extends AbstractAssert<RunAssert, RunResult> {
 
   RunAssert(RunResult actual) {
     super(actual, RunAssert.class);
-    if (actual != null) {
+    if (actual != null && actual.end().failure() == null) {
       ClientAssert.abortIfLate(actual.recording().ports());
     }
   }

@@ -36,6 +36,17 @@ class PathPatternTest {
     assertThat(PathPattern.first(patterns.subList(0, 1), "/cart")).isNull();
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "/**, /api/v1, true",
+    "/{v}/orders, /api/, true",
+    "/{v}, /api/v1, false",
+    "/web/*, /api, false"
+  })
+  void knowsWhetherItReachesBelowAPrefix(String pattern, String prefix, boolean reaches) {
+    assertThat(PathPattern.reaches(pattern, prefix)).isEqualTo(reaches);
+  }
+
   @Test
   void agreesWithARegularExpressionOnGeneratedPaths() {
     SplittableRandom random = new SplittableRandom(35);

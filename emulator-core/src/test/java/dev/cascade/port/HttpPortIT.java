@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The port alone, with an owner that answers each request with its path. */
+/** The port alone, with an owner that answers each request with its URI. */
 class HttpPortIT implements HttpPort.Owner {
   private static final String LAST = "GET /last HTTP/1.1\r\nConnection: close\r\n\r\n";
 
@@ -37,10 +37,10 @@ class HttpPortIT implements HttpPort.Owner {
   }
 
   @Override
-  public boolean offer(long timeNanos, Kind kind, long request, String path) {
+  public boolean offer(long timeNanos, Kind kind, long request, String uri) {
     if (hasRoom && kind == Kind.REQUEST) {
-      paths.add(path);
-      port.answer(new RealClients.Response(request, 200, new TreeMap<>(), "<" + path + ">"));
+      paths.add(uri);
+      port.answer(new RealClients.Response(request, 200, new TreeMap<>(), "<" + uri + ">"));
     }
     return hasRoom;
   }
@@ -66,7 +66,7 @@ class HttpPortIT implements HttpPort.Owner {
   void answersTheRequestsOfAConnectionInOrder() throws IOException {
     String answers =
         exchange(
-            "GET /a?token=1 HTTP/1.1\r\n\r\n"
+            "GET /a HTTP/1.1\r\n\r\n"
                 + "POST http://shop/b HTTP/1.1\r\nTransfer-Encoding: chunked\r\n\r\n2\r\nhi\r\n0\r\n\r\n"
                 + "HEAD /c HTTP/1.1\r\n\r\n"
                 + LAST);

@@ -5,6 +5,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.cascade.port.Attempt;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -16,6 +17,8 @@ class ClientAssertTest {
               attempt(2, "/orders/1", 200),
               attempt(3, "/orders/2", 503),
               attempt(4, "/orders/3", 200)),
+          ofSeconds(10),
+          null,
           null);
 
   private static Attempt attempt(int second, String uri, int status) {
@@ -41,8 +44,25 @@ class ClientAssertTest {
   }
 
   @Test
+  void refusedOrHangingAttemptsAreNoRecovery() {
+    Attempt good = attempt(1, "/", 200);
+    Attempt open = new Attempt(ofSeconds(3), "GET", "/", Attempt.End.OPEN, 0, Duration.ZERO);
+    ClientAssert hanging = new ClientAssert(List.of(good, open), ofSeconds(10), null, null);
+    ClientAssert refused = new ClientAssert(List.of(good), ofSeconds(10), ofSeconds(10), null);
+
+    assertThatThrownBy(() -> hanging.recovered(ofSeconds(0), ofSeconds(2)))
+        .hasMessageContaining("1 later attempts failed");
+    assertThatThrownBy(() -> hanging.recovered(ofSeconds(0), ofSeconds(11)))
+        .hasMessageContaining("it is only 10s");
+    assertThatThrownBy(() -> refused.recovered(ofSeconds(0), ofSeconds(2)))
+        .hasMessageContaining("refused connections");
+    assertThatThrownBy(() -> refused.madeAtMostAttemptsEach(4))
+        .hasMessageContaining("cannot be counted");
+  }
+
+  @Test
   void clientWithoutAttemptsPassesNothing() {
-    ClientAssert idle = new ClientAssert(List.of(), null);
+    ClientAssert idle = new ClientAssert(List.of(), ofSeconds(10), null, null);
     assertThatThrownBy(() -> idle.madeAtMostAttemptsEach(3)).isInstanceOf(AssertionError.class);
     assertThatThrownBy(() -> idle.keptFailing(ofSeconds(0))).isInstanceOf(AssertionError.class);
     assertThatThrownBy(() -> client.keptFailing(ofSeconds(3))).hasMessageContaining("1 of 2");

@@ -369,6 +369,26 @@ class EpisodesScenarioTest {
   }
 
   @Test
+  void episodeOfAViolationLastsAsLongAsThoseThatFollowIt() {
+    Answer answer =
+        answer(
+            """
+            duration: 5m
+            topology: [{name: api, model: service, config: {threads: 1, queue: {capacity: 1}, endpoints: [{path: /}]}}]
+            load: [{name: users, executor: constant-arrival-rate, target: api, path: /, rate: 5/s}]
+            properties:
+              - {name: first, always: seconds() < 20 || seconds() > 40}
+              - {name: follows, always: seconds() < 50 || seconds() > 120}
+              - {name: apart, always: seconds() < 200 || seconds() > 220}
+              - {name: for-good, always: "total('http_client_requests_total') < 300"}
+            """);
+
+    assertThat(only(answer).property()).isEqualTo("first");
+    assertThat(only(answer).to().toSeconds()).isBetween(120L, 121L);
+    assertThat(only(answer).lastsToEnd()).isFalse();
+  }
+
+  @Test
   void findsASecondEpisodeAfterACalmOfFewRequests() {
     Answer answer =
         answer(

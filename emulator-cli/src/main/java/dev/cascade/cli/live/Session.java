@@ -535,7 +535,7 @@ public final class Session implements AutoCloseable {
     }
     if (branches.size() > BRANCHES_MAX) {
       branches.stream()
-          .filter(branch -> branch != current && branch != compared)
+          .filter(branch -> branch != current && branch != compared && branch != first)
           .findFirst()
           .ifPresent(branches::remove);
     }

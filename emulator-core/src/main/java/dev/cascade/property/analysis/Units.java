@@ -24,7 +24,8 @@ public final class Units {
 
   /** Whether a counter counts CPU time, so that its rate is a number of cores. */
   public static boolean isCpuTime(String metric) {
-    return metric.endsWith("_cpu_nanoseconds_total");
+    return metric.endsWith("_cpu_nanoseconds_total")
+        || metric.endsWith("_cpu_usage_nanoseconds_total");
   }
 
   /**

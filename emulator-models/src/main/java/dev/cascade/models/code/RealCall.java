@@ -6,6 +6,8 @@ import static dev.cascade.models.code.RealCall.Kind.NETWORK;
 import static dev.cascade.models.code.RealCall.Kind.RANDOM;
 import static dev.cascade.models.code.RealCall.Kind.THREAD;
 
+import java.net.HttpURLConnection;
+import java.net.URL;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -99,6 +101,13 @@ record RealCall(
               NETWORK,
               "java.net.HttpURLConnection|javax.net.ssl.HttpsURLConnection",
               "connect|getResponseCode|get(In|Out)putStream"),
+          ifFirst(NETWORK, "java.net.URL", "openStream|getContent", RealCall::isRemote),
+          ifFirst(
+              NETWORK,
+              "java.net.URLConnection",
+              "connect|get(In|Out)putStream",
+              RealCall::isRemote),
+          always(NETWORK, "java.net.DatagramSocket", "send"),
           ifFirst(BLOCKING, "java.lang.Thread", "sleep", time -> !isZero(time)),
           ifLast(BLOCKING, "java.util.concurrent.TimeUnit", "sleep", time -> !isZero(time)),
           always(BLOCKING, "java.lang.Object", "wait\\("),
@@ -190,6 +199,12 @@ record RealCall(
 
   private static boolean isRealExecutor(Object value) {
     return value instanceof ThreadPoolExecutor || (value instanceof Executor && isOfJdk(value));
+  }
+
+  /** Tells a URL of the web, or its connection, from one of a file or of the class path. */
+  private static boolean isRemote(@Nullable Object place) {
+    return place instanceof HttpURLConnection
+        || (place instanceof URL url && url.getProtocol().startsWith("http"));
   }
 
   private static boolean isPending(Object value) {

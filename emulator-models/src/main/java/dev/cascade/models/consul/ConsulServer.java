@@ -1,6 +1,7 @@
 package dev.cascade.models.consul;
 
 import dev.cascade.models.gossip.Agents;
+import dev.cascade.models.gossip.MemberEvent;
 import dev.cascade.models.machine.Exec;
 import dev.cascade.models.machine.Program;
 import dev.cascade.models.raft.Calls;
@@ -19,6 +20,8 @@ import dev.cascade.node.WireMessage;
 import dev.cascade.random.RandomStream;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -105,6 +108,7 @@ public final class ConsulServer extends AbstractBehavior<WireMessage> {
   private final Metrics.Gauge keys;
   private final Metrics.Gauge open;
   private @Nullable CatalogMeter catalogMeter;
+  private final Set<Address> failedServers = new TreeSet<>(); // as gossip has them
   private boolean wasReady;
 
   private ConsulServer(
@@ -129,7 +133,13 @@ public final class ConsulServer extends AbstractBehavior<WireMessage> {
     this.reconciler =
         isMember
             ? env.spawn(
-                Reconciler.NAME, Reconciler.spec(catalogConfig, env.self(), state.catalog, service))
+                Reconciler.NAME,
+                Reconciler.spec(
+                    catalogConfig,
+                    env.self(),
+                    state.catalog,
+                    service,
+                    event -> note(event, setup.members())))
             : null;
     this.listThreads = new ListThreads(env, cores);
     this.node = new RaftNode(env, timers, exec, setup, state);
@@ -276,7 +286,19 @@ public final class ConsulServer extends AbstractBehavior<WireMessage> {
     }
   }
 
+  private void note(MemberEvent event, List<Address> servers) {
+    for (Address server : servers) {
+      if (event.member().equals(Agents.of(server.host()))) {
+        switch (event.kind()) {
+          case JOINED, UPDATED -> failedServers.remove(server);
+          case FAILED, LEFT, REAPED -> failedServers.add(server);
+        }
+      }
+    }
+  }
+
   private Behavior<WireMessage> show() {
+    failedServers.forEach(calls::failForwardedTo);
     if (wasReady != node.isReady()) {
       wasReady = !wasReady;
       sessionTimers.lead(wasReady);
@@ -344,10 +366,13 @@ public final class ConsulServer extends AbstractBehavior<WireMessage> {
       return nanos > 0;
     }
 
-    /** A forwarded call has no time-out (Server.forward, agent/consul/rpc.go). */
+    /**
+     * A forwarded call has no time-out (Server.forward, agent/consul/rpc.go). Gossip stands in for
+     * the keep-alive of its connection, so a server without gossip does not wait.
+     */
     @Override
     public boolean waitsForSlowLeader() {
-      return true;
+      return reconciler != null;
     }
 
     @Override

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.LinkedHashSet;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
@@ -73,6 +74,7 @@ final class Reconciler extends AbstractBehavior<WireMessage> {
   private final Address server;
   private final Catalog catalog;
   private final String service;
+  private final Consumer<MemberEvent> observer;
   private final Metrics.Counter dropped;
 
   private final ArrayDeque<Sighting> events = new ArrayDeque<>();
@@ -89,7 +91,8 @@ final class Reconciler extends AbstractBehavior<WireMessage> {
       CatalogConfig config,
       Address server,
       Catalog catalog,
-      String service) {
+      String service,
+      Consumer<MemberEvent> observer) {
     super(env.context());
     this.env = env;
     this.timers = timers;
@@ -97,6 +100,7 @@ final class Reconciler extends AbstractBehavior<WireMessage> {
     this.server = server;
     this.catalog = catalog;
     this.service = service;
+    this.observer = observer;
     this.dropped = env.metrics().counter("consul_member_events_dropped_total", "service", service);
   }
 
@@ -105,13 +109,19 @@ final class Reconciler extends AbstractBehavior<WireMessage> {
    *
    * @param catalog the server's catalog, read directly in the same process; only writes go through
    *     the server
+   * @param observer sees each member event, also on a follower
    */
   static ProcessSpec<WireMessage> spec(
-      CatalogConfig config, Address server, Catalog catalog, String service) {
+      CatalogConfig config,
+      Address server,
+      Catalog catalog,
+      String service,
+      Consumer<MemberEvent> observer) {
     return ProcessSpec.<WireMessage>of(
             env ->
                 Behaviors.withTimers(
-                    timers -> new Reconciler(env, timers, config, server, catalog, service)))
+                    timers ->
+                        new Reconciler(env, timers, config, server, catalog, service, observer)))
         .mailbox(EVENTS, Overflow.DROP_NEWEST)
         .cost(message -> new Cost(members(message) * config.entryCpu().toNanos(), 0));
   }
@@ -137,6 +147,7 @@ final class Reconciler extends AbstractBehavior<WireMessage> {
   }
 
   private Behavior<WireMessage> onEvent(MemberEvent event) {
+    observer.accept(event);
     if (!isLeader) {
       return this;
     }

@@ -137,7 +137,7 @@ public record GossipConfig(
     @JsonProperty(defaultValue = "10ms")
         @JsonPropertyDescription(
             "CPU time after which a table exchange yields to other threads; only"
-                + " first-come-first-served makes them wait that long. The default is"
+                + " first-come-first-served makes them wait that long. A Consul server's lists yield as often, under any discipline. The default is"
                 + " forcePreemptNS of Go's scheduler (runtime/proc.go).")
         Duration timeSlice,
     @JsonProperty(defaultValue = "{}")

@@ -195,7 +195,7 @@ record ClusterRoutes(List<DeploymentConfig> deployments, List<SharedService> sha
               .forEach(paths::add);
         }
         behind.paths().stream()
-            .filter(path -> ingress == null || next.equals(ingress.serviceFor(path)))
+            .filter(path -> ingress == null || ingress.mayRoute(path, next))
             .forEach(paths::add);
       }
     }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.models.http.RateLimit;
 import dev.cascade.node.Guess;
+import dev.cascade.node.PathPattern;
 import dev.cascade.random.DurationDistribution;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +48,14 @@ public record IngressConfig(
       }
     }
     return longest == null ? null : routes.get(longest);
+  }
+
+  /** Whether a path, or some path that matches a pattern, goes to a service. */
+  boolean mayRoute(String pattern, String service) {
+    return service.equals(serviceFor(pattern))
+        || routes.entrySet().stream()
+            .filter(route -> route.getValue().equals(service) && !isPrefix(route.getKey(), pattern))
+            .anyMatch(route -> PathPattern.reaches(pattern, route.getKey()));
   }
 
   /** Compares whole segments, and ignores a slash at the end of the prefix. */

@@ -1,5 +1,6 @@
 package dev.cascade.models.load;
 
+import static dev.cascade.scenario.Settings.defaultOf;
 import static dev.cascade.scenario.Settings.withDefaults;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 @RecordBuilder
 public record LoadConfig(
     @JsonPropertyDescription(
-            "Executor that starts the requests: at a rate, by virtual users, by timers, or by real clients of a port (--expose), whose paths only label the metrics.")
+            "Executor that starts the requests: at a rate, by virtual users, by timers, or by real clients of a port (--expose).")
         Executor executor,
     @JsonPropertyDescription(
             "Entry of the topology that receives the requests, or a service of a cluster, such as"
@@ -141,12 +142,15 @@ public record LoadConfig(
           "The connections would not stay open. Maybe idleTimeout: 90s, or protocol: http2?");
     }
     boolean isReal = executor == Executor.REAL_CLIENTS;
-    if (isReal && (retries != null || connections != null)) {
-      throw new IllegalArgumentException(
-          "The %s are up to the real clients. Maybe leave them out?"
-              .formatted(retries != null ? "retries" : "connections"));
+    if (isReal) {
+      requireUnset("paths", path != null || !paths.isEmpty());
+      requireUnset("retries", retries != null);
+      requireUnset("connections", connections != null);
+      requireUnset("timeout", !timeout.equals(defaultOf(LoadConfig.class, "timeout")));
+      requireUnset("thinkTime", !thinkTime.mean().isZero());
+      requireUnset("arrivals", arrivals != Arrivals.POISSON);
     }
-    if ((path == null) == paths.isEmpty() && !(isReal && path == null)) {
+    if ((path == null) == paths.isEmpty() && !isReal) {
       throw new IllegalArgumentException(
           "A load needs either path or paths"
               + (path == null ? "." : ", not both.")
@@ -190,6 +194,14 @@ public record LoadConfig(
                 + "). Maybe "
                 + (ramp == Executor.RAMPING_VUS ? "target: 50?" : "target: 50/s?"));
       }
+    }
+  }
+
+  private static void requireUnset(String key, boolean isSet) {
+    if (isSet) {
+      throw new IllegalArgumentException(
+          "The %s cannot be set for real clients, which have their own. Maybe leave the key out?"
+              .formatted(key));
     }
   }
 

@@ -74,6 +74,26 @@ public final class LoadModel
   }
 
   @Override
+  public void place(Placement<LoadConfig> placement, Surroundings others) {
+    LoadConfig config = placement.config();
+    if (!config.isReal()) {
+      place(placement);
+      return;
+    }
+    List<String> paths =
+        Objects.requireNonNullElse(others.offer(config.target()).paths(), List.of());
+    Tables tables = Tables.of(config);
+    placement.template(
+        TEMPLATE,
+        HostSpec.cores(1),
+        boot ->
+            boot.start(
+                RealClients.PROCESS,
+                RealClient.spec(config, tables, paths, Upstream.of(boot, config.target()))));
+    placement.replicas(TEMPLATE);
+  }
+
+  @Override
   public void place(Placement<LoadConfig> placement) {
     LoadConfig config = placement.config();
     int hosts = placement.replicas();
@@ -93,11 +113,7 @@ public final class LoadModel
     String name = boot.host().name();
     int number = Integer.parseInt(name.substring(name.lastIndexOf('-') + 1)) - 1;
     Upstream upstream = new Upstream(targets, boot.registry(config.target()).orElse(null));
-    if (!config.isReal()) {
-      boot.start(PROCESS, Client.spec(config, tables, new LoadShare(number, hosts), upstream));
-    } else {
-      boot.start(RealClients.PROCESS, RealClient.spec(config, tables, upstream));
-    }
+    boot.start(PROCESS, Client.spec(config, tables, new LoadShare(number, hosts), upstream));
   }
 
   @Override

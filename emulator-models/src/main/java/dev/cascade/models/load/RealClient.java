@@ -42,6 +42,8 @@ final class RealClient extends AbstractBehavior<Object> {
           new EventInfo(
               "port-opened", List.of(), "The port of real clients accepts connections again."));
 
+  private static final Duration UNTIL_IT_LEAVES = Duration.ofDays(365);
+
   private record Answered(long request, int path, long startNanos, Outcome outcome) {}
 
   private record Moved(List<Address> targets) {}
@@ -70,6 +72,7 @@ final class RealClient extends AbstractBehavior<Object> {
       TimerScheduler<Object> timers,
       LoadConfig config,
       Tables tables,
+      List<String> paths,
       Upstream upstream) {
     super(env.context());
     this.env = env;
@@ -78,7 +81,7 @@ final class RealClient extends AbstractBehavior<Object> {
     this.keysRandom = env.random("keys");
     this.targetsRandom = env.random("targets");
     this.headers = Headers.of(config.headers());
-    this.meter = new ClientMeter(env.metrics(), env.host().entry(), config.pathNames());
+    this.meter = new ClientMeter(env.metrics(), env.host().entry(), paths);
     this.targets = upstream.addresses();
     timers.startSingleTimer(Booted.INSTANCE, Duration.ZERO); // the port listens only after the boot
     ActorRef<Object> self = getContext().getSelf();
@@ -86,12 +89,14 @@ final class RealClient extends AbstractBehavior<Object> {
     timers.startTimerAtFixedRate(SecondPassed.INSTANCE, Duration.ofSeconds(1));
   }
 
-  static ProcessSpec<Object> spec(LoadConfig config, Tables tables, Upstream upstream) {
+  /** Returns the process; the target's paths label its metrics. */
+  static ProcessSpec<Object> spec(
+      LoadConfig config, Tables tables, List<String> paths, Upstream upstream) {
     ProcessSpec<Object> spec =
         ProcessSpec.of(
             env ->
                 Behaviors.withTimers(
-                    timers -> new RealClient(env, timers, config, tables, upstream)));
+                    timers -> new RealClient(env, timers, config, tables, paths, upstream)));
     return spec.mailbox(2 * config.maxVus() + 10, Overflow.DROP_NEWEST);
   }
 
@@ -140,7 +145,7 @@ final class RealClient extends AbstractBehavior<Object> {
           return new HttpRequest(
               arrival.path(), connection, unknown, unknown, key, headers, env.host().entry());
         },
-        config.timeout(),
+        UNTIL_IT_LEAVES,
         outcome -> new Answered(arrival.request(), path, start, outcome));
   }
 

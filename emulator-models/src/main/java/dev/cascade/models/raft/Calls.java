@@ -74,6 +74,7 @@ public final class Calls {
     final LeaderCall call;
     long deadlineNanos;
     boolean handedOn;
+    @Nullable Address forwardedTo;
     long forwardedNanos;
     long index;
 
@@ -145,6 +146,21 @@ public final class Calls {
     attempt(number);
   }
 
+  /** Fails the calls that have outlasted their hold at a former leader that is known to be dead. */
+  public void failForwardedTo(Address dead) {
+    if (dead.equals(node.leader())) {
+      return;
+    }
+    for (long number : List.copyOf(open.keySet())) {
+      Open call = Objects.requireNonNull(open.get(number));
+      if (call.handedOn
+          && dead.equals(call.forwardedTo)
+          && call.deadlineNanos < env.monotonicNanos()) {
+        fail(number, LEADER_LOST);
+      }
+    }
+  }
+
   /** Calls that are not answered yet. */
   public int size() {
     return open.size();
@@ -171,6 +187,7 @@ public final class Calls {
 
   private void forward(long number, Open call, Address leader, Duration left) {
     call.handedOn = true;
+    call.forwardedTo = leader;
     call.forwardedNanos = env.monotonicNanos();
     Duration limit = left;
     if (desk.waitsForSlowLeader()) {

@@ -7,6 +7,7 @@ import dev.cascade.models.http.TokenBuckets;
 import dev.cascade.node.Env;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Metrics;
+import dev.cascade.node.PathPattern;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,11 +19,13 @@ final class RateLimiter {
   private final Env<?> env;
   private final String service;
   private final Map<String, List<TokenBuckets>> byPath = new TreeMap<>();
+  private final List<String> paths;
   private final List<TokenBuckets> ofServer = new ArrayList<>();
 
   RateLimiter(Env<?> env, String service, ServerConfig config) {
     this.env = env;
     this.service = service;
+    this.paths = config.paths();
     if (config.rateLimit() != null) {
       ofServer.add(buckets(config.rateLimit()));
     }
@@ -51,7 +54,7 @@ final class RateLimiter {
 
   /** Takes a token from each of the request's buckets, or none if one of them is empty. */
   boolean admits(HttpRequest request) {
-    List<TokenBuckets> limits = byPath.getOrDefault(request.path(), ofServer);
+    List<TokenBuckets> limits = limits(request);
     return limits.isEmpty()
         || (exceeded(request).isEmpty()
             && limits.stream().allMatch(buckets -> buckets.admits(request, env.monotonicNanos())));
@@ -62,8 +65,13 @@ final class RateLimiter {
     return exceeded(request).map(RateLimit::refusal).orElse(HttpResponse.TOO_MANY_REQUESTS);
   }
 
+  private List<TokenBuckets> limits(HttpRequest request) {
+    String endpoint = byPath.isEmpty() ? null : PathPattern.first(paths, request.path());
+    return endpoint == null ? ofServer : byPath.getOrDefault(endpoint, ofServer);
+  }
+
   private Optional<RateLimit> exceeded(HttpRequest request) {
-    return byPath.getOrDefault(request.path(), ofServer).stream()
+    return limits(request).stream()
         .filter(buckets -> !buckets.hasToken(request, env.monotonicNanos()))
         .map(TokenBuckets::limit)
         .findFirst();

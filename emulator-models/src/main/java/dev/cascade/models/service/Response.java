@@ -1,7 +1,5 @@
 package dev.cascade.models.service;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.models.http.Content;
@@ -60,12 +58,16 @@ public record Response(
     }
   }
 
+  private static int utf8Bytes(int character) {
+    return character < 0x80 ? 1 : character < 0x800 ? 2 : character < 0x10000 ? 3 : 4;
+  }
+
   /** Returns it as a message, of the given size unless it has a body. */
   HttpResponse message(Size size) {
     String wait = headers.getOrDefault("retry-after", "");
     return new HttpResponse(
         status,
-        body == null ? (int) size.bytes() : body.getBytes(UTF_8).length,
+        body == null ? (int) size.bytes() : body.codePoints().map(Response::utf8Bytes).sum(),
         SECONDS.matcher(wait).matches() ? Duration.ofSeconds(Long.parseLong(wait)).toNanos() : 0,
         new Content(Headers.of(headers), body == null ? "" : body));
   }

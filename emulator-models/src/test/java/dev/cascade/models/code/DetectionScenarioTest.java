@@ -11,6 +11,10 @@ import com.google.common.base.Stopwatch;
 import dev.cascade.run.Emulation;
 import dev.cascade.scenario.patch.ScenarioPatch;
 import dev.cascade.testkit.EmulationAssertions;
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLConnection;
+import java.net.URLStreamHandler;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.security.SecureRandom;
 import java.time.Clock;
@@ -101,6 +105,7 @@ class DetectionScenarioTest {
             host ->
                 CompletableFuture.runAsync(
                     () -> {}, CompletableFuture.delayedExecutor(1, SECONDS))),
+        row("URL.openStream", host -> doing(() -> remote().openStream())),
         row("Thread.sleep", host -> doing(() -> Thread.sleep(60_000))),
         row("TimeUnit.sleep", host -> doing(() -> SECONDS.sleep(60))),
         row("CountDownLatch.await", host -> new CountDownLatch(1).await(60, SECONDS)),
@@ -217,5 +222,17 @@ class DetectionScenarioTest {
             });
 
     assertThat(failureOf(Shop.with(sharing, 2))).contains("is used by the code on users-");
+  }
+
+  @SuppressWarnings("deprecation") // its replacement, URL.of, needs JDK 20
+  private static URL remote() throws IOException {
+    return new URL("http", "nowhere", 1, "/", new NoNetwork());
+  }
+
+  private static final class NoNetwork extends URLStreamHandler {
+    @Override
+    protected URLConnection openConnection(URL url) throws IOException {
+      throw new IOException("This test has no network.");
+    }
   }
 }

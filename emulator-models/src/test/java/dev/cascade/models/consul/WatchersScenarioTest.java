@@ -136,6 +136,23 @@ class WatchersScenarioTest {
     }
   }
 
+  /**
+   * A follower's time-out is 5 to 10 s, so it may still name the dead leader when the hold ends.
+   */
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3})
+  void forwardedCallsDoNotWaitForADeadLeader(int server) {
+    try (TestWorld world = settled(eager(10, 2))) {
+      world.engine().crashHost("consul-" + server);
+      world.runFor(MINUTE.multipliedBy(2));
+      world.engine().crashHost("apps-1");
+      world.runFor(MINUTE);
+
+      double ofDead = world.gaugeOf("consul-" + server, "consul_calls_open");
+      assertThat(world.gauge("consul_calls_open") - ofDead).isZero();
+    }
+  }
+
   @Test
   void instancesOnDeadNodesCostAsMuchAsLiveOnes() {
     try (TestWorld world = settled(eager(20, 2))) {

@@ -52,6 +52,32 @@ class RecordedArrivalsScenarioTest {
   }
 
   @Test
+  void seesAClientThatLeavesInTheSameInstant(Emulation emulation) {
+    for (int seed = 1; seed <= 8; seed++) {
+      Scenario scenario = exposed(emulation).withSeed(seed).scenario();
+      Emulation replay =
+          Emulation.of(
+              scenario.arrivals(List.of(at(3, Kind.REQUEST, "/orders/7"), at(3, Kind.LEFT, ""))));
+      replay.run();
+      assertThat(replay.counter("http_client_requests_total{outcome=\"timeout\"}")).isEqualTo(1);
+    }
+  }
+
+  @Test
+  void limitsTheRateOfAnEndpointWithAPattern(Emulation plain) {
+    Emulation emulation =
+        plain.with(
+            ScenarioPatch.EMPTY
+                .set("load.users.rate", "100/s")
+                .set("topology.api.endpoints.order.rateLimit", "{rate: 10/s, burst: 1}"));
+    emulation.run();
+
+    // Three replicas admit at most 10 a second and one burst each.
+    assertThat(emulation.counter("http_client_requests_total{outcome=\"success\"}"))
+        .isBetween(1.0, 3 * (10 * 20 + 1.0));
+  }
+
+  @Test
   void refusesOtherSeedsAndRemedies(Emulation emulation) {
     Emulation replay = Emulation.of(impatient(emulation));
 
@@ -99,7 +125,8 @@ class RecordedArrivalsScenarioTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "load.api-clients.retries | {max: 2} | up to the real clients",
+        "load.api-clients.retries | {max: 2} | cannot be set for real clients",
+        "load.api-clients.timeout | 1s | cannot be set for real clients",
         "load.api-clients.replicas | 2 | has one host",
         "topology.api.endpoints.order.response.status | 204 | cannot be sent with the status",
         "topology.api.endpoints.order.response.headers | {Content-Length: x} | sets itself",
