@@ -57,7 +57,7 @@ final class Rehearsal implements HttpPort.Owner {
         arrivals.add(new Arrival(at, exposed.load(), Kind.REQUEST, i, paths.get(i % paths.size())));
       }
     }
-    long end = Math.max(scenario.timing().sampling().toNanos(), 2 * arrivals.size() * GAP_NANOS);
+    long end = Math.max(scenario.timing().sampling().toNanos(), 2 * GAP_NANOS * arrivals.size());
     try (Run run =
         new Run(
             scenario.arrivals(arrivals),

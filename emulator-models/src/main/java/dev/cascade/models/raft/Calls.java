@@ -148,13 +148,13 @@ public final class Calls {
 
   /** Fails the calls that have outlasted their hold at a former leader that is known to be dead. */
   public void failForwardedTo(Address dead) {
-    if (dead.equals(node.leader())) {
+    if (Objects.equals(dead, node.leader())) {
       return;
     }
     for (long number : List.copyOf(open.keySet())) {
       Open call = Objects.requireNonNull(open.get(number));
       if (call.handedOn
-          && dead.equals(call.forwardedTo)
+          && Objects.equals(dead, call.forwardedTo)
           && call.deadlineNanos < env.monotonicNanos()) {
         fail(number, LEADER_LOST);
       }
