@@ -82,7 +82,7 @@ class ExposeIT {
         List.of(
             cli.keeping("run", folder.resolve("scenario.yaml").toString()),
             cli.call("rescue", folder.toString()),
-            cli.call("shrink", folder.toString()))) {
+            cli.call("shrink", folder.toString(), cli.runs().resolve("small.yaml").toString()))) {
       assertThat(changed.code()).isEqualTo(2);
       assertThat(changed.err().replaceAll("\\s+", " ")).contains("Recorded arrivals cannot react");
     }

@@ -19,6 +19,7 @@ import org.apache.pekko.actor.Cell;
 import org.apache.pekko.actor.FunctionRef;
 import org.apache.pekko.actor.typed.internal.AdaptMessage;
 import org.apache.pekko.actor.typed.internal.AdaptWithRegisteredMessageAdapter;
+import org.apache.pekko.actor.typed.internal.RestartSupervisor;
 import org.apache.pekko.actor.typed.internal.TimerSchedulerImpl;
 import org.apache.pekko.actor.typed.internal.adapter.ActorAdapter;
 import org.apache.pekko.dispatch.Envelope;
@@ -65,6 +66,7 @@ class PekkoVersionTest {
     assertThat(Failed.class.getDeclaredMethod("cause")).isNotNull();
     assertThat(Failed.class.getDeclaredMethod("child")).isNotNull();
     assertThat(TimerSchedulerImpl.TimerMsg.class.getMethod("key")).isNotNull();
+    assertThat(RestartSupervisor.ScheduledRestart.class.getMethod("owner")).isNotNull();
     assertThat(AdaptMessage.class.getMethod("message")).isNotNull();
     assertThat(AdaptWithRegisteredMessageAdapter.class.getMethod("msg")).isNotNull();
     assertThat(ActorAdapter.TypedActorFailedException.class).isAssignableTo(Throwable.class);
@@ -98,6 +100,7 @@ class PekkoVersionTest {
             "org.apache.pekko.actor.FunctionRef",
             "org.apache.pekko.actor.typed.internal.AdaptMessage",
             "org.apache.pekko.actor.typed.internal.AdaptWithRegisteredMessageAdapter",
+            "org.apache.pekko.actor.typed.internal.RestartSupervisor",
             "org.apache.pekko.actor.typed.internal.TimerSchedulerImpl",
             "org.apache.pekko.actor.typed.internal.adapter.ActorAdapter",
             "org.apache.pekko.dispatch.Envelope",

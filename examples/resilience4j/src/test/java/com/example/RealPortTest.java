@@ -20,7 +20,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** The same client with the JDK's own HTTP client, clock and threads, through a real port. */
-@EmulationTest("orders.yaml")
+@EmulationTest(value = "orders.yaml", set = "load.users.rate=0/s")
 class RealPortTest {
   private final HttpClient http = HttpClient.newHttpClient();
   private final ScheduledExecutorService scheduler = Executors.newScheduledThreadPool(1);
@@ -32,8 +32,7 @@ class RealPortTest {
 
   @Test
   void retriesTwoErrors(Emulation file) {
-    Emulation emulation =
-        file.with(ScenarioPatch.EMPTY.remove("load.users").set("method.stop.at", "24s"));
+    Emulation emulation = file.with(ScenarioPatch.EMPTY.set("method.stop.at", "24s"));
     OrderClient client = client(emulation.expose("api"), Protection.RETRIES_ONLY);
     emulation.inject(Fault.Errors.next(2, "api", 503));
 
@@ -42,8 +41,8 @@ class RealPortTest {
   }
 
   @Test
-  void retriesKeepTheServerDown(Emulation file) {
-    Emulation emulation = ordering(file, Protection.RETRIES_ONLY);
+  void retriesKeepTheServerDown(Emulation emulation) {
+    keepOrdering(emulation, Protection.RETRIES_ONLY);
 
     assertThat(emulation.runToEnd()).violates("recovers");
     // The server has been running again since 7 s.
@@ -51,8 +50,8 @@ class RealPortTest {
   }
 
   @Test
-  void aBreakerLetsItRecover(Emulation file) {
-    Emulation emulation = ordering(file, Protection.BREAKER);
+  void aBreakerLetsItRecover(Emulation emulation) {
+    keepOrdering(emulation, Protection.BREAKER);
 
     assertThat(emulation.runToEnd()).holds("recovers");
     // The breaker tries again 5 s after it has opened, and may have to do so twice.
@@ -60,12 +59,10 @@ class RealPortTest {
   }
 
   /** Orders 25 times a second, in place of the file's emulated users. */
-  private Emulation ordering(Emulation file, Protection protection) {
-    Emulation emulation = file.with(ScenarioPatch.EMPTY.remove("load.users"));
+  private void keepOrdering(Emulation emulation, Protection protection) {
     OrderClient client = client(emulation.expose("api"), protection);
     AtomicLong ids = new AtomicLong();
     scheduler.scheduleAtFixedRate(() -> client.order(ids.incrementAndGet()), 0, 40, MILLISECONDS);
-    return emulation;
   }
 
   private OrderClient client(URI api, Protection protection) {

@@ -53,7 +53,7 @@ final class PortRatio {
       metadata: {name: port}
       spec:
         duration: 1h
-        network: {latency: 20us, latencyMin: 20us}
+        network: {default: {latency: 20us, latencyMin: 20us}}
         topology:
           - {name: api, model: service, config: {threads: 1, queue: {capacity: 100}, endpoints: [{path: /}]}}
       """;
