@@ -4,11 +4,11 @@
 #
 # Given: by the post-mortem, Consul 1.2.2 or Kubernetes 1.12. Measured: docs/models/gossip.md and consul.md.
 # The mitigations small-clusters, sparse, one-cluster and two-daemons fit only the small size.
-duration: 12h
+duration: 11h
 sampling: 30s
 configuration:
   # ---- given
-  newPods: 39000              # with the first 2,000, the mesh has then had 41,000 members
+  newPods: 39000              # with the first 2,000: 41,000 members
   diagnosis: 0s
   longFlapping: true
   eviction:

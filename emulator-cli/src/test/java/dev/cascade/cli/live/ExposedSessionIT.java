@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** The live page with real clients: one history that follows the wall clock. */
 class ExposedSessionIT {
-  private static final String SHOP =
+  static final String SHOP =
       """
       apiVersion: cascade/v1alpha1
       kind: Scenario

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import dev.cascade.cli.report.Chromium;
+import dev.cascade.scenario.ScenarioReader;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -220,5 +221,21 @@ class LivePageIT {
     browser.prefers("dark");
 
     assertThat(text(colour)).isNotEqualTo(light);
+  }
+
+  @Test
+  void offersNoPauseWithRealClients() throws IOException {
+    ScenarioReader reader = new ScenarioReader(Live.CATALOG);
+    try (Session exposed =
+            new Session(
+                reader, ExposedSessionIT.SHOP, List.of(), 1, null, run -> run.exposing("api", 0));
+        LiveServer page = new LiveServer(exposed, Live.CATALOG, step -> step.name(), 0)) {
+      exposed.start();
+      browser.open(URI.create(page.address()));
+      until(MOMENT + ".includes('for real clients') && current().now >= 1");
+
+      assertThat(text("['play', 'speed', 'step'].every(id => $(id).disabled)")).isEqualTo("true");
+      assertThat(text("$('do').disabled")).isEqualTo("false");
+    }
   }
 }
