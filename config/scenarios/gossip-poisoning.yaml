@@ -479,12 +479,11 @@ spec:
       production-stays: holds
       new-key-cures: holds-or-unknown
       deployments-recover: holds-or-unknown
-    # The cluster cascades, but its pods never join the mesh.
+    # Only pods that have started join the mesh; they still make Consul slow.
     agent-last:
       <<: *outage
       mesh-keeps-up: {violatedIn: [0, 0.3]}
       dead-stay-dead: {violatedIn: [0, 0.3]}
-      consul-answers: {violatedIn: [0, 0.3]}
       vault-stays-open: {violatedIn: [0, 0.3]}
       deployments-succeed: {violatedIn: [0, 0.3]}
     one-cluster: {<<: *outage, production-stays: {violatedIn: [0.4, 1]}}
@@ -508,9 +507,9 @@ spec:
     encrypted-before: {<<: *outage, new-key-cures: violated-or-unknown}
     alive-first: *outage
     exchange-limit: *outage
+    # At this size the servers still drop updates.
     background-snapshot: &no-ghosts
       <<: *outage
-      mesh-keeps-up: {violatedIn: [0, 0.3]}
       dead-stay-dead: {violatedIn: [0, 0.3]}
     consul-1.2.3: *no-ghosts
     fast-disks: *no-ghosts
