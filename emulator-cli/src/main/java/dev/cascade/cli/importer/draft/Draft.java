@@ -1,0 +1,58 @@
+package dev.cascade.cli.importer.draft;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** A system as far as some files describe it. */
+public final class Draft {
+  /**
+   * A Kubernetes Service over several workloads.
+   *
+   * @param keys further settings of the cluster's services: subsets, weights and routes
+   */
+  public record Group(String name, List<String> members, Origin origin, Keys keys) {}
+
+  /**
+   * Requests from outside.
+   *
+   * @param target the name of a service or a group
+   * @param path that of an operation, or null if the files only show that the target is exposed
+   * @param perSecond the measured rate; null if it is unknown
+   */
+  public record Entry(
+      String target, @Nullable String path, @Nullable Double perSecond, Origin origin) {}
+
+  /**
+   * Something that was left out or that the user should know.
+   *
+   * @param place a file and line, a file, or empty
+   * @param text a sentence; it never has a secret or the value of a variable
+   */
+  public record Note(String place, String text) {}
+
+  public final Map<String, Service> services = new LinkedHashMap<>();
+  public final Map<String, Group> groups = new LinkedHashMap<>();
+  public final List<Entry> entries = new ArrayList<>();
+
+  /**
+   * Settings of all calls to a service or group, by its name: a mesh's timeout, retries and pools.
+   */
+  public final Map<String, Keys> callsTo = new LinkedHashMap<>();
+
+  /** Settings of the scenario's network. */
+  public final Keys network = new Keys();
+
+  public final List<Note> notes = new ArrayList<>();
+
+  /** The service of this name, which is added if it is new. */
+  public Service service(String name) {
+    return services.computeIfAbsent(name, Service::new);
+  }
+
+  public void note(String place, String text) {
+    notes.add(new Note(place, text));
+  }
+}

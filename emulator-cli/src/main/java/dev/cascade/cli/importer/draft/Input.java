@@ -1,0 +1,17 @@
+package dev.cascade.cli.importer.draft;
+
+import java.io.IOException;
+import java.io.InputStream;
+import org.jspecify.annotations.Nullable;
+
+/** A file or the standard input. */
+public interface Input {
+  /** The name for messages: the path as the user typed it. */
+  String name();
+
+  /** Reads it from the start, unpacked if it is gzip. It may be called several times. */
+  InputStream open() throws IOException;
+
+  /** A file of this name, relative to this one's folder; null if there is none. */
+  @Nullable Input sibling(String name);
+}

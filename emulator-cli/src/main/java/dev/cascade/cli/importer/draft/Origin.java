@@ -1,0 +1,28 @@
+package dev.cascade.cli.importer.draft;
+
+/**
+ * The source of a value.
+ *
+ * @param detail for a read value its file and line; for a measured one the sample, such as "103
+ *     spans"; for a guess its basis
+ */
+public record Origin(Kind kind, String detail) {
+  /** The kinds of origin, the most trusted first. */
+  public enum Kind {
+    READ,
+    MEASURED,
+    GUESSED
+  }
+
+  public static Origin read(String file, int line) {
+    return new Origin(Kind.READ, file + ":" + line);
+  }
+
+  public static Origin measured(String sample) {
+    return new Origin(Kind.MEASURED, sample);
+  }
+
+  public static Origin guessed(String basis) {
+    return new Origin(Kind.GUESSED, basis);
+  }
+}

@@ -1,0 +1,48 @@
+package dev.cascade.cli.importer.draft;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** A program of the system, with all its replicas. Readers fill in what their files say. */
+public final class Service {
+  /** The name as the files have it. */
+  public final String name;
+
+  public Role role = Role.SERVER;
+
+  /** The product, if a known one: postgres, mysql, redis, memcached, rabbitmq, kafka and so on. */
+  public @Nullable String product;
+
+  /** Whether a Kubernetes workload runs it. */
+  public boolean isInCluster;
+
+  /** Whether the files only call it, and do not describe it. */
+  public boolean isExternal;
+
+  /** Other names that lead to it: those of Services, containers, hosts, pods and in traces. */
+  public final Set<String> aliases = new LinkedHashSet<>();
+
+  /**
+   * Settings of a deployment of the model kubernetes. Outside a cluster only replicas and resources
+   * apply.
+   */
+  public final Keys deployment = new Keys();
+
+  /** Settings of its model, such as a server's threads or a database's maxConnections. */
+  public final Keys config = new Keys();
+
+  /** Its operations, if traces show them. */
+  public final List<Operation> operations = new ArrayList<>();
+
+  /** The services or groups that its configuration names, for unknown operations. */
+  public final Map<String, Origin> dependencies = new LinkedHashMap<>();
+
+  public Service(String name) {
+    this.name = name;
+  }
+}
