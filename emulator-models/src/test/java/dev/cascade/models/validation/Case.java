@@ -58,7 +58,7 @@ record Case(String experiment, String variant, Setup setup) {
   }
 
   /** Maps are merged key by key, and a null removes its key. All else is replaced. */
-  private static Object merged(Object base, Object change) {
+  static Object merged(Object base, Object change) {
     if (!(base instanceof Map<?, ?> before && change instanceof Map<?, ?> after)) {
       return change;
     }
