@@ -1,0 +1,287 @@
+package dev.cascade.cli.importer.fit;
+
+import static dev.cascade.cli.importer.fit.CapacityLimit.last;
+
+import dev.cascade.cli.importer.draft.Draft;
+import dev.cascade.cli.importer.draft.Origin;
+import dev.cascade.cli.importer.fit.CapacityLimit.Evidence;
+import dev.cascade.cli.importer.fit.LoadSample.Stay;
+import dev.cascade.cli.importer.trace.Traces.Request;
+import dev.cascade.cli.importer.trace.Visit;
+import dev.cascade.cli.importer.trace.Visit.Hop;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The threads and cores that traces of several loads show, and requests without their waiting. */
+final class Capacity {
+  /** Latency that grows by less than this share is not worth a note. */
+  private static final double NOTABLE_GROWTH = 0.1;
+
+  private static final int MAX_NAMES = 8;
+
+  /** The samples of each server that has visits at the lowest and the highest load. */
+  private final Map<String, List<LoadSample>> samples = new LinkedHashMap<>();
+
+  private final Map<String, CapacityLimit> threads = new LinkedHashMap<>();
+  private final Map<String, CapacityLimit> cores = new LinkedHashMap<>();
+
+  /** The longest gap of a call that did not wait, by its callee. */
+  private final Map<String, Long> longestGaps = new TreeMap<>();
+
+  /** CPU time over own time at the lowest load, for the servers with cores. */
+  private final Map<String, Double> ownScales = new TreeMap<>();
+
+  private Capacity() {}
+
+  /**
+   * Writes the limits that it finds into the draft, with notes on what is known and what is not.
+   *
+   * @param levels all requests of each load, the lowest first
+   * @param perSecond the rate of each, if it is known
+   */
+  static Capacity fit(
+      List<List<Request>> levels, List<? extends @Nullable Double> perSecond, Draft draft) {
+    Capacity capacity = new Capacity();
+    List<Map<String, LoadSample>> loads = new ArrayList<>();
+    List<Double> rates = new ArrayList<>();
+    for (int i = 0; i < levels.size(); i++) {
+      Double rate = perSecond.get(i);
+      if (rate != null) {
+        loads.add(LoadSample.of(levels.get(i), rate));
+        rates.add(rate);
+      }
+    }
+    if (loads.size() < 2) {
+      draft.note(
+          "",
+          "Traces of one load do not tell capacity, so do not trust runs at higher rates. To fit"
+              + " threads and cores, import traces of a low and a high load together.");
+      return capacity;
+    }
+    for (String name : loads.get(0).keySet()) {
+      if (loads.get(loads.size() - 1).containsKey(name)) {
+        capacity.samples.put(
+            name, loads.stream().filter(l -> l.containsKey(name)).map(l -> l.get(name)).toList());
+      }
+    }
+    capacity.findLimits();
+    capacity.write(draft);
+    capacity.explain(rates, draft);
+    return capacity;
+  }
+
+  private void findLimits() {
+    samples.forEach(
+        (name, all) -> {
+          CapacityLimit ceiling = CapacityLimit.byCeiling(all);
+          threads.compute(name, (k, v) -> ceiling != null ? ceiling : CapacityLimit.byWaiting(all));
+          cores.compute(name, (k, v) -> CapacityLimit.byOwnTime(all));
+        });
+    // If gaps also grow where no queue explains it, the network or a shared machine may be slower.
+    double unexplained =
+        samples.keySet().stream()
+            .filter(name -> !threads.containsKey(name))
+            .mapToDouble(this::gapGrowth)
+            .max()
+            .orElse(0);
+    threads
+        .entrySet()
+        .removeIf(
+            e ->
+                e.getValue().evidence() == Evidence.WAITING
+                    && gapGrowth(e.getKey()) < 2 * unexplained);
+  }
+
+  private double gapGrowth(String name) {
+    return CapacityLimit.growth(samplesOf(name), Stay::gap);
+  }
+
+  private List<LoadSample> samplesOf(String name) {
+    return samples.getOrDefault(name, List.of());
+  }
+
+  private void write(Draft draft) {
+    threads.forEach(
+        (name, limit) -> {
+          draft.service(name).config.put("threads", limit.count(), origin(name, limit));
+          LoadSample low = samplesOf(name).get(0);
+          double unhindered = 1 - CapacityLimit.waitingShare(low.busy(), limit.count());
+          double gap = LoadSample.quantile(low.values(Stay::gap), unhindered * unhindered);
+          if (!Double.isNaN(gap)) {
+            longestGaps.put(name, (long) gap);
+          }
+        });
+    cores.forEach(
+        (name, limit) -> {
+          draft.service(name).config.put("cores", limit.count(), origin(name, limit));
+          LoadSample low = samplesOf(name).get(0);
+          ownScales.put(
+              name, CapacityLimit.cpu(low, limit.count()) / LoadSample.mean(low.values(Stay::own)));
+        });
+  }
+
+  private Origin origin(String name, CapacityLimit limit) {
+    String evidence =
+        switch (limit.evidence()) {
+          case CEILING -> "most spans at once";
+          case WAITING -> "waiting";
+          case OWN_TIME -> "own time";
+        };
+    return Origin.measured(evidence + " at " + samplesOf(name).size() + " loads");
+  }
+
+  private void explain(List<Double> rates, Draft draft) {
+    double highest = rates.get(rates.size() - 1);
+    String loads = rates.stream().map(Capacity::rounded).collect(Collectors.joining(", ")) + "/s";
+    List<String> unknown =
+        samples.keySet().stream()
+            .filter(name -> !threads.containsKey(name) && !cores.containsKey(name))
+            .toList();
+    List<Map.Entry<String, CapacityLimit>> limits = new ArrayList<>(threads.entrySet());
+    limits.addAll(cores.entrySet());
+    limits.sort(Comparator.comparingDouble(limit -> -limit.getValue().utilization()));
+    if (limits.isEmpty()) {
+      draft.note(
+          "",
+          ("The traces of %d loads (%s) show no limit of threads or cores. Capacity is a guess, so"
+                  + " do not trust runs above %s/s.")
+              .formatted(rates.size(), loads, rounded(highest)));
+    } else {
+      String name = limits.get(0).getKey();
+      CapacityLimit limit = limits.get(0).getValue();
+      draft.note(
+          "",
+          ("By the traces of %d loads (%s), the system saturates at about %s requests/s%s:"
+                  + " %s is limited to %d %s%s %s.")
+              .formatted(
+                  rates.size(),
+                  loads,
+                  rounded(highest / Math.min(1, limit.utilization())),
+                  unknown.isEmpty() ? "" : " or below",
+                  name,
+                  limit.count(),
+                  limit.evidence() == Evidence.OWN_TIME ? "core" : "thread",
+                  limit.count() == 1 ? "" : "s",
+                  last(samplesOf(name)).namesReplicas() ? "per replica" : "in all replicas"));
+      if (!unknown.isEmpty()) {
+        draft.note(
+            "",
+            ("The traces show no limit of %s. Capacity is a guess there, and may end anywhere"
+                    + " above %s requests/s.")
+                .formatted(names(unknown), rounded(highest)));
+      }
+    }
+    threads.forEach(
+        (name, limit) -> {
+          if (last(samplesOf(name)).isEntry()) {
+            draft.note(
+                "",
+                ("No span shows who waits for %s. If a proxy or load generator had %d connections"
+                        + " to it, that is what was measured as its threads.")
+                    .formatted(name, limit.count()));
+          }
+        });
+    List<String> slower = unknown.stream().filter(this::slowsDown).toList();
+    if (!slower.isEmpty()) {
+      draft.note(
+          "",
+          ("Calls of %s get slower with load, but not as a limit of their own explains; they may"
+                  + " share a machine. The scenario has their durations at %s/s, and is too fast"
+                  + " at higher rates.")
+              .formatted(names(slower), rounded(rates.get(0))));
+    }
+  }
+
+  private boolean slowsDown(String name) {
+    List<LoadSample> all = samplesOf(name);
+    return gapGrowth(name) + CapacityLimit.growth(all, Stay::own)
+        > NOTABLE_GROWTH * LoadSample.mean(all.get(0).values(Stay::micros));
+  }
+
+  private static String names(List<String> names) {
+    return String.join(", ", names.subList(0, Math.min(MAX_NAMES, names.size())))
+        + (names.size() > MAX_NAMES ? " and " + (names.size() - MAX_NAMES) + " more" : "");
+  }
+
+  private static String rounded(double value) {
+    return BigDecimal.valueOf(value)
+        .round(new MathContext(value < 100 ? 2 : 3))
+        .stripTrailingZeros()
+        .toPlainString();
+  }
+
+  /** The share of a service's own time that is known to be CPU time. */
+  double cpuShare(String service) {
+    return cores.containsKey(service) ? 1 : 0;
+  }
+
+  /** Requests of the lowest load without the waiting that the fitted limits will cause again. */
+  List<Request> unloaded(List<Request> requests) {
+    return threads.isEmpty() && cores.isEmpty()
+        ? requests
+        : requests.stream()
+            .map(r -> new Request(r.hash(), r.file(), r.sampledShare(), unloaded(r.root())))
+            .toList();
+  }
+
+  private Visit unloaded(Visit visit) {
+    Timeline timeline = new Timeline(ownScales.getOrDefault(visit.service(), 1.0));
+    List<Hop> hops = new ArrayList<>();
+    for (Hop hop : visit.hops()) {
+      Visit callee = unloaded(hop.callee());
+      long gap = hop.micros() - hop.callee().micros();
+      gap = Math.min(gap, longestGaps.getOrDefault(callee.service(), gap));
+      long offset = timeline.moved(hop.offsetMicros());
+      long micros = Math.max(0, callee.micros() + gap);
+      hops.add(new Hop(offset, micros, hop.isAwaited(), callee));
+      if (hop.isAwaited()) {
+        timeline.add(Math.min(visit.micros(), hop.offsetMicros() + hop.micros()), offset + micros);
+      }
+    }
+    return new Visit(
+        visit.service(),
+        visit.instance(),
+        visit.role(),
+        visit.operation(),
+        visit.startMicros(),
+        timeline.moved(visit.micros()),
+        visit.isFailed(),
+        visit.isObserved(),
+        hops);
+  }
+
+  /** Moves the rising moments of a visit: each follows the calls that had ended before it. */
+  private static final class Timeline {
+    private record End(long before, long after) {}
+
+    private final double ownScale;
+    private final PriorityQueue<End> open =
+        new PriorityQueue<>(Comparator.comparingLong(End::before));
+    private End latest = new End(0, 0);
+
+    Timeline(double ownScale) {
+      this.ownScale = ownScale;
+    }
+
+    void add(long before, long after) {
+      open.add(new End(before, after));
+    }
+
+    long moved(long moment) {
+      while (!open.isEmpty() && open.element().before() <= moment) {
+        End end = open.remove();
+        latest = new End(end.before(), Math.max(latest.after(), end.after()));
+      }
+      return latest.after() + Math.round((moment - latest.before()) * ownScale);
+    }
+  }
+}

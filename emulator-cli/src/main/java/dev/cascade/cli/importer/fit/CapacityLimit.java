@@ -1,0 +1,202 @@
+package dev.cascade.cli.importer.fit;
+
+import static dev.cascade.cli.importer.fit.LoadSample.mean;
+import static dev.cascade.cli.importer.fit.LoadSample.quantile;
+
+import dev.cascade.cli.importer.fit.LoadSample.Stay;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.ToDoubleFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A limit of one replica that a server's samples show. These come by rising load, at least two.
+ * Each test is written so that an unknown value, NaN, fails it.
+ *
+ * @param count of threads or cores
+ * @param utilization the busy share of them at the highest load
+ */
+record CapacityLimit(Evidence evidence, int count, double utilization) {
+  enum Evidence {
+    /** Spans never exceed a number, and at that number one begins when another ends. */
+    CEILING,
+
+    /** The time before the server's span grows as a queue before so many threads does. */
+    WAITING,
+
+    /** Own time grows as it does on so many shared cores. */
+    OWN_TIME
+  }
+
+  /** A difference counts from so many standard errors on; many services are tested. */
+  private static final double SIGNIFICANT = 4;
+
+  /** Below this utilization, little growth would have to be extrapolated far. */
+  private static final double MIN_UTILIZATION = 0.5;
+
+  /** Clients that send again as soon as they have an answer keep more of their number busy. */
+  private static final double MAX_ENTRY_UTILIZATION = 0.9;
+
+  /** One thread more or less changes the waiting by a factor of 2 to 4 in small pools. */
+  private static final double WAITING_TOLERANCE = 2;
+
+  private static final double OWN_TIME_TOLERANCE = 1.4;
+  private static final double MIN_WAITING_SHARE = 0.1;
+  private static final double MIN_OWN_TIME_GROWTH = 0.25;
+  private static final int MIN_HANDOVERS = 20;
+
+  static @Nullable CapacityLimit byCeiling(List<LoadSample> samples) {
+    int peak = peak(samples);
+    return samples.stream().anyMatch(sample -> queuesAt(peak, sample))
+        ? new CapacityLimit(Evidence.CEILING, peak, last(samples).busy() / peak)
+        : null;
+  }
+
+  private static boolean queuesAt(int ceiling, LoadSample sample) {
+    LoadSample.Handovers handovers = sample.handovers(ceiling);
+    int count = handovers.successors().size();
+    double byChance = LoadSample.HANDOVER_CHANCE * handovers.ends();
+    if (count < MIN_HANDOVERS || count < 2 * byChance + SIGNIFICANT * Math.sqrt(byChance)) {
+      return false;
+    }
+    double utilization = sample.busy() / ceiling;
+    if (sample.isEntry()) {
+      // In M/M/c the share of such ends that find a request waiting equals the utilization.
+      return utilization <= MAX_ENTRY_UTILIZATION && count >= 0.6 * utilization * handovers.ends();
+    }
+    // A ceiling may be the caller's. It is this server's if successors waited inside client spans,
+    // on average for at least half the interval between ends.
+    double[] waited =
+        handovers.successors().stream().mapToDouble(Stay::gap).filter(g -> g > 0).toArray();
+    double interval = mean(sample.values(Stay::micros)) / ceiling;
+    double[] gaps = sample.values(Stay::gap);
+    double unhindered = quantile(gaps, (1 - (double) count / sample.stays.size()) / 2);
+    return quantile(waited, 0.5) - unhindered >= interval / 4;
+  }
+
+  static @Nullable CapacityLimit byWaiting(List<LoadSample> samples) {
+    LoadSample low = samples.get(0);
+    LoadSample high = last(samples);
+    double growth = growth(samples, Stay::gap);
+    int best = 0;
+    double bestMiss = WAITING_TOLERANCE;
+    for (int threads = (int) high.busy() + 1; high.busy() >= MIN_UTILIZATION * threads; threads++) {
+      double miss = miss(growth, meanWait(high, threads) - meanWait(low, threads));
+      if (miss < bestMiss) {
+        best = threads;
+        bestMiss = miss;
+      }
+    }
+    return best >= peak(samples) && hasShapeOfQueue(low, high, best)
+        ? new CapacityLimit(Evidence.WAITING, best, high.busy() / best)
+        : null;
+  }
+
+  /** A queue delays a known share of the calls for a known time, and the others not at all. */
+  private static boolean hasShapeOfQueue(LoadSample low, LoadSample high, int threads) {
+    double share = waitingShare(high.busy(), threads);
+    double wait = meanWait(high, threads) / share;
+    double[] lowGaps = low.values(Stay::gap);
+    double[] highGaps = high.values(Stay::gap);
+    double unhindered = (1 - share) / 2;
+    double base = quantile(lowGaps, unhindered);
+    double delayed = shareAbove(highGaps, base + wait / 2) - shareAbove(lowGaps, base + wait / 2);
+    double expected = shareWaiting(high, threads, wait / 2) - shareWaiting(low, threads, wait / 2);
+    return share >= MIN_WAITING_SHARE
+        && quantile(highGaps, unhindered) - base <= MIN_WAITING_SHARE * wait / 2
+        && miss(delayed, expected) < WAITING_TOLERANCE;
+  }
+
+  /** Own time is taken to be all CPU: with a part that is not, some core fits any growth. */
+  static @Nullable CapacityLimit byOwnTime(List<LoadSample> samples) {
+    LoadSample low = samples.get(0);
+    LoadSample high = last(samples);
+    double own = mean(low.values(Stay::own));
+    double growth = growth(samples, Stay::own);
+    CapacityLimit best = null;
+    double bestMiss = OWN_TIME_TOLERANCE;
+    for (int cores = 1;
+        growth >= MIN_OWN_TIME_GROWTH * own && high.rate() * own >= MIN_UTILIZATION * cores;
+        cores++) {
+      double cpu = cpu(low, cores);
+      double utilization = high.rate() * cpu / cores;
+      double miss = 1;
+      for (LoadSample sample : samples) {
+        double expected = cpu * slowdown(sample.rate() * cpu, cores);
+        double excess = mean(sample.values(Stay::own)) - expected;
+        miss = Math.max(miss, miss(growth, growth - excess));
+      }
+      if (utilization >= MIN_UTILIZATION && miss < bestMiss) {
+        best = new CapacityLimit(Evidence.OWN_TIME, cores, utilization);
+        bestMiss = miss;
+      }
+    }
+    return best;
+  }
+
+  /** The mean CPU time that gives the sample's own time on so many cores, by bisection. */
+  static double cpu(LoadSample sample, int cores) {
+    double own = mean(sample.values(Stay::own));
+    double cpu = 0;
+    for (double step = own / 2; step > own / 1e6; step /= 2) {
+      cpu += (cpu + step) * slowdown(sample.rate() * (cpu + step), cores) <= own ? step : 0;
+    }
+    return cpu;
+  }
+
+  /** The rise of a mean from the lowest to the highest load; 0 if it may be chance. */
+  static double growth(List<LoadSample> samples, ToDoubleFunction<Stay> value) {
+    double[] low = samples.get(0).values(value);
+    double[] high = last(samples).values(value);
+    double growth = mean(high) - mean(low);
+    double error = StrictMath.hypot(LoadSample.error(low), LoadSample.error(high));
+    return growth > SIGNIFICANT * error ? growth : 0;
+  }
+
+  static int peak(List<LoadSample> samples) {
+    return samples.stream().mapToInt(LoadSample::peak).max().orElseThrow();
+  }
+
+  /** Erlang's C: the share of random arrivals that find all servers busy. */
+  static double waitingShare(double busy, int servers) {
+    double blocked = 1;
+    for (int n = 1; n <= servers; n++) {
+      blocked = busy * blocked / (n + busy * blocked);
+    }
+    return busy >= servers ? 1 : blocked / (1 - busy / servers * (1 - blocked));
+  }
+
+  /** Response time over service time in M/M/c, and with processor sharing for any distribution. */
+  private static double slowdown(double busy, int servers) {
+    return busy >= servers
+        ? Double.POSITIVE_INFINITY
+        : 1 + waitingShare(busy, servers) / (servers - busy);
+  }
+
+  /** The Allen-Cunneen approximation for M/G/c. */
+  private static double meanWait(LoadSample sample, int threads) {
+    double[] micros = sample.values(Stay::micros);
+    return (slowdown(sample.busy(), threads) - 1)
+        * mean(micros)
+        * (1 + LoadSample.variability(micros))
+        / 2;
+  }
+
+  private static double shareWaiting(LoadSample sample, int threads, double longerThan) {
+    double share = waitingShare(sample.busy(), threads);
+    return share * StrictMath.exp(-longerThan * share / meanWait(sample, threads));
+  }
+
+  private static double shareAbove(double[] values, double bound) {
+    return (double) Arrays.stream(values).filter(value -> value > bound).count() / values.length;
+  }
+
+  /** The factor by which two amounts differ; infinite unless both are positive. */
+  private static double miss(double one, double other) {
+    return one > 0 && other > 0 ? Math.max(one / other, other / one) : Double.POSITIVE_INFINITY;
+  }
+
+  static LoadSample last(List<LoadSample> samples) {
+    return samples.get(samples.size() - 1);
+  }
+}
