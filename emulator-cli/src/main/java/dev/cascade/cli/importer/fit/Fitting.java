@@ -1,0 +1,159 @@
+package dev.cascade.cli.importer.fit;
+
+import dev.cascade.cli.importer.draft.Draft;
+import dev.cascade.cli.importer.draft.Keys;
+import dev.cascade.cli.importer.draft.Origin;
+import dev.cascade.cli.importer.fit.Names.Name;
+import dev.cascade.cli.importer.trace.Traces;
+import dev.cascade.cli.importer.trace.Traces.Request;
+import dev.cascade.cli.importer.trace.Visit;
+import dev.cascade.cli.importer.trace.Visit.Hop;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Fits a system to traced requests, and keeps some of them back to judge it. */
+public final class Fitting {
+  /** One request in so many is held out. */
+  private static final int HELD_OUT = 3;
+
+  /** With fewer requests at the lowest load, all are needed for fitting. */
+  private static final int MIN_REQUESTS = 60;
+
+  private final Traces traces;
+  private final Draft draft;
+  private final Names names;
+
+  /** The entries and the calls that the fitted requests show. */
+  private final Set<List<Name>> shown = new LinkedHashSet<>();
+
+  private Fitting(Traces traces) {
+    this.traces = traces;
+    this.draft = traces.draft();
+    this.names = new Names(traces.requests(), draft);
+  }
+
+  /** Adds operations, entries and capacity to the draft of the traces. */
+  public static Fit of(Traces traces) {
+    return traces.requests().isEmpty()
+        ? new Fit(traces.draft(), List.of())
+        : new Fitting(traces).fit();
+  }
+
+  private Fit fit() {
+    List<List<Request>> levels = LoadLevels.split(traces);
+    List<@Nullable Double> rates = new ArrayList<>();
+    levels.forEach(level -> rates.add(Rates.perSecond(level, traces.keptShare())));
+    Capacity capacity = Capacity.fit(levels, rates, draft);
+
+    List<Request> lowest = levels.get(0);
+    List<Request> fitted =
+        new ArrayList<>(
+            lowest.stream().filter(r -> lowest.size() < MIN_REQUESTS || !isHeldOut(r)).toList());
+    fitted.forEach(this::show);
+    // Any other request is fitted too if it alone shows an entry or a call.
+    traces.requests().stream().filter(this::show).forEach(fitted::add);
+    Graph graph = new Graph(capacity.unloaded(fitted), names);
+    for (Node node : graph.nodes) {
+      Flows.arrange(node, draft);
+      OwnTimes.measure(node);
+    }
+    Spread.fit(graph.entries.values());
+    for (Node node : graph.nodes) {
+      Operations.write(node, capacity.cpuShare(node.name.service()) > 0, draft);
+    }
+    draft.network.put(
+        "default",
+        Keys.map("latency", OwnTimes.LINK_MICROS + "us"),
+        Origin.guessed("the calls' work has the measured network time"));
+    graph.entries.values().stream().filter(entry -> entry.spread != 1).forEach(this::noteSpread);
+    addEntries(lowest);
+
+    Set<Long> used = new TreeSet<>(fitted.stream().map(Request::hash).toList());
+    return new Fit(draft, levels.stream().map(level -> heldOut(level, used)).toList());
+  }
+
+  private static boolean isHeldOut(Request request) {
+    return Math.floorMod(request.hash(), HELD_OUT) == 0;
+  }
+
+  /** Records the entry and the calls of a request, and returns whether any is new. */
+  private boolean show(Request request) {
+    int before = shown.size();
+    Name entry = names.ofEntry(request.root());
+    shown.add(List.of(entry));
+    show(entry, request.root());
+    return shown.size() > before;
+  }
+
+  private void show(Name name, Visit visit) {
+    for (Hop hop : visit.hops()) {
+      Name callee = names.ofCallee(hop.callee());
+      shown.add(List.of(name, callee));
+      show(callee, hop.callee());
+    }
+  }
+
+  private void noteSpread(Node entry) {
+    draft.note(
+        "",
+        "The parts of %s at %s are correlated, but a scenario draws each by itself. To give the measured total, their durations are %s than measured (power %s), with the same means."
+            .formatted(
+                entry.path,
+                entry.name.service(),
+                entry.spread > 1 ? "spread wider" : "spread less",
+                entry.spread));
+  }
+
+  private Map<Name, List<Request>> byEntry(List<Request> requests) {
+    return requests.stream()
+        .collect(
+            Collectors.groupingBy(
+                r -> names.ofEntry(r.root()), LinkedHashMap::new, Collectors.toList()));
+  }
+
+  private @Nullable Double rate(List<Request> entry, List<Request> level) {
+    Double rate = Rates.perSecond(entry, level, traces.keptShare());
+    return rate == null ? null : Durations.rounded(rate, 3);
+  }
+
+  private void addEntries(List<Request> lowest) {
+    Map<Name, List<Request>> atLowest = byEntry(lowest);
+    byEntry(traces.requests())
+        .forEach(
+            (name, all) -> {
+              List<Request> requests = atLowest.getOrDefault(name, List.of());
+              int count = requests.isEmpty() ? all.size() : requests.size();
+              Double rate = requests.isEmpty() ? null : rate(requests, lowest);
+              draft.entries.add(
+                  new Draft.Entry(
+                      name.service(),
+                      name.path(),
+                      rate,
+                      Origin.measured(count + (count == 1 ? " trace" : " traces"))));
+            });
+  }
+
+  private Fit.Level heldOut(List<Request> level, Set<Long> used) {
+    List<Fit.HeldOut> entries = new ArrayList<>();
+    byEntry(level)
+        .forEach(
+            (name, requests) -> {
+              List<Long> micros =
+                  requests.stream()
+                      .filter(r -> !used.contains(r.hash()) && !r.root().isFailed())
+                      .map(r -> r.root().micros())
+                      .sorted()
+                      .toList();
+              entries.add(
+                  new Fit.HeldOut(name.service(), name.path(), rate(requests, level), micros));
+            });
+    return new Fit.Level(entries);
+  }
+}

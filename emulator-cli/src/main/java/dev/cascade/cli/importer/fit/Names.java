@@ -1,0 +1,104 @@
+package dev.cascade.cli.importer.fit;
+
+import dev.cascade.cli.importer.draft.Draft;
+import dev.cascade.cli.importer.draft.Role;
+import dev.cascade.cli.importer.trace.Traces.Request;
+import dev.cascade.cli.importer.trace.Visit;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+/** Names the operations of visits; the rarest of a service share the path /other. */
+final class Names {
+  /** An operation of a service. */
+  record Name(String service, String path) {}
+
+  /** A service keeps this many operations, and beyond them its frequent ones. */
+  private static final int KEPT = 6;
+
+  private static final double FREQUENT_SHARE = 0.03;
+  private static final int FREQUENT_VISITS = 30;
+
+  private final Set<Name> routers = new LinkedHashSet<>();
+  private final Set<Name> folded = new LinkedHashSet<>();
+
+  Names(List<Request> requests, Draft draft) {
+    findRouters(requests);
+    Map<String, Map<Name, Integer>> counts = new LinkedHashMap<>();
+    requests.forEach(request -> count(routed(request.root()), request.root(), counts));
+    counts.forEach((service, operations) -> fold(service, operations, draft));
+  }
+
+  Name ofEntry(Visit root) {
+    return shortened(routed(root));
+  }
+
+  Name ofCallee(Visit visit) {
+    return shortened(plain(visit));
+  }
+
+  private Name shortened(Name name) {
+    return folded.contains(name) ? new Name(name.service(), "/other") : name;
+  }
+
+  private static Name plain(Visit visit) {
+    return new Name(visit.service(), visit.operation());
+  }
+
+  /**
+   * Finds entries that pass each request on to one of several operations, as gateways do. Shares of
+   * calls are independent and cannot say "one of these", so each route becomes an entry.
+   */
+  private void findRouters(List<Request> requests) {
+    Map<Name, Set<Name>> routes = new LinkedHashMap<>();
+    Set<Name> others = new LinkedHashSet<>();
+    for (Request request : requests) {
+      Visit root = request.root();
+      List<Name> callees = root.hops().stream().map(hop -> plain(hop.callee())).distinct().toList();
+      routes.computeIfAbsent(plain(root), name -> new LinkedHashSet<>()).addAll(callees);
+      if (callees.size() > 1
+          || root.hops().stream().anyMatch(hop -> hop.callee().role() != Role.SERVER)) {
+        others.add(plain(root));
+      }
+    }
+    routes.keySet().stream()
+        .filter(
+            name -> Objects.requireNonNull(routes.get(name)).size() > 1 && !others.contains(name))
+        .forEach(routers::add);
+  }
+
+  private Name routed(Visit root) {
+    if (root.hops().isEmpty() || !routers.contains(plain(root))) {
+      return plain(root);
+    }
+    Visit callee = root.hops().get(0).callee();
+    String path =
+        root.operation() + "/" + callee.service().replaceAll("[^\\w.-]", "-") + callee.operation();
+    return new Name(root.service(), path.replace("//", "/"));
+  }
+
+  private static void count(Name name, Visit visit, Map<String, Map<Name, Integer>> counts) {
+    counts.computeIfAbsent(name.service(), s -> new LinkedHashMap<>()).merge(name, 1, Integer::sum);
+    visit.hops().forEach(hop -> count(plain(hop.callee()), hop.callee(), counts));
+  }
+
+  private void fold(String service, Map<Name, Integer> counts, Draft draft) {
+    long total = counts.values().stream().mapToLong(count -> count).sum();
+    List<Name> rare =
+        counts.entrySet().stream()
+            .sorted(Map.Entry.<Name, Integer>comparingByValue().reversed())
+            .skip(KEPT)
+            .filter(entry -> entry.getValue() < Math.max(FREQUENT_VISITS, FREQUENT_SHARE * total))
+            .map(Map.Entry::getKey)
+            .toList();
+    if (rare.size() > 1) {
+      folded.addAll(rare);
+      draft.note(
+          "",
+          "The %s rarest operations of %s are joined as /other.".formatted(rare.size(), service));
+    }
+  }
+}

@@ -1,0 +1,52 @@
+package dev.cascade.cli.importer.fit;
+
+import dev.cascade.cli.importer.fit.Names.Name;
+import dev.cascade.cli.importer.trace.Visit;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** An operation of the scenario, with the visits that it stands for. */
+final class Node {
+  final Name name;
+
+  /** Unique in its service, unlike the name. */
+  final String path;
+
+  final List<Visit> visits = new ArrayList<>();
+  final Map<Step.Key, Step> steps = new LinkedHashMap<>();
+
+  /** The indexes of the visits that give shares and durations. */
+  final BitSet typical = new BitSet();
+
+  /** The calls as the scenario lists them. */
+  List<Step> calls = List.of();
+
+  /** Own time that belongs to no call, in microseconds, for each typical visit. */
+  double[] own = {};
+
+  /** The exponent that {@link Spread} gave to its durations. */
+  double spread = 1;
+
+  Node(Name name, String path) {
+    this.name = name;
+    this.path = path;
+  }
+
+  /** Returns this operation and all that its calls lead to. */
+  Set<Node> reached() {
+    Set<Node> found = new LinkedHashSet<>();
+    reach(found);
+    return found;
+  }
+
+  private void reach(Set<Node> found) {
+    if (found.add(this)) {
+      steps.values().forEach(step -> step.callee.reach(found));
+    }
+  }
+}

@@ -1,0 +1,174 @@
+package dev.cascade.cli.importer.fit;
+
+import dev.cascade.cli.importer.draft.Call;
+import dev.cascade.cli.importer.draft.Draft;
+import dev.cascade.cli.importer.draft.Keys;
+import dev.cascade.cli.importer.draft.Operation;
+import dev.cascade.cli.importer.draft.Origin;
+import dev.cascade.cli.importer.trace.Visit;
+import dev.cascade.cli.importer.trace.Visit.Hop;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Writes a measured operation in the keys of a scenario. */
+final class Operations {
+  /** Work that is less than this share of its operation's duration joins the operation's own. */
+  private static final double NEGLIGIBLE = 0.02;
+
+  /** Durations are fitted no finer than one that is this share of their operation's. */
+  private static final double SCALE = 0.2;
+
+  /** Fewer visits give no error share. */
+  private static final int MIN_VISITS = 20;
+
+  /** A call's default time-out. */
+  private static final double TIMEOUT_MICROS = 15e6;
+
+  /** A time-out leaves this factor of room above the longest call. */
+  private static final int TIMEOUT_FACTOR = 3;
+
+  private final Node node;
+  private final boolean isCpu;
+  private final double meanMicros;
+  private double negligibleMicros;
+
+  private Operations(Node node, boolean isCpu) {
+    this.node = node;
+    this.isCpu = isCpu;
+    this.meanMicros =
+        node.typical.stream().mapToLong(i -> node.visits.get(i).micros()).average().orElse(0);
+  }
+
+  /** Adds an operation to its service; own time is CPU time or waiting. */
+  static void write(Node node, boolean isCpu, Draft draft) {
+    Operations writer = new Operations(node, isCpu);
+    List<Call> calls = writer.calls(node.calls, 1);
+    Keys keys = new Keys();
+    double[] own =
+        Arrays.stream(Spread.applied(node.own, node.spread))
+            .map(x -> x + writer.negligibleMicros)
+            .toArray();
+    keys.put(
+        isCpu ? "cpu" : "hold", Durations.fit(own, SCALE * writer.meanMicros), spans(own.length));
+    writer.putErrors(keys, draft);
+    draft.service(node.name.service()).operations.add(new Operation(node.path, keys, calls));
+  }
+
+  private List<Call> calls(List<Step> steps, double outerShare) {
+    List<Call> calls = new ArrayList<>();
+    for (Step step : steps) {
+      Origin origin = spans(step.made.stream().map(i -> step.in(i).size()).sum());
+      Keys keys = new Keys();
+      if (Durations.rounded(step.share, 2) < 1) {
+        keys.put("share", percent(step.share), origin);
+      }
+      if (step.isParallel) {
+        keys.put("parallel", true, origin);
+      }
+      if (step.repeat > 1) {
+        keys.put("repeat", Durations.number(step.repeat), origin);
+      }
+      if (step.concurrency > 1) {
+        keys.put("concurrency", step.concurrency, origin);
+      }
+      if (step.isAwaited) {
+        putWork(step, outerShare * step.share, keys, origin);
+      } else {
+        keys.put("await", false, origin);
+      }
+      if (hasFallback(step)) {
+        keys.put("fallback", true, origin);
+      }
+      putTimeout(step, keys);
+      calls.add(
+          new Call(
+              step.callee.name.service(),
+              step.callee.path,
+              origin,
+              keys,
+              calls(step.then, outerShare * step.share)));
+    }
+    return calls;
+  }
+
+  private void putWork(Step step, double share, Keys keys, Origin origin) {
+    double rounds = Math.max(1, step.repeat / step.concurrency);
+    double micros = rounds * Durations.mean(step.work());
+    if (micros <= NEGLIGIBLE * meanMicros) {
+      // Parallel calls wait side by side: only the first counts.
+      negligibleMicros += step.isParallel ? 0 : share * micros;
+      return;
+    }
+    Object cpu = isCpu ? fitted(step.own, rounds) : null;
+    Object hold = fitted(isCpu ? step.outside : step.work(), rounds);
+    if (cpu != null || hold != null) {
+      keys.put("work", Keys.map("cpu", cpu, "hold", hold), origin);
+    }
+  }
+
+  private @Nullable Object fitted(double[] micros, double rounds) {
+    return Durations.mean(micros) < 1
+        ? null
+        : Durations.fit(Spread.applied(micros, node.spread), SCALE * meanMicros / rounds);
+  }
+
+  private static void putTimeout(Step step, Keys keys) {
+    double longest =
+        step.hops.values().stream().flatMap(List::stream).mapToLong(Hop::micros).max().orElse(0);
+    // Independent draws can add up to more than any measured call did.
+    if (longest > TIMEOUT_MICROS / 100) {
+      longest = Math.max(longest, Arrays.stream(Spread.draw(step.callee, 1000)).max().orElse(0));
+    }
+    if (TIMEOUT_FACTOR * longest > TIMEOUT_MICROS) {
+      keys.put(
+          "timeout",
+          Durations.text(TIMEOUT_FACTOR * longest),
+          Origin.guessed("three times the longest call"));
+    }
+  }
+
+  /** Whether most visits succeeded in which this call failed. */
+  private boolean hasFallback(Step step) {
+    int balance = 0;
+    for (int visit : step.hops.keySet()) {
+      if (fails(step, visit)) {
+        balance += node.visits.get(visit).isFailed() ? -1 : 1;
+      }
+    }
+    return balance > 0;
+  }
+
+  private static boolean fails(Step step, int visit) {
+    return step.isAwaited && step.in(visit).stream().anyMatch(hop -> hop.callee().isFailed());
+  }
+
+  /** Sets the share of failures among the visits that no callee made fail. */
+  private void putErrors(Keys keys, Draft draft) {
+    List<Step> needed = node.steps.values().stream().filter(step -> !hasFallback(step)).toList();
+    List<Visit> visits =
+        IntStream.range(0, node.visits.size())
+            .filter(i -> needed.stream().noneMatch(step -> fails(step, i)))
+            .mapToObj(node.visits::get)
+            .toList();
+    long failed = visits.stream().filter(Visit::isFailed).count();
+    if (failed > 0 && visits.size() >= MIN_VISITS) {
+      keys.put("errorRate", percent((double) failed / visits.size()), spans(visits.size()));
+    } else if (failed > 0) {
+      draft.note(
+          "",
+          "The operation %s of %s failed in %s of %s spans, too few for an error share."
+              .formatted(node.path, node.name.service(), failed, visits.size()));
+    }
+  }
+
+  private static String percent(double share) {
+    return Durations.plain(Durations.rounded(100 * share, 2)) + "%";
+  }
+
+  private static Origin spans(int count) {
+    return Origin.measured(count + (count == 1 ? " span" : " spans"));
+  }
+}

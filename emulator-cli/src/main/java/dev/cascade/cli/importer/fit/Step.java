@@ -1,0 +1,69 @@
+package dev.cascade.cli.importer.fit;
+
+import dev.cascade.cli.importer.fit.Names.Name;
+import dev.cascade.cli.importer.trace.Visit.Hop;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The calls of one operation to another; it becomes one call of the scenario. */
+final class Step {
+  /** Tells the steps of an operation apart. */
+  record Key(Name callee, boolean isAwaited) {}
+
+  final Node callee;
+  final boolean isAwaited;
+
+  /** The calls by the index of the caller's visit. */
+  final Map<Integer, List<Hop>> hops = new LinkedHashMap<>();
+
+  /** The indexes of the typical visits that make the call. */
+  final BitSet made = new BitSet();
+
+  double share = 1;
+  double repeat = 1;
+  int concurrency = 1;
+  boolean isParallel;
+  List<Step> then = List.of();
+
+  /** The caller's own time after each call, in microseconds. */
+  double[] own = {};
+
+  /** The time that each call takes beyond the callee's visit, in microseconds. */
+  double[] outside = {};
+
+  Step(Node callee, boolean isAwaited) {
+    this.callee = callee;
+    this.isAwaited = isAwaited;
+  }
+
+  List<Hop> in(int visit) {
+    return hops.getOrDefault(visit, List.of());
+  }
+
+  /** Returns all the time that the caller spends on each call beyond the callee's visit. */
+  double[] work() {
+    return IntStream.range(0, own.length).mapToDouble(i -> own[i] + outside[i]).toArray();
+  }
+
+  /** Returns this step and all under its {@code then}. */
+  Stream<Step> withFollowing() {
+    return Stream.concat(Stream.of(this), then.stream().flatMap(Step::withFollowing));
+  }
+
+  /** Splits a list of calls into the groups that start together. */
+  static List<List<Step>> stages(List<Step> calls) {
+    List<List<Step>> stages = new ArrayList<>();
+    for (Step step : calls) {
+      if (!step.isParallel) {
+        stages.add(new ArrayList<>());
+      }
+      stages.get(stages.size() - 1).add(step);
+    }
+    return stages;
+  }
+}
