@@ -1,0 +1,247 @@
+package dev.cascade.cli.importer.trace;
+
+import dev.cascade.cli.importer.draft.Draft;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Makes short paths, without ids or other data, of the names, routes and URLs of spans. */
+final class Operations {
+  /** Operations of one service; the rarest become one, so that a scenario stays readable. */
+  static final int MAX_PER_SERVICE = 50;
+
+  /** A segment of URLs with more values than this after one prefix is an id. A guess. */
+  static final int MAX_VALUES = 12;
+
+  private static final int MAX_SEGMENTS = 6;
+  private static final int MAX_WORDS = 5;
+  private static final String ID = "id";
+
+  private static final Pattern REQUEST =
+      Pattern.compile(
+          "(?is)(?:HTTPS? )?(GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS)(?::? +(\\S*/\\S*).*| *)");
+  private static final Pattern SQL =
+      Pattern.compile(
+          "(?is)\\s*(select|insert|update|delete|with|merge)\\s.*\\b(from|into|set)\\s.*");
+  private static final Pattern ORIGIN = Pattern.compile("^[a-zA-Z][a-zA-Z0-9+.-]*://[^/?#]*");
+  private static final Pattern PLACEHOLDER = Pattern.compile("[{:<\\[*$(].*|_.*_");
+
+  /** Letters, with a short number only at the end of a word, as in v1, oauth2 or wrk2-api. */
+  private static final Pattern WORDS =
+      Pattern.compile(
+          "(?=.{1,64}$)[._]?(?:(?:[A-Za-z]++\\d?+|v\\d++(?:alpha|beta)?+\\d?+)(?:[._-]++|$))++");
+
+  private static final Pattern TOKEN =
+      Pattern.compile("(?i:[a-f]{8,}\\d?)|[a-z]{25,}|[A-Z]{9,}\\d?|(?:.*?[a-z][A-Z]{2}){2}.*");
+
+  /** In a URL, the segment after one of these names a person or is a secret. */
+  private static final Pattern PERSONAL =
+      Pattern.compile(
+          "(?i)u|~|people|(user|username|account|customer|member|profile|author|patient|employee|tenant|org|email|token|session|key|secret|invite|reset|search)s?");
+
+  private static final Pattern ACTION =
+      Pattern.compile("(?i)me|new|list|login|logout|register|signup|search|create|update|delete");
+
+  /**
+   * An operation before those of its service are compared.
+   *
+   * @param method that of HTTP, or empty
+   * @param isFromUrl whether its segments may be data
+   */
+  record Name(String method, String path, boolean isFromUrl) {}
+
+  private final Map<List<String>, Name> cache = new LinkedHashMap<>();
+  private final Map<String, Map<Name, Integer>> counts = new TreeMap<>();
+  private final Map<String, Map<Name, String>> paths = new LinkedHashMap<>();
+
+  Name of(Span span) {
+    Tags tags = span.tags;
+    String rpc =
+        tags.has(Tag.RPC_METHOD) ? tags.get(Tag.RPC_SERVICE) + "/" + tags.get(Tag.RPC_METHOD) : "";
+    return cache.computeIfAbsent(
+        List.of(
+            span.name,
+            tags.get(Tag.METHOD),
+            tags.get(Tag.ROUTE),
+            rpc,
+            tags.first(Tag.PATH, Tag.URL)),
+        key -> name(key.get(0), key.get(1), key.get(2), key.get(3), key.get(4)));
+  }
+
+  /** The command of a call to a store: the first word, as the rest may be a statement or a key. */
+  Name ofStore(Span span) {
+    String text =
+        span.tags.has(Tag.STORE_OPERATION) ? span.tags.get(Tag.STORE_OPERATION) : span.name;
+    return cache.computeIfAbsent(
+        List.of(text),
+        key -> {
+          String word = text.strip().replaceFirst("(?i)^sql ", "").split("[\\s(;]", 2)[0];
+          return new Name(
+              "", "/" + (isWord(word) ? word.toLowerCase(Locale.ROOT) : "query"), false);
+        });
+  }
+
+  /** The topic or queue of a message. */
+  Name ofMessage(Span span) {
+    String destination = span.tags.get(Tag.DESTINATION);
+    return cache.computeIfAbsent(
+        List.of(destination, ""), key -> new Name("", words(destination, "messages"), false));
+  }
+
+  private static Name name(String name, String method, String route, String rpc, String url) {
+    Matcher request = REQUEST.matcher(name);
+    boolean isRequest = request.matches();
+    String verb = isRequest && method.isEmpty() ? request.group(1) : method;
+    verb = REQUEST.matcher(verb).matches() ? verb.strip().toLowerCase(Locale.ROOT) : "";
+    String named = isRequest && request.group(2) != null ? request.group(2) : "";
+    if (!rpc.isEmpty()) {
+      return new Name("", path(rpc, false), false);
+    }
+    // A route that matches everything says less than the URL.
+    if (!route.isEmpty() && (url.isEmpty() || !route.matches("/?\\*+"))) {
+      return new Name(verb, path(route, false), false);
+    }
+    if (Arrays.stream(named.split("/", -1)).anyMatch(PLACEHOLDER.asMatchPredicate())
+        && !named.endsWith("/*")) {
+      return new Name(verb, path(named, true), false);
+    }
+    if (!url.isEmpty() || isRequest) {
+      return new Name(verb, path(url.isEmpty() ? named : url, true), true);
+    }
+    if (name.contains("/") && !name.contains(" ")) {
+      boolean isRpc = name.matches("/?[\\w.]+\\.[A-Z]\\w*/\\w+");
+      return new Name(verb, path(name, !isRpc), !isRpc);
+    }
+    Matcher sql = SQL.matcher(name);
+    return new Name(verb, words(sql.matches() ? sql.group(1) : name, "request"), false);
+  }
+
+  private static String path(String url, boolean mayHaveData) {
+    List<String> segments = new ArrayList<>();
+    String previous = "";
+    for (String segment :
+        ORIGIN.matcher(url).replaceFirst("").split("[?#;]", 2)[0].split("/", -1)) {
+      if (!segment.isEmpty() && segments.size() < MAX_SEGMENTS) {
+        boolean isPersonal =
+            mayHaveData
+                && PERSONAL.matcher(previous).matches()
+                && !ACTION.matcher(segment).matches();
+        segments.add(isWord(segment) && !isPersonal ? segment : ID);
+        previous = segment;
+      }
+    }
+    return "/" + String.join("/", segments);
+  }
+
+  /** Keeps the plain words of a text, up to the first sign that a value follows. */
+  private static String words(String text, String otherwise) {
+    String words =
+        Arrays.stream(text.split("[\"'`=?({]|: ", 2)[0].split("[\\s/#]+|::", -1))
+            .filter(word -> !word.contains("@"))
+            .map(word -> word.split(":", 2)[0])
+            .map(word -> isWord(word) ? word : word.replaceFirst("(^|[._-])[^._-]*\\d.*", ""))
+            .filter(Operations::isWord)
+            .limit(MAX_WORDS)
+            .collect(Collectors.joining("-"));
+    return "/" + (words.isEmpty() ? otherwise : words);
+  }
+
+  private static boolean isWord(String text) {
+    return WORDS.matcher(text).matches()
+        && !PLACEHOLDER.matcher(text).matches()
+        && !TOKEN.matcher(text).matches();
+  }
+
+  void count(String service, Name name) {
+    counts.computeIfAbsent(service, unused -> new LinkedHashMap<>()).merge(name, 1, Integer::sum);
+  }
+
+  /** The final path of an operation that was counted and settled. */
+  String path(String service, Name name) {
+    return Objects.requireNonNull(Objects.requireNonNull(paths.get(service)).get(name));
+  }
+
+  /** Compares the counted operations of each service, and gives them their paths. */
+  void settle(Draft draft) {
+    counts.forEach(
+        (service, names) -> {
+          Map<Name, String> settled = withoutVaryingSegments(names.keySet());
+          addMethods(settled);
+          Map<String, Integer> totals = new TreeMap<>();
+          settled.forEach(
+              (name, path) -> totals.merge(path, names.getOrDefault(name, 0), Integer::sum));
+          if (totals.size() > MAX_PER_SERVICE) {
+            List<String> frequent =
+                totals.entrySet().stream()
+                    .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
+                    .limit(MAX_PER_SERVICE - 1)
+                    .map(Map.Entry::getKey)
+                    .toList();
+            settled.replaceAll((name, path) -> frequent.contains(path) ? path : "/other");
+            draft.note(
+                "",
+                "The %d rarest operations of %s are joined as /other."
+                    .formatted(totals.size() - frequent.size(), service));
+          }
+          paths.put(service, settled);
+        });
+  }
+
+  /** Replaces segments with many values. The root of an API may have more resources than that. */
+  private static Map<Name, String> withoutVaryingSegments(Set<Name> names) {
+    Map<Name, String[]> split = new LinkedHashMap<>();
+    names.forEach(name -> split.put(name, name.path().split("/", -1)));
+    for (int i = 1; i <= MAX_SEGMENTS; i++) {
+      Map<List<String>, List<String[]>> byPrefix = new LinkedHashMap<>();
+      for (Map.Entry<Name, String[]> entry : split.entrySet()) {
+        String[] segments = entry.getValue();
+        if (entry.getKey().isFromUrl() && segments.length > i) {
+          byPrefix
+              .computeIfAbsent(List.of(Arrays.copyOf(segments, i)), unused -> new ArrayList<>())
+              .add(segments);
+        }
+      }
+      int index = i;
+      byPrefix.forEach(
+          (prefix, group) -> {
+            boolean isRoot = prefix.get(index - 1).matches("|api|v\\d+");
+            long values = group.stream().map(segments -> segments[index]).distinct().count();
+            if (values > (isRoot ? MAX_PER_SERVICE : MAX_VALUES)) {
+              group.forEach(segments -> segments[index] = ID);
+            }
+          });
+    }
+    Map<Name, String> paths = new LinkedHashMap<>();
+    split.forEach((name, segments) -> paths.put(name, String.join("/", segments)));
+    return paths;
+  }
+
+  /** Appends the method, except GET, to a path that has several. */
+  private static void addMethods(Map<Name, String> paths) {
+    Map<String, Set<String>> methods = new LinkedHashMap<>();
+    paths.forEach(
+        (name, path) -> {
+          if (!name.method().isEmpty()) {
+            methods.computeIfAbsent(path, unused -> new LinkedHashSet<>()).add(name.method());
+          }
+        });
+    paths.replaceAll(
+        (name, path) ->
+            methods.containsKey(path)
+                    && methods.get(path).size() > 1
+                    && !List.of("", "get").contains(name.method())
+                ? path + (path.equals("/") ? "" : ".") + name.method()
+                : path);
+  }
+}

@@ -1,0 +1,235 @@
+package dev.cascade.cli.importer.trace;
+
+import dev.cascade.cli.importer.draft.Draft;
+import dev.cascade.cli.importer.draft.Role;
+import dev.cascade.cli.importer.draft.Service;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Names the stores, brokers and other hosts that report no spans, from those of their callers. */
+final class Peers {
+  /** Hosts that are no store or broker; further ones become one service, as for a crawler. */
+  static final int MAX_HOSTS = 30;
+
+  private static final Pattern PRODUCT =
+      Pattern.compile(
+          "(?<![a-z])(postgres(?:ql)?|mysql|mariadb|mongo(?:db)?|cassandra|elasticsearch|dynamodb|redis|valkey|memcached?)(?![a-z])");
+  private static final Pattern SQL =
+      Pattern.compile("(?is)\\s*(select|insert|update|delete)\\s.*\\b(from|into|set)\\s.*");
+  private static final Pattern HOST =
+      Pattern.compile(
+          "(?:[a-z][a-z0-9+.-]*://)?(?:[^/?#]*@)?([a-z0-9_.-]+)(?::\\d+)?(?:[/?#][^@]*)?");
+  private static final Pattern NO_NAME =
+      Pattern.compile("[\\d.]+|localhost|host\\.docker\\.internal|unknown|-");
+  private static final Pattern PRIVATE_DOMAIN =
+      Pattern.compile(".*\\.(svc|local|internal|consul)\\.?");
+
+  private final Map<String, Service> traced;
+  private final Map<String, Service> untraced = new LinkedHashMap<>();
+  private final Map<String, String> hosts = new LinkedHashMap<>();
+  private final Map<String, String> products = new LinkedHashMap<>();
+  private final Set<String> namedByProduct = new TreeSet<>();
+  private final Set<String> namedByCaller = new TreeSet<>();
+  private int otherHosts;
+
+  Peers(Map<String, Service> traced) {
+    this.traced = traced;
+  }
+
+  /** The database or cache that a span calls, if it shows one. */
+  @Nullable Service store(Span span) {
+    Tags tags = span.tags;
+    String peer = peer(span);
+    String product = storeProduct(span);
+    if (product.isEmpty() && span.kind == Span.Kind.CLIENT && !isRequest(span)) {
+      product = productIn(peer);
+      if (product.isEmpty() && !peer.isEmpty() && SQL.matcher(span.name).matches()) {
+        product = "sql";
+      }
+    }
+    if (product.isEmpty()
+        && !isRequest(span)
+        && !tags.has(Tag.BROKER)
+        && !productIn(span.name).isEmpty()) {
+      product = productIn(span.name);
+      if (peer.isEmpty()) {
+        peer = span.service.replaceFirst("-service$", "") + "-" + product;
+        namedByCaller.add(peer);
+      }
+    }
+    if (product.isEmpty()) {
+      return null;
+    }
+    String kind = product.equals("sql") ? "db" : product;
+    if (peer.isEmpty()) {
+      peer = kind;
+      namedByProduct.add(peer);
+    }
+    // Zipkin's drivers name a database after its schema, which often is the name of a service.
+    boolean isTaken =
+        traced.containsKey(peer) && (peer.equals(span.service) || productIn(peer).isEmpty());
+    return mark(service(isTaken ? peer + "-" + kind : peer), product);
+  }
+
+  /** The product that a span's tags name; sql if they only show a statement, or else empty. */
+  String storeProduct(Span span) {
+    Tags tags = span.tags;
+    if (tags.has(Tag.CASSANDRA)) {
+      return "cassandra";
+    }
+    if (!tags.has(Tag.STORE) && !tags.has(Tag.STATEMENT)) {
+      return "";
+    }
+    String system = tags.get(Tag.STORE).toLowerCase(Locale.ROOT);
+    String known =
+        productIn(
+            system.isEmpty() || system.endsWith("sql")
+                ? system + " " + tags.get(Tag.PEER)
+                : system);
+    return !known.isEmpty()
+        ? known
+        : system.isEmpty() || system.equals("other_sql") ? "sql" : Services.printable(system);
+  }
+
+  /** The known store that a text names as a word, or empty. */
+  String productIn(String text) {
+    return products.computeIfAbsent(
+        text,
+        unused -> {
+          Matcher word = PRODUCT.matcher(text.toLowerCase(Locale.ROOT));
+          String product = word.find() ? word.group(1) : "";
+          return switch (product) {
+            case "postgresql" -> "postgres";
+            case "mongo" -> "mongodb";
+            case "memcache" -> "memcached";
+            case "valkey" -> "redis";
+            case "mariadb" -> "mysql";
+            default -> product;
+          };
+        });
+  }
+
+  /** Makes a service a store of this product. */
+  Service mark(Service service, String product) {
+    if (service.product == null) {
+      service.role = List.of("redis", "memcached").contains(product) ? Role.CACHE : Role.DATABASE;
+      service.product = product.equals("sql") ? null : product;
+    }
+    return service;
+  }
+
+  /**
+   * The broker of a message, if its span names one. Its nodes have many names, so these are
+   * aliases.
+   */
+  @Nullable Service broker(Span span) {
+    String system = span.tags.get(Tag.BROKER).toLowerCase(Locale.ROOT);
+    String peer = peer(span);
+    boolean isMessage = span.kind == Span.Kind.PRODUCER || span.kind == Span.Kind.CONSUMER;
+    if (system.isEmpty() && (!isMessage || !span.tags.has(Tag.PEER) || traced.containsKey(peer))) {
+      return null;
+    }
+    String name = system.isEmpty() ? peer : Services.printable(system);
+    boolean isTaken = traced.containsKey(name) || name.equals(productIn(name));
+    Service broker = service(isTaken ? name + "-broker" : name);
+    broker.role = Role.BROKER;
+    broker.product =
+        !system.isEmpty() || List.of("kafka", "rabbitmq").contains(name) ? name : broker.product;
+    if (!isTaken && !peer.isEmpty() && !peer.equals(name) && !traced.containsKey(peer)) {
+      broker.aliases.add(peer);
+    }
+    return broker;
+  }
+
+  /** The service that a client span names, if it names another one than its own. */
+  @Nullable Service server(Span span) {
+    String peer = peer(span);
+    if (peer.isEmpty() || peer.equals(span.service)) {
+      return null;
+    }
+    boolean isNew = !traced.containsKey(peer) && !untraced.containsKey(peer);
+    return service(isNew && ++otherHosts > MAX_HOSTS ? "other-hosts" : peer);
+  }
+
+  /** The name of the other side of a client span; empty if it has only an address. */
+  String peer(Span span) {
+    Tags tags = span.tags;
+    String cluster = tags.get(Tag.ENVOY_CLUSTER);
+    if (cluster.startsWith("outbound|")) {
+      return host(cluster.substring(cluster.lastIndexOf('|') + 1).replace(";", ""));
+    }
+    String peer = tags.get(Tag.PEER);
+    if (traced.containsKey(peer)) {
+      return peer;
+    }
+    String host = host(peer);
+    host = host.isEmpty() ? host(tags.get(Tag.ADDRESS)) : host;
+    return host.isEmpty() && tags.get(Tag.URL).contains("://")
+        ? host(tags.get(Tag.URL).split("[?#]", 2)[0])
+        : host;
+  }
+
+  private String host(String address) {
+    return hosts.computeIfAbsent(
+        address,
+        unused -> {
+          Matcher matcher = HOST.matcher(address.toLowerCase(Locale.ROOT));
+          if (!matcher.matches() || NO_NAME.matcher(matcher.group(1)).matches()) {
+            return "";
+          }
+          String host = matcher.group(1);
+          List<String> labels = List.of(host.split("\\.", -1));
+          String name = PRIVATE_DOMAIN.matcher(host).matches() ? labels.get(0) : host;
+          String qualified = String.join(".", labels.subList(0, Math.min(2, labels.size())));
+          for (Service service : traced.values()) {
+            if (service.name.equalsIgnoreCase(name) || service.name.equals(qualified)) {
+              return service.name;
+            }
+          }
+          return traced.values().stream()
+              .filter(service -> service.aliases.contains(name))
+              .map(service -> service.name)
+              .findFirst()
+              .orElse(name);
+        });
+  }
+
+  private static boolean isRequest(Span span) {
+    return span.tags.has(Tag.METHOD) || span.tags.has(Tag.URL) || span.tags.has(Tag.RPC_METHOD);
+  }
+
+  Service service(String name) {
+    Service service = traced.get(name);
+    if (service == null) {
+      service = untraced.computeIfAbsent(name, Service::new);
+      service.isExternal = true;
+    }
+    return service;
+  }
+
+  /** Says which names are made up. */
+  void report(Draft draft) {
+    if (!namedByProduct.isEmpty()) {
+      draft.note(
+          "",
+          "The spans name no host for %s, so all callers of a product share one instance."
+              .formatted(String.join(", ", namedByProduct)));
+    }
+    if (!namedByCaller.isEmpty()) {
+      draft.note(
+          "",
+          "Only the names of client spans show these stores, so each caller has its own, named after it: %s."
+              .formatted(String.join(", ", namedByCaller)));
+    }
+    if (otherHosts > MAX_HOSTS) {
+      draft.note("", "Called hosts beyond the first " + MAX_HOSTS + " are joined as other-hosts.");
+    }
+  }
+}

@@ -1,0 +1,386 @@
+package dev.cascade.cli.importer.trace;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
+import com.fasterxml.jackson.core.io.JsonEOFException;
+import dev.cascade.cli.importer.draft.Draft;
+import dev.cascade.cli.importer.draft.ImportException;
+import dev.cascade.cli.importer.draft.Input;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Streams the spans of a file. The keys of Jaeger, OTLP and Zipkin do not contradict each other, so
+ * one walk reads all three, in any order of keys and under any of their wrappers.
+ */
+final class SpanReader {
+  /** Jaeger's UI nests each span's ancestors in its references, three levels for each. */
+  private static final JsonFactory JSON =
+      JsonFactory.builder()
+          .streamReadConstraints(StreamReadConstraints.builder().maxNestingDepth(10_000).build())
+          .build();
+
+  /** Levels of lists and wrappers around a span. OTLP in a result has 8. */
+  private static final int MAX_WRAPPERS = 32;
+
+  /** Longer names and values are cut, which bounds the memory of a span. */
+  private static final int MAX_CHARS = 200;
+
+  /** A longer duration comes from a missing start or a wrong unit, and counts as unknown. */
+  private static final long MAX_MICROS = 30L * 24 * 3600 * 1_000_000;
+
+  private final String file;
+  private final JsonParser json;
+  private final Consumer<Span> sink;
+  private Map<String, Tags> processes = new LinkedHashMap<>();
+  private long spans;
+
+  private SpanReader(String file, JsonParser json, Consumer<Span> sink) {
+    this.file = file;
+    this.json = json;
+    this.sink = sink;
+  }
+
+  /** Passes on each span, and returns their number. */
+  static long read(Input input, Consumer<Span> sink, Draft draft) {
+    try (InputStream bytes = input.open();
+        JsonParser json = JSON.createParser(bytes)) {
+      return new SpanReader(input.name(), json, sink).documents(draft);
+    } catch (IOException e) {
+      throw new ImportException(
+          input.name(), "The file cannot be read (" + e.getMessage() + "). Maybe copy it again.");
+    }
+  }
+
+  private long documents(Draft draft) throws IOException {
+    long empty = 0;
+    String firstEmpty = "";
+    try {
+      while (json.nextToken() != null) {
+        long before = spans;
+        int line = json.currentTokenLocation().getLineNr();
+        value(new Tags(), 0);
+        if (spans == before && empty++ == 0) {
+          firstEmpty = file + ":" + line;
+        }
+      }
+    } catch (JsonProcessingException e) {
+      // Jackson's message quotes the file, which may hold secrets.
+      if (e instanceof StreamConstraintsException) {
+        throw problem("A value is too long or too deeply nested for a trace. Maybe remove it.");
+      }
+      throw problem(
+          e instanceof JsonEOFException || e.getOriginalMessage().contains("end-of-input")
+              ? "The file ends in the middle of its JSON. Maybe export it again, or remove an"
+                  + " unfinished last line."
+              : "This is not valid JSON, at column "
+                  + json.currentLocation().getColumnNr()
+                  + ". Maybe the file was cut, or has other output in it.");
+    }
+    if (empty > 0) {
+      draft.note(firstEmpty, "JSON documents without spans were left out: " + empty + ".");
+    }
+    return spans;
+  }
+
+  private void value(Tags process, int depth) throws IOException {
+    if (depth > MAX_WRAPPERS) {
+      throw problem("The JSON is nested too deeply for a trace. " + TraceFiles.FORMATS);
+    }
+    if (json.isExpectedStartObjectToken()) {
+      object(process, depth);
+    } else if (json.isExpectedStartArrayToken()) {
+      while (json.nextToken() != JsonToken.END_ARRAY) {
+        value(process, depth + 1);
+      }
+    }
+  }
+
+  /** Reads a span, or a wrapper of spans. */
+  private void object(Tags process, int depth) throws IOException {
+    Span span = new Span(file, process);
+    Tags resource = new Tags();
+    boolean hasId = false;
+    long end = Span.UNKNOWN;
+    Span.Link parent = null;
+    for (String key = nextKey(); key != null; key = nextKey()) {
+      switch (key) {
+        case "data",
+            "result",
+            "trace",
+            "traces",
+            "spans",
+            "batches",
+            "resourceSpans",
+            "resource_spans" ->
+            value(process, depth + 1);
+        case "scopeSpans",
+            "scope_spans",
+            "instrumentationLibrarySpans",
+            "instrumentation_library_spans" ->
+            value(resource, depth + 1);
+        case "resource" -> endpoint(resource);
+        case "processes" -> {
+          for (String id = firstKey(); id != null; id = nextKey()) {
+            endpoint(processes.computeIfAbsent(id, unused -> new Tags()));
+          }
+        }
+        case "processID" -> {
+          String id = text();
+          if (!span.process.has(Tag.SERVICE) && !id.isEmpty()) {
+            span.process = processes.computeIfAbsent(id, unused -> new Tags());
+          }
+        }
+        case "process", "localEndpoint" -> {
+          endpoint(resource);
+          span.process = resource.has(Tag.SERVICE) ? resource : span.process;
+        }
+        case "remoteEndpoint" -> {
+          Tags remote = new Tags();
+          endpoint(remote);
+          span.tags.add(Tag.PEER, remote.get(Tag.SERVICE));
+        }
+        case "traceID", "traceId", "trace_id" -> span.trace = id();
+        case "spanID", "spanId", "span_id", "id" -> {
+          span.id = id();
+          hasId = true;
+        }
+        case "parentSpanID", "parentSpanId", "parent_span_id", "parentId" -> span.parentId = id();
+        case "references", "links" -> parent = references(span);
+        case "operationName", "name" -> span.name = text();
+        case "kind" -> span.kind = Span.Kind.of(text());
+        case "startTime", "timestamp" -> span.startMicros = number(key, 1);
+        case "duration" -> span.micros = number(key, 1);
+        case "startTimeUnixNano", "start_time_unix_nano" -> span.startMicros = number(key, 1000);
+        case "endTimeUnixNano", "end_time_unix_nano" -> end = number(key, 1000);
+        case "tags", "attributes" -> tags(span.tags);
+        case "traceState", "trace_state" -> span.tags.add(Tag.TRACE_STATE, text());
+        case "status" -> {
+          for (String field = firstKey(); field != null; field = nextKey()) {
+            span.tags.add(Tag.STATUS, field.equals("code") ? text() : "");
+            json.skipChildren();
+          }
+        }
+        case "binaryAnnotations" ->
+            throw problem("This is Zipkin's format v1. Maybe export from /api/v2/traces.");
+        default -> json.skipChildren();
+      }
+    }
+    if (hasId) {
+      finish(span, parent, end);
+    } else if (!processes.isEmpty()) {
+      // Jaeger numbers the processes anew in each trace.
+      processes = new LinkedHashMap<>();
+    }
+  }
+
+  private void finish(Span span, Span.@Nullable Link parent, long end) {
+    if (span.trace == 0) {
+      throw problem("The span that ends here has no trace id. " + TraceFiles.FORMATS);
+    }
+    if (parent != null && (parent.trace() == span.trace || parent.trace() == 0)) {
+      span.parentId = parent.span();
+    } else if (parent != null) {
+      span.link = parent;
+    }
+    if (span.startMicros <= 0) {
+      span.startMicros = Span.UNKNOWN;
+    } else if (end > 0) {
+      span.micros = end - span.startMicros;
+    }
+    if (span.micros < 0 || span.micros > MAX_MICROS) {
+      span.micros = Span.UNKNOWN;
+    }
+    if (span.kind == Span.Kind.UNKNOWN) {
+      span.kind = Span.Kind.of(span.tags.get(Tag.KIND));
+    }
+    spans++;
+    sink.accept(span);
+  }
+
+  /** Returns the first reference to a parent, and keeps the first other one as the span's link. */
+  private Span.@Nullable Link references(Span span) throws IOException {
+    Span.Link parent = null;
+    for (boolean more = firstItem(); more; more = nextItem()) {
+      long trace = 0;
+      long id = 0;
+      boolean isParent = false;
+      for (String key = firstKey(); key != null; key = nextKey()) {
+        switch (key) {
+          case "traceID", "traceId", "trace_id" -> trace = id();
+          case "spanID", "spanId", "span_id" -> id = id();
+          case "refType" -> isParent = text().equals("CHILD_OF");
+          default -> json.skipChildren();
+        }
+      }
+      if (id != 0 && isParent && parent == null) {
+        parent = new Span.Link(trace, id);
+      } else if (id != 0 && span.link == null) {
+        span.link = new Span.Link(trace, id);
+      }
+    }
+    return parent;
+  }
+
+  /** Reads a process of Jaeger, a resource of OTLP or an endpoint of Zipkin. */
+  private void endpoint(Tags tags) throws IOException {
+    for (String key = firstKey(); key != null; key = nextKey()) {
+      switch (key) {
+        case "serviceName" -> tags.add(Tag.SERVICE, text());
+        case "ipv4", "ipv6" -> tags.add(Tag.IP, text());
+        case "tags", "attributes" -> tags(tags);
+        default -> json.skipChildren();
+      }
+    }
+  }
+
+  /** Reads a map, or a list of keys with values. */
+  private void tags(Tags tags) throws IOException {
+    if (json.isExpectedStartObjectToken()) {
+      for (String key = nextKey(); key != null; key = nextKey()) {
+        Tag tag = Tag.of(key);
+        if (tag != null) {
+          add(tags, tag, text());
+        }
+        json.skipChildren();
+      }
+      return;
+    }
+    for (boolean more = firstItem(); more; more = nextItem()) {
+      boolean hasKey = false;
+      Tag tag = null;
+      String value = "";
+      for (String field = firstKey(); field != null; field = nextKey()) {
+        if (field.equals("key")) {
+          hasKey = true;
+          tag = Tag.of(text());
+        } else if (field.equals("value") && (tag != null || !hasKey)) {
+          value = tagValue();
+        } else {
+          json.skipChildren();
+        }
+      }
+      if (tag != null) {
+        add(tags, tag, value);
+      }
+    }
+  }
+
+  /** Reads a plain value, or one that OTLP wraps in its type. */
+  private String tagValue() throws IOException {
+    if (!json.isExpectedStartObjectToken()) {
+      return text();
+    }
+    String value = "";
+    while (nextKey() != null) {
+      value = text();
+    }
+    return value;
+  }
+
+  private static void add(Tags tags, Tag tag, String value) {
+    switch (tag) {
+      case ERROR -> tags.add(tag, value.equalsIgnoreCase("false") ? "" : "true");
+      case STATEMENT, CASSANDRA -> tags.add(tag, "true");
+      default -> tags.add(tag, value);
+    }
+  }
+
+  /** Reads an id in hexadecimal or base64, so that both spellings give the same number. */
+  private long id() throws IOException {
+    String text = text();
+    if (text.endsWith("=")) {
+      try {
+        text = HexFormat.of().formatHex(Base64.getDecoder().decode(text));
+      } catch (IllegalArgumentException e) {
+        throw problem("An id is neither hexadecimal nor base64. " + TraceFiles.FORMATS);
+      }
+    }
+    long high = 0;
+    long low = 0;
+    for (int i = 0; i < text.length(); i++) {
+      char c = text.charAt(i);
+      high = (high << 4) | (low >>> 60);
+      low = HexFormat.isHexDigit(c) ? (low << 4) | HexFormat.fromHexDigit(c) : Sample.mix(low + c);
+    }
+    return high == 0 ? low : low ^ Sample.mix(high);
+  }
+
+  /** Reads a time, which OTLP writes as a string, and converts it to microseconds. */
+  private long number(String key, int unitsPerMicro) throws IOException {
+    if (json.currentToken() == JsonToken.VALUE_NULL) {
+      return Span.UNKNOWN;
+    }
+    long micros;
+    if (json.currentToken() == JsonToken.VALUE_NUMBER_INT
+        && json.getNumberType() != JsonParser.NumberType.BIG_INTEGER) {
+      micros = json.getLongValue() / unitsPerMicro;
+    } else {
+      String text = text();
+      try {
+        micros =
+            text.indexOf('.') < 0 && text.length() <= 19
+                ? Long.parseLong(text) / unitsPerMicro
+                : (long) (Double.parseDouble(text) / unitsPerMicro);
+      } catch (NumberFormatException e) {
+        throw problem("The value of " + key + " is not a number. " + TraceFiles.FORMATS);
+      }
+    }
+    return micros > Long.MAX_VALUE / 1000 ? Span.UNKNOWN : micros;
+  }
+
+  /** The current value; empty if it is null, a list or an object. */
+  private String text() throws IOException {
+    JsonToken token = json.currentToken();
+    if (token.isStructStart() || token == JsonToken.VALUE_NULL) {
+      json.skipChildren();
+      return "";
+    }
+    String text = json.getText();
+    return text.length() > MAX_CHARS ? text.substring(0, MAX_CHARS) : text;
+  }
+
+  /** Enters an object and moves to its first value; skips anything else. */
+  private @Nullable String firstKey() throws IOException {
+    if (json.isExpectedStartObjectToken()) {
+      return nextKey();
+    }
+    json.skipChildren();
+    return null;
+  }
+
+  private @Nullable String nextKey() throws IOException {
+    String key = json.nextFieldName();
+    if (key != null) {
+      json.nextToken();
+    }
+    return key;
+  }
+
+  /** Enters a list and moves to its first item; skips anything else. */
+  private boolean firstItem() throws IOException {
+    if (json.isExpectedStartArrayToken()) {
+      return nextItem();
+    }
+    json.skipChildren();
+    return false;
+  }
+
+  private boolean nextItem() throws IOException {
+    return json.nextToken() != JsonToken.END_ARRAY;
+  }
+
+  private ImportException problem(String text) {
+    return new ImportException(file + ":" + json.currentLocation().getLineNr(), text);
+  }
+}

@@ -1,0 +1,271 @@
+package dev.cascade.cli.importer.trace;
+
+import dev.cascade.cli.importer.draft.Draft;
+import dev.cascade.cli.importer.draft.Service;
+import dev.cascade.cli.importer.trace.Span.Kind;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Turns trees of spans into trees of visits: the spans of one request at one service become one.
+ */
+final class Visits {
+  /** An awaited call may end this long after its caller: some tracers count whole milliseconds. */
+  private static final long ROUNDING_MICROS = 1_000;
+
+  /** The same for a call that only another host's clock has timed. A guess for hosts with NTP. */
+  private static final long SKEW_MICROS = 100_000;
+
+  /** A visit with the call that led to it, while roles and paths are still open. */
+  private static final class Node {
+    final Service service;
+    final Operations.Name operation;
+    final Span span;
+    final boolean isObserved;
+    final List<Node> calls = new ArrayList<>();
+    long micros;
+    boolean isFailed;
+    boolean isMessage;
+    @Nullable Span client;
+
+    Node(Service service, Operations.Name operation, Span span, boolean isObserved) {
+      this.service = service;
+      this.operation = operation;
+      this.span = span;
+      this.isObserved = isObserved;
+      this.micros = span.micros;
+      this.isFailed = span.isFailed();
+      this.client = isObserved ? null : span;
+    }
+  }
+
+  private record Target(String service, Operations.Name operation) {}
+
+  private final Operations operations;
+  private final Peers peers;
+  private final Draft draft;
+
+  /** The operations that answered each kind of client span, for those whose answer has no span. */
+  private final Map<List<Object>, Set<Target>> answers = new LinkedHashMap<>();
+
+  private final Map<String, Integer> unnamedCalls = new TreeMap<>();
+
+  private Visits(Operations operations, Peers peers, Draft draft) {
+    this.operations = operations;
+    this.peers = peers;
+    this.draft = draft;
+  }
+
+  /** Returns the visit of each root, and adds the visited services to the draft. */
+  static List<Visit> of(List<Span> roots, Operations operations, Peers peers, Draft draft) {
+    Visits visits = new Visits(operations, peers, draft);
+    roots.forEach(visits::learnAnswers);
+    List<Node> nodes = roots.stream().map(root -> visits.delivered(visits.visit(root))).toList();
+    nodes.forEach(visits::count);
+    operations.settle(draft);
+    peers.report(draft);
+    if (!visits.unnamedCalls.isEmpty()) {
+      List<String> callers = new ArrayList<>();
+      visits.unnamedCalls.forEach((service, count) -> callers.add(service + " " + count));
+      draft.note(
+          "",
+          "Calls that have no server span and name no host count as their callers' own time: %s."
+              .formatted(String.join(", ", callers)));
+    }
+    return nodes.stream().map(visits::finish).toList();
+  }
+
+  private void learnAnswers(Span span) {
+    for (Span child : span.children) {
+      if (isClient(span) && child.kind != Kind.CONSUMER && beginsVisit(span, child)) {
+        answers
+            .computeIfAbsent(key(span), unused -> new LinkedHashSet<>())
+            .add(new Target(child.service, operation(child)));
+      }
+      learnAnswers(child);
+    }
+  }
+
+  private List<Object> key(Span client) {
+    return List.of(client.service, operations.of(client), peers.peer(client));
+  }
+
+  private static boolean beginsVisit(Span parent, Span child) {
+    return !child.service.equals(parent.service)
+        || (child.kind.receives() && parent.kind.sends())
+        || (child.kind == Kind.CONSUMER && child.trace != parent.trace);
+  }
+
+  /** Whether a span times a call. Some tracers give no kinds, or only the default one. */
+  private static boolean isClient(Span span) {
+    return span.kind.sends()
+        || (!span.kind.receives() && (span.tags.has(Tag.STORE) || span.tags.has(Tag.STATEMENT)))
+        || (span.kind == Kind.UNKNOWN
+            && span.name.regionMatches(true, span.name.length() - 6, "client", 0, 6));
+  }
+
+  /** The application's span inside that of its proxy may know the route. */
+  private Operations.Name operation(Span top) {
+    for (Span child : top.children) {
+      if (child.kind == Kind.SERVER && child.tags.has(Tag.ROUTE) && !beginsVisit(top, child)) {
+        return operations.of(child);
+      }
+    }
+    return peers.storeProduct(top).isEmpty() ? operations.of(top) : operations.ofStore(top);
+  }
+
+  private Node visit(Span top) {
+    Service service = peers.service(top.service);
+    String product = peers.productIn(top.service);
+    // Some drivers report their client spans under the name of the store.
+    if (top.parent != null && top.children.isEmpty() && isClient(top) && !product.isEmpty()) {
+      return new Node(peers.mark(service, product), operations.ofStore(top), top, false);
+    }
+    Node node = new Node(service, operation(top), top, true);
+    node.calls.addAll(calls(top));
+    return node;
+  }
+
+  /** The calls that a span and its descendants in the same visit make. */
+  private List<Node> calls(Span span) {
+    List<Node> calls = new ArrayList<>();
+    for (Span child : span.children) {
+      if (beginsVisit(span, child)) {
+        Node callee = visit(child);
+        callee.isMessage =
+            child.kind == Kind.CONSUMER
+                || span.kind == Kind.PRODUCER
+                || (child.link != null && child.parentId == 0 && span.kind != Kind.CLIENT);
+        calls.add(span.kind == Kind.PRODUCER ? callee : delivered(callee));
+      } else {
+        calls.addAll(calls(child));
+      }
+    }
+    if (!isClient(span)) {
+      return calls;
+    }
+    Service broker = peers.broker(span);
+    if (span.kind == Kind.PRODUCER && broker == null) {
+      calls.replaceAll(call -> call.isMessage ? delivered(call) : call);
+    }
+    if (broker != null) {
+      Node node = new Node(broker, operations.ofMessage(span), span, false);
+      for (Node call : calls) {
+        if (call.service.equals(broker)) {
+          node.calls.addAll(call.calls);
+        } else if (call.isObserved) {
+          call.isMessage = true;
+          node.calls.add(call);
+        }
+      }
+      return List.of(node);
+    }
+    String product = peers.storeProduct(span);
+    boolean wrapsRequests =
+        !product.isEmpty()
+            && calls.stream()
+                .noneMatch(call -> call.isObserved || !peers.storeProduct(call.span).isEmpty());
+    if (calls.isEmpty() || wrapsRequests) {
+      Node callee = unanswered(span);
+      return callee == null ? List.of() : List.of(callee);
+    }
+    if (calls.size() == 1 && !calls.get(0).isMessage) {
+      Node callee = calls.get(0);
+      callee.client = span;
+      callee.isFailed |= span.isFailed();
+      callee.isMessage = !span.hasOwnDuration && callee.isObserved;
+      if (!product.isEmpty() && callee.isObserved && callee.calls.isEmpty()) {
+        peers.mark(callee.service, product);
+      }
+    }
+    return calls;
+  }
+
+  /** Puts the broker before a consumer whose producer has no span, or names no broker. */
+  private Node delivered(Node consumer) {
+    Service broker =
+        consumer.span.kind == Kind.CONSUMER && consumer.isObserved
+            ? peers.broker(consumer.span)
+            : null;
+    if (broker == null) {
+      return consumer;
+    }
+    Node node = new Node(broker, operations.ofMessage(consumer.span), consumer.span, false);
+    node.micros = 0;
+    node.isFailed = false;
+    node.client = null;
+    node.isMessage = true;
+    consumer.isMessage = true;
+    node.calls.add(consumer);
+    return node;
+  }
+
+  /** The callee of a client span that has no server span. */
+  private @Nullable Node unanswered(Span client) {
+    if (!client.hasOwnDuration) {
+      return null;
+    }
+    Operations.Name operation = operations.of(client);
+    Set<Target> known = answers.getOrDefault(key(client), new LinkedHashSet<>());
+    // A span that is only called GET could go anywhere.
+    if (known.size() == 1 && !(operation.path().equals("/") && peers.peer(client).isEmpty())) {
+      Target target = known.iterator().next();
+      return new Node(peers.service(target.service()), target.operation(), client, false);
+    }
+    Service store = peers.store(client);
+    if (store != null) {
+      return new Node(store, operations.ofStore(client), client, false);
+    }
+    Service server = peers.server(client);
+    if (server == null) {
+      unnamedCalls.merge(client.service, 1, Integer::sum);
+      return null;
+    }
+    return new Node(server, operation, client, false);
+  }
+
+  private void count(Node node) {
+    draft.services.putIfAbsent(node.service.name, node.service);
+    operations.count(node.service.name, node.operation);
+    node.calls.forEach(this::count);
+  }
+
+  private Visit finish(Node node) {
+    List<Visit.Hop> hops = new ArrayList<>(node.calls.size());
+    node.calls.forEach(call -> hops.add(hop(node, call)));
+    hops.sort(Comparator.comparingLong(Visit.Hop::offsetMicros));
+    String instance = node.isObserved ? Services.instance(node.span) : "";
+    return new Visit(
+        node.service.name,
+        instance.isEmpty() ? null : instance,
+        node.service.role,
+        operations.path(node.service.name, node.operation),
+        node.span.startMicros,
+        node.micros,
+        node.isFailed,
+        node.isObserved,
+        List.copyOf(hops));
+  }
+
+  private Visit.Hop hop(Node caller, Node callee) {
+    Span client = callee.client;
+    boolean isTimed = client != null && client.hasOwnDuration;
+    long micros = client != null && isTimed ? client.micros : callee.micros;
+    long offset = (client == null ? callee.span : client).startMicros - caller.span.startMicros;
+    boolean isAwaited =
+        !callee.isMessage
+            && micros <= caller.micros + ROUNDING_MICROS
+            && offset + micros <= caller.micros + (isTimed ? ROUNDING_MICROS : SKEW_MICROS);
+    if (isAwaited) {
+      offset = Math.min(offset, caller.micros - micros);
+    }
+    return new Visit.Hop(Math.max(0, offset), micros, isAwaited, finish(callee));
+  }
+}
