@@ -12,6 +12,7 @@ import dev.cascade.cli.importer.trace.Visit.Hop;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,8 +35,10 @@ final class Capacity {
   private final Map<String, CapacityLimit> threads = new LinkedHashMap<>();
   private final Map<String, CapacityLimit> cores = new LinkedHashMap<>();
 
-  /** The longest gap of a call that did not wait, by its callee. */
-  private final Map<String, Long> longestGaps = new TreeMap<>();
+  /** The gaps of calls that did not wait for a thread. */
+  private record Gaps(long longest, long mean) {}
+
+  private final Map<List<String>, Gaps> gapsByCallerAndCallee = new LinkedHashMap<>();
 
   /** CPU time over own time at the lowest load, for the servers with cores. */
   private final Map<String, Double> ownScales = new TreeMap<>();
@@ -113,12 +116,7 @@ final class Capacity {
     threads.forEach(
         (name, limit) -> {
           draft.service(name).config.put("threads", limit.count(), origin(name, limit));
-          LoadSample low = samplesOf(name).get(0);
-          double unhindered = 1 - CapacityLimit.waitingShare(low.busy(), limit.count());
-          double gap = LoadSample.quantile(low.values(Stay::gap), unhindered * unhindered);
-          if (!Double.isNaN(gap)) {
-            longestGaps.put(name, (long) gap);
-          }
+          measureGaps(name, limit.count());
         });
     cores.forEach(
         (name, limit) -> {
@@ -129,6 +127,19 @@ final class Capacity {
         });
   }
 
+  private void measureGaps(String name, int threadCount) {
+    LoadSample low = samplesOf(name).get(0);
+    double unhindered = 1 - CapacityLimit.waitingShare(low.busy(), threadCount);
+    for (String caller : low.stays.stream().map(Stay::caller).distinct().toList()) {
+      double[] gaps = low.values(stay -> stay.caller().equals(caller) ? stay.gap() : Double.NaN);
+      if (gaps.length > 0) {
+        double longest = LoadSample.quantile(gaps, unhindered);
+        double mean = LoadSample.mean(Arrays.stream(gaps).filter(gap -> gap <= longest).toArray());
+        gapsByCallerAndCallee.put(List.of(caller, name), new Gaps((long) longest, (long) mean));
+      }
+    }
+  }
+
   private Origin origin(String name, CapacityLimit limit) {
     String evidence =
         switch (limit.evidence()) {
@@ -136,7 +147,8 @@ final class Capacity {
           case WAITING -> "waiting";
           case OWN_TIME -> "own time";
         };
-    return Origin.measured(evidence + " at " + samplesOf(name).size() + " loads");
+    String scope = last(samplesOf(name)).namesReplicas() ? "" : ", all replicas";
+    return Origin.measured(evidence + " at " + samplesOf(name).size() + " loads" + scope);
   }
 
   private void explain(List<Double> rates, Draft draft) {
@@ -239,7 +251,10 @@ final class Capacity {
     for (Hop hop : visit.hops()) {
       Visit callee = unloaded(hop.callee());
       long gap = hop.micros() - hop.callee().micros();
-      gap = Math.min(gap, longestGaps.getOrDefault(callee.service(), gap));
+      Gaps usual = gapsByCallerAndCallee.get(List.of(visit.service(), callee.service()));
+      if (usual != null && gap > usual.longest()) {
+        gap = usual.mean();
+      }
       long offset = timeline.moved(hop.offsetMicros());
       long micros = Math.max(0, callee.micros() + gap);
       hops.add(new Hop(offset, micros, hop.isAwaited(), callee));

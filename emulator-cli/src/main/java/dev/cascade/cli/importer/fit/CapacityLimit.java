@@ -3,6 +3,7 @@ package dev.cascade.cli.importer.fit;
 import static dev.cascade.cli.importer.fit.LoadSample.mean;
 import static dev.cascade.cli.importer.fit.LoadSample.quantile;
 
+import dev.cascade.cli.importer.fit.LoadSample.Arrival;
 import dev.cascade.cli.importer.fit.LoadSample.Stay;
 import java.util.Arrays;
 import java.util.List;
@@ -37,10 +38,12 @@ record CapacityLimit(Evidence evidence, int count, double utilization) {
   /** Clients that send again as soon as they have an answer keep more of their number busy. */
   private static final double MAX_ENTRY_UTILIZATION = 0.9;
 
-  /** One thread more or less changes the waiting by a factor of 2 to 4 in small pools. */
-  private static final double WAITING_TOLERANCE = 2;
+  /** One thread or core more or less changes the waiting by a factor of 2 to 4 in small pools. */
+  private static final double TOLERANCE = 2;
 
-  private static final double OWN_TIME_TOLERANCE = 1.4;
+  /** "At once" is this share of the mean interval of arrivals, and so about the chance of one. */
+  private static final double HANDOVER_CHANCE = 0.1;
+
   private static final double MIN_WAITING_SHARE = 0.1;
   private static final double MIN_OWN_TIME_GROWTH = 0.25;
   private static final int MIN_HANDOVERS = 20;
@@ -53,21 +56,23 @@ record CapacityLimit(Evidence evidence, int count, double utilization) {
   }
 
   private static boolean queuesAt(int ceiling, LoadSample sample) {
-    LoadSample.Handovers handovers = sample.handovers(ceiling);
-    int count = handovers.successors().size();
-    double byChance = LoadSample.HANDOVER_CHANCE * handovers.ends();
+    List<Arrival> afterFull = sample.arrivals.stream().filter(a -> a.before() == ceiling).toList();
+    double atOnce = HANDOVER_CHANCE / sample.rate();
+    List<Stay> successors =
+        afterFull.stream().filter(a -> a.sinceEnd() <= atOnce).map(Arrival::stay).toList();
+    int count = successors.size();
+    double byChance = HANDOVER_CHANCE * afterFull.size();
     if (count < MIN_HANDOVERS || count < 2 * byChance + SIGNIFICANT * Math.sqrt(byChance)) {
       return false;
     }
     double utilization = sample.busy() / ceiling;
     if (sample.isEntry()) {
       // In M/M/c the share of such ends that find a request waiting equals the utilization.
-      return utilization <= MAX_ENTRY_UTILIZATION && count >= 0.6 * utilization * handovers.ends();
+      return utilization <= MAX_ENTRY_UTILIZATION && count >= 0.6 * utilization * afterFull.size();
     }
     // A ceiling may be the caller's. It is this server's if successors waited inside client spans,
     // on average for at least half the interval between ends.
-    double[] waited =
-        handovers.successors().stream().mapToDouble(Stay::gap).filter(g -> g > 0).toArray();
+    double[] waited = successors.stream().mapToDouble(Stay::gap).filter(g -> g > 0).toArray();
     double interval = mean(sample.values(Stay::micros)) / ceiling;
     double[] gaps = sample.values(Stay::gap);
     double unhindered = quantile(gaps, (1 - (double) count / sample.stays.size()) / 2);
@@ -79,7 +84,7 @@ record CapacityLimit(Evidence evidence, int count, double utilization) {
     LoadSample high = last(samples);
     double growth = growth(samples, Stay::gap);
     int best = 0;
-    double bestMiss = WAITING_TOLERANCE;
+    double bestMiss = TOLERANCE;
     for (int threads = (int) high.busy() + 1; high.busy() >= MIN_UTILIZATION * threads; threads++) {
       double miss = miss(growth, meanWait(high, threads) - meanWait(low, threads));
       if (miss < bestMiss) {
@@ -104,7 +109,7 @@ record CapacityLimit(Evidence evidence, int count, double utilization) {
     double expected = shareWaiting(high, threads, wait / 2) - shareWaiting(low, threads, wait / 2);
     return share >= MIN_WAITING_SHARE
         && quantile(highGaps, unhindered) - base <= MIN_WAITING_SHARE * wait / 2
-        && miss(delayed, expected) < WAITING_TOLERANCE;
+        && miss(delayed, expected) < TOLERANCE;
   }
 
   /** Own time is taken to be all CPU: with a part that is not, some core fits any growth. */
@@ -113,11 +118,11 @@ record CapacityLimit(Evidence evidence, int count, double utilization) {
     LoadSample high = last(samples);
     double own = mean(low.values(Stay::own));
     double growth = growth(samples, Stay::own);
+    // A server that is slower for another reason is so however many requests it has at the moment.
+    boolean isCrowded = growth >= MIN_OWN_TIME_GROWTH * own && high.crowding() > SIGNIFICANT;
     CapacityLimit best = null;
-    double bestMiss = OWN_TIME_TOLERANCE;
-    for (int cores = 1;
-        growth >= MIN_OWN_TIME_GROWTH * own && high.rate() * own >= MIN_UTILIZATION * cores;
-        cores++) {
+    double bestMiss = TOLERANCE;
+    for (int cores = 1; isCrowded && high.rate() * own >= MIN_UTILIZATION * cores; cores++) {
       double cpu = cpu(low, cores);
       double utilization = high.rate() * cpu / cores;
       double miss = 1;

@@ -19,32 +19,32 @@ final class LoadSample {
   /**
    * A visit.
    *
+   * @param caller empty for a request from outside
    * @param gap its caller's span minus its own; NaN without both
    * @param own its time outside awaited calls; NaN if that may include waiting for a callee
    */
-  record Stay(long start, long micros, double gap, double own) {}
+  record Stay(String caller, long start, long micros, double gap, double own) {}
 
   /**
-   * The moments at which a replica had its most visits at once, and one of them ended.
+   * A visit's start at its replica.
    *
-   * @param successors the visits that began at once after such an end
+   * @param others the number of traced visits that were there
+   * @param before that number right after the previous start
+   * @param sinceEnd the time since the first end after the previous start
    */
-  record Handovers(int ends, List<Stay> successors) {}
-
-  /** "At once" is this share of the mean interval of arrivals, and so about the chance of one. */
-  static final double HANDOVER_CHANCE = 0.1;
+  record Arrival(Stay stay, int others, int before, long sinceEnd) {}
 
   /** Successive visits wait alike, so the error of a mean is taken from so many batches. */
   private static final int BATCHES = 16;
 
   final List<Stay> stays = new ArrayList<>();
+  final List<Arrival> arrivals = new ArrayList<>();
 
   /** The rate of all requests from outside at this load. */
-  final double systemPerSecond;
+  private final double systemPerSecond;
 
   private final int requests;
   private final Map<String, List<Stay>> byReplica = new TreeMap<>();
-  private int roots;
 
   private LoadSample(double systemPerSecond, int requests) {
     this.systemPerSecond = systemPerSecond;
@@ -55,18 +55,30 @@ final class LoadSample {
   static Map<String, LoadSample> of(List<Request> level, double perSecond) {
     Map<String, LoadSample> samples = new LinkedHashMap<>();
     LoadSample empty = new LoadSample(perSecond, level.size());
-    level.forEach(request -> empty.collect(request.root(), true, Double.NaN, samples));
-    for (LoadSample sample : samples.values()) {
-      sample.byReplica.values().forEach(s -> s.sort(Comparator.comparingLong(Stay::start)));
-    }
+    level.forEach(request -> empty.collect(request.root(), "", Double.NaN, samples));
+    samples.values().forEach(sample -> sample.byReplica.values().forEach(sample::replay));
     return samples;
   }
 
-  private void collect(Visit visit, boolean isRoot, double gap, Map<String, LoadSample> samples) {
+  private void replay(List<Stay> replica) {
+    replica.sort(Comparator.comparingLong(Stay::start));
+    PriorityQueue<Long> ends = new PriorityQueue<>();
+    for (Stay stay : replica) {
+      int before = ends.size();
+      long sinceEnd = before == 0 ? 0 : stay.start() - ends.element();
+      while (!ends.isEmpty() && ends.element() <= stay.start()) {
+        ends.remove();
+      }
+      arrivals.add(new Arrival(stay, ends.size(), before, sinceEnd));
+      ends.add(stay.start() + stay.micros());
+    }
+  }
+
+  private void collect(Visit visit, String caller, double gap, Map<String, LoadSample> samples) {
     double own = (double) visit.micros();
     long covered = 0;
     for (Visit.Hop hop : visit.hops()) {
-      collect(hop.callee(), false, gap(hop), samples);
+      collect(hop.callee(), visit.service(), gap(hop), samples);
       if (hop.isAwaited()) {
         long end = Math.min(visit.micros(), hop.offsetMicros() + hop.micros());
         own -= (double) Math.max(0, end - Math.max(covered, hop.offsetMicros()));
@@ -80,9 +92,8 @@ final class LoadSample {
       LoadSample sample =
           samples.computeIfAbsent(
               visit.service(), unused -> new LoadSample(systemPerSecond, requests));
-      Stay stay = new Stay(visit.startMicros(), visit.micros(), gap, own);
+      Stay stay = new Stay(caller, visit.startMicros(), visit.micros(), gap, own);
       sample.stays.add(stay);
-      sample.roots += isRoot ? 1 : 0;
       sample
           .byReplica
           .computeIfAbsent(
@@ -92,13 +103,13 @@ final class LoadSample {
   }
 
   /** The time of a call outside its callee's span; NaN if the traces do not show it. */
-  static double gap(Visit.Hop hop) {
+  private static double gap(Visit.Hop hop) {
     long gap = hop.micros() - hop.callee().micros();
     return hop.isAwaited() && hop.callee().isObserved() && gap > 0 ? (double) gap : Double.NaN;
   }
 
   boolean isEntry() {
-    return 2 * roots > stays.size();
+    return 2 * stays.stream().filter(stay -> stay.caller().isEmpty()).count() > stays.size();
   }
 
   boolean namesReplicas() {
@@ -122,40 +133,17 @@ final class LoadSample {
 
   /** The most traced visits that a replica had at once. */
   int peak() {
-    int peak = 0;
-    for (List<Stay> replica : byReplica.values()) {
-      PriorityQueue<Long> ends = new PriorityQueue<>();
-      for (Stay stay : replica) {
-        while (!ends.isEmpty() && ends.element() <= stay.start()) {
-          ends.remove();
-        }
-        ends.add(stay.start() + stay.micros());
-        peak = Math.max(peak, ends.size());
-      }
-    }
-    return peak;
+    return arrivals.stream().mapToInt(Arrival::others).max().orElse(0) + 1;
   }
 
-  Handovers handovers(int ceiling) {
-    double atOnce = HANDOVER_CHANCE / rate();
-    int count = 0;
-    List<Stay> successors = new ArrayList<>();
-    for (List<Stay> replica : byReplica.values()) {
-      PriorityQueue<Long> ends = new PriorityQueue<>();
-      for (Stay stay : replica) {
-        if (ends.size() == ceiling) {
-          count++;
-          if (stay.start() - ends.element() <= atOnce) {
-            successors.add(stay);
-          }
-        }
-        while (!ends.isEmpty() && ends.element() <= stay.start()) {
-          ends.remove();
-        }
-        ends.add(stay.start() + stay.micros());
-      }
-    }
-    return new Handovers(count, successors);
+  /** The correlation of own time with the number of visits that were there, in standard errors. */
+  double crowding() {
+    List<Arrival> known = arrivals.stream().filter(a -> !Double.isNaN(a.stay().own())).toList();
+    double own = mean(values(Stay::own));
+    double others = mean(known.stream().mapToDouble(Arrival::others).toArray());
+    double[] products =
+        known.stream().mapToDouble(a -> (a.stay().own() - own) * (a.others() - others)).toArray();
+    return Arrays.stream(products).sum() / Math.sqrt(Arrays.stream(products).map(p -> p * p).sum());
   }
 
   static double mean(double[] values) {
