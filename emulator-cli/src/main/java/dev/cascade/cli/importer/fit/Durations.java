@@ -21,6 +21,7 @@ final class Durations {
   private static final int MAX_POINTS = 500;
 
   private static final double Z99 = 2.326;
+  private static final double Z_MILLION = 4.753;
 
   /** Keeps the p99 within the 200 medians that a scenario accepts. */
   private static final double MAX_SIGMA = 2.2;
@@ -32,20 +33,27 @@ final class Durations {
    */
   private record Part(int from, int to, double mean, double sigma, double error) {}
 
+  /**
+   * A distribution in the syntax of a scenario.
+   *
+   * @param mostMicros one draw in a million is longer
+   */
+  record Fitted(Object value, double mostMicros) {}
+
   private Durations() {}
 
   /**
-   * Returns a value in the syntax of a scenario.
+   * Fits a sample of microseconds.
    *
    * @param scaleMicros errors are judged against this duration if it exceeds the sample's mean
    */
-  static Object fit(double[] micros, double scaleMicros) {
+  static Fitted fit(double[] micros, double scaleMicros) {
     double[] sorted = reduced(micros);
     double mean = mean(sorted);
     double allowed = TOLERANCE * Math.max(mean, scaleMicros);
     if (sorted.length < MIN_PART
         || mean(Arrays.stream(sorted).map(x -> Math.abs(x - mean)).toArray()) <= allowed / 2) {
-      return text(mean);
+      return new Fitted(text(mean), mean);
     }
     // A sample differs from its own distribution by about this much.
     double noise = 0;
@@ -61,15 +69,20 @@ final class Durations {
         break;
       }
     }
+    double most =
+        parts.stream()
+            .mapToDouble(p -> p.mean() * StrictMath.exp(p.sigma() * (Z_MILLION - p.sigma() / 2)))
+            .max()
+            .orElseThrow();
     if (parts.size() == 1) {
-      return value(parts.get(0), 0);
+      return new Fitted(value(parts.get(0), 0), most);
     }
     List<Object> written = new ArrayList<>();
     for (Part part : parts) {
       double weight = 100.0 * (part.to() - part.from()) / sorted.length;
       written.add(Keys.map("weight", number(rounded(weight, 2)), "of", value(part, allowed / 2)));
     }
-    return Keys.map("distribution", "mixture", "parts", written);
+    return new Fitted(Keys.map("distribution", "mixture", "parts", written), most);
   }
 
   /** Makes the split that removes most error; returns false if none removes any. */

@@ -2,6 +2,7 @@ package dev.cascade.cli.importer.fit;
 
 import dev.cascade.cli.importer.draft.Draft;
 import dev.cascade.cli.importer.draft.Keys;
+import dev.cascade.cli.importer.draft.Operation;
 import dev.cascade.cli.importer.draft.Origin;
 import dev.cascade.cli.importer.fit.Names.Name;
 import dev.cascade.cli.importer.trace.Traces;
@@ -13,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -65,9 +67,19 @@ public final class Fitting {
       OwnTimes.measure(node);
     }
     Spread.fit(graph.entries.values());
-    for (Node node : graph.nodes) {
-      Operations.write(node, capacity.cpuShare(node.name.service()) > 0, draft);
+    Map<Node, Operation> written = new LinkedHashMap<>();
+    for (Node entry : graph.entries.values()) {
+      for (Node node : entry.reached()) {
+        written.computeIfAbsent(
+            node, n -> Operations.write(n, capacity.cpuShare(n.name.service()) > 0, draft));
+      }
     }
+    graph.nodes.forEach(
+        node ->
+            draft
+                .service(node.name.service())
+                .operations
+                .add(Objects.requireNonNull(written.get(node))));
     draft.network.put(
         "default",
         Keys.map("latency", OwnTimes.LINK_MICROS + "us"),

@@ -32,12 +32,15 @@ final class Node {
   /** The exponent that {@link Spread} gave to its durations. */
   double spread = 1;
 
+  /** The longest single draw of its written durations and those of its callees. */
+  double tailMicros;
+
   Node(Name name, String path) {
     this.name = name;
     this.path = path;
   }
 
-  /** Returns this operation and all that its calls lead to. */
+  /** Returns all operations that its calls lead to, callees first, and this one last. */
   Set<Node> reached() {
     Set<Node> found = new LinkedHashSet<>();
     reach(found);
@@ -45,8 +48,9 @@ final class Node {
   }
 
   private void reach(Set<Node> found) {
-    if (found.add(this)) {
+    if (!found.contains(this)) {
       steps.values().forEach(step -> step.callee.reach(found));
+      found.add(this);
     }
   }
 }

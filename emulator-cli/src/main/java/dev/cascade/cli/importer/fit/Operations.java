@@ -42,8 +42,8 @@ final class Operations {
         node.typical.stream().mapToLong(i -> node.visits.get(i).micros()).average().orElse(0);
   }
 
-  /** Adds an operation to its service; own time is CPU time or waiting. */
-  static void write(Node node, boolean isCpu, Draft draft) {
+  /** Writes an operation whose callees have been written; own time is CPU time or waiting. */
+  static Operation write(Node node, boolean isCpu, Draft draft) {
     Operations writer = new Operations(node, isCpu);
     List<Call> calls = writer.calls(node.calls, 1);
     Keys keys = new Keys();
@@ -51,10 +51,9 @@ final class Operations {
         Arrays.stream(Spread.applied(node.own, node.spread))
             .map(x -> x + writer.negligibleMicros)
             .toArray();
-    keys.put(
-        isCpu ? "cpu" : "hold", Durations.fit(own, SCALE * writer.meanMicros), spans(own.length));
+    keys.put(isCpu ? "cpu" : "hold", writer.written(own, 1), spans(own.length));
     writer.putErrors(keys, draft);
-    draft.service(node.name.service()).operations.add(new Operation(node.path, keys, calls));
+    return new Operation(node.path, keys, calls);
   }
 
   private List<Call> calls(List<Step> steps, double outerShare) {
@@ -83,6 +82,7 @@ final class Operations {
         keys.put("fallback", true, origin);
       }
       putTimeout(step, keys);
+      node.tailMicros = Math.max(node.tailMicros, step.callee.tailMicros);
       calls.add(
           new Call(
               step.callee.name.service(),
@@ -110,9 +110,13 @@ final class Operations {
   }
 
   private @Nullable Object fitted(double[] micros, double rounds) {
-    return Durations.mean(micros) < 1
-        ? null
-        : Durations.fit(Spread.applied(micros, node.spread), SCALE * meanMicros / rounds);
+    return Durations.mean(micros) < 1 ? null : written(Spread.applied(micros, node.spread), rounds);
+  }
+
+  private Object written(double[] micros, double rounds) {
+    Durations.Fitted fitted = Durations.fit(micros, SCALE * meanMicros / rounds);
+    node.tailMicros = Math.max(node.tailMicros, fitted.mostMicros());
+    return fitted.value();
   }
 
   private static void putTimeout(Step step, Keys keys) {
@@ -122,11 +126,9 @@ final class Operations {
     if (longest > TIMEOUT_MICROS / 100) {
       longest = Math.max(longest, Arrays.stream(Spread.draw(step.callee, 1000)).max().orElse(0));
     }
-    if (TIMEOUT_FACTOR * longest > TIMEOUT_MICROS) {
-      keys.put(
-          "timeout",
-          Durations.text(TIMEOUT_FACTOR * longest),
-          Origin.guessed("three times the longest call"));
+    double timeout = Math.max(TIMEOUT_FACTOR * longest, longest + step.callee.tailMicros);
+    if (timeout > TIMEOUT_MICROS) {
+      keys.put("timeout", Durations.text(timeout), Origin.guessed("well above the longest call"));
     }
   }
 
