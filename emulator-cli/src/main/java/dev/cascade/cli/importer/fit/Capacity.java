@@ -82,18 +82,36 @@ final class Capacity {
     return capacity;
   }
 
+  /** The most requests that the threads of its only caller let a replica have; else infinite. */
+  private double room(LoadSample callee) {
+    List<String> callers = callee.stays.stream().map(Stay::caller).distinct().toList();
+    CapacityLimit limit = threads.get(callers.get(0));
+    if (limit == null || callers.size() > 1) {
+      return Double.POSITIVE_INFINITY;
+    }
+    LoadSample caller = last(samplesOf(callers.get(0)));
+    double spare = (limit.count() - caller.busy()) * caller.replicas() / callee.replicas();
+    double callsEach = Math.max(1, (double) callee.stays.size() / caller.stays.size());
+    return callee.busy()
+        + callee.rate() * LoadSample.mean(callee.values(Stay::gap))
+        + spare * callsEach;
+  }
+
   private void findLimits() {
     samples.forEach(
         (name, all) -> {
           CapacityLimit ceiling = CapacityLimit.byCeiling(all);
-          threads.compute(name, (k, v) -> ceiling != null ? ceiling : CapacityLimit.byWaiting(all));
+          CapacityLimit limit =
+              ceiling != null ? ceiling : CapacityLimit.byWaiting(all, room(last(all)));
+          threads.compute(name, (k, v) -> limit);
           cores.compute(name, (k, v) -> CapacityLimit.byOwnTime(all));
         });
-    // If gaps also grow where no queue explains it, the network or a shared machine may be slower.
+    // If the usual gap grows where no queue explains it, the network or a shared machine is slower.
     double unexplained =
         samples.keySet().stream()
             .filter(name -> !threads.containsKey(name))
-            .mapToDouble(this::gapGrowth)
+            .mapToDouble(this::medianGapGrowth)
+            .filter(growth -> growth > 0)
             .max()
             .orElse(0);
     threads
@@ -101,7 +119,12 @@ final class Capacity {
         .removeIf(
             e ->
                 e.getValue().evidence() == Evidence.WAITING
-                    && gapGrowth(e.getKey()) < 2 * unexplained);
+                    && gapGrowth(e.getKey()) < 3 * unexplained);
+  }
+
+  private double medianGapGrowth(String name) {
+    return LoadSample.quantile(last(samplesOf(name)).values(Stay::gap), 0.5)
+        - LoadSample.quantile(samplesOf(name).get(0).values(Stay::gap), 0.5);
   }
 
   private double gapGrowth(String name) {

@@ -79,34 +79,38 @@ record CapacityLimit(Evidence evidence, int count, double utilization) {
     return quantile(waited, 0.5) - unhindered >= interval / 4;
   }
 
-  static @Nullable CapacityLimit byWaiting(List<LoadSample> samples) {
+  /** The callers' threads let a replica have at most {@code room} requests, served or waiting. */
+  static @Nullable CapacityLimit byWaiting(List<LoadSample> samples, double room) {
     LoadSample low = samples.get(0);
     LoadSample high = last(samples);
     double growth = growth(samples, Stay::gap);
     int best = 0;
     double bestMiss = TOLERANCE;
-    for (int threads = (int) high.busy() + 1; high.busy() >= MIN_UTILIZATION * threads; threads++) {
-      double miss = miss(growth, meanWait(high, threads) - meanWait(low, threads));
+    int fewest = Math.max(peak(samples), (int) high.busy() + 1);
+    for (int threads = fewest; high.busy() >= MIN_UTILIZATION * threads; threads++) {
+      double miss = miss(growth, meanWait(high, threads, room) - meanWait(low, threads, room));
       if (miss < bestMiss) {
         best = threads;
         bestMiss = miss;
       }
     }
-    return best >= peak(samples) && hasShapeOfQueue(low, high, best)
+    return best > 0 && hasShapeOfQueue(low, high, best, room)
         ? new CapacityLimit(Evidence.WAITING, best, high.busy() / best)
         : null;
   }
 
   /** A queue delays a known share of the calls for a known time, and the others not at all. */
-  private static boolean hasShapeOfQueue(LoadSample low, LoadSample high, int threads) {
+  private static boolean hasShapeOfQueue(
+      LoadSample low, LoadSample high, int threads, double room) {
     double share = waitingShare(high.busy(), threads);
-    double wait = meanWait(high, threads) / share;
+    double wait = meanWait(high, threads, room) / share;
     double[] lowGaps = low.values(Stay::gap);
     double[] highGaps = high.values(Stay::gap);
     double unhindered = (1 - share) / 2;
     double base = quantile(lowGaps, unhindered);
     double delayed = shareAbove(highGaps, base + wait / 2) - shareAbove(lowGaps, base + wait / 2);
-    double expected = shareWaiting(high, threads, wait / 2) - shareWaiting(low, threads, wait / 2);
+    double expected =
+        shareWaiting(high, threads, room, wait / 2) - shareWaiting(low, threads, room, wait / 2);
     return share >= MIN_WAITING_SHARE
         && quantile(highGaps, unhindered) - base <= MIN_WAITING_SHARE * wait / 2
         && miss(delayed, expected) < TOLERANCE;
@@ -178,18 +182,20 @@ record CapacityLimit(Evidence evidence, int count, double utilization) {
         : 1 + waitingShare(busy, servers) / (servers - busy);
   }
 
-  /** The Allen-Cunneen approximation for M/G/c. */
-  private static double meanWait(LoadSample sample, int threads) {
+  /** The Allen-Cunneen approximation for M/G/c, less what waits at the callers for lack of room. */
+  private static double meanWait(LoadSample sample, int threads, double room) {
     double[] micros = sample.values(Stay::micros);
     return (slowdown(sample.busy(), threads) - 1)
+        * (1 - StrictMath.pow(sample.busy() / threads, room - threads))
         * mean(micros)
         * (1 + LoadSample.variability(micros))
         / 2;
   }
 
-  private static double shareWaiting(LoadSample sample, int threads, double longerThan) {
+  private static double shareWaiting(
+      LoadSample sample, int threads, double room, double longerThan) {
     double share = waitingShare(sample.busy(), threads);
-    return share * StrictMath.exp(-longerThan * share / meanWait(sample, threads));
+    return share * StrictMath.exp(-longerThan * share / meanWait(sample, threads, room));
   }
 
   private static double shareAbove(double[] values, double bound) {

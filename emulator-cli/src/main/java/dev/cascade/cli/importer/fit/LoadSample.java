@@ -51,7 +51,7 @@ final class LoadSample {
     this.requests = requests;
   }
 
-  /** The samples of the servers that report their own spans, by name. */
+  /** The samples of the servers that report their own spans, by name, callers first. */
   static Map<String, LoadSample> of(List<Request> level, double perSecond) {
     Map<String, LoadSample> samples = new LinkedHashMap<>();
     LoadSample empty = new LoadSample(perSecond, level.size());
@@ -78,7 +78,6 @@ final class LoadSample {
     double own = (double) visit.micros();
     long covered = 0;
     for (Visit.Hop hop : visit.hops()) {
-      collect(hop.callee(), visit.service(), gap(hop), samples);
       if (hop.isAwaited()) {
         long end = Math.min(visit.micros(), hop.offsetMicros() + hop.micros());
         own -= (double) Math.max(0, end - Math.max(covered, hop.offsetMicros()));
@@ -100,6 +99,7 @@ final class LoadSample {
               Objects.requireNonNullElse(visit.instance(), ""), unused -> new ArrayList<>())
           .add(stay);
     }
+    visit.hops().forEach(hop -> collect(hop.callee(), visit.service(), gap(hop), samples));
   }
 
   /** The time of a call outside its callee's span; NaN if the traces do not show it. */
@@ -110,6 +110,10 @@ final class LoadSample {
 
   boolean isEntry() {
     return 2 * stays.stream().filter(stay -> stay.caller().isEmpty()).count() > stays.size();
+  }
+
+  int replicas() {
+    return byReplica.size();
   }
 
   boolean namesReplicas() {

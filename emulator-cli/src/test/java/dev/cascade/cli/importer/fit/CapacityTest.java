@@ -113,6 +113,18 @@ class CapacityTest {
         .containsExactly("middle 4 threads");
   }
 
+  @ParameterizedTest
+  @ValueSource(doubles = {1, 0.3, 0.1})
+  void predictsTheValidatedChainWhoseCallersBoundEachQueue(double share) {
+    List<Server> chain =
+        List.of(new Server("front", 12, r -> 0.02), new Server("middle", 8, r -> 0.03), BACK);
+    for (int seed = 1; seed <= SEEDS; seed++) {
+      // The real chain answers 48.8 requests/s at most (docs/import.md).
+      assertThat(traced(seed, share, 60 / share, rate -> chain).saturation())
+          .isCloseTo(48.8, withinPercentage(15));
+    }
+  }
+
   @Test
   void findsTheThreadsOfTheEntryOnlyInCompleteTraces() {
     Result complete = traced(1, 1, 100, rate -> List.of(BACK));
