@@ -116,6 +116,10 @@ final class Operations {
         && !named.endsWith("/*")) {
       return new Name(verb, path(named, true), false);
     }
+    // The tracer of nginx names a span after its location, and may repeat that in the URL.
+    if (name.length() > 1 && name.startsWith("/") && url.endsWith(name + name)) {
+      return new Name(verb, path(name, true), true);
+    }
     if (!url.isEmpty() || isRequest) {
       return new Name(verb, path(url.isEmpty() ? named : url, true), true);
     }
@@ -155,6 +159,10 @@ final class Operations {
             .limit(MAX_WORDS)
             .collect(Collectors.joining("-"));
     return "/" + (words.isEmpty() ? otherwise : words);
+  }
+
+  static boolean isSql(String text) {
+    return SQL.matcher(text).matches();
   }
 
   private static boolean isWord(String text) {

@@ -21,8 +21,6 @@ final class Peers {
   private static final Pattern PRODUCT =
       Pattern.compile(
           "(?<![a-z])(postgres(?:ql)?|mysql|mariadb|mongo(?:db)?|cassandra|elasticsearch|dynamodb|redis|valkey|memcached?)(?![a-z])");
-  private static final Pattern SQL =
-      Pattern.compile("(?is)\\s*(select|insert|update|delete)\\s.*\\b(from|into|set)\\s.*");
   private static final Pattern HOST =
       Pattern.compile(
           "(?:[a-z][a-z0-9+.-]*://)?(?:[^/?#]*@)?([a-z0-9_.-]+)(?::\\d+)?(?:[/?#][^@]*)?");
@@ -50,7 +48,9 @@ final class Peers {
     String product = storeProduct(span);
     if (product.isEmpty() && span.kind == Span.Kind.CLIENT && !isRequest(span)) {
       product = productIn(peer);
-      if (product.isEmpty() && !peer.isEmpty() && SQL.matcher(span.name).matches()) {
+      // A service does not call itself without a request: Zipkin's SQL drivers name the schema.
+      boolean isSchema = tags.get(Tag.PEER).equals(span.service) && productIn(span.name).isEmpty();
+      if (product.isEmpty() && (isSchema || (!peer.isEmpty() && Operations.isSql(span.name)))) {
         product = "sql";
       }
     }
@@ -72,7 +72,7 @@ final class Peers {
       peer = kind;
       namedByProduct.add(peer);
     }
-    // Zipkin's drivers name a database after its schema, which often is the name of a service.
+    // A schema often has the name of a service.
     boolean isTaken =
         traced.containsKey(peer) && (peer.equals(span.service) || productIn(peer).isEmpty());
     return mark(service(isTaken ? peer + "-" + kind : peer), product);
@@ -201,8 +201,10 @@ final class Peers {
         });
   }
 
-  private static boolean isRequest(Span span) {
-    return span.tags.has(Tag.METHOD) || span.tags.has(Tag.URL) || span.tags.has(Tag.RPC_METHOD);
+  /** Whether a span shows a request by HTTP or RPC. */
+  static boolean isRequest(Span span) {
+    return !span.tags.first(Tag.METHOD, Tag.URL, Tag.PATH, Tag.RPC_METHOD).isEmpty()
+        || span.name.matches("/?[\\w.]+/\\w+");
   }
 
   Service service(String name) {

@@ -22,6 +22,9 @@ final class Sample {
   /** Spans to keep: at most about 150 MB, and enough for the p99 of traces with 100 spans. */
   static final int MAX_SPANS = 200_000;
 
+  /** The caller of a span whose parent is elsewhere in the files; any caller may be meant. */
+  private static final String UNSEEN = "?";
+
   private static final class Trace {
     final long id;
     final List<Span> spans = new ArrayList<>();
@@ -104,13 +107,13 @@ final class Sample {
 
   private void addRareCalls(Draft draft) {
     Set<Edge> shown = new LinkedHashSet<>();
-    kept.forEach(trace -> shown.addAll(edges(trace.spans)));
+    kept.forEach(trace -> show(trace, shown));
     int added = 0;
     for (Map.Entry<Edge, Trace> first : firstWith.entrySet()) {
       Trace trace = first.getValue();
       if (!trace.isKept && !shown.contains(first.getKey())) {
         trace.isKept = true;
-        shown.addAll(edges(trace.spans));
+        show(trace, shown);
         added++;
       }
     }
@@ -119,6 +122,14 @@ final class Sample {
           "",
           "Traces with calls too rare for the sample were added to it: %d. The shares of these calls are too high."
               .formatted(added));
+    }
+  }
+
+  private static void show(Trace trace, Set<Edge> shown) {
+    for (Edge edge : edges(trace.spans)) {
+      if (shown.add(edge)) {
+        shown.add(new Edge(UNSEEN, edge.callee()));
+      }
     }
   }
 
@@ -201,7 +212,8 @@ final class Sample {
       Span parent = byId.get(span.parentId);
       String service = span.tag(Tag.SERVICE);
       if (parent == null || !parent.tag(Tag.SERVICE).equals(service)) {
-        edges.add(new Edge(parent == null ? "" : parent.tag(Tag.SERVICE), service));
+        String caller = parent != null ? parent.tag(Tag.SERVICE) : span.parentId == 0 ? "" : UNSEEN;
+        edges.add(new Edge(caller, service));
       }
       if (span.kind.sends()) {
         String peer =

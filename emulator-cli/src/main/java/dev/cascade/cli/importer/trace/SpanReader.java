@@ -171,6 +171,9 @@ final class SpanReader {
             json.skipChildren();
           }
         }
+        case "spanSet", "spanSets" ->
+            throw problem(
+                "This is a search result of Tempo, without whole traces. Maybe fetch each from /api/traces/ID.");
         case "binaryAnnotations" ->
             throw problem("This is Zipkin's format v1. Maybe export from /api/v2/traces.");
         default -> json.skipChildren();

@@ -167,23 +167,27 @@ final class SpanTrees {
       }
     }
     Set<String> entered = new TreeSet<>();
-    int entries = 0;
+    Map<Span.Link, Span> standIns = new LinkedHashMap<>();
+    int traced = roots.size();
     int adopted = 0;
     for (Span orphan : orphans) {
       Set<String> known = callers.get(key(orphan));
       if (known == null) {
-        roots.add(orphan);
         entered.add(orphan.service);
-        entries++;
+        if (orphan.kind.receives()) {
+          roots.add(orphan);
+        } else {
+          standIn(orphan, standIns).adopt(orphan);
+        }
       } else if (adopt(orphan, known)) {
         adopted++;
       }
     }
-    if (entries > 0) {
+    if (!entered.isEmpty()) {
       draft.note(
           "",
           "No trace shows the caller of some requests to %s (%d), so they count as load from outside. If a service makes them, add its spans."
-              .formatted(String.join(", ", entered), entries));
+              .formatted(String.join(", ", entered), roots.size() - traced));
     }
     if (adopted > 0) {
       draft.note(
@@ -191,6 +195,21 @@ final class SpanTrees {
           "Spans whose parents are missing were given the caller that other traces show: %d."
               .formatted(adopted));
     }
+  }
+
+  /** A root in place of a missing span, so that its children stay one request. */
+  private Span standIn(Span orphan, Map<Span.Link, Span> standIns) {
+    return standIns.computeIfAbsent(
+        new Span.Link(orphan.trace, orphan.parentId),
+        id -> {
+          Span root = new Span(orphan.file, orphan.process);
+          root.trace = orphan.trace;
+          root.service = orphan.service;
+          root.name = orphan.kind.sends() ? "" : orphan.name;
+          roots.add(root);
+          unplaced++;
+          return root;
+        });
   }
 
   private boolean adopt(Span orphan, Set<String> callers) {

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +23,10 @@ final class Visits {
 
   /** The same for a call that only another host's clock has timed. A guess for hosts with NTP. */
   private static final long SKEW_MICROS = 100_000;
+
+  /** Client spans that prepare a call, and are none. */
+  private static final Pattern CONNECTING =
+      Pattern.compile("(?i)(\\w+[. ])?(connect|dns.lookup|resolve|handshake)");
 
   /** A visit with the call that led to it, while roles and paths are still open. */
   private static final class Node {
@@ -130,6 +135,12 @@ final class Visits {
     }
     Node node = new Node(service, operation(top), top, true);
     node.calls.addAll(calls(top));
+    // A consumer's span may end with the receipt, before the work in its child fails.
+    node.isFailed |=
+        top.kind == Kind.CONSUMER
+            && top.children.stream()
+                .anyMatch(
+                    child -> !isClient(child) && !beginsVisit(top, child) && child.isFailed());
     return node;
   }
 
@@ -176,11 +187,14 @@ final class Visits {
       Node callee = unanswered(span);
       return callee == null ? List.of() : List.of(callee);
     }
-    if (calls.size() == 1 && !calls.get(0).isMessage) {
+    if (!span.hasOwnDuration) {
+      // Zipkin leaves out the duration of a call that has no answer.
+      calls.forEach(call -> call.isMessage |= call.isObserved);
+    } else if (calls.size() == 1 && !calls.get(0).isMessage) {
       Node callee = calls.get(0);
       callee.client = span;
       callee.isFailed |= span.isFailed();
-      callee.isMessage = !span.hasOwnDuration && callee.isObserved;
+
       if (!product.isEmpty() && callee.isObserved && callee.calls.isEmpty()) {
         peers.mark(callee.service, product);
       }
@@ -222,6 +236,9 @@ final class Visits {
     Service store = peers.store(client);
     if (store != null) {
       return new Node(store, operations.ofStore(client), client, false);
+    }
+    if (!Peers.isRequest(client) && CONNECTING.matcher(client.name).matches()) {
+      return null;
     }
     Service server = peers.server(client);
     if (server == null) {

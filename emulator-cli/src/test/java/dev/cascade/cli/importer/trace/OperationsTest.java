@@ -1,0 +1,76 @@
+package dev.cascade.cli.importer.trace;
+
+import static dev.cascade.cli.importer.trace.Spans.trees;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Operations are short paths that carry no data. */
+class OperationsTest {
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          HTTP GET /hotels          | a           | b                                   | /hotels
+          GET                       | http.route  | /users/{name}/cart                  | /users/id/cart
+          get /items/:item          | http.path   | /items/chair                        | /items/id
+          GET                       | http.url    | http://u:pw@h/v1/orders/17?key=abc  | /v1/orders/id
+          GET                       | url.path    | /users/alice/posts                  | /users/id/posts
+          GET                       | url.path    | /users/login                        | /users/login
+          GET                       | http.target | /to/alice@example.org;s=1           | /to/id
+          GET                       | url.path    | /product/OLJCESPCZZ                 | /product/id
+          GET                       | url.path    | /s/aXQbRTcdEF                       | /s/id
+          /a/b                      | http.url    | http://h/a/b/a/b                    | /a/b
+          shop.Cart/Add             | a           | b                                   | /shop.Cart/Add
+          select pw from t where 1  | a           | b                                   | /select
+          mail to bob@example.org   | a           | b                                   | /mail-to
+          load order-1234 for 'bob' | a           | b                                   | /load-order-for
+          12345                     | a           | b                                   | /request
+          """)
+  void leavesOutIdsAndData(String name, String key, String value, String path) {
+    assertThat(trees(new Spans().add(1, 0, "web", "SERVER", name, 0, 1, key, value).read()))
+        .containsExactly("web" + path);
+  }
+
+  @Test
+  void appendsTheMethodOnlyIfAPathHasSeveral() {
+    Spans spans =
+        new Spans()
+            .add(1, 0, "web", "SERVER", "GET /cart", 0, 1)
+            .add(2, 0, "web", "SERVER", "POST /cart", 1, 1)
+            .add(3, 0, "web", "SERVER", "POST /pay", 2, 1);
+
+    assertThat(trees(spans.read())).containsExactly("web/cart", "web/cart.post", "web/pay");
+  }
+
+  @Test
+  void takesASegmentWithManyValuesForAnId() {
+    Spans spans = new Spans();
+    for (int i = 0; i <= Operations.MAX_VALUES; i++) {
+      spans.add(i + 1, 0, "web", "SERVER", "GET", i, 1, "url.path", "/wiki/" + word(i) + "/edit");
+    }
+
+    assertThat(trees(spans.read())).containsOnly("web/wiki/id/edit");
+  }
+
+  @Test
+  void joinsTheRarestOperations() {
+    Spans spans = new Spans();
+    int count = 2 * Operations.MAX_PER_SERVICE;
+    for (int i = 0; i <= count; i++) {
+      spans.add(i + 1, 0, "web", "SERVER", word(Math.min(i, count - 1)), i, 1);
+    }
+
+    assertThat(trees(spans.read()).stream().distinct())
+        .hasSize(Operations.MAX_PER_SERVICE)
+        .contains("web/other", "web/" + word(count - 1));
+  }
+
+  private static String word(int number) {
+    return "w" + (char) ('a' + number / 26) + (char) ('a' + number % 26);
+  }
+}
