@@ -196,13 +196,14 @@ final class Capacity {
       draft.note(
           "",
           ("By the traces of %d loads (%s), the system saturates at about %s requests/s%s:"
-                  + " %s is limited to %d %s%s %s.")
+                  + " %s is limited to %s%d %s%s %s.")
               .formatted(
                   rates.size(),
                   loads,
                   rounded(highest / Math.min(1, limit.utilization())),
                   unknown.isEmpty() ? "" : " or below",
                   name,
+                  limit.evidence() == Evidence.CEILING ? "" : "about ",
                   limit.count(),
                   limit.evidence() == Evidence.OWN_TIME ? "core" : "thread",
                   limit.count() == 1 ? "" : "s",
@@ -229,8 +230,8 @@ final class Capacity {
     if (!slower.isEmpty()) {
       draft.note(
           "",
-          ("Calls of %s get slower with load, but not as a limit of their own explains; they may"
-                  + " share a machine. The scenario has their durations at %s/s, and is too fast"
+          ("Calls of %s get slower with load, for a reason that the traces do not show, such"
+                  + " as a shared machine. The scenario has their durations at %s/s, and is too fast"
                   + " at higher rates.")
               .formatted(names(slower), rounded(rates.get(0))));
     }

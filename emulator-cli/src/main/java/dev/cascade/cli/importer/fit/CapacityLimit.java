@@ -157,9 +157,11 @@ record CapacityLimit(Evidence evidence, int count, double utilization) {
   static double growth(List<LoadSample> samples, ToDoubleFunction<Stay> value) {
     double[] low = samples.get(0).values(value);
     double[] high = last(samples).values(value);
-    double growth = mean(high) - mean(low);
-    double error = StrictMath.hypot(LoadSample.error(low), LoadSample.error(high));
-    return growth > SIGNIFICANT * error ? growth : 0;
+    // Logarithms are tested, as one long episode of waiting makes the error of a mean large.
+    double[] lowLogs = Arrays.stream(low).map(StrictMath::log1p).toArray();
+    double[] highLogs = Arrays.stream(high).map(StrictMath::log1p).toArray();
+    double error = StrictMath.hypot(LoadSample.error(lowLogs), LoadSample.error(highLogs));
+    return mean(highLogs) - mean(lowLogs) > SIGNIFICANT * error ? mean(high) - mean(low) : 0;
   }
 
   static int peak(List<LoadSample> samples) {
