@@ -19,8 +19,8 @@ import java.util.Set;
  * first trace with each call between two services is set aside in case the sample misses that call.
  */
 final class Sample {
-  /** Spans to keep: at most about 150 MB, and enough for the p99 of traces with 100 spans. */
-  static final int MAX_SPANS = 200_000;
+  /** Spans to keep: 1,000 traces of 100 spans, which show a p99. More cost memory and time. */
+  static final int MAX_SPANS = 100_000;
 
   /** The caller of a span whose parent is elsewhere in the files; any caller may be meant. */
   private static final String UNSEEN = "?";
@@ -46,6 +46,7 @@ final class Sample {
   private final PriorityQueue<Trace> kept =
       new PriorityQueue<>(Comparator.<Trace>comparingLong(trace -> trace.rank).reversed());
   private final Map<Edge, Trace> firstWith = new LinkedHashMap<>();
+  private final long[] recentShapes = new long[4096];
   private long rankLimit = Long.MAX_VALUE;
   private int windowSpans;
   private int keptSpans;
@@ -67,7 +68,7 @@ final class Sample {
 
   void add(Span span) {
     window.computeIfAbsent(span.trace, Trace::new).spans.add(span);
-    if (++windowSpans > maxSpans / 20) {
+    if (++windowSpans > maxSpans / 10) {
       closeOldest();
     }
   }
@@ -155,7 +156,9 @@ final class Sample {
       keptSpans += trace.isKept ? count : 0;
       setAsideSpans += trace.isSetAside ? count : 0;
     }
-    setAsideIfNew(trace, part.spans);
+    if (hasNewShape(part.spans)) {
+      setAsideIfNew(trace, part.spans);
+    }
     while (keptSpans > maxSpans || (!kept.isEmpty() && kept.element().rank >= rankLimit)) {
       Trace dropped = kept.remove();
       dropped.isKept = false;
@@ -175,6 +178,27 @@ final class Sample {
       }
     }
     return trace.id;
+  }
+
+  /** Saves the search for calls in a trace that has the same spans as a recent one. */
+  private boolean hasNewShape(List<Span> spans) {
+    long shape = 0;
+    for (Span span : spans) {
+      long names =
+          31L * (31L * span.tag(Tag.SERVICE).hashCode() + span.name.hashCode())
+              + peer(span).hashCode();
+      shape += mix(span.parentId == 0 ? ~names : names);
+    }
+    int slot = (int) shape & (recentShapes.length - 1);
+    boolean isNew = recentShapes[slot] != shape;
+    recentShapes[slot] = shape;
+    return isNew;
+  }
+
+  private static String peer(Span span) {
+    return span.kind.sends()
+        ? span.tags.first(Tag.PEER, Tag.STORE, Tag.BROKER, Tag.ENVOY_CLUSTER, Tag.ADDRESS)
+        : "";
   }
 
   private void setAsideIfNew(Trace trace, List<Span> spans) {
@@ -215,12 +239,9 @@ final class Sample {
         String caller = parent != null ? parent.tag(Tag.SERVICE) : span.parentId == 0 ? "" : UNSEEN;
         edges.add(new Edge(caller, service));
       }
-      if (span.kind.sends()) {
-        String peer =
-            span.tags.first(Tag.PEER, Tag.STORE, Tag.BROKER, Tag.ENVOY_CLUSTER, Tag.ADDRESS);
-        if (!peer.isEmpty() && !Character.isDigit(peer.charAt(0))) {
-          edges.add(new Edge(service, peer));
-        }
+      String peer = peer(span);
+      if (!peer.isEmpty() && !Character.isDigit(peer.charAt(0))) {
+        edges.add(new Edge(service, peer));
       }
     }
     return edges;

@@ -12,6 +12,7 @@ import dev.cascade.cli.importer.draft.ImportException;
 import dev.cascade.cli.importer.draft.Input;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -38,6 +39,19 @@ final class SpanReader {
 
   /** A longer duration comes from a missing start or a wrong unit, and counts as unknown. */
   private static final long MAX_MICROS = 30L * 24 * 3600 * 1_000_000;
+
+  private static final class Text {
+    final char[] chars;
+    final String string;
+
+    Text(char[] chars) {
+      this.chars = chars;
+      this.string = new String(chars);
+    }
+  }
+
+  /** Recent texts by their hash. Most recur, and sharing them saves memory and time. */
+  private final @Nullable Text[] recent = new Text[1024];
 
   private final String file;
   private final JsonParser json;
@@ -301,18 +315,25 @@ final class SpanReader {
 
   /** Reads an id in hexadecimal or base64, so that both spellings give the same number. */
   private long id() throws IOException {
-    String text = text();
-    if (text.endsWith("=")) {
+    if (!hasText()) {
+      return 0;
+    }
+    char[] chars = json.getTextCharacters();
+    int start = json.getTextOffset();
+    int end = start + json.getTextLength();
+    if (end > start && chars[end - 1] == '=') {
       try {
-        text = HexFormat.of().formatHex(Base64.getDecoder().decode(text));
+        chars = HexFormat.of().formatHex(Base64.getDecoder().decode(json.getText())).toCharArray();
+        start = 0;
+        end = chars.length;
       } catch (IllegalArgumentException e) {
         throw problem("An id is neither hexadecimal nor base64. " + TraceFiles.FORMATS);
       }
     }
     long high = 0;
     long low = 0;
-    for (int i = 0; i < text.length(); i++) {
-      char c = text.charAt(i);
+    for (int i = start; i < end; i++) {
+      char c = chars[i];
       high = (high << 4) | (low >>> 60);
       low = HexFormat.isHexDigit(c) ? (low << 4) | HexFormat.fromHexDigit(c) : Sample.mix(low + c);
     }
@@ -329,7 +350,7 @@ final class SpanReader {
         && json.getNumberType() != JsonParser.NumberType.BIG_INTEGER) {
       micros = json.getLongValue() / unitsPerMicro;
     } else {
-      String text = text();
+      String text = hasText() ? json.getText() : "";
       try {
         micros =
             text.indexOf('.') < 0 && text.length() <= 19
@@ -344,13 +365,30 @@ final class SpanReader {
 
   /** The current value; empty if it is null, a list or an object. */
   private String text() throws IOException {
-    JsonToken token = json.currentToken();
-    if (token.isStructStart() || token == JsonToken.VALUE_NULL) {
-      json.skipChildren();
+    if (!hasText()) {
       return "";
     }
-    String text = json.getText();
-    return text.length() > MAX_CHARS ? text.substring(0, MAX_CHARS) : text;
+    char[] chars = json.getTextCharacters();
+    int start = json.getTextOffset();
+    int end = start + Math.min(json.getTextLength(), MAX_CHARS);
+    int hash = 0;
+    for (int i = start; i < end; i++) {
+      hash = 31 * hash + chars[i];
+    }
+    int slot = hash & (recent.length - 1);
+    Text text = recent[slot];
+    if (text == null || !Arrays.equals(text.chars, 0, text.chars.length, chars, start, end)) {
+      text = new Text(Arrays.copyOfRange(chars, start, end));
+      recent[slot] = text;
+    }
+    return text.string;
+  }
+
+  /** Skips the current value unless it has a text. */
+  private boolean hasText() throws IOException {
+    JsonToken token = json.currentToken();
+    json.skipChildren();
+    return !token.isStructStart() && token != JsonToken.VALUE_NULL;
   }
 
   /** Enters an object and moves to its first value; skips anything else. */
@@ -363,10 +401,11 @@ final class SpanReader {
   }
 
   private @Nullable String nextKey() throws IOException {
-    String key = json.nextFieldName();
-    if (key != null) {
-      json.nextToken();
+    if (json.nextToken() != JsonToken.FIELD_NAME) {
+      return null;
     }
+    String key = json.currentName();
+    json.nextToken();
     return key;
   }
 

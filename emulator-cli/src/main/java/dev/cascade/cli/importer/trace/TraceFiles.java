@@ -15,8 +15,12 @@ public final class TraceFiles {
   static final String FORMATS = "Expected Jaeger JSON, OTLP JSON or Zipkin v2.";
 
   private static final Pattern JSON = Pattern.compile("[\\s\uFEFF]*+[\\[{]");
+
+  /** A collector may write logs and metrics into the same file, before the first span. */
   private static final Pattern WRAPPER =
-      key("resourceSpans|resource_spans|scopeSpans|instrumentationLibrarySpans");
+      key(
+          "resourceSpans|resourceLogs|resourceMetrics|resource_spans|scopeSpans|instrumentationLibrarySpans");
+
   private static final Pattern TRACE_ID = key("traceI[dD]");
   private static final Pattern SPAN_KEY =
       key("spans|operationName|localEndpoint|binaryAnnotations");

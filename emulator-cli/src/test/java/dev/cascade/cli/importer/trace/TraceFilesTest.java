@@ -109,6 +109,17 @@ class TraceFilesTest {
   }
 
   @Test
+  void skipsLogsAmongTheSpansAndSaysSo() {
+    String logs =
+        json("{'resourceLogs':[{'scopeLogs':[{'logRecords':[{'traceId':'a1','spanId':'9'}]}]}]}\n");
+    Traces traces = read(logs + logs + "{\"resourceSpans\":[" + OTLP_WEB + "]}");
+
+    assertThat(TraceFiles.recognises(logs)).isTrue();
+    assertThat(trees(traces)).containsExactly("web/cart");
+    assertThat(Spans.notes(traces)).isEqualTo("JSON documents without spans were left out: 2.");
+  }
+
+  @Test
   void keepsTheProcessesOfEachJaegerTraceApart() {
     String other = JAEGER.replace("a1", "b2").replace("\"web\"", "\"app\"");
 
