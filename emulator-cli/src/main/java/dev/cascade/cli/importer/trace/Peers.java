@@ -33,6 +33,7 @@ final class Peers {
   private final Map<String, Service> untraced = new LinkedHashMap<>();
   private final Map<String, String> hosts = new LinkedHashMap<>();
   private final Map<String, String> products = new LinkedHashMap<>();
+  private final Map<String, Set<String>> answering = new LinkedHashMap<>();
   private final Set<String> namedByProduct = new TreeSet<>();
   private final Set<String> namedByCaller = new TreeSet<>();
   private int otherHosts;
@@ -148,11 +149,20 @@ final class Peers {
     return broker;
   }
 
+  /** Learns that the host which a client span names leads to a service. */
+  void answered(Span client, String service) {
+    answering.computeIfAbsent(peer(client), unused -> new TreeSet<>()).add(service);
+  }
+
   /** The service that a client span names, if it names another one than its own. */
   @Nullable Service server(Span span) {
     String peer = peer(span);
     if (peer.isEmpty() || peer.equals(span.service)) {
       return null;
+    }
+    Set<String> known = answering.get(peer);
+    if (known != null && known.size() == 1 && !traced.containsKey(peer)) {
+      return service(known.iterator().next());
     }
     boolean isNew = !traced.containsKey(peer) && !untraced.containsKey(peer);
     return service(isNew && ++otherHosts > MAX_HOSTS ? "other-hosts" : peer);

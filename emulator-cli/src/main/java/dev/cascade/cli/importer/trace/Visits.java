@@ -93,6 +93,7 @@ final class Visits {
         answers
             .computeIfAbsent(key(span), unused -> new LinkedHashSet<>())
             .add(new Target(child.service, operation(child)));
+        peers.answered(span, child.service);
       }
       learnAnswers(child);
     }

@@ -193,6 +193,29 @@ class VisitsTest {
   }
 
   @Test
+  void leadsAHostToTheServiceThatAnswersThereElsewhere() {
+    Traces traces =
+        web()
+            .add(2, 1, "web", "CLIENT", "GET", 10, 5, "http.url", "http://basket/a")
+            .add(3, 2, "cart", "SERVER", "GET /a", 11, 3)
+            .add(
+                4,
+                1,
+                "web",
+                "CLIENT",
+                "GET",
+                20,
+                5,
+                "http.url",
+                "http://basket/b",
+                "error",
+                "refused")
+            .read();
+
+    assertThat(trees(traces)).containsExactly("web/home(cart/a cart/b?!)");
+  }
+
+  @Test
   void joinsHostsBeyondTheLimit() {
     Spans spans = web();
     for (int i = 0; i < 2 * Peers.MAX_HOSTS; i++) {
