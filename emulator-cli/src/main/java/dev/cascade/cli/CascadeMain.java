@@ -6,6 +6,7 @@ import dev.cascade.cli.command.DoctorCommand;
 import dev.cascade.cli.command.ExplainCommand;
 import dev.cascade.cli.command.ExploreCommand;
 import dev.cascade.cli.command.ExportCommand;
+import dev.cascade.cli.command.ImportCommand;
 import dev.cascade.cli.command.InitCommand;
 import dev.cascade.cli.command.ListCommand;
 import dev.cascade.cli.command.NodeCommand;
@@ -25,6 +26,7 @@ import dev.cascade.cli.command.ValidateCommand;
 import dev.cascade.cli.command.VersionCommand;
 import dev.cascade.cli.command.WhyCommand;
 import dev.cascade.cli.command.WorkerCommand;
+import dev.cascade.cli.importer.draft.ImportException;
 import dev.cascade.engine.RunFailure;
 import dev.cascade.run.UnsupportedScenarioException;
 import dev.cascade.run.Version;
@@ -86,6 +88,7 @@ public final class CascadeMain implements Callable<Integer> {
           ListCommand.class,
           ExplainCommand.class,
           InitCommand.class,
+          ImportCommand.class,
           SchemaCommand.class,
           CompletionCommand.class,
           DoctorCommand.class,
@@ -273,6 +276,7 @@ public final class CascadeMain implements Callable<Integer> {
   private static boolean isUsersOwn(Exception thrown) {
     return List.of(
             UsageException.class,
+            ImportException.class,
             StudyException.class,
             UnsupportedScenarioException.class,
             RunFolderException.class,

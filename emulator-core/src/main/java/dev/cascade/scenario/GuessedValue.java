@@ -28,6 +28,9 @@ import org.jspecify.annotations.Nullable;
  * @param note the basis of the guess
  */
 public record GuessedValue(String path, String value, String unit, String note) {
+  /** The start of the names under {@code configuration} that declare their values as guesses. */
+  public static final String PREFIX = "guessed-";
+
   static final String TIME = "time";
   static final String RATE = "rate";
   static final String SIZE = "size";

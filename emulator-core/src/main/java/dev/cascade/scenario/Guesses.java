@@ -12,6 +12,7 @@ import dev.cascade.scenario.config.Tree.Scalar;
 import dev.cascade.scenario.config.Tree.Sequence;
 import dev.cascade.scenario.config.Variants;
 import dev.cascade.scenario.config.YamlParser;
+import dev.cascade.scenario.config.YamlWriter;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,8 +22,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the guessed defaults that a scenario uses: keys of its models that are marked as guesses
- * and that no file, mitigation or override sets. An explicit value is not a guess. If a whole
- * record is marked as a guess, setting any part of it makes all of it explicit.
+ * and that no file, mitigation or override sets. An explicit value is not a guess, unless it refers
+ * to a configuration whose name says so. If a whole record is marked as a guess, setting any part
+ * of it makes all of it explicit.
  */
 final class Guesses {
   private static final Pattern REFERENCE = Pattern.compile("\\$\\(([^()\\s]+)\\)");
@@ -68,6 +70,12 @@ final class Guesses {
           if (entry != null && item instanceof Mapping mapping) {
             Tree config = section == Section.LOAD ? mapping : mapping.get("config");
             hasPreset = config instanceof Mapping keys && keys.get("preset") != null;
+            if (isDeclaredGuess(mapping.get("replicas"))) {
+              declared(
+                  mapping.get("replicas"),
+                  section.key + "." + name + ".replicas",
+                  GuessedValue.COUNT);
+            }
             record(config, section.key + "." + name, entry.model().configType());
           }
         }
@@ -107,6 +115,21 @@ final class Guesses {
             String.valueOf(key.guess())));
   }
 
+  private static boolean isDeclaredGuess(@Nullable Tree value) {
+    return value instanceof Scalar scalar
+        && scalar.text().startsWith("$(" + GuessedValue.PREFIX)
+        && REFERENCE.matcher(scalar.text()).matches();
+  }
+
+  /** Adds a guess of the configuration under the path that uses it, so that it varies alone. */
+  private void declared(@Nullable Tree reference, String path, String unit) {
+    Place place = place(reference, path);
+    if (place.tree() != null) {
+      found.putIfAbsent(
+          path, new GuessedValue(path, YamlWriter.line(place.tree()), unit, place.path()));
+    }
+  }
+
   /** A value and the path of its definition, after following references. */
   private record Place(@Nullable Tree tree, String path) {}
 
@@ -144,6 +167,8 @@ final class Guesses {
       }
       if (absent && key.guess() != null && key.defaultText() != null) {
         add(path, key.defaultText(), key);
+      } else if (isDeclaredGuess(value)) {
+        declared(value, path, GuessedValue.unitOf(key.type().getRawClass()));
       } else if (key.type().hasRawClass(WorkloadConfig.class)) {
         Tree model = mapping == null ? null : mapping.get(WorkloadConfig.MODEL_KEY);
         workload(place(model, "").tree(), absent ? null : value, path);

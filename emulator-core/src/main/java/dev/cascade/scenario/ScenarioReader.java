@@ -5,6 +5,7 @@ import dev.cascade.scenario.config.Problems;
 import dev.cascade.scenario.config.RecordBinder;
 import dev.cascade.scenario.config.RecordShape;
 import dev.cascade.scenario.config.Respelling;
+import dev.cascade.scenario.config.SiblingFile;
 import dev.cascade.scenario.config.Tree;
 import dev.cascade.scenario.config.Tree.Mapping;
 import dev.cascade.scenario.config.Tree.Sequence;
@@ -12,10 +13,12 @@ import dev.cascade.scenario.config.YamlParser;
 import dev.cascade.scenario.patch.PatchFormat;
 import dev.cascade.scenario.patch.ScenarioDocument;
 import dev.cascade.scenario.patch.ScenarioPatch;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads scenario files and reports all of a file's problems at once. */
@@ -23,6 +26,9 @@ public final class ScenarioReader {
   public static final String API_VERSION = "cascade/v1alpha1";
   public static final String KIND = "Scenario";
   public static final List<String> ROOT_KEYS = List.of("apiVersion", "kind", "metadata", "spec");
+
+  /** The optional key that names a values file, which is merged before all other changes. */
+  public static final String VALUES_FILE = "valuesFile";
 
   private final ModelCatalog catalog;
 
@@ -114,7 +120,9 @@ public final class ScenarioReader {
       Mapping respelt = respelt(document, problems);
       checkEnvelope(respelt, problems);
       ScenarioDocument changed =
-          new ScenarioDocument(respelt).patched(patch(overrides, problems), problems);
+          new ScenarioDocument(respelt.without(List.of(VALUES_FILE)))
+              .patched(ownValues(respelt, source, problems), problems)
+              .patched(patch(overrides, problems), problems);
       ScenarioFile file = new ScenarioFile(changed, catalog, problems, checksAll);
       problems.throwIfAny();
       return file;
@@ -135,7 +143,9 @@ public final class ScenarioReader {
   }
 
   private static Mapping respelt(Mapping document, Problems problems) {
-    Mapping respelt = Respelling.of(document, ROOT_KEYS, problems);
+    Mapping respelt =
+        Respelling.of(
+            document, Stream.concat(ROOT_KEYS.stream(), Stream.of(VALUES_FILE)).toList(), problems);
     if (!(respelt.get("spec") instanceof Mapping spec)) {
       return respelt;
     }
@@ -164,17 +174,54 @@ public final class ScenarioReader {
     }
   }
 
+  private static ScenarioPatch ownValues(
+      Mapping document, ScenarioSource source, Problems problems) {
+    if (document.get(VALUES_FILE) == null) {
+      return ScenarioPatch.EMPTY;
+    }
+    String name = document.text(VALUES_FILE);
+    Location at = document.valueLocation(VALUES_FILE);
+    Path directory = source.directory();
+    if (name == null || directory == null) {
+      problems.error(
+          at, "The valuesFile must be the name of a file beside the scenario's own file.");
+      return ScenarioPatch.EMPTY;
+    }
+    try {
+      String text = ScenarioSource.file(SiblingFile.of(name, directory)).text();
+      String shown = Path.of(source.name()).resolveSibling(name).toString();
+      return values(new ScenarioSource(shown, text, directory), problems);
+    } catch (IOException | IllegalArgumentException unusable) {
+      problems.error(at, String.valueOf(unusable.getMessage()));
+      return ScenarioPatch.EMPTY;
+    }
+  }
+
+  private static ScenarioPatch values(ScenarioSource source, Problems problems) {
+    if (source.text().strip().startsWith("#")
+        && source
+            .text()
+            .lines()
+            .map(String::strip)
+            .allMatch(line -> line.isEmpty() || line.startsWith("#"))) {
+      return ScenarioPatch.EMPTY;
+    }
+    Tree values = parse(source, problems);
+    if (values instanceof Mapping mapping) {
+      return PatchFormat.values(mapping);
+    }
+    if (values != null) {
+      problems.error(
+          values.location(),
+          "This is " + values.kind() + ", but values are a mapping of paths to values.");
+    }
+    return ScenarioPatch.EMPTY;
+  }
+
   private static ScenarioPatch patch(Overrides overrides, Problems problems) {
     ScenarioPatch patch = ScenarioPatch.EMPTY;
     for (ScenarioSource source : overrides.values()) {
-      Tree values = parse(source, problems);
-      if (values instanceof Mapping mapping) {
-        patch = patch.then(PatchFormat.values(mapping));
-      } else if (values != null) {
-        problems.error(
-            values.location(),
-            "This is " + values.kind() + ", but values are a mapping of paths to values.");
-      }
+      patch = patch.then(values(source, problems));
     }
     for (String setting : overrides.settings()) {
       patch = patch.then(PatchFormat.option(setting, problems));

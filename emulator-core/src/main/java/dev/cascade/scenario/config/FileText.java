@@ -25,6 +25,11 @@ public final class FileText {
     return isMarked ? text.substring(1) : text;
   }
 
+  /** Decodes the start of a file, which may end within a character or be no text at all. */
+  public static String ofStart(byte[] bytes) {
+    return new String(bytes, charset(bytes)).replaceFirst("^" + BYTE_ORDER_MARK, "");
+  }
+
   /**
    * Finds the encoding by the byte-order mark, else by the zeros around a first Latin character.
    */

@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -105,31 +104,8 @@ public final class HdrLogs {
     return tag == null ? " without a tag. Maybe name their tag?" : " with the tag (" + tag + ")";
   }
 
-  /** Reads a log, only from the scenario's directory or below, since scenarios may be untrusted. */
   private static byte[] bytes(String file, Path directory) throws IOException {
-    Path relative;
-    try {
-      relative = Path.of(file);
-    } catch (InvalidPathException noPath) {
-      throw new IllegalArgumentException("The file (%s) is not a path.".formatted(file), noPath);
-    }
-    Path named = directory.resolve(relative).normalize();
-    if (relative.isAbsolute() || !named.startsWith(directory.normalize())) {
-      throw new IllegalArgumentException(
-          "The file (%s) must lie beside the scenario or below. Maybe copy it there?"
-              .formatted(file));
-    }
-    if (!Files.isRegularFile(named)) {
-      throw new IllegalArgumentException(
-          "The file (%s) does not exist beside the scenario.".formatted(file));
-    }
-    if (!named.toRealPath().startsWith(directory.toRealPath())) {
-      throw new IllegalArgumentException(
-          ("The file (%s) is a link that points outside the scenario's directory. Maybe copy it"
-                  + " there?")
-              .formatted(file));
-    }
-    try (var stream = Files.newInputStream(named)) {
+    try (var stream = Files.newInputStream(SiblingFile.of(file, directory))) {
       byte[] bytes = stream.readNBytes(MAX_BYTES + 1);
       if (bytes.length > MAX_BYTES) {
         throw new IllegalArgumentException(

@@ -7,6 +7,8 @@ import dev.cascade.scenario.config.Tree.Sequence;
 import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.yaml.snakeyaml.DumperOptions;
 import org.yaml.snakeyaml.DumperOptions.FlowStyle;
 import org.yaml.snakeyaml.DumperOptions.ScalarStyle;
@@ -24,6 +26,9 @@ import org.yaml.snakeyaml.resolver.Resolver;
 public final class YamlWriter {
   private static final int LONGEST_LINE = 100;
 
+  private static final Pattern SIMPLE =
+      Pattern.compile("(?!(?:yes|no|on|off)$)[\\w/$][\\w/.%$()-]*");
+
   private YamlWriter() {}
 
   public static String write(Tree tree) {
@@ -36,6 +41,36 @@ public final class YamlWriter {
     StringWriter text = new StringWriter();
     new Yaml(options).serialize(node(tree), text);
     return text.toString();
+  }
+
+  /** Writes a value on one line, as {@code --set} takes it. */
+  public static String line(Tree tree) {
+    if (tree instanceof Mapping mapping) {
+      return mapping.entries().entrySet().stream()
+          .map(entry -> inFlow(entry.getKey()) + ": " + line(entry.getValue().value()))
+          .collect(Collectors.joining(", ", "{", "}"));
+    }
+    if (tree instanceof Sequence sequence) {
+      return sequence.items().stream()
+          .map(YamlWriter::line)
+          .collect(Collectors.joining(", ", "[", "]"));
+    }
+    Scalar scalar = (Scalar) tree;
+    return scalar.scalarKind() == Kind.TEXT ? inFlow(scalar.text()) : scalar.text();
+  }
+
+  /** A text as it may stand between braces: plain if it is simple, otherwise quoted. */
+  public static String inFlow(String text) {
+    if (SIMPLE.matcher(text).matches() && YamlParser.kindOf(text) == Kind.TEXT) {
+      return text;
+    }
+    StringBuilder quoted = new StringBuilder("\"");
+    for (char character : text.toCharArray()) {
+      boolean isPlain =
+          character >= ' ' && character <= '~' && character != '"' && character != '\\';
+      quoted.append(isPlain ? String.valueOf(character) : "\\u%04x".formatted((int) character));
+    }
+    return quoted.append('"').toString();
   }
 
   private static Node node(Tree tree) {

@@ -69,6 +69,12 @@ public final class ScenarioSchema {
     properties.putObject("apiVersion").put("const", ScenarioReader.API_VERSION);
     properties.putObject("kind").put("const", ScenarioReader.KIND);
     properties.set("metadata", types.of(Metadata.class));
+    properties
+        .putObject(ScenarioReader.VALUES_FILE)
+        .put("type", "string")
+        .put(
+            "description",
+            "Values file beside this one, which is merged into the spec before all other changes.");
     properties.set("spec", spec());
     root.set("required", TypeSchemas.texts(ScenarioReader.ROOT_KEYS));
     root.put("additionalProperties", false);

@@ -1,0 +1,100 @@
+package dev.cascade.cli.command;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.cascade.cli.ExitCode;
+import dev.cascade.cli.Models;
+import dev.cascade.cli.UsageException;
+import dev.cascade.cli.importer.ImportText;
+import dev.cascade.cli.importer.Imported;
+import dev.cascade.cli.importer.Importer;
+import dev.cascade.cli.option.OutputOptions;
+import dev.cascade.cli.text.Screen;
+import dev.cascade.run.result.RunJson;
+import dev.cascade.scenario.ScenarioException;
+import dev.cascade.scenario.ScenarioReader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Makes a scenario of the files that describe a system. */
+@Command(
+    name = "import",
+    description = "Writes a scenario from Kubernetes manifests, compose files and traces.",
+    mixinStandardHelpOptions = true,
+    sortOptions = false,
+    footer = {
+      "",
+      "  ./cascade import k8s/ traces.json --out shop/",
+      "  helm template shop ./chart | ./cascade import - --out shop/"
+    })
+public final class ImportCommand implements Callable<Integer> {
+  @Parameters(
+      paramLabel = "SOURCE",
+      arity = "1..*",
+      description = "Files or folders; - is the standard input. Their content tells what they are.")
+  List<Path> sources = new ArrayList<>();
+
+  @Option(
+      names = "--out",
+      defaultValue = "imported",
+      paramLabel = "DIR",
+      description = "Folder for scenario.yaml and values.yaml; ${DEFAULT-VALUE} by default.")
+  Path out = Path.of("imported");
+
+  @Option(
+      names = "--force",
+      description = "Replaces scenario.yaml. Your values.yaml is always kept.")
+  boolean force;
+
+  @Mixin OutputOptions output = new OutputOptions();
+
+  @Override
+  public Integer call() {
+    Screen screen = output.screen();
+    Importer importer =
+        new Importer(
+            out,
+            new ScenarioReader(Models.catalog()),
+            stage -> {
+              if (!output.quiet && screen.errIsTerminal()) {
+                screen.err().println("  " + stage + " …");
+              }
+            });
+    if (Files.exists(importer.scenarioFile()) && !force) {
+      throw new UsageException(
+          "The file (%s) already exists. Maybe --force? It keeps values.yaml."
+              .formatted(importer.scenarioFile()));
+    }
+    Imported imported = importer.run(sources, System.in);
+    if (output.isText()) {
+      screen.out().print(ImportText.of(imported, output.verbose));
+      screen.out().flush();
+    } else {
+      output.print(json(imported));
+    }
+    if (!imported.valuesProblems().isEmpty()) {
+      screen.err().println("cascade: The scenario was written, but your values no longer fit it:");
+      throw new ScenarioException(imported.valuesProblems());
+    }
+    return ExitCode.AS_EXPECTED.code;
+  }
+
+  private static ObjectNode json(Imported imported) {
+    ObjectNode json = RunJson.MAPPER.createObjectNode();
+    json.put("scenario", imported.scenario().toString())
+        .put("values", imported.values().toString());
+    json.set("services", RunJson.MAPPER.valueToTree(imported.services()));
+    json.set("calls", RunJson.MAPPER.valueToTree(imported.calls()));
+    json.set("notes", RunJson.MAPPER.valueToTree(imported.notes()));
+    json.put("guesses", imported.guesses()).put("healthy", imported.isHealthy());
+    json.put("requests", imported.requests()).put("failed", imported.failed());
+    json.set("latency", RunJson.MAPPER.valueToTree(imported.accuracy()));
+    return json;
+  }
+}

@@ -1,0 +1,41 @@
+package dev.cascade.cli.importer;
+
+import dev.cascade.cli.importer.draft.Call;
+import dev.cascade.cli.importer.draft.Draft;
+import dev.cascade.cli.importer.draft.Service;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Questions about the calls of a draft. */
+final class Calls {
+  private Calls() {}
+
+  /** All calls that a service's operations make. */
+  static Stream<Call> of(Service service) {
+    return service.operations.stream().flatMap(operation -> flat(operation.calls()));
+  }
+
+  static Stream<Call> flat(List<Call> calls) {
+    return calls.stream().flatMap(call -> Stream.concat(Stream.of(call), flat(call.then())));
+  }
+
+  /** The services behind a name: the members of a group, or the one service. */
+  static List<Service> behind(Draft draft, String name) {
+    Draft.Group group = draft.groups.get(name);
+    return (group == null ? List.of(name) : group.members())
+        .stream().map(draft.services::get).filter(Objects::nonNull).toList();
+  }
+
+  /** The names of the other services that a service calls, or is configured to call. */
+  static Set<String> callees(Draft draft, Service service) {
+    return Stream.concat(of(service).map(Call::target), service.dependencies.keySet().stream())
+        .flatMap(target -> behind(draft, target).stream())
+        .map(callee -> callee.name)
+        .filter(name -> !name.equals(service.name))
+        .collect(Collectors.toCollection(LinkedHashSet::new));
+  }
+}

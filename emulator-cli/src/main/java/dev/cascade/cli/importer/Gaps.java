@@ -1,0 +1,271 @@
+package dev.cascade.cli.importer;
+
+import dev.cascade.cli.importer.draft.Call;
+import dev.cascade.cli.importer.draft.Draft;
+import dev.cascade.cli.importer.draft.Keys;
+import dev.cascade.cli.importer.draft.Operation;
+import dev.cascade.cli.importer.draft.Origin;
+import dev.cascade.cli.importer.draft.Role;
+import dev.cascade.cli.importer.draft.Service;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Fills in, as guesses, the operations and sizes that no file gives. */
+final class Gaps {
+  /** The path of the one operation that a service without traces gets. */
+  static final String REQUEST = "/request";
+
+  /** The path of an operation that makes no calls; it ends a circle of services. */
+  private static final String CALLBACK = "/callback";
+
+  /** The path of an operation with the configured calls that no trace shows. */
+  private static final String UNTRACED = "/untraced";
+
+  /** Requests that one guessed request may cause; beyond it, callees make no further calls. */
+  private static final int MAX_VISITS = 50;
+
+  private static final int THREADS = 200;
+  private static final Origin OWN_TIME = Origin.guessed("a small request; traces would measure it");
+
+  private final Draft draft;
+  private final Set<String> traced = new LinkedHashSet<>();
+  private final Set<String> open = new LinkedHashSet<>();
+  private final Map<String, Integer> visits = new TreeMap<>();
+
+  private Gaps(Draft draft) {
+    this.draft = draft;
+  }
+
+  /** Gives each service the operations that its callers need. */
+  static void fillOperations(Draft draft) {
+    Gaps gaps = new Gaps(draft);
+    List<Service> services = List.copyOf(draft.services.values());
+    services.stream()
+        .filter(service -> !service.operations.isEmpty())
+        .forEach(service -> gaps.traced.add(service.name));
+    services.forEach(gaps::settleWorker);
+    // Circles are cut at the call that leads back towards the users.
+    draft.entries.forEach(entry -> Calls.behind(draft, entry.target()).forEach(gaps::fill));
+    services.stream().filter(service -> !isCalled(draft, service)).forEach(gaps::fill);
+    services.forEach(gaps::fill);
+    for (Draft.Group group : draft.groups.values()) {
+      gaps.equalize(Calls.behind(draft, group.name()));
+    }
+  }
+
+  static boolean isCalled(Draft draft, Service service) {
+    return draft.services.values().stream()
+        .anyMatch(caller -> Calls.callees(draft, caller).contains(service.name));
+  }
+
+  /** A program stays a worker only if nobody calls it, and it names a broker without traces. */
+  private void settleWorker(Service service) {
+    if (service.role != Role.WORKER) {
+      return;
+    }
+    Optional<String> broker =
+        service.dependencies.keySet().stream()
+            .filter(
+                name ->
+                    draft.services.containsKey(name)
+                        && Model.of(draft.service(name)) == Model.QUEUE)
+            .findFirst();
+    if (broker.isEmpty() || isCalled(draft, service) || traced.contains(service.name)) {
+      service.role = Role.SERVER;
+    } else {
+      service.config.put(
+          "queue", broker.get(), Objects.requireNonNull(service.dependencies.get(broker.get())));
+    }
+  }
+
+  private void fill(Service service) {
+    if (visits.putIfAbsent(service.name, 1) != null) {
+      return;
+    }
+    open.add(service.name);
+    if (traced.contains(service.name)) {
+      addUntracedCalls(service);
+    } else if (service.role == Role.SERVER || service.role == Role.WORKER) {
+      List<Call> calls = new ArrayList<>();
+      service.operations.add(new Operation(REQUEST, ownTime(), calls));
+      Keys.Setting queue = service.role == Role.WORKER ? service.config.get("queue") : null;
+      service.dependencies.forEach(
+          (target, origin) -> {
+            if (queue == null || !queue.value().equals(target)) {
+              call(service, target, origin).ifPresent(calls::add);
+            }
+          });
+    } else {
+      if (service.role == Role.DATABASE) {
+        service.operations.add(new Operation("/query", ownTime(), List.of()));
+      }
+      if (!service.dependencies.isEmpty()) {
+        draft.note(
+            service.dependencies.values().iterator().next().detail(),
+            "Left out: the calls of %s to %s. Stores and brokers make no calls here."
+                .formatted(service.name, String.join(", ", service.dependencies.keySet())));
+        service.dependencies.clear();
+      }
+    }
+    open.remove(service.name);
+  }
+
+  private static Keys ownTime() {
+    return new Keys().put("cpu", Keys.map("p50", "1ms", "p99", "5ms"), OWN_TIME);
+  }
+
+  private Optional<Call> call(Service caller, String target, Origin origin) {
+    List<Service> callees = Calls.behind(draft, target);
+    if (callees.isEmpty() || callees.contains(caller)) {
+      return Optional.empty();
+    }
+    boolean isCircle = callees.stream().anyMatch(callee -> open.contains(callee.name));
+    callees.forEach(this::fill);
+    Service first = callees.get(0);
+    int more =
+        callees.stream().mapToInt(callee -> visits.getOrDefault(callee.name, 1)).max().orElse(1);
+    String path = mainPath(first);
+    // A traced operation may lead back to the caller, which this search does not follow.
+    boolean mayReturn =
+        traced.contains(first.name)
+            && Calls.of(first).findAny().isPresent()
+            && traced.contains(caller.name);
+    if (isCircle
+        || mayReturn
+        || (more > 1 && visits.getOrDefault(caller.name, 1) + more > MAX_VISITS)) {
+      path = CALLBACK;
+      more = 1;
+      callees.forEach(callee -> add(callee, new Operation(CALLBACK, ownTime(), List.of())));
+    }
+    visits.merge(caller.name, more, Integer::sum);
+    return Optional.of(new Call(target, path, origin, new Keys(), List.of()));
+  }
+
+  /** The path that a caller without traces asks for. */
+  static String mainPath(Service service) {
+    if (!service.operations.isEmpty()) {
+      return service.operations.get(0).path();
+    }
+    return service.role == Role.CACHE ? "/get" : "/";
+  }
+
+  /**
+   * Stores often have no spans, and their time is then part of the caller's own: each operation
+   * gets a call that costs nothing. Other calls would have shown in the traces, and get no load.
+   */
+  private void addUntracedCalls(Service service) {
+    Set<String> seen =
+        Calls.of(service)
+            .flatMap(call -> Calls.behind(draft, call.target()).stream())
+            .map(callee -> callee.name)
+            .collect(Collectors.toSet());
+    List<Operation> operations = List.copyOf(service.operations);
+    List<Call> rare = new ArrayList<>();
+    service.dependencies.forEach(
+        (target, origin) -> {
+          List<Service> callees = Calls.behind(draft, target);
+          if (callees.isEmpty()
+              || callees.stream().anyMatch(callee -> seen.contains(callee.name))) {
+            return;
+          }
+          Service callee = callees.get(0);
+          boolean isStore = callee.role == Role.DATABASE || callee.role == Role.CACHE;
+          if (isStore && !traced.contains(callee.name)) {
+            fill(callee);
+            String path = callee.role == Role.DATABASE ? UNTRACED : mainPath(callee);
+            if (callee.role == Role.DATABASE) {
+              add(callee, new Operation(UNTRACED, new Keys(), List.of()));
+            }
+            operations.forEach(
+                operation ->
+                    operation.calls().add(new Call(target, path, origin, new Keys(), List.of())));
+            draft.note(
+                origin.detail(),
+                "No trace shows %s call %s. The guess is one call for each request."
+                    .formatted(service.name, target));
+          } else {
+            call(service, target, origin).ifPresent(rare::add);
+            draft.note(
+                origin.detail(),
+                "No trace shows %s call %s. The call is in its endpoint %s, which gets no load."
+                    .formatted(service.name, target, UNTRACED));
+          }
+        });
+    if (!rare.isEmpty()) {
+      add(service, new Operation(UNTRACED, ownTime(), rare));
+    }
+  }
+
+  /** Each member of a group must answer whatever is asked of the group. */
+  private void equalize(List<Service> members) {
+    for (Service member : members) {
+      for (Service other : members) {
+        for (Operation operation : List.copyOf(other.operations)) {
+          add(member, new Operation(operation.path(), ownTime(), List.of()));
+        }
+      }
+    }
+  }
+
+  private static void add(Service service, Operation operation) {
+    if (service.operations.stream().noneMatch(known -> known.path().equals(operation.path()))) {
+      service.operations.add(operation);
+    }
+  }
+
+  /**
+   * Gives each service the settings that its model requires.
+   *
+   * @param busyThreads the mean number of requests in each service at the scenario's load
+   */
+  static void fillSettings(Draft draft, Function<Service, Double> busyThreads) {
+    for (Service service : draft.services.values()) {
+      service.deployment.merge(
+          new Keys().put("replicas", 1, Origin.guessed("no file gives their number")));
+      // Four times the mean leaves room for bursts.
+      long needed =
+          (long) Math.ceil(4 * busyThreads.apply(service) / Placement.replicas(service) / 100)
+              * 100;
+      Origin forLoad = Origin.guessed("four times what the traced load needs");
+      Keys guesses = new Keys();
+      switch (Model.of(service)) {
+        case SERVICE ->
+            guesses
+                .put(
+                    "threads",
+                    Math.max(THREADS, needed),
+                    needed > THREADS ? forLoad : Origin.guessed("Tomcat's default"))
+                .put(
+                    "queue",
+                    Keys.map("capacity", 100),
+                    Origin.guessed("the listen queue of Tomcat and uWSGI"));
+        case WORKER ->
+            guesses.put("threads", 10, Origin.guessed("jobs that a worker runs at once"));
+        case DATABASE -> {
+          service.config.remove("queue");
+          Keys.Setting threads = service.config.remove("threads");
+          if (threads != null) {
+            guesses
+                .put("maxConnections", threads.value(), threads.origin())
+                .put(
+                    "queue",
+                    Keys.map("capacity", 1000),
+                    Origin.guessed("queries that wait for a connection"));
+          } else if (needed > 100) {
+            guesses.put("maxConnections", needed, forLoad);
+          }
+        }
+        case CACHE, QUEUE -> {}
+      }
+      service.config.merge(guesses);
+    }
+  }
+}

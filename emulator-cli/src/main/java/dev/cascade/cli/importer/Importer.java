@@ -1,0 +1,287 @@
+package dev.cascade.cli.importer;
+
+import dev.cascade.cli.importer.draft.Draft;
+import dev.cascade.cli.importer.draft.ImportException;
+import dev.cascade.cli.importer.draft.Input;
+import dev.cascade.cli.importer.draft.Role;
+import dev.cascade.cli.importer.draft.Service;
+import dev.cascade.cli.importer.fit.Fit;
+import dev.cascade.cli.importer.fit.Fitting;
+import dev.cascade.cli.importer.trace.TraceFiles;
+import dev.cascade.cli.importer.trace.Traces;
+import dev.cascade.scenario.GuessedValue;
+import dev.cascade.scenario.Overrides;
+import dev.cascade.scenario.ScenarioException;
+import dev.cascade.scenario.ScenarioFile;
+import dev.cascade.scenario.ScenarioProblem;
+import dev.cascade.scenario.ScenarioReader;
+import dev.cascade.scenario.ScenarioSource;
+import dev.cascade.scenario.TopologyEntry;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Reads the files of a system, writes its scenario, and runs it to see how good it is. */
+public final class Importer {
+  private static final String SCENARIO = "scenario.yaml";
+
+  private final Path out;
+  private final ScenarioReader reader;
+  private final Consumer<String> progress;
+
+  /** Prepares an import into a folder; each stage is announced to the progress. */
+  public Importer(Path out, ScenarioReader reader, Consumer<String> progress) {
+    this.out = out;
+    this.reader = reader;
+    this.progress = progress;
+  }
+
+  /** The file that an import writes, and replaces. */
+  public Path scenarioFile() {
+    return out.resolve(SCENARIO);
+  }
+
+  /**
+   * Imports files and folders; a hyphen stands for the standard input.
+   *
+   * @throws ImportException if a file is unusable; nothing has been written then
+   */
+  public Imported run(List<Path> sources, InputStream standardInput) {
+    Draft deployed = new Draft();
+    Fit fit = new Fit(new Draft(), List.of());
+    Merge merge;
+    Demand demand = Demand.NONE;
+    String folder;
+    try (Inputs inputs = new Inputs()) {
+      inputs.add(sources, standardInput, out);
+      progress.accept("reading");
+      if (!inputs.manifests.isEmpty()) {
+        throw new IllegalStateException("no reader");
+      }
+      List<Traces.Request> requests = List.of();
+      if (!inputs.traces.isEmpty()) {
+        Traces traces = TraceFiles.read(inputs.traces);
+        requests = traces.requests();
+        fit = Fitting.of(traces);
+      }
+      merge = new Merge(deployed, fit.draft());
+      Merge names = merge;
+      Set<String> fitted = fit.draft().services.keySet();
+      demand = Demand.of(requests, name -> fitted.contains(name) ? names.tracedName(name) : "");
+      merge.draft().notes.addAll(inputs.notes);
+      folder = commonFolder(inputs.manifests);
+    }
+    if (merge.draft().services.isEmpty()) {
+      throw new ImportException(
+          sources.get(0).toString(),
+          "The files describe no service. Maybe add those with the Deployments, or traces?"
+              + merge.draft().notes.stream()
+                  .limit(3)
+                  .map(note -> "\n  " + Lines.printable(note.place() + ": " + note.text()))
+                  .collect(Collectors.joining()));
+    }
+    return written(merge, fit, demand, folder);
+  }
+
+  private static String commonFolder(List<Input> inputs) {
+    String folder = inputs.isEmpty() ? "" : inputs.get(0).name();
+    for (Input input : inputs) {
+      while (!folder.isEmpty()
+          && !(input.name().startsWith(folder) && folder.endsWith(File.separator))) {
+        folder = folder.substring(0, folder.length() - 1);
+      }
+    }
+    return folder;
+  }
+
+  private Imported written(Merge merge, Fit fit, Demand demand, String folder) {
+    Draft draft = merge.draft();
+    Gaps.fillOperations(draft);
+    Names names = new Names();
+    Stream.concat(draft.services.keySet().stream(), draft.groups.keySet().stream())
+        .forEach(names::unique);
+    List<Load> loads = Loads.of(draft, demand, names);
+    double rate = loads.stream().mapToDouble(Load::perSecond).sum();
+    Gaps.fillSettings(
+        draft, service -> rate * demand.busySeconds().getOrDefault(service.name, 0.0));
+    noteIdleServices(draft, loads);
+    Placement placement = new Placement(draft, loads, names);
+    String name =
+        Names.plain(String.valueOf(out.toAbsolutePath().normalize().getFileName()), "imported");
+    ScenarioText text = new ScenarioText(name, draft, placement, loads, demand, folder);
+
+    progress.accept("running the scenario");
+    boolean hasErrors =
+        draft.services.values().stream()
+            .flatMap(service -> service.operations.stream())
+            .anyMatch(operation -> operation.keys().get("errorRate") != null);
+    String scenario;
+    long requests;
+    long failed;
+    try (Trial trial = new Trial(checked(text.with(List.of())), Map.of(), demand.visits())) {
+      scenario = text.with(Limits.of(loads, trial, hasErrors));
+      requests = trial.requests(null);
+      failed = trial.failed(null);
+    }
+    Path values = out.resolve(ValuesFile.NAME);
+    if (!Files.exists(values)) {
+      write(values, ValuesFile.template(draft, placement, loads));
+    }
+    write(scenarioFile(), scenario);
+
+    List<Accuracy> accuracy = List.of();
+    List<ScenarioProblem> problems = List.of();
+    try {
+      accuracy = accuracy(reader.read(scenarioFile()), fit, merge, loads, demand);
+    } catch (ScenarioException invalid) {
+      problems = invalid.problems();
+    }
+    List<Imported.Edge> calls =
+        draft.services.values().stream()
+            .flatMap(
+                service ->
+                    Calls.callees(draft, service).stream()
+                        .map(callee -> new Imported.Edge(service.name, callee)))
+            .toList();
+    int guesses =
+        scenario.split(Pattern.quote(": $(" + GuessedValue.PREFIX), -1).length
+            - 2; // one is in the first comment
+    return new Imported(
+        scenarioFile(),
+        values,
+        List.copyOf(draft.services.keySet()),
+        calls,
+        draft.notes.stream()
+            .map(
+                note -> new Draft.Note(Lines.printable(note.place()), Lines.printable(note.text())))
+            .distinct()
+            .toList(),
+        guesses,
+        requests,
+        failed,
+        requests > 0 && (failed == 0 || hasErrors),
+        accuracy,
+        problems);
+  }
+
+  /** Reads the text, and quotes the line that the scenario's checks refuse. */
+  private ScenarioFile checked(String text) {
+    try {
+      return reader.read(new ScenarioSource(SCENARIO, text), Overrides.NONE);
+    } catch (ScenarioException invalid) {
+      List<String> lines = text.lines().toList();
+      ScenarioProblem first =
+          invalid.problems().stream()
+              .filter(problem -> problem.severity() == ScenarioProblem.Severity.ERROR)
+              .findFirst()
+              .orElseThrow();
+      String line =
+          lines.get(Math.max(0, Math.min(lines.size(), first.location().line()) - 1)).strip();
+      throw new ImportException(
+          scenarioFile().toString(),
+          "Not written, since a value cannot be emulated. %s\n  %s"
+              .formatted(first.message(), line));
+    }
+  }
+
+  /** A fault of a service that no request reaches harms nobody, which would be a false answer. */
+  private static void noteIdleServices(Draft draft, List<Load> loads) {
+    Set<Service> reached = new LinkedHashSet<>();
+    Deque<Service> open = new ArrayDeque<>();
+    loads.forEach(load -> open.addAll(Calls.behind(draft, load.target())));
+    draft.services.values().stream()
+        .filter(service -> service.role == Role.WORKER)
+        .forEach(open::add);
+    while (!open.isEmpty()) {
+      Service service = open.pop();
+      if (reached.add(service)) {
+        Calls.callees(draft, service).forEach(callee -> open.add(draft.service(callee)));
+      }
+    }
+    List<String> idle =
+        draft.services.values().stream()
+            .filter(service -> !reached.contains(service))
+            .map(service -> service.name)
+            .toList();
+    if (!idle.isEmpty()) {
+      draft.notes.add(
+          0,
+          new Draft.Note(
+              "",
+              "No request reaches %s, so faults there harm nobody. Maybe add traces, or their callers in %s?"
+                  .formatted(String.join(", ", idle), ValuesFile.NAME)));
+    }
+  }
+
+  private List<Accuracy> accuracy(
+      ScenarioFile file, Fit fit, Merge merge, List<Load> loads, Demand demand) {
+    List<Accuracy> accuracy = new ArrayList<>();
+    Set<String> running =
+        file.scenario().topology().stream().map(TopologyEntry::name).collect(Collectors.toSet());
+    for (Fit.Level level : fit.levels()) {
+      Map<Load, Fit.HeldOut> measured = new LinkedHashMap<>();
+      Map<Load, Double> rates = new LinkedHashMap<>();
+      for (Load load : loads.stream().filter(one -> running.contains(one.name())).toList()) {
+        Optional<Fit.HeldOut> entry =
+            level.entries().stream()
+                .filter(
+                    one ->
+                        merge.tracedName(one.service()).equals(load.target())
+                            && one.path().equals(load.path()))
+                .findFirst();
+        entry.ifPresent(one -> measured.put(load, one));
+        rates.put(
+            load,
+            entry
+                .map(one -> Objects.requireNonNullElse(one.perSecond(), load.perSecond()))
+                .orElse(0.0));
+      }
+      if (measured.values().stream()
+          .allMatch(entry -> entry.micros().size() < Accuracy.MIN_REQUESTS)) {
+        measured.forEach(
+            (load, entry) ->
+                accuracy.add(
+                    new Accuracy(
+                        load.target(),
+                        load.path(),
+                        entry.perSecond(),
+                        entry.micros().size(),
+                        List.of())));
+        continue;
+      }
+      progress.accept("comparing with the traces");
+      try (Trial trial = new Trial(file, rates, demand.visits())) {
+        measured.forEach((load, entry) -> accuracy.add(Accuracy.of(entry, load, trial)));
+      }
+    }
+    return accuracy;
+  }
+
+  private static void write(Path file, String text) {
+    try {
+      Files.createDirectories(file.toAbsolutePath().getParent());
+      Files.writeString(file, text);
+    } catch (IOException failed) {
+      throw new ImportException(
+          file.toString(),
+          "It cannot be written (%s). Maybe another --out?"
+              .formatted(failed.getClass().getSimpleName()));
+    }
+  }
+}

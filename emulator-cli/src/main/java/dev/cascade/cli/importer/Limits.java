@@ -1,0 +1,73 @@
+package dev.cascade.cli.importer;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Writes properties whose limits leave room above what the undisturbed scenario shows. */
+final class Limits {
+  private static final int MAX_LOADS = 6;
+  private static final double FAILED_SHARE = 0.05;
+
+  /** Requests that a window should hold, so that one failure violates nothing. */
+  private static final double WINDOW_REQUESTS = 50;
+
+  private static final double DEVIATIONS = 5;
+  private static final double SLOWDOWN = 5;
+
+  private Limits() {}
+
+  /** The lines of the properties; with measured errors, their share counts as usual. */
+  static List<String> of(List<Load> loads, Trial trial, boolean hasErrors) {
+    List<String> lines = new ArrayList<>();
+    double total = loads.stream().mapToDouble(Load::perSecond).sum();
+    List<Load> named =
+        loads.stream()
+            .filter(load -> load.perSecond() >= Math.min(1, total / MAX_LOADS) && loads.size() > 1)
+            .sorted(Comparator.comparingDouble(load -> -load.perSecond()))
+            .limit(MAX_LOADS)
+            .toList();
+    if (named.size() < loads.size()) {
+      works("requests-succeed", null, total, trial, hasErrors).ifPresent(lines::add);
+    }
+    named.forEach(
+        load ->
+            works(load.name() + "-succeed", load, load.perSecond(), trial, hasErrors)
+                .ifPresent(lines::add));
+    long limit = (long) Math.ceil(Math.max(1, SLOWDOWN * trial.seconds(0.99, null)));
+    lines.add(
+        line(
+            "fast-enough",
+            "quantile(0.9, %s, '%ds') < %d.0"
+                .formatted(
+                    Trial.selector("request_duration_seconds", null), window(total), limit)));
+    return lines;
+  }
+
+  private static Optional<String> works(
+      String name, @Nullable Load load, double rate, Trial trial, boolean hasErrors) {
+    double usual = hasErrors ? (double) trial.failed(load) / Math.max(1, trial.requests(load)) : 0;
+    // The first windows are cut by the warm-up, and hold fewer requests.
+    double limit =
+        FAILED_SHARE + usual + DEVIATIONS * Math.sqrt(usual * (1 - usual) / WINDOW_REQUESTS);
+    String ratio =
+        "ratio(%s, %s, '%ds')"
+            .formatted(
+                Trial.selector("requests_failed", load),
+                Trial.selector("requests_total", load),
+                usual == 0 ? 10 : window(rate));
+    return limit >= 1
+        ? Optional.empty()
+        : Optional.of(line(name, ratio + " < " + Math.round(100 * limit) + "%"));
+  }
+
+  private static long window(double rate) {
+    return (long) Math.max(10, Math.ceil(WINDOW_REQUESTS / rate / 10) * 10);
+  }
+
+  private static String line(String name, String condition) {
+    return "- name: %s\n      always: %s".formatted(name, condition);
+  }
+}

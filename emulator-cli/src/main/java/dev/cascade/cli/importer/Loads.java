@@ -1,0 +1,155 @@
+package dev.cascade.cli.importer;
+
+import dev.cascade.cli.importer.draft.Draft;
+import dev.cascade.cli.importer.draft.Origin;
+import dev.cascade.cli.importer.draft.Role;
+import dev.cascade.cli.importer.draft.Service;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Chooses the loads: the traced ones, or else light ones on what the files expose. */
+final class Loads {
+  private static final double USUAL_RATE = 10;
+  private static final double BACKGROUND_RATE = 1;
+
+  /** Limits of a guessed load: requests a second within the system, and at once in one service. */
+  private static final double MAX_VISITS = 500;
+
+  private static final double MAX_BUSY = 20;
+
+  /** The share of its CPU limit that a guessed load may use, at 1.3 ms for each request. */
+  private static final double MAX_CPU_SHARE = 0.3;
+
+  private static final double CPU_SECONDS = 0.0013;
+  private static final Origin LIGHT =
+      Origin.guessed("a light load; the files do not tell the real one");
+
+  private final Draft draft;
+  private final Names names;
+  private final List<Load> loads = new ArrayList<>();
+
+  private Loads(Draft draft, Names names) {
+    this.draft = draft;
+    this.names = names;
+  }
+
+  /** The loads, with names that are not taken yet. */
+  static List<Load> of(Draft draft, Demand demand, Names names) {
+    Loads loads = new Loads(draft, names);
+    List<Draft.Entry> traced =
+        draft.entries.stream().filter(entry -> entry.path() != null).toList();
+    if (traced.isEmpty()) {
+      loads.guess();
+    } else {
+      loads.take(traced, demand);
+    }
+    return List.copyOf(loads.loads);
+  }
+
+  private void take(List<Draft.Entry> entries, Demand demand) {
+    double busiest =
+        demand.busySeconds().values().stream().mapToDouble(seconds -> seconds).max().orElse(0);
+    double each =
+        Math.min(USUAL_RATE, Math.min(MAX_VISITS / demand.visits(), MAX_BUSY / busiest))
+            / entries.size();
+    for (Draft.Entry entry : entries) {
+      String path = Objects.requireNonNull(entry.path());
+      Double rate = entry.perSecond();
+      String name =
+          names.unique(Names.plain(entry.target() + "-" + Names.plain(path, "users"), "users"));
+      loads.add(
+          new Load(
+              name,
+              entry.target(),
+              path,
+              rate == null ? rounded(each) : rate,
+              rate == null ? LIGHT : entry.origin()));
+    }
+  }
+
+  private void guess() {
+    Map<String, Double> rates = new LinkedHashMap<>();
+    draft.entries.stream()
+        .map(Draft.Entry::target)
+        .filter(
+            target ->
+                Calls.behind(draft, target).stream()
+                    .anyMatch(service -> service.role == Role.SERVER))
+        .forEach(target -> rates.put(target, USUAL_RATE));
+    double ofRoots = rates.isEmpty() ? USUAL_RATE : BACKGROUND_RATE;
+    Set<Service> exposed =
+        rates.keySet().stream()
+            .flatMap(target -> Calls.behind(draft, target).stream())
+            .collect(Collectors.toSet());
+    List<Service> servers =
+        draft.services.values().stream()
+            .filter(service -> service.role == Role.SERVER && !service.isExternal)
+            .toList();
+    List<Service> uncalled =
+        servers.stream()
+            .filter(service -> !exposed.contains(service) && !Gaps.isCalled(draft, service))
+            .toList();
+    uncalled.stream()
+        .filter(service -> Calls.of(service).findAny().isPresent())
+        .forEach(service -> rates.put(service.name, ofRoots));
+    if (rates.isEmpty()) {
+      List<Service> any =
+          servers.isEmpty()
+              ? draft.services.values().stream()
+                  .filter(service -> service.role != Role.WORKER)
+                  .toList()
+              : servers;
+      (uncalled.isEmpty() ? any.subList(0, 1) : uncalled)
+          .forEach(service -> rates.put(service.name, USUAL_RATE));
+    }
+    double factor = factor(rates);
+    rates.forEach(
+        (target, rate) ->
+            loads.add(
+                new Load(
+                    names.unique(target + "-users"),
+                    target,
+                    Gaps.mainPath(Calls.behind(draft, target).get(0)),
+                    rounded(rate * factor),
+                    LIGHT)));
+  }
+
+  /** The factor, at most 1, that keeps these loads light. */
+  private double factor(Map<String, Double> rates) {
+    Map<Service, Double> asked = new LinkedHashMap<>();
+    rates.forEach(
+        (target, rate) ->
+            ask(target, Gaps.mainPath(Calls.behind(draft, target).get(0)), rate, asked));
+    double factor =
+        Math.min(1, MAX_VISITS / asked.values().stream().mapToDouble(rate -> rate).sum());
+    for (Map.Entry<Service, Double> one : asked.entrySet()) {
+      double cores = Placement.cores(one.getKey(), "limits") * Placement.replicas(one.getKey());
+      if (cores > 0) {
+        factor = Math.min(factor, MAX_CPU_SHARE * cores / (one.getValue() * CPU_SECONDS));
+      }
+    }
+    return factor;
+  }
+
+  private void ask(String target, String path, double rate, Map<Service, Double> asked) {
+    for (Service service : Calls.behind(draft, target)) {
+      asked.merge(service, rate, Double::sum);
+      service.operations.stream()
+          .filter(operation -> operation.path().equals(path))
+          .flatMap(operation -> Calls.flat(operation.calls()))
+          .forEach(call -> ask(call.target(), call.path(), rate, asked));
+    }
+  }
+
+  private static double rounded(double rate) {
+    return BigDecimal.valueOf(rate).round(new MathContext(2, RoundingMode.DOWN)).doubleValue();
+  }
+}

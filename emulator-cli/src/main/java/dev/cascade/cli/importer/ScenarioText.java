@@ -1,0 +1,193 @@
+package dev.cascade.cli.importer;
+
+import dev.cascade.cli.importer.draft.Draft;
+import dev.cascade.cli.importer.draft.Keys;
+import dev.cascade.cli.importer.draft.Origin;
+import dev.cascade.cli.importer.draft.Service;
+import dev.cascade.random.DurationText;
+import dev.cascade.scenario.ScenarioReader;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+/** Writes the imported scenario. */
+final class ScenarioText {
+  private static final int MIN_TIMEOUT_SECONDS = 10;
+  private static final int MIN_SECONDS = 60;
+  private static final int MAX_SECONDS = 4 * 3600;
+
+  /** Requests that a run should have at least, so that its properties have data. */
+  private static final double MIN_REQUESTS = 100;
+
+  private final String name;
+  private final Draft draft;
+  private final Placement placement;
+  private final List<Load> loads;
+  private final Demand demand;
+  private final String folder;
+
+  /** Prepares a text; the folder is the one that all sources lie in. */
+  ScenarioText(
+      String name,
+      Draft draft,
+      Placement placement,
+      List<Load> loads,
+      Demand demand,
+      String folder) {
+    this.name = name;
+    this.draft = draft;
+    this.placement = placement;
+    this.loads = loads;
+    this.demand = demand;
+    this.folder = folder;
+  }
+
+  long warmupSeconds() {
+    return Math.max(10, (long) Math.ceil(demand.longestSeconds() / 10) * 10);
+  }
+
+  /** The text with these lines under properties; without any, it names no values file either. */
+  String with(List<String> properties) {
+    Lines lines = new Lines(folder);
+    if (!draft.network.all().isEmpty()) {
+      lines.line(2, "network:");
+      lines.block(4, draft.network);
+      lines.line(0, "");
+    }
+    topology(lines);
+    lines.line(2, "load:");
+    loads.forEach(load -> lines.item(4, load(load)));
+    double rate = loads.stream().mapToDouble(Load::perSecond).sum();
+    long measured =
+        (long)
+            Math.min(MAX_SECONDS, Math.max(MIN_SECONDS, Math.ceil(MIN_REQUESTS / rate / 60) * 60));
+    return """
+        # Written by ./cascade import. Put corrections into %s: importing again replaces this file.
+        # A value is read from a file, measured in traces, or guessed: $(guessed-...).
+        apiVersion: cascade/v1alpha1
+        kind: Scenario
+        metadata:
+          name: %s
+        %sspec:
+          duration: %s
+          warmup: %s
+
+          configuration:
+        %s
+        %s%s"""
+        .formatted(
+            ValuesFile.NAME,
+            Lines.flow(name),
+            properties.isEmpty() ? "" : ScenarioReader.VALUES_FILE + ": " + ValuesFile.NAME + "\n",
+            DurationText.format(Duration.ofSeconds(warmupSeconds() + measured)),
+            DurationText.format(Duration.ofSeconds(warmupSeconds())),
+            lines.guesses(4),
+            lines.text(),
+            properties.isEmpty()
+                ? ""
+                : "\n  properties:  # guessed: limits well above what the undisturbed run shows\n    "
+                    + String.join("\n    ", properties)
+                    + "\n");
+  }
+
+  private void topology(Lines lines) {
+    lines.line(2, "topology:");
+    if (!placement.pods().isEmpty()) {
+      cluster(lines);
+    }
+    for (Service service : draft.services.values()) {
+      if (!placement.isPod(service)) {
+        new ServiceText(lines, draft, placement, service).asEntry(4);
+        lines.line(0, "");
+      }
+    }
+  }
+
+  private void cluster(Lines lines) {
+    if (!placement.balancers().isEmpty()) {
+      lines.line(
+          4,
+          "# guessed: the cloud's load balancers, which pass connections to the nodes that answer");
+    }
+    placement
+        .balancers()
+        .forEach(
+            (target, balancer) ->
+                lines.item(
+                    4,
+                    ServiceText.shape(
+                        "name",
+                        balancer,
+                        "model",
+                        "balancer",
+                        "config",
+                        Keys.map(
+                            "target",
+                            placement.cluster + "/" + target,
+                            "preset",
+                            "haproxy",
+                            "healthCheck",
+                            Map.of(),
+                            "timeout",
+                            "none"))));
+    lines.line(0, "");
+    lines.blockItem(
+        4,
+        ServiceText.shape("name", placement.cluster, "model", "kubernetes")
+            .put("replicas", placement.nodes(), Origin.guessed("nodes, spread over three zones"))
+            .put("zones", List.of("a", "b", "c"), Lines.STRUCTURE));
+    lines.line(6, "config:");
+    Origin room = Origin.guessed("room for all pods with a zone lost");
+    Keys node =
+        new Keys()
+            .put("cores", placement.nodeCores(), room)
+            .put("allocatableCores", placement.nodeCores(), room);
+    lines.block(8, ServiceText.shape("warmStart", true, "node", lines.mapping(node)));
+    if (!draft.groups.isEmpty()) {
+      lines.line(8, "services:");
+    }
+    for (Draft.Group group : draft.groups.values()) {
+      Keys keys =
+          ServiceText.shape("name", group.name())
+              .put("deployments", group.members(), group.origin());
+      Integer port = placement.nodePort(group.name());
+      lines.blockItem(
+          10,
+          keys.merge(group.keys())
+              .merge(port == null ? new Keys() : ServiceText.shape("nodePorts", List.of(port))));
+    }
+    lines.line(8, "deployments:");
+    for (Service service : placement.pods()) {
+      new ServiceText(lines, draft, placement, service).asDeployment(10);
+      lines.line(0, "");
+    }
+  }
+
+  private Keys load(Load load) {
+    long timeout = Math.max(MIN_TIMEOUT_SECONDS, (long) Math.ceil(demand.longestSeconds()) * 3);
+    return ServiceText.shape(
+            "name",
+            load.name(),
+            "executor",
+            "constant-arrival-rate",
+            "target",
+            placement.balancers().getOrDefault(load.target(), placement.address(load.target())),
+            "path",
+            load.path())
+        .put("rate", rate(load.perSecond()), load.origin())
+        .put(
+            "timeout",
+            DurationText.format(Duration.ofSeconds(timeout)),
+            Origin.guessed("the patience of users"));
+  }
+
+  static String rate(double perSecond) {
+    return BigDecimal.valueOf(perSecond)
+            .round(new MathContext(3))
+            .stripTrailingZeros()
+            .toPlainString()
+        + "/s";
+  }
+}

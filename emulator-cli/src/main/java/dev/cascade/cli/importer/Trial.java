@@ -1,0 +1,75 @@
+package dev.cascade.cli.importer;
+
+import dev.cascade.random.DurationText;
+import dev.cascade.run.Emulation;
+import dev.cascade.scenario.ScenarioFile;
+import dev.cascade.scenario.patch.ScenarioPatch;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** One run of the imported scenario, long enough for the percentiles of its loads. */
+final class Trial implements AutoCloseable {
+  /**
+   * Requests from outside that a trial aims at, and requests within the system that it may cost.
+   */
+  private static final double REQUESTS = 10_000;
+
+  private static final double MAX_VISITS = 100_000;
+  private static final double MIN_SECONDS = 5;
+  private static final double MAX_SECONDS = 3600;
+
+  private final Emulation emulation;
+
+  /**
+   * Runs the scenario at these rates.
+   *
+   * @param visits requests within the system for each one from outside
+   */
+  Trial(ScenarioFile file, Map<Load, Double> rates, double visits) {
+    ScenarioPatch patch = ScenarioPatch.EMPTY;
+    for (Map.Entry<Load, Double> rate : rates.entrySet()) {
+      patch =
+          patch.set("load." + rate.getKey().name() + ".rate", ScenarioText.rate(rate.getValue()));
+    }
+    if (!rates.isEmpty()) {
+      double total = rates.values().stream().mapToDouble(rate -> rate).sum();
+      double seconds = Math.min(REQUESTS, MAX_VISITS / visits) / total;
+      Duration measured =
+          Duration.ofSeconds((long) Math.max(MIN_SECONDS, Math.min(MAX_SECONDS, seconds)));
+      patch =
+          patch.set(
+              "duration", DurationText.format(file.scenario().timing().warmup().plus(measured)));
+    }
+    emulation = Emulation.of(file.patched(patch), List.of(), 1).start();
+    emulation.advanceTo(emulation.scenario().timing().duration());
+  }
+
+  static String selector(String metric, @Nullable Load load) {
+    return "'http_client_" + metric + (load == null ? "" : "{load=\"" + load.name() + "\"}") + "'";
+  }
+
+  /** The requests of a load that ended, or those of all loads. */
+  long requests(@Nullable Load load) {
+    return Math.round(value("total(" + selector("requests_total", load) + ")"));
+  }
+
+  long failed(@Nullable Load load) {
+    return Math.round(value("total(" + selector("requests_failed", load) + ")"));
+  }
+
+  double seconds(double quantile, @Nullable Load load) {
+    return value("quantile(" + quantile + ", " + selector("request_duration_seconds", load) + ")");
+  }
+
+  private double value(String expression) {
+    return Objects.requireNonNullElse(emulation.value(expression), 0.0);
+  }
+
+  @Override
+  public void close() {
+    emulation.close();
+  }
+}
