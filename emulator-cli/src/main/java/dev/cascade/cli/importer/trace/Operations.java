@@ -34,7 +34,7 @@ final class Operations {
   private static final Pattern SQL =
       Pattern.compile(
           "(?is)\\s*(select|insert|update|delete|with|merge)\\s.*\\b(from|into|set)\\s.*");
-  private static final Pattern ORIGIN = Pattern.compile("^[a-zA-Z][a-zA-Z0-9+.-]*://[^/?#]*");
+  static final Pattern ORIGIN = Pattern.compile("^[a-zA-Z][a-zA-Z0-9+.-]*://[^/?#]*");
   private static final Pattern PLACEHOLDER = Pattern.compile("[{:<\\[*$(].*|_.*_");
 
   /** Letters, with a short number only at the end of a word, as in v1, oauth2 or wrk2-api. */
@@ -66,6 +66,13 @@ final class Operations {
   private final Map<String, Map<Name, String>> paths = new LinkedHashMap<>();
 
   Name of(Span span) {
+    if (span.operation == null) {
+      span.operation = lookUp(span);
+    }
+    return span.operation;
+  }
+
+  private Name lookUp(Span span) {
     Tags tags = span.tags;
     String rpc =
         tags.has(Tag.RPC_METHOD) ? tags.get(Tag.RPC_SERVICE) + "/" + tags.get(Tag.RPC_METHOD) : "";

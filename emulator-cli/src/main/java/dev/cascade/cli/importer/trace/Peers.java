@@ -24,6 +24,7 @@ final class Peers {
   private static final Pattern HOST =
       Pattern.compile(
           "(?:[a-z][a-z0-9+.-]*://)?(?:[^/?#]*@)?([a-z0-9_.-]+)(?::\\d+)?(?:[/?#][^@]*)?");
+  private static final Pattern RPC = Pattern.compile("/?[\\w.]+/\\w+");
   private static final Pattern NO_NAME =
       Pattern.compile("[\\d.]+|localhost|host\\.docker\\.internal|unknown|-");
   private static final Pattern PRIVATE_DOMAIN =
@@ -170,7 +171,13 @@ final class Peers {
 
   /** The name of the other side of a client span; empty if it has only an address. */
   String peer(Span span) {
-    Tags tags = span.tags;
+    if (span.peer == null) {
+      span.peer = peer(span.tags);
+    }
+    return span.peer;
+  }
+
+  private String peer(Tags tags) {
     String cluster = tags.get(Tag.ENVOY_CLUSTER);
     if (cluster.startsWith("outbound|")) {
       return host(cluster.substring(cluster.lastIndexOf('|') + 1).replace(";", ""));
@@ -181,9 +188,11 @@ final class Peers {
     }
     String host = host(peer);
     host = host.isEmpty() ? host(tags.get(Tag.ADDRESS)) : host;
-    return host.isEmpty() && tags.get(Tag.URL).contains("://")
-        ? host(tags.get(Tag.URL).split("[?#]", 2)[0])
-        : host;
+    if (!host.isEmpty() || !tags.has(Tag.URL)) {
+      return host;
+    }
+    Matcher origin = Operations.ORIGIN.matcher(tags.get(Tag.URL));
+    return origin.lookingAt() ? host(origin.group()) : "";
   }
 
   private String host(String address) {
@@ -214,7 +223,7 @@ final class Peers {
   /** Whether a span shows a request by HTTP or RPC. */
   static boolean isRequest(Span span) {
     return !span.tags.first(Tag.METHOD, Tag.URL, Tag.PATH, Tag.RPC_METHOD).isEmpty()
-        || span.name.matches("/?[\\w.]+/\\w+");
+        || RPC.matcher(span.name).matches();
   }
 
   Service service(String name) {

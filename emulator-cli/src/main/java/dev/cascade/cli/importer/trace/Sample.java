@@ -3,7 +3,6 @@ package dev.cascade.cli.importer.trace;
 import dev.cascade.cli.importer.draft.Draft;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -29,6 +28,7 @@ final class Sample {
     final long id;
     final List<Span> spans = new ArrayList<>();
     long rank;
+    long shape;
     boolean isKept;
     boolean isSetAside;
 
@@ -44,7 +44,7 @@ final class Sample {
   private final Map<Long, Trace> window = new LinkedHashMap<>();
   private final Map<Long, Trace> held = new LinkedHashMap<>();
   private final PriorityQueue<Trace> kept =
-      new PriorityQueue<>(Comparator.<Trace>comparingLong(trace -> trace.rank).reversed());
+      new PriorityQueue<>((one, other) -> Long.compare(other.rank, one.rank));
   private final Map<Edge, Trace> firstWith = new LinkedHashMap<>();
   private final long[] recentShapes = new long[4096];
   private long rankLimit = Long.MAX_VALUE;
@@ -67,7 +67,10 @@ final class Sample {
   }
 
   void add(Span span) {
-    window.computeIfAbsent(span.trace, Trace::new).spans.add(span);
+    Trace trace = window.computeIfAbsent(span.trace, Trace::new);
+    trace.spans.add(span);
+    long names = 31L * span.name.hashCode() + peer(span).hashCode();
+    trace.shape += mix(span.parentId == 0 ? ~names : names);
     if (++windowSpans > maxSpans / 10) {
       closeOldest();
     }
@@ -156,7 +159,7 @@ final class Sample {
       keptSpans += trace.isKept ? count : 0;
       setAsideSpans += trace.isSetAside ? count : 0;
     }
-    if (hasNewShape(part.spans)) {
+    if (hasNewShape(part)) {
       setAsideIfNew(trace, part.spans);
     }
     while (keptSpans > maxSpans || (!kept.isEmpty() && kept.element().rank >= rankLimit)) {
@@ -181,13 +184,11 @@ final class Sample {
   }
 
   /** Saves the search for calls in a trace that has the same spans as a recent one. */
-  private boolean hasNewShape(List<Span> spans) {
-    long shape = 0;
-    for (Span span : spans) {
-      long names =
-          31L * (31L * span.tag(Tag.SERVICE).hashCode() + span.name.hashCode())
-              + peer(span).hashCode();
-      shape += mix(span.parentId == 0 ? ~names : names);
+  private boolean hasNewShape(Trace trace) {
+    long shape = trace.shape;
+    // A process may be named after its spans were added.
+    for (Span span : trace.spans) {
+      shape += mix(span.process.get(Tag.SERVICE).hashCode());
     }
     int slot = (int) shape & (recentShapes.length - 1);
     boolean isNew = recentShapes[slot] != shape;

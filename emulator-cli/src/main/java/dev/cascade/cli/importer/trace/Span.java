@@ -63,6 +63,10 @@ final class Span {
   List<Span> children = List.of();
   boolean hasOwnDuration = true;
 
+  // Derived on first use, since they are needed often.
+  Operations.@Nullable Name operation;
+  @Nullable String peer;
+
   Span(String file, Tags process) {
     this.file = file;
     this.process = process;

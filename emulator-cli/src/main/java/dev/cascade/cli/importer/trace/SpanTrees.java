@@ -49,7 +49,7 @@ final class SpanTrees {
     if (trees.unplaced > 0) {
       draft.note(
           "",
-          "Spans were left out because their parents are missing, form a cycle or are more than %d deep: %d. Their time counts as that of their callers."
+          "Spans were left out because their parents are missing, form a cycle or are more than %d deep: %d. Their time counts as that of their callers, and rates lack the requests that have no root."
               .formatted(MAX_DEPTH, trees.unplaced));
     }
     trees.roots.removeIf(root -> root.children.isEmpty() && trees.polls.contains(root));
