@@ -48,6 +48,16 @@ public final class YamlParser {
 
   private static final int MAX_DEPTH = 50;
   private static final int MAX_ALIASES = 50;
+
+  /** Custom resource definitions nest deeper than scenarios do. */
+  private static final int MAX_FOREIGN_DEPTH = 100;
+
+  /** Compose files merge shared settings into each service; MAX_NODES bounds the expansion. */
+  private static final int MAX_FOREIGN_ALIASES = 10_000;
+
+  /** Characters of a foreign text that count as one more node, as aliases can repeat long texts. */
+  private static final int CHARACTERS_PER_NODE = 100;
+
   private static final Pattern INTEGER = Pattern.compile("[-+]?[0-9]+");
   private static final Pattern DECIMAL =
       Pattern.compile("[-+]?(\\.[0-9]+|[0-9]+(\\.[0-9]*)?)([eE][-+]?[0-9]+)?");
@@ -59,46 +69,71 @@ public final class YamlParser {
 
   private final ScenarioSource source;
   private final Problems problems;
+  private final boolean isForeign;
   private final List<Node> open = new ArrayList<>();
   private int nodes;
   private int tooMany;
 
-  private YamlParser(ScenarioSource source, Problems problems) {
+  private YamlParser(ScenarioSource source, Problems problems, boolean isForeign) {
+    this.isForeign = isForeign;
     this.source = source;
     this.problems = problems;
   }
 
   /** Parses the document; if it is unusable, reports a problem and returns null. */
   public static @Nullable Tree parse(ScenarioSource source, Problems problems) {
-    return new YamlParser(source, problems).parse();
+    List<Tree> documents = new YamlParser(source, problems, false).parse();
+    return documents.isEmpty() ? null : documents.get(0);
   }
 
-  private @Nullable Tree parse() {
+  /**
+   * Parses all documents of another tool's file. Any word may be a key, the last of two equal keys
+   * counts, and a node with a tag such as {@code !reset} becomes a mapping from the tag to the
+   * node. Problems never quote the file, which may hold secrets.
+   */
+  public static List<Tree> parseForeign(ScenarioSource source, Problems problems) {
+    return new YamlParser(source, problems, true).parse();
+  }
+
+  private List<Tree> parse() {
     String text = source.text().startsWith("\uFEFF") ? source.text().substring(1) : source.text();
     if (!isPrintable(text)) {
-      return null;
+      return List.of();
     }
     LoaderOptions options = new LoaderOptions();
     options.setCodePointLimit(ScenarioSource.MAX_BYTES + 1);
-    options.setMaxAliasesForCollections(MAX_ALIASES);
-    options.setNestingDepthLimit(MAX_DEPTH);
+    options.setMaxAliasesForCollections(isForeign ? MAX_FOREIGN_ALIASES : MAX_ALIASES);
+    options.setNestingDepthLimit(isForeign ? MAX_FOREIGN_DEPTH : MAX_DEPTH);
     try {
-      Node root =
-          new Composer(new ParserImpl(new LinearReader(text), options), new Resolver(), options)
-              .getSingleNode();
+      Composer composer =
+          new Composer(new ParserImpl(new LinearReader(text), options), new Resolver(), options);
+      if (isForeign) {
+        List<Tree> documents = new ArrayList<>();
+        while (composer.checkNode() && tooMany == 0) {
+          documents.add(convert(composer.getNode()));
+        }
+        return documents;
+      }
+      Node root = composer.getSingleNode();
       if (root == null) {
         problems.error(at(1, 1), "The file is empty.");
-        return null;
+        return List.of();
       }
-      return convert(root);
+      return List.of(convert(root));
     } catch (MarkedYAMLException unparsable) {
       Mark mark = unparsable.getProblemMark();
       Location location = mark == null ? at(1, 1) : at(mark.getLine() + 1, mark.getColumn() + 1);
-      problems.error(location, explain(unparsable, lineOf(text, location.line())));
+      problems.error(
+          location,
+          isForeign
+              ? "This is not valid YAML or JSON. Maybe the file is cut off, or wrongly indented?"
+              : explain(unparsable, lineOf(text, location.line())));
     } catch (YAMLException refused) {
       problems.error(at(1, 1), "The file is refused: " + refused.getMessage() + ".");
+    } catch (NumberFormatException beyondUnicode) {
+      problems.error(at(1, 1), "The file has an escape (\\U) that stands for no character.");
     }
-    return null;
+    return List.of();
   }
 
   /** Reports the first character that YAML does not allow; returns whether there is none. */
@@ -174,6 +209,9 @@ public final class YamlParser {
     if (node instanceof AnchorNode anchor) {
       return convert(anchor.getRealNode());
     }
+    if (isForeign && tooMany == 0 && node instanceof ScalarNode text) {
+      nodes += text.getValue().length() / CHARACTERS_PER_NODE;
+    }
     if (++nodes > MAX_NODES) {
       return tooMany++ > 0
           ? broken(location)
@@ -185,23 +223,31 @@ public final class YamlParser {
     if (open.contains(node)) {
       return broken(location, "This node contains itself through an alias.");
     }
-    if (!node.getTag().startsWith("tag:yaml.org,2002:")) {
+    boolean isTagged = !node.getTag().startsWith("tag:yaml.org,2002:");
+    if (isTagged && !isForeign) {
       return broken(
           location,
           "The tag (%s) is not allowed. Maybe leave it out?".formatted(node.getTag().getValue()));
     }
     open.add(node);
     try {
-      if (node instanceof MappingNode mapping) {
-        return mapping(mapping, location);
-      }
-      if (node instanceof SequenceNode sequence) {
-        return sequence(sequence, location);
-      }
-      return scalar((ScalarNode) node, location);
+      Tree content = content(node, location);
+      return isTagged
+          ? Tree.emptyMapping(location).with(node.getTag().getValue(), location, content)
+          : content;
     } finally {
       open.remove(open.size() - 1);
     }
+  }
+
+  private Tree content(Node node, Location location) {
+    if (node instanceof MappingNode mapping) {
+      return mapping(mapping, location);
+    }
+    if (node instanceof SequenceNode sequence) {
+      return sequence(sequence, location);
+    }
+    return scalar((ScalarNode) node, location);
   }
 
   private Scalar broken(Location location, String message) {
@@ -231,7 +277,7 @@ public final class YamlParser {
         continue;
       }
       Mapping.Entry before = entries.get(key.getValue());
-      if (before != null) {
+      if (before != null && !isForeign) {
         problems.error(
             keyLocation,
             "The key ("
@@ -265,7 +311,7 @@ public final class YamlParser {
       problems.error(location, TOO_LONG);
       return false;
     }
-    if (!isPlain(key)) {
+    if (!isPlain(key) || isForeign) {
       return true;
     }
     if (BOOLEAN_KEYS.contains(text.toLowerCase(Locale.ROOT))) {

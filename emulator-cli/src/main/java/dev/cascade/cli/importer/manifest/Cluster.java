@@ -1,0 +1,118 @@
+package dev.cascade.cli.importer.manifest;
+
+import dev.cascade.cli.importer.draft.Draft;
+import dev.cascade.cli.importer.manifest.KubernetesObjects.Item;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Makes services, calls and entries of Kubernetes objects. */
+final class Cluster {
+  private static final Pattern INGRESS_CONTROLLER =
+      Pattern.compile("ingress-nginx/|nginx-ingress|/traefik|^traefik|istio/proxyv2|^auto$");
+
+  private final KubernetesObjects objects;
+  private final Draft draft;
+  private final Notes notes;
+  private final List<Workload> workloads;
+  private final ClusterNames names;
+  private final Mesh mesh;
+
+  Cluster(KubernetesObjects objects, Draft draft, Notes notes) {
+    this.objects = objects;
+    this.draft = draft;
+    this.notes = notes;
+    Workloads found = new Workloads(objects, draft, notes);
+    this.workloads = found.running;
+    this.names = new ClusterNames(objects, found, draft);
+    this.mesh = new Mesh(objects, names, draft, notes);
+  }
+
+  void read() {
+    mesh.read();
+    mesh.exposed.forEach(this::expose);
+    readRoutes();
+    boolean hasRoutes = !draft.entries.isEmpty();
+    for (ClusterNames.Backend backend : names.backends) {
+      Node type = backend.item.spec("type");
+      // The routes say where the requests of an ingress controller go.
+      boolean isController =
+          backend.members.stream()
+              .anyMatch(one -> INGRESS_CONTROLLER.matcher(one.main().text("image")).find());
+      if (type.text().matches("LoadBalancer|NodePort")
+          && !(hasRoutes && isController)
+          && !backend.members.isEmpty()) {
+        expose(backend.target, type);
+      }
+    }
+    List<Program> programs = workloads.stream().map(Workload::program).toList();
+    workloads.forEach(workload -> PodEnvironment.read(workload, objects, notes));
+    Calls.find(programs, names, draft, notes);
+    Calls.findWorkers(programs, draft);
+    List<Item> autoscalers = objects.all("HorizontalPodAutoscaler");
+    List<Item> budgets = objects.all("PodDisruptionBudget");
+    workloads.forEach(workload -> new PodSettings(workload, notes).read(autoscalers, budgets));
+    objects.noteTheRest();
+  }
+
+  private void readRoutes() {
+    for (Item ingress : objects.all("Ingress")) {
+      List<Node> backends = new ArrayList<>();
+      for (Node rule : ingress.spec("rules").items()) {
+        rule.items("http", "paths").forEach(path -> backends.add(path.get("backend")));
+      }
+      backends.add(ingress.spec("defaultBackend").or(ingress.spec("backend")));
+      backends.forEach(
+          one -> route(ingress, one, one.get("service", "name").or(one.get("serviceName"))));
+    }
+    for (Item route : objects.all("HTTPRoute", "GRPCRoute")) {
+      if (route.spec("parentRefs").items().stream()
+          .anyMatch(one -> one.text("kind").equals("Service"))) {
+        notes.add(route.node(), "Routes of a Service are left out", route.title());
+        continue;
+      }
+      for (Node rule : route.spec("rules").items()) {
+        notes.leftOut(rule, route.title(), "timeouts", "retry");
+        List<Node> backends = rule.items("backendRefs");
+        String split = backends.size() > 1 ? mesh.split(route, backends) : null;
+        if (split == null) {
+          backends.forEach(one -> route(route, one, one.get("name")));
+        } else {
+          expose(split, rule);
+        }
+      }
+    }
+    objects.all("Route").forEach(route -> route(route, route.spec("to"), route.spec("to", "name")));
+    for (Item route : objects.all("IngressRoute")) {
+      for (Node rule : route.spec("routes").items()) {
+        rule.items("services").forEach(one -> route(route, one, one.get("name")));
+      }
+    }
+  }
+
+  private void route(Item route, Node backend, Node name) {
+    if (!name.exists()) {
+      return;
+    }
+    String namespace =
+        backend.get("namespace").exists() ? backend.text("namespace") : route.namespace();
+    String target = names.find(namespace, name.text());
+    if (target == null) {
+      notes.add(name, Mesh.NO_TARGET, route.title());
+    }
+    expose(target, name);
+  }
+
+  private void expose(@Nullable String target, Node place) {
+    if (target == null || target.isEmpty()) {
+      return;
+    }
+    boolean takesLoad =
+        workloads.stream()
+            .noneMatch(one -> one.service().name.equals(target) && !one.program().takesLoad());
+    if (takesLoad && draft.entries.stream().noneMatch(entry -> entry.target().equals(target))) {
+      draft.entries.add(new Draft.Entry(target, null, null, place.origin()));
+    }
+  }
+}

@@ -1,0 +1,64 @@
+package dev.cascade.cli.importer.manifest;
+
+import dev.cascade.cli.importer.draft.ImportException;
+import dev.cascade.cli.importer.draft.Input;
+import dev.cascade.scenario.ScenarioProblem;
+import dev.cascade.scenario.ScenarioSource;
+import dev.cascade.scenario.config.FileText;
+import dev.cascade.scenario.config.Problems;
+import dev.cascade.scenario.config.Tree;
+import dev.cascade.scenario.config.YamlParser;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.CharacterCodingException;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** Reads the text and the YAML or JSON documents of a file, within bounds. */
+final class Documents {
+  static final String UNRENDERED =
+      "This is part of a Helm chart, not a manifest. Render the chart first:"
+          + " helm template NAME CHART | cascade import -";
+
+  private static final Pattern TEMPLATE =
+      Pattern.compile(
+          "(?m)^ {0,8}\\{\\{|\\{\\{-? ?(\\.Values|\\.Release|\\.Chart|include |template |toYaml )");
+
+  private Documents() {}
+
+  static String text(Input input) {
+    try (InputStream stream = input.open()) {
+      byte[] bytes = stream.readNBytes(ScenarioSource.MAX_BYTES + 1);
+      if (bytes.length > ScenarioSource.MAX_BYTES) {
+        throw new ImportException(
+            input.name(),
+            "The file has more than 16 MiB. Maybe write one file for each namespace?");
+      }
+      return FileText.of(bytes);
+    } catch (CharacterCodingException notText) {
+      throw new ImportException(
+          input.name(), "The file is not Unicode text, or is cut off. Maybe save it as UTF-8?");
+    } catch (IOException unreadable) {
+      throw new ImportException(input.name(), "The file cannot be read to its end.");
+    }
+  }
+
+  /** The documents that are not empty. */
+  static List<Node> parse(String name, String text) {
+    // Several calls of kubectl print JSON objects with nothing between them.
+    String separated = text.startsWith("{") ? text.replaceAll("(?m)^}(\\R)\\{", "}$1--- {") : text;
+    Problems problems = new Problems();
+    List<Tree> trees = YamlParser.parseForeign(new ScenarioSource(name, separated), problems);
+    if (!problems.errors().isEmpty()) {
+      ScenarioProblem first = problems.errors().get(0);
+      boolean isTemplate = !text.contains("# Source: ") && isTemplate(text);
+      throw new ImportException(
+          name + ":" + first.location().line(), isTemplate ? UNRENDERED : first.message());
+    }
+    return trees.stream().map(Node::of).filter(Node::exists).toList();
+  }
+
+  static boolean isTemplate(String text) {
+    return TEMPLATE.matcher(text).find();
+  }
+}

@@ -1,0 +1,75 @@
+package dev.cascade.cli.importer.manifest;
+
+import dev.cascade.cli.importer.draft.Draft;
+import dev.cascade.cli.importer.draft.Input;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** Reads Kubernetes and Istio manifests, and compose files. */
+public final class Manifests {
+  private static final Pattern MANIFEST = Pattern.compile("(?m)^(- )?[\"']?apiVersion[\"']? *:");
+  private static final Pattern SCENARIO = Pattern.compile("(?m)^apiVersion: *[\"']?cascade/");
+  private static final Pattern COMPOSE =
+      Pattern.compile("(?m)^(services: *(#.*)?$|services: *[{&]|include: *$|x-[\\w.-]+: *&)");
+  private static final Pattern JSON =
+      Pattern.compile("\"apiVersion\" *: *\"(?!cascade/)|\"services\" *: *\\{");
+  private static final Pattern KUSTOMIZATION = Pattern.compile("(?m)^(resources|bases): *\\R *- ");
+
+  private Manifests() {}
+
+  /** Whether a file that begins with this text is for {@link #read}, if only to be refused. */
+  public static boolean recognises(String head) {
+    if (head.stripLeading().startsWith("{") && !head.stripLeading().startsWith("{{")) {
+      return JSON.matcher(head).find();
+    }
+    return !SCENARIO.matcher(head).find()
+        && (MANIFEST.matcher(head).find()
+            || COMPOSE.matcher(head).find()
+            || KUSTOMIZATION.matcher(head).find()
+            || Variables.isEnvFile(head));
+  }
+
+  /**
+   * Reads the files as one system.
+   *
+   * @throws ImportException if one is broken, cut off, or has yet to be rendered
+   */
+  public static Draft read(List<Input> inputs) {
+    Draft draft = new Draft();
+    Notes notes = new Notes();
+    KubernetesObjects objects = new KubernetesObjects(notes);
+    List<Input> composeFiles = new ArrayList<>();
+    List<Input> envFiles = new ArrayList<>();
+    for (Input input : inputs) {
+      String text = Documents.text(input);
+      if (!MANIFEST.matcher(text).find()
+          && !COMPOSE.matcher(text).find()
+          && Variables.isEnvFile(text)) {
+        envFiles.add(input);
+        continue;
+      }
+      List<Node> documents = Documents.parse(input.name(), text);
+      if (documents.stream().anyMatch(Manifests::isCompose)) {
+        composeFiles.add(input);
+      } else {
+        objects.addFile(documents);
+      }
+    }
+    objects.checkKustomizations();
+    new Cluster(objects, draft, notes).read();
+    if (!composeFiles.isEmpty()) {
+      new Compose(new ComposeFiles(composeFiles, envFiles, notes), draft, notes).read();
+    } else if (!envFiles.isEmpty()) {
+      draft.note(envFiles.get(0).name(), "Files of variables apply only to compose files.");
+    }
+    notes.writeTo(draft);
+    return draft;
+  }
+
+  private static boolean isCompose(Node document) {
+    return !document.get("apiVersion").exists()
+        && document.entries().keySet().stream()
+            .anyMatch(key -> key.matches("services|include|x-.*"));
+  }
+}

@@ -1,0 +1,308 @@
+package dev.cascade.cli.importer.manifest;
+
+import dev.cascade.cli.importer.draft.Draft;
+import dev.cascade.cli.importer.draft.Keys;
+import dev.cascade.cli.importer.manifest.ClusterNames.Backend;
+import dev.cascade.cli.importer.manifest.KubernetesObjects.Item;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Reads where the VirtualServices and DestinationRules of Istio send requests. */
+final class Mesh {
+  static final String NO_TARGET = "Routes to Services or subsets that the files lack are left out";
+
+  private static final Pattern SECRET_HEADER =
+      Pattern.compile("(?i).*(auth|cookie|token|key|secret|password).*");
+
+  private final KubernetesObjects objects;
+  private final ClusterNames names;
+  private final Draft draft;
+  private final Notes notes;
+  private final List<Item> rules;
+
+  /** The services and groups behind gateways. */
+  final Map<String, Node> exposed = new LinkedHashMap<>();
+
+  Mesh(KubernetesObjects objects, ClusterNames names, Draft draft, Notes notes) {
+    this.objects = objects;
+    this.names = names;
+    this.draft = draft;
+    this.notes = notes;
+    this.rules = objects.all("DestinationRule");
+  }
+
+  void read() {
+    Map<Backend, Node> routes = new LinkedHashMap<>();
+    List<Item> services = objects.all("VirtualService");
+    for (Item service : services) {
+      List<Node> gateways = service.spec("gateways").items();
+      if (gateways.isEmpty() || gateways.stream().anyMatch(one -> one.text().equals("mesh"))) {
+        for (Node host : service.spec("hosts").items()) {
+          Backend backend = names.backend(service.namespace(), host.text());
+          if (backend != null && !backend.members.isEmpty()) {
+            routes.put(backend, route(service, backend));
+          } else if (gateways.isEmpty()) {
+            notes.add(host, NO_TARGET, service.title());
+          }
+        }
+      }
+    }
+    services.stream()
+        .filter(
+            service ->
+                service.spec("gateways").items().stream()
+                    .anyMatch(one -> !one.text().equals("mesh")))
+        .forEach(service -> expose(service, routes.keySet()));
+    for (Backend backend : names.backends) {
+      Item rule = rule(backend);
+      Node route = routes.get(backend);
+      boolean isMeshed =
+          rule != null || route != null || backend.members.stream().anyMatch(this::hasSidecar);
+      String target = backend.target;
+      // A second Service of the same pods must not replace the rules of the first by defaults.
+      if (isMeshed
+          && target != null
+          && !target.isEmpty()
+          && (rule != null || route != null || !draft.callsTo.containsKey(target))) {
+        MeshPolicy policy = new MeshPolicy(backend, notes);
+        Node none = new Node(null, backend.item.node().location());
+        Keys keys =
+            policy.read(
+                route == null ? none : route, rule == null ? none : rule.spec("trafficPolicy"));
+        if (!keys.all().isEmpty()) {
+          draft.callsTo.put(target, keys);
+        }
+      }
+    }
+    for (Item rule : rules) {
+      if (names.backend(rule.namespace(), rule.spec("host").text()) == null) {
+        notes.add(
+            rule.node(),
+            "Rules for hosts that are no Service of the files are left out",
+            rule.title());
+      }
+      rule.spec("subsets")
+          .items()
+          .forEach(one -> notes.leftOut(one, "a subset of " + rule.name(), "trafficPolicy"));
+    }
+  }
+
+  private boolean hasSidecar(Workload workload) {
+    Node metadata = workload.pod().get("metadata");
+    String key = "sidecar.istio.io/inject";
+    Node own = metadata.get("labels", key).or(metadata.get("annotations", key));
+    Item namespace = objects.find("Namespace", "", workload.item().namespace());
+    if (own.exists() || namespace == null) {
+      return own.text().equals("true");
+    }
+    Node labels = namespace.node().get("metadata", "labels");
+    return labels.text("istio-injection").equals("enabled") || labels.get("istio.io/rev").exists();
+  }
+
+  private @Nullable Item rule(Backend backend) {
+    return rules.stream()
+        .filter(rule -> backend.equals(names.backend(rule.namespace(), rule.spec("host").text())))
+        .findFirst()
+        .orElse(null);
+  }
+
+  private void expose(Item service, Set<Backend> routed) {
+    for (Node route : service.spec("http").items()) {
+      List<Node> destinations = route.items("route");
+      boolean isRouted =
+          destinations.stream().map(one -> backend(service, one)).allMatch(routed::contains);
+      boolean isChoice =
+          destinations.size() > 1
+              || destinations.stream().anyMatch(one -> one.get("destination", "subset").exists());
+      String split = isChoice && !isRouted ? split(service, destinations) : null;
+      if (!isRouted) {
+        notes.leftOut(
+            route, "the gateway's " + service.title(), "timeout", "retries", "fault", "mirror");
+      }
+      for (Node destination : destinations) {
+        String target =
+            split != null
+                ? split
+                : names.find(service.namespace(), destination.text("destination", "host"));
+        if (target == null) {
+          notes.add(destination, NO_TARGET, service.title());
+        } else {
+          exposed.putIfAbsent(target, destination);
+        }
+      }
+    }
+  }
+
+  /** Returns a new group that divides requests among destinations, or the only one; else null. */
+  @Nullable String split(Item owner, List<Node> destinations) {
+    List<Workload> members =
+        destinations.stream().flatMap(one -> members(owner, one).stream()).distinct().toList();
+    if (members.size() < 2 || members.stream().anyMatch(one -> one.program().isStore())) {
+      return members.size() == 1 ? members.get(0).service().name : null;
+    }
+    Draft.Group group = names.group(owner, members);
+    weigh(group, owner, destinations);
+    return group.name();
+  }
+
+  /** Applies the routes of a Service, and returns the one for requests that match no condition. */
+  private Node route(Item service, Backend backend) {
+    List<Node> routes = new ArrayList<>();
+    Node usual = service.spec("http");
+    for (Node route : service.spec("http").items()) {
+      notes.leftOut(route, service.title(), "fault", "mirror", "mirrors", "delegate");
+      if (route.items("match").isEmpty()
+          || route.items("match").stream().anyMatch(Mesh::matchesAll)) {
+        usual = route;
+        break;
+      }
+      routes.add(route);
+    }
+    notes.leftOut(service.spec(), service.title(), "tcp", "tls");
+    Set<Workload> members = new LinkedHashSet<>(backend.members);
+    Stream.concat(routes.stream(), Stream.of(usual))
+        .flatMap(route -> route.items("route").stream())
+        .forEach(destination -> members.addAll(members(service, destination)));
+    if (members.size() < 2 || members.stream().anyMatch(one -> one.program().isStore())) {
+      routes.forEach(
+          route ->
+              notes.leftOut(
+                  route, "a conditional route of " + service.name(), "timeout", "retries"));
+      return usual;
+    }
+    Draft.Group group = backend.target == null ? null : draft.groups.get(backend.target);
+    if (group == null) {
+      backend.members.forEach(one -> one.service().aliases.remove(backend.item.name()));
+      group = names.group(backend.item, List.copyOf(members));
+      backend.target = group.name();
+    }
+    for (Workload member : members) {
+      if (!group.members().contains(member.service().name)) {
+        group.members().add(member.service().name);
+      }
+    }
+    weigh(group, service, usual.items("route"));
+    routeByHeaders(group, service, routes);
+    return usual;
+  }
+
+  private static boolean matchesAll(Node match) {
+    return match.text("uri", "prefix").equals("/")
+        && List.of("uri", "name").containsAll(match.entries().keySet());
+  }
+
+  private void weigh(Draft.Group group, Item owner, List<Node> destinations) {
+    if (destinations.size() == 1
+        && members(owner, destinations.get(0)).size() == group.members().size()) {
+      return;
+    }
+    Map<String, Integer> weights = new LinkedHashMap<>();
+    for (Node destination : destinations) {
+      // A missing weight is 0 beside others in Istio, and 1 in the Gateway API.
+      boolean isIstio = destination.get("destination").exists();
+      int weight =
+          destinations.size() == 1 ? 100 : destination.get("weight").count(isIstio ? 0 : 1);
+      String subset = subset(group, owner, destination);
+      if (subset != null) {
+        weights.merge(subset, Math.min(weight, 1_000_000), Integer::sum);
+      }
+    }
+    if (weights.values().stream().anyMatch(weight -> weight > 0)) {
+      group.keys().put("weights", weights, destinations.get(0).origin());
+    }
+  }
+
+  private void routeByHeaders(Draft.Group group, Item service, List<Node> routes) {
+    List<Object> written = new ArrayList<>();
+    for (Node route : routes) {
+      notes.leftOut(route, "a conditional route of " + service.name(), "timeout", "retries");
+      for (Node match : route.items("match")) {
+        Map<String, Object> headers = new TreeMap<>();
+        match
+            .get("headers")
+            .entries()
+            .forEach(
+                (name, value) -> headers.put(name.toLowerCase(Locale.ROOT), value.text("exact")));
+        boolean isExact =
+            !headers.isEmpty()
+                && !headers.containsValue("")
+                && headers.keySet().stream().noneMatch(SECRET_HEADER.asMatchPredicate())
+                && List.of("headers", "name").containsAll(match.entries().keySet())
+                && route.items("route").size() == 1;
+        String subset = isExact ? subset(group, service, route.items("route").get(0)) : null;
+        if (subset != null) {
+          written.add(Keys.map("headers", headers, "to", subset));
+        } else if (!isExact) {
+          notes.add(
+              match,
+              "Conditional routes are left out, unless exact headers without credentials lead to one subset",
+              service.title());
+        }
+      }
+    }
+    if (!written.isEmpty()) {
+      group.keys().put("routes", written, routes.get(0).origin());
+    }
+  }
+
+  /** The name of a destination in a group: its only workload, or a subset that is added. */
+  private @Nullable String subset(Draft.Group group, Item owner, Node destination) {
+    List<String> members =
+        members(owner, destination).stream().map(one -> one.service().name).toList();
+    if (members.isEmpty()) {
+      notes.add(destination, NO_TARGET, owner.title());
+      return null;
+    }
+    if (members.size() == 1) {
+      return members.get(0);
+    }
+    Keys.Setting before = group.keys().get("subsets");
+    Map<Object, Object> subsets =
+        new LinkedHashMap<>(before == null ? Map.of() : (Map<?, ?>) before.value());
+    String name =
+        destination.get("destination", "subset").or(host(destination)).text().split("\\.", -1)[0];
+    while (name.equals("all")
+        || group.members().contains(name)
+        || !members.equals(subsets.getOrDefault(name, members))) {
+      name += "-subset";
+    }
+    subsets.put(name, members);
+    group.keys().put("subsets", subsets, destination.origin());
+    return name;
+  }
+
+  private static Node host(Node destination) {
+    return destination.get("destination", "host").or(destination.get("name"));
+  }
+
+  private @Nullable Backend backend(Item owner, Node destination) {
+    Node namespace = destination.get("namespace");
+    return names.backend(
+        namespace.exists() ? namespace.text() : owner.namespace(), host(destination).text());
+  }
+
+  private List<Workload> members(Item owner, Node destination) {
+    Backend backend = backend(owner, destination);
+    String subset = destination.text("destination", "subset");
+    if (backend == null || subset.isEmpty()) {
+      return backend == null ? List.of() : backend.members;
+    }
+    Item rule = rule(backend);
+    return (rule == null ? List.<Node>of() : rule.spec("subsets").items())
+        .stream()
+            .filter(one -> one.text("name").equals(subset))
+            .limit(1)
+            .flatMap(
+                one -> backend.members.stream().filter(member -> member.has(one.get("labels"))))
+            .toList();
+  }
+}

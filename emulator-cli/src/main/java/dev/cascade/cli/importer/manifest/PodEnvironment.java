@@ -1,0 +1,181 @@
+package dev.cascade.cli.importer.manifest;
+
+import dev.cascade.cli.importer.manifest.KubernetesObjects.Item;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Collects the variables, commands and mounted files of a workload's containers. */
+final class PodEnvironment {
+  /** Files that hold no configuration of calls: dashboards, pages, data and certificates. */
+  private static final Pattern NO_CONFIGURATION =
+      Pattern.compile("(?i).*(dashboard.*|\\.(html?|css|md|sql|csv|crt|pem|key|svg))");
+
+  private final KubernetesObjects objects;
+  private final Workload workload;
+  private final Notes notes;
+
+  private PodEnvironment(KubernetesObjects objects, Workload workload, Notes notes) {
+    this.objects = objects;
+    this.workload = workload;
+    this.notes = notes;
+  }
+
+  static void read(Workload workload, KubernetesObjects objects, Notes notes) {
+    PodEnvironment environment = new PodEnvironment(objects, workload, notes);
+    for (Node container : workload.containers()) {
+      if (!Product.isTelemetry(container.text("image"))) {
+        environment.read(container);
+      }
+    }
+    workload.pod().items("spec", "initContainers").forEach(environment::read);
+  }
+
+  private void read(Node container) {
+    Map<String, Setting> own = new LinkedHashMap<>();
+    Variables variables = new Variables();
+    for (Node source : container.items("envFrom")) {
+      boolean isSecret = source.get("secretRef").exists();
+      Node reference = source.get(isSecret ? "secretRef" : "configMapRef");
+      Map<String, Setting> data = data(isSecret, reference.text("name"), Setting.Kind.VARIABLE);
+      if (data == null
+          && !reference.text("optional").equals("true")
+          && workload.program().takesLoad()) {
+        notes.add(
+            reference,
+            "Calls may be missing, as the files lack the Secrets or ConfigMaps",
+            reference.text("name"));
+      } else if (data != null) {
+        data.forEach((key, setting) -> own.put(source.text("prefix") + key, setting));
+      }
+    }
+    own.forEach((key, setting) -> variables.values.put(key, String.valueOf(setting.value())));
+    Set<String> secrets = new TreeSet<>();
+    own.values().stream().filter(Setting::isSecret).forEach(setting -> secrets.add(setting.key()));
+    for (Node variable : container.items("env")) {
+      Setting setting = expanded(variable(variable), variables, secrets);
+      own.put(setting.key(), setting);
+      if (setting.value() != null) {
+        variables.values.put(setting.key(), setting.value());
+      }
+      if (setting.isSecret()) {
+        secrets.add(setting.key());
+      }
+    }
+    List<Setting> settings = workload.program().settings;
+    settings.addAll(own.values());
+    List<Setting> texts = new ArrayList<>();
+    String command = container.get("command").words() + " " + container.get("args").words();
+    Node place = container.get("args").or(container.get("command"));
+    texts.add(new Setting("the command", command, place, Setting.Kind.COMMAND, false));
+    container.items("volumeMounts").forEach(mount -> texts.addAll(files(mount)));
+    texts.forEach(text -> settings.add(expanded(text, variables, secrets)));
+  }
+
+  private static Setting expanded(Setting setting, Variables variables, Set<String> secrets) {
+    String written = setting.value();
+    if (written == null || written.indexOf('$') < 0) {
+      return setting;
+    }
+    // The password in a URL says nothing about its host.
+    boolean isSecret =
+        setting.isSecret()
+            || secrets.stream()
+                .anyMatch(key -> written.indexOf(key, written.lastIndexOf('@') + 1) >= 0);
+    String value = variables.expand(written, setting.place());
+    return new Setting(setting.key(), value, setting.place(), setting.kind(), isSecret);
+  }
+
+  private Setting variable(Node variable) {
+    String name = variable.text("name");
+    Node from = variable.get("valueFrom");
+    boolean isSecret = from.get("secretKeyRef").exists();
+    Node reference = from.get(isSecret ? "secretKeyRef" : "configMapKeyRef");
+    String value = variable.text("value");
+    if (reference.exists()) {
+      Map<String, Setting> data = data(isSecret, reference.text("name"), Setting.Kind.VARIABLE);
+      Setting source = data == null ? null : data.get(reference.text("key"));
+      if (source != null) {
+        return new Setting(name, source.value(), source.place(), source.kind(), isSecret);
+      }
+      value = data != null || reference.text("optional").equals("true") ? "" : null;
+    } else if (from.text("fieldRef", "fieldPath").equals("metadata.namespace")) {
+      value = workload.item().namespace().isEmpty() ? "default" : workload.item().namespace();
+    }
+    return new Setting(name, value, variable, Setting.Kind.VARIABLE, isSecret);
+  }
+
+  private List<Setting> files(Node mount) {
+    List<Node> sources = new ArrayList<>();
+    for (Node volume : workload.pod().items("spec", "volumes")) {
+      if (volume.text("name").equals(mount.text("name"))) {
+        sources.add(volume);
+        sources.addAll(volume.items("projected", "sources"));
+      }
+    }
+    List<Setting> files = new ArrayList<>();
+    for (Node source : sources) {
+      boolean isSecret = source.get("secret").exists();
+      Node reference = source.get(isSecret ? "secret" : "configMap");
+      String name = reference.get("secretName").or(reference.get("name")).text();
+      Map<String, Setting> data = data(isSecret, name, Setting.Kind.FILE);
+      if (data != null) {
+        data.values().stream()
+            .filter(file -> isMounted(file.key(), reference.items("items"), mount.text("subPath")))
+            .filter(file -> !NO_CONFIGURATION.matcher(file.key()).matches())
+            .forEach(files::add);
+      }
+    }
+    return files;
+  }
+
+  private static boolean isMounted(String key, List<Node> chosen, String subPath) {
+    if (chosen.isEmpty()) {
+      return subPath.isEmpty() || subPath.equals(key);
+    }
+    return chosen.stream()
+        .anyMatch(item -> item.text("key").equals(key) && item.text("path").startsWith(subPath));
+  }
+
+  /** The entries of a Secret or ConfigMap; null if the files lack it. */
+  private @Nullable Map<String, Setting> data(boolean isSecret, String name, Setting.Kind kind) {
+    Item source =
+        objects.find(isSecret ? "Secret" : "ConfigMap", workload.item().namespace(), name);
+    if (source == null) {
+      return null;
+    }
+    Map<String, Setting> data = new LinkedHashMap<>();
+    for (String section : List.of("data", "stringData")) {
+      source
+          .node()
+          .get(section)
+          .entries()
+          .forEach(
+              (key, value) -> {
+                String text =
+                    isSecret && section.equals("data") ? decoded(value.text()) : value.text();
+                // A file of one word is a variable under the file's name.
+                boolean isWord = text.strip().chars().noneMatch(Character::isWhitespace);
+                data.put(
+                    key,
+                    new Setting(key, text, value, isWord ? Setting.Kind.VARIABLE : kind, isSecret));
+              });
+    }
+    return data;
+  }
+
+  private static String decoded(String base64) {
+    try {
+      return new String(Base64.getMimeDecoder().decode(base64), StandardCharsets.UTF_8);
+    } catch (IllegalArgumentException encrypted) {
+      return "";
+    }
+  }
+}

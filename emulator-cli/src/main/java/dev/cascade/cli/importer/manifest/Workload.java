@@ -1,0 +1,84 @@
+package dev.cascade.cli.importer.manifest;
+
+import dev.cascade.cli.importer.draft.Service;
+import dev.cascade.cli.importer.manifest.KubernetesObjects.Item;
+import java.util.Comparator;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * A set of equal pods.
+ *
+ * @param pod their template, with metadata and spec
+ * @param replicas as written; -1 if the object does not say
+ */
+record Workload(Item item, Node pod, int replicas, Program program) {
+  private static final Pattern SIDECAR =
+      Pattern.compile(
+          "istio|linkerd|envoy|sql-proxy|oauth2-proxy|vault|daprd|reloader|sidecar|busybox");
+  private static final Pattern METRICS =
+      Pattern.compile(".*(metrics|prom|exporter|jmx|jolokia|debug|pprof|health).*");
+
+  Service service() {
+    return program.service;
+  }
+
+  List<Node> containers() {
+    return pod.items("spec", "containers");
+  }
+
+  /** The container of the program; the others are sidecars. */
+  Node main() {
+    String chosen = pod.text("metadata", "annotations", "kubectl.kubernetes.io/default-container");
+    Comparator<Node> order =
+        Comparator.comparing((Node container) -> !container.text("name").equals(chosen))
+            .thenComparing(container -> !container.text("name").equals(item.name()))
+            .thenComparing(Workload::isSidecar)
+            .thenComparing(container -> ports(container).isEmpty());
+    return containers().stream().min(order).orElse(pod.get("spec", "containers"));
+  }
+
+  private static boolean isSidecar(Node container) {
+    String image = Product.repository(container.text("image"));
+    String name = image.substring(image.lastIndexOf('/') + 1) + " " + container.text("name");
+    return Product.isTelemetry(image) || SIDECAR.matcher(name).find();
+  }
+
+  /** The ports of a container or a Service that serve requests. */
+  static List<Node> ports(Node owner) {
+    return owner.items("ports").stream()
+        .filter(port -> !METRICS.matcher(port.text("name")).matches())
+        .toList();
+  }
+
+  boolean hasPort(String name) {
+    return containers().stream()
+        .flatMap(container -> container.items("ports").stream())
+        .anyMatch(port -> port.text("name").equals(name));
+  }
+
+  /** Whether the pods have all these labels. */
+  boolean has(Node labels) {
+    Node own = pod.get("metadata", "labels");
+    return labels.entries().entrySet().stream()
+        .allMatch(label -> own.text(label.getKey()).equals(label.getValue().text()));
+  }
+
+  /** Whether a selector with matchLabels and matchExpressions selects the pods. */
+  boolean matches(Node selector) {
+    return has(selector.get("matchLabels"))
+        && selector.items("matchExpressions").stream().allMatch(this::satisfies);
+  }
+
+  private boolean satisfies(Node expression) {
+    Node label = pod.get("metadata", "labels", expression.text("key"));
+    boolean isListed =
+        expression.items("values").stream().anyMatch(value -> value.text().equals(label.text()));
+    return switch (expression.text("operator")) {
+      case "In" -> isListed;
+      case "NotIn" -> !isListed;
+      case "Exists" -> label.exists();
+      default -> !label.exists();
+    };
+  }
+}
