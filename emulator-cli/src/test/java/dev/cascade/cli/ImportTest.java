@@ -1,0 +1,213 @@
+package dev.cascade.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.withinPercentage;
+import static org.assertj.core.api.Assertions.tuple;
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.cascade.cli.option.OutputOptions;
+import dev.cascade.run.Emulation;
+import dev.cascade.run.result.Verdict;
+import dev.cascade.scenario.GuessedValue;
+import dev.cascade.scenario.ScenarioFile;
+import dev.cascade.scenario.ScenarioReader;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The command import, from files to a scenario that runs. */
+class ImportTest {
+  private static final String SECRET = "hunter2-zebra";
+  private static final String MANIFESTS = """
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: web}
+      spec:
+        replicas: 2
+        selector: {matchLabels: {app: web}}
+        template:
+          metadata: {labels: {app: web}}
+          spec:
+            containers:
+              - name: web
+                image: example/web
+                ports: [{containerPort: 8080}]
+                readinessProbe: {httpGet: {path: /, port: 8080}}
+                env: [{name: CART_URL, value: "http://cart-service:8080"}]
+      ---
+      apiVersion: v1
+      kind: Service
+      metadata: {name: web}
+      spec: {type: LoadBalancer, selector: {app: web}, ports: [{port: 8080}]}
+      ---
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: cart-service}
+      spec:
+        selector: {matchLabels: {app: cart}}
+        template:
+          metadata: {labels: {app: cart}}
+          spec:
+            containers:
+              - name: cart
+                image: example/cart
+                ports: [{containerPort: 8080}]
+                env:
+                  - {name: DATABASE_URL, value: "postgres://cart:hunter2-zebra@db:5432/cart"}
+                  - {name: WEB_ADDR, value: "web:8080"}
+      ---
+      apiVersion: v1
+      kind: Service
+      metadata: {name: cart-service}
+      spec: {selector: {app: cart}, ports: [{port: 8080}]}
+      ---
+      apiVersion: apps/v1
+      kind: StatefulSet
+      metadata: {name: db}
+      spec:
+        selector: {matchLabels: {app: db}}
+        template:
+          metadata: {labels: {app: db}}
+          spec:
+            containers: [{name: db, image: "postgres:16", ports: [{containerPort: 5432}]}]
+      ---
+      apiVersion: v1
+      kind: Service
+      metadata: {name: db}
+      spec: {selector: {app: db}, ports: [{port: 5432}]}
+      """;
+
+  @TempDir Path folder = Path.of("");
+
+  private Cli.Said importing(String... more) {
+    List<String> arguments = new ArrayList<>(List.of("import", "--out", folder.resolve("shop").toString()));
+    arguments.addAll(List.of(more));
+    return new Cli(folder).call(arguments.toArray(String[]::new));
+  }
+
+  private String file(String name, String text) { return new Cli(folder).file(name, text); }
+
+  private Path scenario() { return folder.resolve("shop/scenario.yaml"); }
+
+  private ScenarioFile read() { return new ScenarioReader(Models.catalog()).read(scenario()); }
+
+  /** Zipkin traces, ten a second: web takes 20 ms, of which cart takes 10 ms. */
+  private String traces(int count) {
+    String trace = """
+        {"traceId":"%1$016x","id":"1","kind":"SERVER","name":"get /buy","timestamp":%2$d,"duration":20000,"localEndpoint":{"serviceName":"web"}},
+        {"traceId":"%1$016x","id":"2","parentId":"1","kind":"CLIENT","name":"get /add","timestamp":%3$d,"duration":12000,"localEndpoint":{"serviceName":"web"}},
+        {"traceId":"%1$016x","id":"3","parentId":"2","kind":"SERVER","name":"get /add","timestamp":%4$d,"duration":10000,"localEndpoint":{"serviceName":"Cart"}}""";
+    return file("traces.txt", LongStream.rangeClosed(1, count).mapToObj(number -> {
+      long start = 1_700_000_000_000_000L + number * 100_000;
+      return trace.formatted(number, start, start + 4000, start + 5000);
+    }).collect(Collectors.joining(",\n", "[", "]")));
+  }
+
+  private static List<String> calls(JsonNode json) {
+    return json.get("calls").valueStream().map(call -> call.get("from").asText() + ">" + call.get("to").asText()).toList();
+  }
+
+  @Test
+  void manifestsGiveAHealthyScenarioWithoutSecretsAlsoIfServicesCallEachOther() throws IOException {
+    Cli.Said said = importing(file("shop.yaml", MANIFESTS), "-o", "json");
+
+    JsonNode json = OutputOptions.parse(said.out());
+    assertThat(json.get("scenario").asText()).isEqualTo(scenario().toString());
+    assertThat(json.get("services").valueStream().map(JsonNode::asText)).containsExactly("web", "cart-service", "db");
+    assertThat(calls(json)).containsExactlyInAnyOrder("web>cart-service", "cart-service>db", "cart-service>web");
+    assertThat(json.get("failed").asInt()).isZero();
+    assertThat(said.out() + said.err() + Files.readString(scenario())).doesNotContain(SECRET);
+    assertThat(Files.readString(scenario())).containsPattern("replicas: 2 +# read: shop.yaml:5");
+    assertThat(read().warnings()).isEmpty();
+    assertThat(Emulation.of(read(), List.of(), 7).run().verdict()).isEqualTo(Verdict.PASS);
+  }
+
+  @Test
+  void tracesMergeWithManifestsUnderOtherNamesAndAreCompared() {
+    Cli.Said said = importing(file("shop.yaml", MANIFESTS), traces(300), "-o", "json");
+
+    JsonNode json = OutputOptions.parse(said.out());
+    assertThat(json.get("services").valueStream().map(JsonNode::asText)).containsExactly("web", "cart-service", "db");
+    JsonNode median = json.at("/latency/0/percentiles/0");
+    assertThat(median.get("measured").asDouble()).isEqualTo(0.02);
+    assertThat(median.get("emulated").asDouble()).isCloseTo(0.02, withinPercentage(5));
+  }
+
+  @Test
+  void fewTracesAreNotJudged() {
+    Cli.Said said = importing(traces(8));
+
+    assertThat(said.out()).contains("Too few traces").doesNotContain("p50");
+    assertThat(said.out().lines().filter(line -> !line.contains(folder.toString()))).allMatch(line -> line.length() <= 80);
+  }
+
+  @Test
+  void importingAgainNeedsForceAndKeepsCorrections() throws IOException {
+    String manifests = file("shop.yaml", MANIFESTS);
+    String threads = "topology.cluster.deployments.web.server.threads";
+    importing(manifests);
+    assertThat(read().scenario().guesses()).extracting(GuessedValue::path, GuessedValue::value).contains(tuple(threads, "200"));
+    Files.writeString(folder.resolve("shop/values.yaml"), threads + ": 37\n");
+    Files.writeString(scenario(), "mine");
+
+    assertThat(importing(manifests).err()).contains("already exists", "--force");
+    assertThat(scenario()).hasContent("mine");
+    assertThat(importing(manifests, "--force").code()).isZero();
+    assertThat(read().text()).contains("threads: 37").doesNotContain("valuesFile");
+    assertThat(read().scenario().guesses()).extracting(GuessedValue::path).doesNotContain(threads);
+  }
+
+  @Test
+  void correctionOfAServiceThatIsGoneIsReportedAndKept() throws IOException {
+    Path values = Files.createDirectories(folder.resolve("shop")).resolve("values.yaml");
+    Files.writeString(values, "topology.cluster.deployments.gone.replicas: 3\n");
+
+    Cli.Said said = importing(file("shop.yaml", MANIFESTS));
+
+    assertThat(said.code()).isEqualTo(2);
+    assertThat(said.err()).contains("no longer fit", "values.yaml:1");
+    assertThat(values).content().contains("gone");
+  }
+
+  @Test
+  void valuesFileMustLieBesideTheScenario() throws IOException {
+    importing(file("shop.yaml", MANIFESTS));
+    Files.writeString(scenario(), Files.readString(scenario()).replace("valuesFile: values.yaml", "valuesFile: ../shop.yaml"));
+
+    assertThatThrownBy(this::read).hasMessageContaining("must lie beside the scenario");
+  }
+
+  @Test
+  void folderMayHoldPackedAndForeignFiles() throws IOException {
+    Path sources = Files.createDirectories(folder.resolve("k8s"));
+    try (OutputStream packed = new GZIPOutputStream(Files.newOutputStream(sources.resolve("all.yaml.gz")))) {
+      packed.write(MANIFESTS.replace("\n", "\r\n").getBytes(StandardCharsets.UTF_16));
+    }
+    Files.writeString(sources.resolve("package.json"), "{\"name\": \"other\"}");
+
+    Cli.Said said = importing(sources.toString());
+
+    assertThat(said.out()).contains("3 services, 3 calls", "package.json:1");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "name,age\nAda,36\n", "{\"name\": \"other\"}", "[{\"traceId\":\"1\",\"id\":\"1\",\"name\":\"get"})
+  void rejectsForeignAndTruncatedFilesWithoutWriting(String text) {
+    Cli.Said said = importing(file("input.json", text));
+
+    assertThat(said.code()).isEqualTo(2);
+    assertThat(said.err()).startsWith("cascade: ").contains("input.json");
+    assertThat(folder.resolve("shop")).doesNotExist();
+  }
+}
