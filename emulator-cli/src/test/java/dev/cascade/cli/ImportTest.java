@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.cascade.cli.option.OutputOptions;
 import dev.cascade.run.Emulation;
-import dev.cascade.run.result.Verdict;
+import dev.cascade.run.Verdict;
 import dev.cascade.scenario.GuessedValue;
 import dev.cascade.scenario.ScenarioFile;
 import dev.cascade.scenario.ScenarioReader;
@@ -158,13 +158,13 @@ class ImportTest {
     String threads = "topology.cluster.deployments.web.server.threads";
     importing(manifests);
     assertThat(read().scenario().guesses()).extracting(GuessedValue::path, GuessedValue::value).contains(tuple(threads, "200"));
-    Files.writeString(folder.resolve("shop/values.yaml"), threads + ": 37\n");
+    Files.writeString(folder.resolve("shop/values.yaml"), threads + ": 37\n" + threads.replace("threads", "queue.capacity: 38"));
     Files.writeString(scenario(), "mine");
 
     assertThat(importing(manifests).err()).contains("already exists", "--force");
     assertThat(scenario()).hasContent("mine");
     assertThat(importing(manifests, "--force").code()).isZero();
-    assertThat(read().text()).contains("threads: 37").doesNotContain("valuesFile");
+    assertThat(read().text()).contains("threads: 37", "capacity: 38").doesNotContain("valuesFile");
     assertThat(read().scenario().guesses()).extracting(GuessedValue::path).doesNotContain(threads);
   }
 

@@ -29,6 +29,7 @@ final class Lines {
   private final Map<Guess, String> guesses = new LinkedHashMap<>();
   private final Names guessNames = new Names();
   private final String folder;
+  private String subject = "";
 
   /** Begins a text whose comments leave this folder out of the names of files. */
   Lines(String folder) {
@@ -81,8 +82,17 @@ final class Lines {
             guess ->
                 guessNames.unique(
                     GuessedValue.PREFIX
-                        + key.replaceAll("([A-Z])", "-$1").toLowerCase(Locale.ROOT)));
+                        + guessName(key)));
     return "%s: $(%s)".formatted(key, name);
+  }
+
+  private String guessName(String key) {
+    return subject + key.replaceAll("([A-Z])", "-$1").toLowerCase(Locale.ROOT);
+  }
+
+  /** Sets the word that begins the names of further guesses; empty for none. */
+  void about(String word) {
+    subject = word.isEmpty() ? "" : word + "-";
   }
 
   /** A mapping on one line whose guesses are named one by one. */

@@ -1,5 +1,6 @@
 package dev.cascade.cli.importer;
 
+import java.util.regex.Pattern;
 import dev.cascade.cli.importer.draft.Operation;
 import dev.cascade.cli.importer.draft.Service;
 import java.util.LinkedHashMap;
@@ -11,6 +12,8 @@ import java.util.Set;
 /** Valid names that differ from each other, each as close to its original as possible. */
 final class Names {
   private static final int LONGEST = 63;
+
+  private static final Pattern GRPC_SERVICE = Pattern.compile("^/[\\w.]+\\.[A-Z]\\w*/");
 
   private final Set<String> taken = new LinkedHashSet<>();
 
@@ -26,7 +29,7 @@ final class Names {
     Names names = new Names();
     Map<String, String> byPath = new LinkedHashMap<>();
     for (Operation operation : service.operations) {
-      String name = plain(operation.path(), "root");
+      String name = plain(GRPC_SERVICE.matcher(operation.path()).replaceFirst(""), "root");
       byPath.put(operation.path(), names.unique(name.matches("[0-9]+") ? "path-" + name : name));
     }
     return byPath;

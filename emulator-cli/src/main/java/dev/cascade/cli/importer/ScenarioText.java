@@ -52,11 +52,13 @@ final class ScenarioText {
   String with(List<String> properties) {
     Lines lines = new Lines(folder);
     if (!draft.network.all().isEmpty()) {
+      lines.about("network");
       lines.line(2, "network:");
       lines.block(4, draft.network);
       lines.line(0, "");
     }
     topology(lines);
+    lines.about("load");
     lines.line(2, "load:");
     loads.forEach(load -> lines.item(4, load(load)));
     double rate = loads.stream().mapToDouble(Load::perSecond).sum();
@@ -93,6 +95,7 @@ final class ScenarioText {
   }
 
   private void topology(Lines lines) {
+    lines.about("");
     lines.line(2, "topology:");
     if (!placement.pods().isEmpty()) {
       cluster(lines);
@@ -106,6 +109,7 @@ final class ScenarioText {
   }
 
   private void cluster(Lines lines) {
+    lines.about("node");
     if (!placement.balancers().isEmpty()) {
       lines.line(
           4,
@@ -158,6 +162,7 @@ final class ScenarioText {
           keys.merge(group.keys())
               .merge(port == null ? new Keys() : ServiceText.shape("nodePorts", List.of(port))));
     }
+    lines.about("");
     lines.line(8, "deployments:");
     for (Service service : placement.pods()) {
       new ServiceText(lines, draft, placement, service).asDeployment(10);

@@ -1,5 +1,6 @@
 package dev.cascade.scenario.patch;
 
+import dev.cascade.scenario.GuessedValue;
 import dev.cascade.node.Suggestion;
 import dev.cascade.scenario.Forms;
 import dev.cascade.scenario.Location;
@@ -46,7 +47,7 @@ record Change(Operation operation, String path, Tree value, Location at) {
   /** The changed document. An invalid path is reported and changes nothing. */
   Mapping applyTo(Mapping document, Problems problems) {
     try {
-      return new Descent(problems).from(document);
+      return new Descent(document, problems).changed();
     } catch (BadPathException bad) {
       problems.error(at, String.valueOf(bad.getMessage()));
       return document;
@@ -70,16 +71,18 @@ record Change(Operation operation, String path, Tree value, Location at) {
   /** Descends the path, and rebuilds the nodes along it. */
   private final class Descent {
     private final List<String> segments = List.of(path.split("\\.", -1));
+    private final Mapping document;
     private final Problems problems;
 
-    Descent(Problems problems) {
+    Descent(Mapping document, Problems problems) {
+      this.document = document;
       this.problems = problems;
       if (segments.size() > MAX_DEPTH) {
         throw new BadPathException("The path has more than %d parts.".formatted(MAX_DEPTH));
       }
     }
 
-    Mapping from(Mapping document) {
+    Mapping changed() {
       String first = segments.get(0);
       if (first.equals(SPEC) || first.equals("metadata")) {
         Mapping changed = intoKey(document, 0, false);
@@ -119,7 +122,19 @@ record Change(Operation operation, String path, Tree value, Location at) {
       if (tree instanceof Mapping mapping) {
         return intoKey(mapping, depth, isIn(Section.TOPOLOGY, depth - 1));
       }
+      if (guessed((Scalar) tree) instanceof Mapping guess) {
+        return intoKey(guess, depth, false);
+      }
       throw isValue(segments.get(depth - 1), (Scalar) tree);
+    }
+
+    /** The guess that a value refers to, or null. A correction changes a copy, in one place. */
+    private @Nullable Tree guessed(Scalar scalar) {
+      String text = scalar.text();
+      return text.startsWith("$(" + GuessedValue.PREFIX)
+              && new ScenarioDocument(document).get(Section.CONFIGURATION) instanceof Mapping values
+          ? values.get(text.substring(2, text.length() - 1))
+          : null;
     }
 
     private BadPathException isValue(String key, Scalar scalar) {
@@ -258,7 +273,7 @@ record Change(Operation operation, String path, Tree value, Location at) {
         Mapping.Entry part = entry.getValue();
         Change below = new Change(operation, path + "." + entry.getKey(), part.value(), part.key());
         try {
-          Tree changed = below.new Descent(problems).into(result, segments.size());
+          Tree changed = below.new Descent(document, problems).into(result, segments.size());
           result = changed == null ? result : changed;
         } catch (BadPathException bad) {
           problems.error(part.key(), String.valueOf(bad.getMessage()));
