@@ -2,8 +2,9 @@ package dev.cascade.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.withinPercentage;
 import static org.assertj.core.api.Assertions.tuple;
+import static org.assertj.core.api.Assertions.withinPercentage;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.cascade.cli.option.OutputOptions;
 import dev.cascade.run.Emulation;
@@ -29,7 +30,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The command import, from files to a scenario that runs. */
 class ImportTest {
   private static final String SECRET = "hunter2-zebra";
-  private static final String MANIFESTS = """
+  private static final String MANIFESTS =
+      """
       apiVersion: apps/v1
       kind: Deployment
       metadata: {name: web}
@@ -91,31 +93,47 @@ class ImportTest {
   @TempDir Path folder = Path.of("");
 
   private Cli.Said importing(String... more) {
-    List<String> arguments = new ArrayList<>(List.of("import", "--out", folder.resolve("shop").toString()));
+    List<String> arguments =
+        new ArrayList<>(List.of("import", "--out", folder.resolve("shop").toString()));
     arguments.addAll(List.of(more));
     return new Cli(folder).call(arguments.toArray(String[]::new));
   }
 
-  private String file(String name, String text) { return new Cli(folder).file(name, text); }
+  private String file(String name, String text) {
+    return new Cli(folder).file(name, text);
+  }
 
-  private Path scenario() { return folder.resolve("shop/scenario.yaml"); }
+  private Path scenario() {
+    return folder.resolve("shop/scenario.yaml");
+  }
 
-  private ScenarioFile read() { return new ScenarioReader(Models.catalog()).read(scenario()); }
+  private ScenarioFile read() {
+    return new ScenarioReader(Models.catalog()).read(scenario());
+  }
 
   /** Zipkin traces, ten a second: web takes 20 ms, of which cart takes 10 ms. */
   private String traces(int count) {
-    String trace = """
+    String trace =
+        """
         {"traceId":"%1$016x","id":"1","kind":"SERVER","name":"get /buy","timestamp":%2$d,"duration":20000,"localEndpoint":{"serviceName":"web"}},
         {"traceId":"%1$016x","id":"2","parentId":"1","kind":"CLIENT","name":"get /add","timestamp":%3$d,"duration":12000,"localEndpoint":{"serviceName":"web"}},
         {"traceId":"%1$016x","id":"3","parentId":"2","kind":"SERVER","name":"get /add","timestamp":%4$d,"duration":10000,"localEndpoint":{"serviceName":"Cart"}}""";
-    return file("traces.txt", LongStream.rangeClosed(1, count).mapToObj(number -> {
-      long start = 1_700_000_000_000_000L + number * 100_000;
-      return trace.formatted(number, start, start + 4000, start + 5000);
-    }).collect(Collectors.joining(",\n", "[", "]")));
+    return file(
+        "traces.txt",
+        LongStream.rangeClosed(1, count)
+            .mapToObj(
+                number -> {
+                  long start = 1_700_000_000_000_000L + number * 100_000;
+                  return trace.formatted(number, start, start + 4000, start + 5000);
+                })
+            .collect(Collectors.joining(",\n", "[", "]")));
   }
 
   private static List<String> calls(JsonNode json) {
-    return json.get("calls").valueStream().map(call -> call.get("from").asText() + ">" + call.get("to").asText()).toList();
+    return json.get("calls")
+        .valueStream()
+        .map(call -> call.get("from").asText() + ">" + call.get("to").asText())
+        .toList();
   }
 
   @Test
@@ -124,8 +142,10 @@ class ImportTest {
 
     JsonNode json = OutputOptions.parse(said.out());
     assertThat(json.get("scenario").asText()).isEqualTo(scenario().toString());
-    assertThat(json.get("services").valueStream().map(JsonNode::asText)).containsExactly("web", "cart-service", "db");
-    assertThat(calls(json)).containsExactlyInAnyOrder("web>cart-service", "cart-service>db", "cart-service>web");
+    assertThat(json.get("services").valueStream().map(JsonNode::asText))
+        .containsExactly("web", "cart-service", "db");
+    assertThat(calls(json))
+        .containsExactlyInAnyOrder("web>cart-service", "cart-service>db", "cart-service>web");
     assertThat(json.get("failed").asInt()).isZero();
     assertThat(said.out() + said.err() + Files.readString(scenario())).doesNotContain(SECRET);
     assertThat(Files.readString(scenario())).containsPattern("replicas: 2 +# read: shop.yaml:5");
@@ -138,7 +158,8 @@ class ImportTest {
     Cli.Said said = importing(file("shop.yaml", MANIFESTS), traces(300), "-o", "json");
 
     JsonNode json = OutputOptions.parse(said.out());
-    assertThat(json.get("services").valueStream().map(JsonNode::asText)).containsExactly("web", "cart-service", "db");
+    assertThat(json.get("services").valueStream().map(JsonNode::asText))
+        .containsExactly("web", "cart-service", "db");
     JsonNode median = json.at("/latency/0/percentiles/0");
     assertThat(median.get("measured").asDouble()).isEqualTo(0.02);
     assertThat(median.get("emulated").asDouble()).isCloseTo(0.02, withinPercentage(5));
@@ -149,7 +170,8 @@ class ImportTest {
     Cli.Said said = importing(traces(8));
 
     assertThat(said.out()).contains("Too few traces").doesNotContain("p50");
-    assertThat(said.out().lines().filter(line -> !line.contains(folder.toString()))).allMatch(line -> line.length() <= 80);
+    assertThat(said.out().lines().filter(line -> !line.contains(folder.toString())))
+        .allMatch(line -> line.length() <= 80);
   }
 
   @Test
@@ -157,8 +179,12 @@ class ImportTest {
     String manifests = file("shop.yaml", MANIFESTS);
     String threads = "topology.cluster.deployments.web.server.threads";
     importing(manifests);
-    assertThat(read().scenario().guesses()).extracting(GuessedValue::path, GuessedValue::value).contains(tuple(threads, "200"));
-    Files.writeString(folder.resolve("shop/values.yaml"), threads + ": 37\n" + threads.replace("threads", "queue.capacity: 38"));
+    assertThat(read().scenario().guesses())
+        .extracting(GuessedValue::path, GuessedValue::value)
+        .contains(tuple(threads, "200"));
+    Files.writeString(
+        folder.resolve("shop/values.yaml"),
+        threads + ": 37\n" + threads.replace("threads", "queue.capacity: 38"));
     Files.writeString(scenario(), "mine");
 
     assertThat(importing(manifests).err()).contains("already exists", "--force");
@@ -183,7 +209,10 @@ class ImportTest {
   @Test
   void valuesFileMustLieBesideTheScenario() throws IOException {
     importing(file("shop.yaml", MANIFESTS));
-    Files.writeString(scenario(), Files.readString(scenario()).replace("valuesFile: values.yaml", "valuesFile: ../shop.yaml"));
+    Files.writeString(
+        scenario(),
+        Files.readString(scenario())
+            .replace("valuesFile: values.yaml", "valuesFile: ../shop.yaml"));
 
     assertThatThrownBy(this::read).hasMessageContaining("must lie beside the scenario");
   }
@@ -191,7 +220,8 @@ class ImportTest {
   @Test
   void folderMayHoldPackedAndForeignFiles() throws IOException {
     Path sources = Files.createDirectories(folder.resolve("k8s"));
-    try (OutputStream packed = new GZIPOutputStream(Files.newOutputStream(sources.resolve("all.yaml.gz")))) {
+    try (OutputStream packed =
+        new GZIPOutputStream(Files.newOutputStream(sources.resolve("all.yaml.gz")))) {
       packed.write(MANIFESTS.replace("\n", "\r\n").getBytes(StandardCharsets.UTF_16));
     }
     Files.writeString(sources.resolve("package.json"), "{\"name\": \"other\"}");
@@ -202,7 +232,13 @@ class ImportTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "name,age\nAda,36\n", "{\"name\": \"other\"}", "[{\"traceId\":\"1\",\"id\":\"1\",\"name\":\"get"})
+  @ValueSource(
+      strings = {
+        "",
+        "name,age\nAda,36\n",
+        "{\"name\": \"other\"}",
+        "[{\"traceId\":\"1\",\"id\":\"1\",\"name\":\"get"
+      })
   void rejectsForeignAndTruncatedFilesWithoutWriting(String text) {
     Cli.Said said = importing(file("input.json", text));
 

@@ -7,6 +7,7 @@ import dev.cascade.cli.importer.draft.Role;
 import dev.cascade.cli.importer.draft.Service;
 import dev.cascade.cli.importer.fit.Fit;
 import dev.cascade.cli.importer.fit.Fitting;
+import dev.cascade.cli.importer.manifest.Manifests;
 import dev.cascade.cli.importer.trace.TraceFiles;
 import dev.cascade.cli.importer.trace.Traces;
 import dev.cascade.scenario.GuessedValue;
@@ -72,7 +73,7 @@ public final class Importer {
       inputs.add(sources, standardInput, out);
       progress.accept("reading");
       if (!inputs.manifests.isEmpty()) {
-        throw new IllegalStateException("no reader");
+        deployed = Manifests.read(inputs.manifests);
       }
       List<Traces.Request> requests = List.of();
       if (!inputs.traces.isEmpty()) {

@@ -3,6 +3,7 @@ package dev.cascade.cli.importer;
 import dev.cascade.cli.importer.draft.Draft;
 import dev.cascade.cli.importer.draft.ImportException;
 import dev.cascade.cli.importer.draft.Input;
+import dev.cascade.cli.importer.manifest.Manifests;
 import dev.cascade.cli.importer.trace.TraceFiles;
 import dev.cascade.scenario.config.FileText;
 import java.io.BufferedInputStream;
@@ -162,7 +163,7 @@ final class Inputs implements AutoCloseable {
       }
     } else if (TraceFiles.recognises(head)) {
       traces.add(input);
-    } else if (head.contains("apiVersion")) {
+    } else if (Manifests.recognises(head)) {
       manifests.add(input);
     } else if (!isNamed) {
       notes.add(

@@ -79,10 +79,7 @@ final class Lines {
     String name =
         guesses.computeIfAbsent(
             new Guess(key, value, setting.origin().detail()),
-            guess ->
-                guessNames.unique(
-                    GuessedValue.PREFIX
-                        + guessName(key)));
+            guess -> guessNames.unique(GuessedValue.PREFIX + guessName(key)));
     return "%s: $(%s)".formatted(key, name);
   }
 

@@ -1,6 +1,5 @@
 package dev.cascade.cli.importer;
 
-import java.util.regex.Pattern;
 import dev.cascade.cli.importer.draft.Operation;
 import dev.cascade.cli.importer.draft.Service;
 import java.util.LinkedHashMap;
@@ -8,6 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** Valid names that differ from each other, each as close to its original as possible. */
 final class Names {

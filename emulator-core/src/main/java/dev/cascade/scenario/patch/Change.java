@@ -1,8 +1,8 @@
 package dev.cascade.scenario.patch;
 
-import dev.cascade.scenario.GuessedValue;
 import dev.cascade.node.Suggestion;
 import dev.cascade.scenario.Forms;
+import dev.cascade.scenario.GuessedValue;
 import dev.cascade.scenario.Location;
 import dev.cascade.scenario.Section;
 import dev.cascade.scenario.Timing;
