@@ -33,6 +33,7 @@ class TracedChainsIT {
   private static final int TRACED_SECONDS = 120;
   private static final int SATURATED_SECONDS = 45;
   private static final int WARMUP_SECONDS = 3;
+  private static final int DRAIN_SECONDS = 3;
 
   /** More than any first service has workers, and fewer than its queue holds. */
   private static final int CLIENTS = 32;
@@ -56,7 +57,7 @@ class TracedChainsIT {
 
   private static Setup setup(Object chain) {
     Map<String, Object> keys = new Yaml().load("{variants: null, trigger: null, steps: []}");
-    keys.put("duration", TRACED_SECONDS);
+    keys.put("duration", TRACED_SECONDS + DRAIN_SECONDS);
     Setup setup = Case.JSON.convertValue(Case.merged(chain, keys), Setup.class);
     setup
         .programs()

@@ -187,8 +187,7 @@ final class Capacity {
     if (limits.isEmpty()) {
       draft.note(
           "",
-          ("The traces of %d loads (%s) show no limit of threads or cores. Capacity is a guess, so"
-                  + " do not trust runs above %s/s.")
+          ("The traces of %d loads (%s) show no limit of threads or cores. Capacity is a guess; the traces only show that it is at least %s requests/s.")
               .formatted(rates.size(), loads, rounded(highest)));
     } else {
       String name = limits.get(0).getKey();
@@ -221,8 +220,7 @@ final class Capacity {
           if (last(samplesOf(name)).isEntry()) {
             draft.note(
                 "",
-                ("No span shows who waits for %s. If a proxy or load generator had %d connections"
-                        + " to it, that is what was measured as its threads.")
+                ("No span shows the waiting before %s, so emulated latency, which includes it, exceeds traced latency under load. If a proxy or load generator had %d connections to it, they were taken for its threads.")
                     .formatted(name, limit.count()));
           }
         });

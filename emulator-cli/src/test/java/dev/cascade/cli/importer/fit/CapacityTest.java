@@ -8,9 +8,11 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 
 import dev.cascade.cli.importer.draft.Draft;
 import dev.cascade.cli.importer.fit.QueueingChain.Server;
+import dev.cascade.cli.importer.trace.Traces;
 import dev.cascade.cli.importer.trace.Traces.Request;
 import dev.cascade.cli.importer.trace.Visit;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
@@ -218,6 +220,21 @@ class CapacityTest {
       levels.add(new QueueingChain(1, 1, chain).open(r -> interval, 60));
     }
     assertThat(fit(levels).limits()).isEmpty();
+  }
+
+  @Test
+  void fittingFindsTheLoadsAndTheirLimit() {
+    List<Request> requests = new ArrayList<>();
+    for (double rate : List.of(20.0, 37.5)) {
+      new QueueingChain(1, 1, List.of(FRONT, BACK))
+          .open(exponential(1 / rate), 60)
+          .forEach(r -> requests.add(new Request(r.hash(), rate + ".json", null, r.root())));
+    }
+    requests.sort(Comparator.comparingLong(request -> request.root().startMicros()));
+    Fit fit = Fitting.of(new Traces(requests, 1, new Draft()));
+    assertThat(fit.levels()).hasSize(2);
+    assertThat(fit.draft().service("back").config.all())
+        .hasEntrySatisfying("threads", threads -> assertThat(threads.value()).isEqualTo(4));
   }
 
   @Test
