@@ -52,13 +52,12 @@ final class Gaps {
         .filter(service -> !service.operations.isEmpty())
         .forEach(service -> gaps.traced.add(service.name));
     services.forEach(gaps::settleWorker);
+    draft.groups.keySet().forEach(group -> gaps.equalize(Calls.behind(draft, group)));
     // Circles are cut at the call that leads back towards the users.
     draft.entries.forEach(entry -> Calls.behind(draft, entry.target()).forEach(gaps::fill));
     services.stream().filter(service -> !isCalled(draft, service)).forEach(gaps::fill);
     services.forEach(gaps::fill);
-    for (Draft.Group group : draft.groups.values()) {
-      gaps.equalize(Calls.behind(draft, group.name()));
-    }
+    draft.groups.keySet().forEach(group -> gaps.equalize(Calls.behind(draft, group)));
   }
 
   static boolean isCalled(Draft draft, Service service) {
@@ -158,8 +157,8 @@ final class Gaps {
   }
 
   /**
-   * Stores often have no spans, and their time is then part of the caller's own: each operation
-   * gets a call that costs nothing. Other calls would have shown in the traces, and get no load.
+   * If no store of a kind has spans, its time is part of the caller's own: each operation gets a
+   * call that costs nothing. Other calls would have shown in the traces, and get no load.
    */
   private void addUntracedCalls(Service service) {
     Set<String> seen =
@@ -178,7 +177,8 @@ final class Gaps {
           }
           Service callee = callees.get(0);
           boolean isStore = callee.role == Role.DATABASE || callee.role == Role.CACHE;
-          if (isStore && !traced.contains(callee.name)) {
+          if (isStore
+              && traced.stream().noneMatch(name -> draft.service(name).role == callee.role)) {
             fill(callee);
             String path = callee.role == Role.DATABASE ? UNTRACED : mainPath(callee);
             if (callee.role == Role.DATABASE) {

@@ -236,7 +236,15 @@ final class Merge {
   private void addTraced(Service given) {
     String name = tracedName(given.name);
     Draft.Group group = merged.groups.get(name);
-    for (String member : group == null ? List.of(name) : group.members()) {
+    List<String> members = group == null ? List.of(name) : group.members();
+    List<String> seen = members.stream().filter(given.aliases::contains).toList();
+    if (!seen.isEmpty() && seen.size() < members.size()) {
+      merged.note(
+          "",
+          "Of %s, the traces show only %s. The other versions make no calls here."
+              .formatted(name, String.join(", ", seen)));
+    }
+    for (String member : seen.isEmpty() ? members : seen) {
       boolean isNew = !merged.services.containsKey(member);
       Service service = merged.service(member);
       if (isNew || service.role == Role.WORKER) {
