@@ -5,14 +5,23 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Writes a sample of durations as the simplest distribution that fits, with the sample's mean. */
 final class Durations {
-  /** The mean distance between fitted and measured quantiles may be this share of the mean. */
-  private static final double TOLERANCE = 0.08;
+  /**
+   * The weighted mean distance between fitted and measured quantiles may be this share of the mean.
+   */
+  private static final double TOLERANCE = 0.07;
 
   private static final int MAX_PARTS = 4;
+  private static final int CUTS = 20;
 
   /** A part of a mixture needs this many observations. */
   private static final int MIN_PART = 5;
@@ -25,6 +34,10 @@ final class Durations {
 
   /** Keeps the p99 within the 200 medians that a scenario accepts. */
   private static final double MAX_SIGMA = 2.2;
+
+  /** Evenly spaced quantiles of the standard normal distribution. */
+  private static final double[] NORMAL =
+      IntStream.range(0, 2000).mapToDouble(i -> normal((i + 0.5) / 2000)).toArray();
 
   /**
    * A lognormal distribution for a range of the sorted sample.
@@ -50,7 +63,8 @@ final class Durations {
   static Fitted fit(double[] micros, double scaleMicros) {
     double[] sorted = reduced(micros);
     double mean = mean(sorted);
-    double allowed = TOLERANCE * Math.max(mean, scaleMicros);
+    double scale = Math.max(mean, scaleMicros);
+    double allowed = TOLERANCE * scale;
     if (sorted.length < MIN_PART
         || mean(Arrays.stream(sorted).map(x -> Math.abs(x - mean)).toArray()) <= allowed / 2) {
       return new Fitted(text(mean), mean);
@@ -59,16 +73,13 @@ final class Durations {
     double noise = 0;
     for (int i = 1; i < sorted.length; i++) {
       double p = (double) i / sorted.length;
-      noise += (sorted[i] - sorted[i - 1]) * Math.sqrt(p * (1 - p) / micros.length) / 2;
+      noise +=
+          (sorted[i] - sorted[i - 1])
+              * weight(sorted[i], scale)
+              * Math.sqrt(p * (1 - p) / micros.length)
+              / 2;
     }
-    List<Part> parts = new ArrayList<>(List.of(part(sorted, 0, sorted.length)));
-    while (parts.size() < MAX_PARTS
-        && parts.stream().mapToDouble(Part::error).sum()
-            > Math.max(allowed, noise) * sorted.length) {
-      if (!split(parts, sorted)) {
-        break;
-      }
-    }
+    List<Part> parts = fewestParts(sorted, scale, Math.max(allowed, noise) * sorted.length);
     double most =
         parts.stream()
             .mapToDouble(p -> p.mean() * StrictMath.exp(p.sigma() * (Z_MILLION - p.sigma() / 2)))
@@ -85,34 +96,48 @@ final class Durations {
     return new Fitted(Keys.map("distribution", "mixture", "parts", written), most);
   }
 
-  /** Makes the split that removes most error; returns false if none removes any. */
-  private static boolean split(List<Part> parts, double[] sorted) {
-    double bestGain = 0;
-    int index = -1;
-    List<Part> halves = List.of();
-    for (int i = 0; i < parts.size(); i++) {
-      Part whole = parts.get(i);
-      for (int cut = whole.from() + MIN_PART;
-          cut <= whole.to() - MIN_PART;
-          cut += 1 + sorted.length / 110) {
-        Part lower = part(sorted, whole.from(), cut);
-        Part upper = part(sorted, cut, whole.to());
-        double gain = whole.error() - lower.error() - upper.error();
-        if (gain > bestGain) {
-          bestGain = gain;
-          index = i;
-          halves = List.of(lower, upper);
+  /** Returns the best division into the fewest ranges that keep within an error. */
+  private static List<Part> fewestParts(double[] sorted, double scale, double allowed) {
+    int count = sorted.length;
+    List<Part> best = List.of(part(sorted, 0, count, scale));
+    if (error(best) <= allowed) {
+      return best;
+    }
+    // Cuts lie at even distances, and at the widest jumps, which part the modes.
+    TreeSet<Integer> cuts = new TreeSet<>(List.of(0, count - MIN_PART, count));
+    IntStream.range(1, CUTS).forEach(i -> cuts.add(i * count / CUTS));
+    IntStream.range(1, count)
+        .boxed()
+        .sorted(Comparator.comparingDouble(i -> (1 + sorted[i - 1]) / (1 + sorted[i])))
+        .limit(MAX_PARTS)
+        .forEach(cuts::add);
+    List<Part> ranges = new ArrayList<>();
+    cuts.forEach(
+        from ->
+            cuts.tailSet(from + MIN_PART).forEach(to -> ranges.add(part(sorted, from, to, scale))));
+    Map<Integer, List<Part>> upTo = new TreeMap<>(Map.of(0, List.of()));
+    for (int parts = 1; parts <= MAX_PARTS && error(best) > allowed; parts++) {
+      Map<Integer, List<Part>> longer = new TreeMap<>(upTo);
+      for (Part range : ranges) {
+        List<Part> before = upTo.get(range.from());
+        if (before != null) {
+          longer.merge(
+              range.to(),
+              Stream.concat(before.stream(), Stream.of(range)).toList(),
+              (one, other) -> error(one) <= error(other) ? one : other);
         }
       }
+      upTo = longer;
+      best = upTo.getOrDefault(count, best);
     }
-    if (index >= 0) {
-      parts.remove(index);
-      parts.addAll(index, halves);
-    }
-    return index >= 0;
+    return best;
   }
 
-  private static Part part(double[] sorted, int from, int to) {
+  private static double error(List<Part> parts) {
+    return parts.stream().mapToDouble(Part::error).sum();
+  }
+
+  private static Part part(double[] sorted, int from, int to, double scale) {
     int count = to - from;
     double sum = 0;
     double upper = 0;
@@ -126,10 +151,18 @@ final class Durations {
     double error = 0;
     for (int i = 0; i < count; i++) {
       double quantile =
-          sum / count * StrictMath.exp(sigma * (normal((i + 0.5) / count) - sigma / 2));
-      error += Math.abs(quantile - sorted[from + i]);
+          sum
+              / count
+              * StrictMath.exp(
+                  sigma * (NORMAL[(int) ((i + 0.5) / count * NORMAL.length)] - sigma / 2));
+      error += Math.abs(quantile - sorted[from + i]) * weight(sorted[from + i], scale);
     }
     return new Part(from, to, sum / count, sigma, error);
+  }
+
+  /** An error counts more at a short duration, where it moves the median of a sum. */
+  private static double weight(double micros, double scale) {
+    return Math.max(1, 2 * scale / (scale + micros));
   }
 
   /** Returns a quantile of the standard normal distribution, by Tukey's lambda approximation. */

@@ -63,15 +63,15 @@ public final class Fitting {
     traces.requests().stream().filter(this::show).forEach(fitted::add);
     Graph graph = new Graph(capacity.unloaded(fitted), names);
     for (Node node : graph.nodes) {
+      node.isCpu = capacity.cpuShare(node.name.service()) > 0;
       Flows.arrange(node, draft);
       OwnTimes.measure(node);
     }
-    Spread.fit(graph.entries.values());
+    noteSpread(Spread.correct(graph.entries.values()));
     Map<Node, Operation> written = new LinkedHashMap<>();
     for (Node entry : graph.entries.values()) {
       for (Node node : entry.reached()) {
-        written.computeIfAbsent(
-            node, n -> Operations.write(n, capacity.cpuShare(n.name.service()) > 0, draft));
+        written.computeIfAbsent(node, n -> Operations.write(n, draft));
       }
     }
     graph.nodes.forEach(
@@ -84,7 +84,7 @@ public final class Fitting {
         "default",
         Keys.map("latency", OwnTimes.LINK_MICROS + "us"),
         Origin.guessed("the calls' work has the measured network time"));
-    graph.entries.values().stream().filter(entry -> entry.spread != 1).forEach(this::noteSpread);
+
     addEntries(lowest);
 
     Set<Long> used = new TreeSet<>(fitted.stream().map(Request::hash).toList());
@@ -112,15 +112,17 @@ public final class Fitting {
     }
   }
 
-  private void noteSpread(Node entry) {
-    draft.note(
-        "",
-        "The parts of %s at %s are correlated, but a scenario draws each by itself. To give the measured total, their durations are %s than measured (power %s), with the same means."
-            .formatted(
-                entry.path,
-                entry.name.service(),
-                entry.spread > 1 ? "spread wider" : "spread less",
-                entry.spread));
+  private void noteSpread(List<Node> entries) {
+    if (!entries.isEmpty()) {
+      draft.note(
+          "",
+          ("The parts of a request are correlated, but a scenario draws each by itself. So the durations"
+                  + " under %s are adjusted to give the measured total: means by up to 5 %%, single quantiles by up to half.")
+              .formatted(
+                  entries.stream()
+                      .map(entry -> entry.name.service() + entry.path)
+                      .collect(Collectors.joining(", "))));
+    }
   }
 
   private Map<Name, List<Request>> byEntry(List<Request> requests) {
@@ -159,7 +161,7 @@ public final class Fitting {
             (name, requests) -> {
               List<Long> micros =
                   requests.stream()
-                      .filter(r -> !used.contains(r.hash()) && !r.root().isFailed())
+                      .filter(r -> !used.contains(r.hash()))
                       .map(r -> r.root().micros())
                       .sorted()
                       .toList();

@@ -77,6 +77,7 @@ final class Flows {
             .orElseThrow();
     List<Step> moved = calls.subList(kept.size(), calls.size());
     moved.forEach(step -> step.share = Math.min(1, step.share / head.share / head.repeat));
+    moved.forEach(step -> step.isTied = false);
     moved.get(0).isParallel = false;
     head.then = shortened(Stream.concat(head.then.stream(), moved.stream()).toList());
     return kept;
@@ -197,6 +198,13 @@ final class Flows {
         head.isParallel = !heads.isEmpty();
         heads.add(lead(head, following, visits));
       }
+    }
+    Step first = heads.get(0);
+    if (canLead(first)
+        && first.then.isEmpty()
+        && first.share < DEPENDENT_SHARE
+        && heads.stream().allMatch(head -> dependsOn(head, first) && dependsOn(first, head))) {
+      heads.stream().skip(1).forEach(head -> head.isTied = true);
     }
     return heads;
   }

@@ -29,8 +29,8 @@ final class Node {
   /** Own time that belongs to no call, in microseconds, for each typical visit. */
   double[] own = {};
 
-  /** The exponent that {@link Spread} gave to its durations. */
-  double spread = 1;
+  /** Whether its own time is CPU time. */
+  boolean isCpu;
 
   /** The longest single draw of its written durations and those of its callees. */
   double tailMicros;

@@ -19,7 +19,7 @@ final class Operations {
   private static final double NEGLIGIBLE = 0.02;
 
   /** Durations are fitted no finer than one that is this share of their operation's. */
-  private static final double SCALE = 0.2;
+  private static final double SCALE = 0.3;
 
   /** Fewer visits give no error share. */
   private static final int MIN_VISITS = 20;
@@ -31,27 +31,24 @@ final class Operations {
   private static final int TIMEOUT_FACTOR = 3;
 
   private final Node node;
-  private final boolean isCpu;
+
   private final double meanMicros;
   private double negligibleMicros;
 
-  private Operations(Node node, boolean isCpu) {
+  private Operations(Node node) {
     this.node = node;
-    this.isCpu = isCpu;
+
     this.meanMicros =
         node.typical.stream().mapToLong(i -> node.visits.get(i).micros()).average().orElse(0);
   }
 
-  /** Writes an operation whose callees have been written; own time is CPU time or waiting. */
-  static Operation write(Node node, boolean isCpu, Draft draft) {
-    Operations writer = new Operations(node, isCpu);
+  /** Writes an operation whose callees have been written. */
+  static Operation write(Node node, Draft draft) {
+    Operations writer = new Operations(node);
     List<Call> calls = writer.calls(node.calls, 1);
     Keys keys = new Keys();
-    double[] own =
-        Arrays.stream(Spread.applied(node.own, node.spread))
-            .map(x -> x + writer.negligibleMicros)
-            .toArray();
-    keys.put(isCpu ? "cpu" : "hold", writer.written(own, 1), spans(own.length));
+    double[] own = Arrays.stream(node.own).map(x -> x + writer.negligibleMicros).toArray();
+    keys.put(node.isCpu ? "cpu" : "hold", writer.written(own, 1), spans(own.length));
     writer.putErrors(keys, draft);
     return new Operation(node.path, keys, calls);
   }
@@ -61,7 +58,7 @@ final class Operations {
     for (Step step : steps) {
       Origin origin = spans(step.made.stream().map(i -> step.in(i).size()).sum());
       Keys keys = new Keys();
-      if (Durations.rounded(step.share, 2) < 1) {
+      if (Durations.rounded(step.share, 2) < 1 && !step.isTied) {
         keys.put("share", percent(step.share), origin);
       }
       if (step.isParallel) {
@@ -83,34 +80,30 @@ final class Operations {
       }
       putTimeout(step, keys);
       node.tailMicros = Math.max(node.tailMicros, step.callee.tailMicros);
-      calls.add(
-          new Call(
-              step.callee.name.service(),
-              step.callee.path,
-              origin,
-              keys,
-              calls(step.then, outerShare * step.share)));
+      List<Call> then = new ArrayList<>(calls(step.then, outerShare * step.share));
+      Call call = new Call(step.callee.name.service(), step.callee.path, origin, keys, then);
+      (step.isTied ? calls.get(calls.size() - 1).then() : calls).add(call);
     }
     return calls;
   }
 
   private void putWork(Step step, double share, Keys keys, Origin origin) {
     double rounds = Math.max(1, step.repeat / step.concurrency);
-    double micros = rounds * Durations.mean(step.work());
+    double micros = rounds * (Durations.mean(step.cpu) + Durations.mean(step.hold));
     if (micros <= NEGLIGIBLE * meanMicros) {
       // Parallel calls wait side by side: only the first counts.
       negligibleMicros += step.isParallel ? 0 : share * micros;
       return;
     }
-    Object cpu = isCpu ? fitted(step.own, rounds) : null;
-    Object hold = fitted(isCpu ? step.outside : step.work(), rounds);
+    Object cpu = fitted(step.cpu, rounds);
+    Object hold = fitted(step.hold, rounds);
     if (cpu != null || hold != null) {
       keys.put("work", Keys.map("cpu", cpu, "hold", hold), origin);
     }
   }
 
   private @Nullable Object fitted(double[] micros, double rounds) {
-    return Durations.mean(micros) < 1 ? null : written(Spread.applied(micros, node.spread), rounds);
+    return Durations.mean(micros) < 1 ? null : written(micros, rounds);
   }
 
   private Object written(double[] micros, double rounds) {
@@ -124,7 +117,7 @@ final class Operations {
         step.hops.values().stream().flatMap(List::stream).mapToLong(Hop::micros).max().orElse(0);
     // Independent draws can add up to more than any measured call did.
     if (longest > TIMEOUT_MICROS / 100) {
-      longest = Math.max(longest, Arrays.stream(Spread.draw(step.callee, 1000)).max().orElse(0));
+      longest = Math.max(longest, Spread.longest(step.callee));
     }
     double timeout = Math.max(TIMEOUT_FACTOR * longest, longest + step.callee.tailMicros);
     if (timeout > TIMEOUT_MICROS) {

@@ -31,14 +31,14 @@ final class OwnTimes {
     this.node = node;
   }
 
-  /** Sets the own and outside times of an arranged operation and its steps. */
+  /** Sets the durations of an arranged operation and of its steps. */
   static void measure(Node node) {
     OwnTimes times = new OwnTimes(node);
     times.findSerial(node.calls);
     for (Step step : node.steps.values()) {
       int count = step.isAwaited ? step.made.stream().map(i -> step.in(i).size()).sum() : 0;
-      step.own = new double[count];
-      step.outside = new double[count];
+      step.cpu = new double[node.isCpu ? count : 0];
+      step.hold = new double[count];
     }
     node.own = node.typical.stream().mapToDouble(times::divide).toArray();
   }
@@ -59,7 +59,7 @@ final class OwnTimes {
       List<Hop> hops = step.isAwaited ? step.in(visit) : List.of();
       int position = positions.getOrDefault(step, 0);
       for (Hop hop : hops) {
-        step.outside[position] = Math.max(0, hop.micros() - hop.callee().micros());
+        step.hold[position] = Math.max(0, hop.micros() - hop.callee().micros());
         calls.add(new Made(step, position++, hop));
       }
       if (step.concurrency > 1 && !hops.isEmpty()) {
@@ -78,13 +78,13 @@ final class OwnTimes {
       long next = i + 1 < calls.size() ? calls.get(i + 1).hop().offsetMicros() : micros;
       double gap = Math.min(left, (double) (next - Intervals.end(last.hop())));
       if (gap > 0 && serial.contains(last.step())) {
-        last.step().own[last.index()] += gap;
+        (node.isCpu ? last.step().cpu : last.step().hold)[last.index()] += gap;
         left -= gap;
       }
     }
     for (Made call : calls) {
-      double[] outside = call.step().outside;
-      outside[call.index()] = Math.max(0, outside[call.index()] - 2 * LINK_MICROS);
+      double[] hold = call.step().hold;
+      hold[call.index()] = Math.max(0, hold[call.index()] - 2 * LINK_MICROS);
       positions.merge(call.step(), 1, Integer::sum);
     }
     return left;
@@ -118,8 +118,7 @@ final class OwnTimes {
     int count = step.in(visit).size();
     int position = positions.getOrDefault(step, 0);
     for (int i = 0; i < count; i++) {
-      step.outside[position + i] +=
-          Math.max(0, micros) / Math.ceil((double) count / step.concurrency);
+      step.hold[position + i] += Math.max(0, micros) / Math.ceil((double) count / step.concurrency);
     }
   }
 }

@@ -7,7 +7,6 @@ import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The calls of one operation to another; it becomes one call of the scenario. */
@@ -30,11 +29,14 @@ final class Step {
   boolean isParallel;
   List<Step> then = List.of();
 
-  /** The caller's own time after each call, in microseconds. */
-  double[] own = {};
+  /** Whether the call is made exactly if the parallel one before it is. */
+  boolean isTied;
 
-  /** The time that each call takes beyond the callee's visit, in microseconds. */
-  double[] outside = {};
+  /** The caller's CPU time after each call, in microseconds; empty if it is not known. */
+  double[] cpu = {};
+
+  /** All other time that the caller spends on each call beyond the callee's visit. */
+  double[] hold = {};
 
   Step(Node callee, boolean isAwaited) {
     this.callee = callee;
@@ -43,11 +45,6 @@ final class Step {
 
   List<Hop> in(int visit) {
     return hops.getOrDefault(visit, List.of());
-  }
-
-  /** Returns all the time that the caller spends on each call beyond the callee's visit. */
-  double[] work() {
-    return IntStream.range(0, own.length).mapToDouble(i -> own[i] + outside[i]).toArray();
   }
 
   /** Returns this step and all under its {@code then}. */

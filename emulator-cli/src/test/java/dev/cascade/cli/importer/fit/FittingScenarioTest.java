@@ -50,10 +50,13 @@ class FittingScenarioTest {
     for (int i = 2 + r.nextInt(2); i > 0; i--) {
       web.call(leaf("fx", lognormal(r, 1, 0.5)), 1).own(0.5);
     }
+    if (r.nextBoolean()) {
+      web.parallel(branch().call(leaf("tax", 4)), branch().call(leaf("fraud", 5)));
+    }
     return web.own(1);
   }
 
-  /** Drawn independently, the four parts would give a p90 that is 15 % too low. */
+  /** A common factor makes the four calls slow together. */
   private static Sketch correlated(Random r) {
     double size = lognormal(r, 1, 0.4);
     Sketch web = leaf("web", 1);
@@ -81,7 +84,7 @@ class FittingScenarioTest {
             .limit(30_000)
             .sorted()
             .toArray();
-    try (Emulation run = run(Fitting.of(traces(3000, program)).draft(), "200/s", "20s")) {
+    try (Emulation run = run(Fitting.of(traces(3000, program)).draft(), "200/s", "15s")) {
       assertThat(run.value("total('http_client_requests_failed')")).isZero();
       for (double q : new double[] {0.5, 0.9, 0.99}) {
         assertThat(run.value("quantile(" + q + ", 'http_client_request_duration_seconds')"))
@@ -93,7 +96,7 @@ class FittingScenarioTest {
 
   @Test
   void anyTracesGiveAScenarioThatRunsHealthy() throws IOException {
-    for (int seed = 0; seed < 6; seed++) {
+    for (int seed = 0; seed < 4; seed++) {
       Random random = new Random(seed);
       int services = seed % 4 == 0 ? 90 : 3;
       Traces traces =

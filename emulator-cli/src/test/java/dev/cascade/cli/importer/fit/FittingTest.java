@@ -107,6 +107,20 @@ class FittingTest {
   }
 
   @Test
+  void parallelCallsThatAreSkippedTogetherGoUnderTheFirst() {
+    Draft draft =
+        fit(
+            40,
+            r ->
+                r.nextBoolean()
+                    ? leaf("web", 1)
+                    : leaf("web", 1)
+                        .parallel(branch().call(leaf("a", 2)), branch().call(leaf("b", 2))));
+
+    assertThat(flow(first(draft, "web").calls())).isEqualTo("a [b parallel=true]");
+  }
+
+  @Test
   void inheritedErrorsAreNeitherOwnErrorsNorSkippedCalls() {
     Draft draft =
         fit(
@@ -250,6 +264,7 @@ class FittingTest {
   @Test
   void durationsTakeTheSimplestFormThatFits() {
     Random random = new Random(1);
+    int[] drawn = {0};
     Function<Supplier<Double>, Object> fit =
         draw ->
             Durations.fit(Stream.generate(draw).limit(5000).mapToDouble(x -> x).toArray(), 0)
@@ -258,8 +273,7 @@ class FittingTest {
     assertThat(fit.apply(() -> 4000 + 20 * random.nextGaussian())).isEqualTo("4ms");
     assertThat(fit.apply(() -> 4000 * Math.exp(0.5 * random.nextGaussian())).toString())
         .matches("\\{p50=(3.9|4|4.1)ms, p99=1[23](\\.\\d)?ms}");
-    assertThat(fit.apply(() -> random.nextInt(5) == 0 ? 9000.0 : 100.0).toString())
-        .startsWith("{distribution=mixture")
-        .contains("of=100us");
+    assertThat(fit.apply(() -> drawn[0]++ % 5 == 0 ? 9000.0 : 100.0).toString())
+        .isEqualTo("{distribution=mixture, parts=[{weight=80, of=100us}, {weight=20, of=9ms}]}");
   }
 }
