@@ -10,14 +10,15 @@ import dev.cascade.cli.importer.trace.Traces.Request;
 import dev.cascade.cli.importer.trace.Visit;
 import dev.cascade.cli.importer.trace.Visit.Hop;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Fits a system to traced requests, and keeps some of them back to judge it. */
@@ -25,8 +26,8 @@ public final class Fitting {
   /** One request in so many is held out. */
   private static final int HELD_OUT = 3;
 
-  /** With fewer requests at the lowest load, all are needed for fitting. */
-  private static final int MIN_REQUESTS = 60;
+  /** A third of fewer requests could not judge an entry, so all are fitted. */
+  private static final int MIN_REQUESTS = 90;
 
   private final Traces traces;
   private final Draft draft;
@@ -55,9 +56,8 @@ public final class Fitting {
     Capacity capacity = Capacity.fit(levels, rates, draft);
 
     List<Request> lowest = levels.get(0);
-    List<Request> fitted =
-        new ArrayList<>(
-            lowest.stream().filter(r -> lowest.size() < MIN_REQUESTS || !isHeldOut(r)).toList());
+    List<Request> fitted = new ArrayList<>();
+    byEntry(lowest).values().forEach(entry -> fitted.addAll(withoutHeldOut(entry)));
     fitted.forEach(this::show);
     // Any other request is fitted too if it alone shows an entry or a call.
     traces.requests().stream().filter(this::show).forEach(fitted::add);
@@ -87,12 +87,30 @@ public final class Fitting {
 
     addEntries(lowest);
 
-    Set<Long> used = new TreeSet<>(fitted.stream().map(Request::hash).toList());
+    Set<List<Long>> used = new LinkedHashSet<>(fitted.stream().map(Fitting::identity).toList());
     return new Fit(draft, levels.stream().map(level -> heldOut(level, used)).toList());
   }
 
-  private static boolean isHeldOut(Request request) {
-    return Math.floorMod(request.hash(), HELD_OUT) == 0;
+  /**
+   * Leaves out the middle one of every three by duration. The median of a random third of 200
+   * requests can be a quarter off, which would hide the error of the scenario.
+   */
+  private static List<Request> withoutHeldOut(List<Request> entry) {
+    List<Request> sorted =
+        entry.stream()
+            .sorted(
+                Comparator.comparingLong((Request r) -> r.root().micros())
+                    .thenComparingLong(Request::hash))
+            .toList();
+    return IntStream.range(0, sorted.size())
+        .filter(i -> sorted.size() < MIN_REQUESTS || i % HELD_OUT != 1)
+        .mapToObj(sorted::get)
+        .toList();
+  }
+
+  /** Tells requests apart; those of one trace share its hash. */
+  private static List<Long> identity(Request request) {
+    return List.of(request.hash(), request.root().startMicros(), request.root().micros());
   }
 
   /** Records the entry and the calls of a request, and returns whether any is new. */
@@ -154,14 +172,14 @@ public final class Fitting {
             });
   }
 
-  private Fit.Level heldOut(List<Request> level, Set<Long> used) {
+  private Fit.Level heldOut(List<Request> level, Set<List<Long>> used) {
     List<Fit.HeldOut> entries = new ArrayList<>();
     byEntry(level)
         .forEach(
             (name, requests) -> {
               List<Long> micros =
                   requests.stream()
-                      .filter(r -> !used.contains(r.hash()))
+                      .filter(r -> !used.contains(identity(r)))
                       .map(r -> r.root().micros())
                       .sorted()
                       .toList();

@@ -26,7 +26,9 @@ final class Rates {
    * Pauses, such as those between exports, do not count.
    */
   static @Nullable Double perSecond(List<Request> requests, double keptShare) {
-    if (requests.size() < MIN_REQUESTS) {
+    // The requests of one trace are one user's session, not a load.
+    if (requests.stream().map(Request::hash).distinct().limit(MIN_REQUESTS).count()
+        < MIN_REQUESTS) {
       return null;
     }
     long[] starts = requests.stream().mapToLong(r -> r.root().startMicros()).sorted().toArray();

@@ -212,19 +212,19 @@ class FittingTest {
   }
 
   @Test
-  void heldOutRequestsGiveNoDurationsUnlessTheyAloneShowACall() {
+  void everyThirdRequestByDurationIsHeldOutUnlessItAloneShowsACall() {
     List<Request> requests = new ArrayList<>();
     for (int i = 0; i < 90; i++) {
-      Sketch web =
-          i == 30 ? leaf("admin", 1).call(leaf("audit", 1)) : leaf("web", i % 3 == 0 ? 50 : 5);
-      requests.add(new Request(i, "traces", null, web.visit(i * 100_000L)));
+      Sketch web = i == 1 ? leaf("web", 1).call(leaf("audit", 1)) : leaf("web", 1 + i);
+      requests.add(new Request(7, "traces", null, web.visit(i * 37 % 90 * 100_000L)));
     }
     Fit fit = Fitting.of(new Traces(requests, 1, new Draft()));
 
-    assertThat(first(fit.draft(), "web").keys().get("hold").value()).isEqualTo("5ms");
-    assertThat(flow(first(fit.draft(), "admin").calls())).isEqualTo("audit");
-    assertThat(fit.levels().get(0).entries().get(0).micros()).hasSize(29).containsOnly(50_000L);
-    assertThat(fit.levels().get(0).entries().get(1).micros()).isEmpty();
+    assertThat(flow(first(fit.draft(), "web").calls())).isEqualTo("audit");
+    assertThat(first(fit.draft(), "web").keys().get("hold").origin().detail())
+        .isEqualTo("61 spans");
+    assertThat(fit.levels().get(0).entries().get(0).micros())
+        .isEqualTo(IntStream.range(1, 30).mapToObj(i -> 2000L + 3000L * i).toList());
   }
 
   @Test
@@ -250,6 +250,16 @@ class FittingTest {
     requests.addAll(arrivals(50, 3_600_000_000L, 100_000, 0.25));
 
     assertThat(Rates.perSecond(requests, 0.5)).isCloseTo(80, withinPercentage(0.1));
+  }
+
+  @Test
+  void sessionInOneTraceTellsNoRate() {
+    List<Request> session =
+        arrivals(50, 0, 100_000, null).stream()
+            .map(r -> new Request(7, r.file(), null, r.root()))
+            .toList();
+
+    assertThat(Rates.perSecond(session, 1)).isNull();
   }
 
   @Test
