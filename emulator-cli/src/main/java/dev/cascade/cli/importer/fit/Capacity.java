@@ -29,6 +29,9 @@ final class Capacity {
 
   private static final int MAX_NAMES = 8;
 
+  /** With fewer visits for each, replicas are missed, or they are clients such as browsers. */
+  private static final int MIN_VISITS_PER_REPLICA = 10;
+
   /** The samples of each server that has visits at the lowest and the highest load. */
   private final Map<String, List<LoadSample>> samples = new LinkedHashMap<>();
 
@@ -46,7 +49,8 @@ final class Capacity {
   private Capacity() {}
 
   /**
-   * Writes the limits that it finds into the draft, with notes on what is known and what is not.
+   * Writes the replicas and limits that it finds into the draft, with notes on what is known and
+   * what is not.
    *
    * @param levels all requests of each load, the lowest first
    * @param perSecond the rate of each, if it is known
@@ -58,8 +62,10 @@ final class Capacity {
     List<Double> rates = new ArrayList<>();
     for (int i = 0; i < levels.size(); i++) {
       Double rate = perSecond.get(i);
+      Map<String, LoadSample> load = LoadSample.of(levels.get(i), rate == null ? Double.NaN : rate);
+      load.forEach((name, sample) -> writeReplicas(name, sample, draft));
       if (rate != null) {
-        loads.add(LoadSample.of(levels.get(i), rate));
+        loads.add(load);
         rates.add(rate);
       }
     }
@@ -80,6 +86,15 @@ final class Capacity {
     capacity.write(draft);
     capacity.explain(rates, draft);
     return capacity;
+  }
+
+  /** A higher load overrules a lower one, as the limits are judged by the highest. */
+  private static void writeReplicas(String name, LoadSample sample, Draft draft) {
+    if (sample.namesReplicas()
+        && sample.stays.size() >= MIN_VISITS_PER_REPLICA * sample.replicas()) {
+      Origin origin = Origin.measured("instances in " + sample.stays.size() + " spans");
+      draft.service(name).deployment.put("replicas", sample.replicas(), origin);
+    }
   }
 
   /** The most requests that the threads of its only caller let a replica have; else infinite. */
@@ -187,7 +202,8 @@ final class Capacity {
     if (limits.isEmpty()) {
       draft.note(
           "",
-          ("The traces of %d loads (%s) show no limit of threads or cores. Capacity is a guess; the traces only show that it is at least %s requests/s.")
+          ("The traces of %d loads (%s) show no limit of threads or cores. Capacity is a guess;"
+                  + " they only show that it is at least %s requests/s.")
               .formatted(rates.size(), loads, rounded(highest)));
     } else {
       String name = limits.get(0).getKey();
@@ -220,7 +236,9 @@ final class Capacity {
           if (last(samplesOf(name)).isEntry()) {
             draft.note(
                 "",
-                ("No span shows the waiting before %s, so emulated latency, which includes it, exceeds traced latency under load. If a proxy or load generator had %d connections to it, they were taken for its threads.")
+                ("No span shows the waiting before %s, so emulated latency, which includes it,"
+                        + " exceeds traced latency under load. If a proxy or load generator had %d"
+                        + " connections to it, they were taken for its threads.")
                     .formatted(name, limit.count()));
           }
         });

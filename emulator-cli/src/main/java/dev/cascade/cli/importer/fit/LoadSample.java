@@ -112,8 +112,18 @@ final class LoadSample {
     return 2 * stays.stream().filter(stay -> stay.caller().isEmpty()).count() > stays.size();
   }
 
+  /** The most replicas that served at the same time; one that replaces another does not count. */
   int replicas() {
-    return byReplica.size();
+    List<List<Stay>> byStart = new ArrayList<>(byReplica.values());
+    byStart.sort(Comparator.comparingLong(replica -> replica.get(0).start()));
+    PriorityQueue<Long> lastStarts = new PriorityQueue<>();
+    for (List<Stay> replica : byStart) {
+      if (!lastStarts.isEmpty() && lastStarts.element() < replica.get(0).start()) {
+        lastStarts.remove();
+      }
+      lastStarts.add(replica.get(replica.size() - 1).start());
+    }
+    return lastStarts.size();
   }
 
   boolean namesReplicas() {
@@ -122,7 +132,7 @@ final class LoadSample {
 
   /** Visits per microsecond at one replica, traced or not. */
   double rate() {
-    return systemPerSecond / 1e6 * stays.size() / requests / byReplica.size();
+    return systemPerSecond / 1e6 * stays.size() / requests / replicas();
   }
 
   /** The mean number of visits that one replica has at once, by Little's law. */

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import dev.cascade.cli.importer.draft.Draft;
+import dev.cascade.cli.importer.draft.Role;
 import dev.cascade.cli.importer.fit.QueueingChain.Server;
 import dev.cascade.cli.importer.trace.Traces;
 import dev.cascade.cli.importer.trace.Traces.Request;
@@ -235,6 +236,19 @@ class CapacityTest {
     assertThat(fit.levels()).hasSize(2);
     assertThat(fit.draft().service("back").config.all())
         .hasEntrySatisfying("threads", threads -> assertThat(threads.value()).isEqualTo(4));
+  }
+
+  @Test
+  void countsTheReplicasThatServeAtTheSameTime() {
+    List<Request> level = new ArrayList<>();
+    for (int i = 0; i < 120; i++) {
+      String pod = "pod-" + i % 3 + (i < 60 ? "-old" : "-new");
+      Visit root = new Visit("api", pod, Role.SERVER, "/", i * 1000L, 1, false, true, List.of());
+      level.add(new Request(i, "traces.json", 1.0, root));
+    }
+    assertThat(fit(List.of(level)).draft().service("api").deployment.all())
+        .hasEntrySatisfying("replicas", replicas -> assertThat(replicas.value()).isEqualTo(3));
+    assertThat(fit(List.of(level.subList(0, 9))).draft().service("api").deployment.all()).isEmpty();
   }
 
   @Test
