@@ -84,7 +84,9 @@ final class Spread {
   /** Every round draws the same numbers. */
   private final Random random = new Random(1);
 
+  @SuppressWarnings("ArrayAsKeyOfSetOrMap") // a sample is known by its identity
   private final Map<double[], Part> parts = new LinkedHashMap<>();
+
   private final List<Use> uses = new ArrayList<>();
 
   private Spread() {}
@@ -158,7 +160,7 @@ final class Spread {
   private void center(Node entry, double[] measured, List<Node> free) {
     List<Drawn> drawn = draw(entry, REQUESTS);
     double shortfall =
-        DoubleStream.of(0.45, 0.5, 0.55, 0.85, 0.9)
+        DoubleStream.of(0.5, 0.55, 0.85, 0.9)
             .map(
                 q ->
                     (1 + measured[(int) (q * measured.length)])
