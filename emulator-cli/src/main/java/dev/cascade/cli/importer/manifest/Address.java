@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A host that a setting names.
  *
- * @param product the product that its scheme, port or key suggests
+ * @param product the product that the scheme of its URL names
  * @param isCertain whether it is a host even if no service has this name; otherwise it may be a
  *     user, a password or any other word
  * @param isTelemetry whether its key or port is that of traces, metrics or logs
@@ -210,8 +210,9 @@ record Address(String host, @Nullable Product product, boolean isCertain, boolea
         return;
       }
       Product product = Product.ofWords(Product.words(scheme));
-      product = product == null ? Product.ofPort(port(host)) : product;
-      product = product == null && !scheme.startsWith("http") ? Product.ofWords(words) : product;
+      if (scheme.startsWith("jdbc") && product == null) {
+        product = Product.DATABASE;
+      }
       String name = host.group(1).toLowerCase(Locale.ROOT).replaceFirst("\\.$", "");
       boolean isTelemetry =
           has(words, TELEMETRY_WORD)

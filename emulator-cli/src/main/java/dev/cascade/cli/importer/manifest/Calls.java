@@ -21,9 +21,6 @@ final class Calls {
   interface Directory {
     /** The service or group behind a host; empty if it was left out; null if it is unknown. */
     @Nullable String find(Program caller, String host);
-
-    /** The name of a host's service if the host looks like one of the system's own network. */
-    @Nullable String privateName(String host);
   }
 
   private record Mention(Setting setting, Address address, @Nullable String target) {}
@@ -113,7 +110,7 @@ final class Calls {
                 + " traces would. No calls are taken from",
             setting.key());
       } else {
-        target = target == null ? external(caller, setting, address) : target;
+        target = target == null ? external(setting, address) : target;
         if (target != null) {
           caller.service.dependencies.putIfAbsent(target, setting.place().origin());
         }
@@ -141,33 +138,28 @@ final class Calls {
         .anyMatch(own -> own.place().location().equals(setting.place().location()));
   }
 
-  private @Nullable String external(Program caller, Setting setting, Address address) {
-    String host = directory.privateName(address.host());
-    if (host == null) {
-      if (setting.kind() == Setting.Kind.VARIABLE || address.product() != null) {
-        notes.add(setting.place(), "Hosts outside the system are left out", setting.key());
+  /** Adds a store that no file describes, named after its product: its host is a value. */
+  private @Nullable String external(Setting setting, Address address) {
+    Product product = address.product();
+    if (product == null) {
+      if (setting.kind() != Setting.Kind.FILE) {
+        notes.add(
+            setting.place(), "Calls to hosts that no file describes are left out", setting.key());
       }
       return null;
     }
-    String name = externals.get(host);
-    if (name == null) {
-      Product product = Product.ofImage(host);
-      if (address.product() != null && (product == null || product.equals(Product.DATABASE))) {
-        product = address.product();
-      }
-      String wanted = setting.isSecret() ? String.join("-", Product.words(setting.key())) : host;
-      name = wanted;
-      for (int i = 2; draft.services.containsKey(name) || draft.groups.containsKey(name); i++) {
-        name = wanted + "-" + i;
-      }
-      externals.put(host, name);
-      Service service = draft.service(name);
-      service.isExternal = true;
-      if (product != null) {
-        product.applyTo(service);
-      }
-    }
-    return name.equals(caller.service.name) ? null : name;
+    return externals.computeIfAbsent(
+        product.name() + " " + address.host().replaceFirst("\\.[^.]+\\.svc(\\..*)?$", ""),
+        host -> {
+          String word = product.name().isEmpty() ? "database" : product.name();
+          String name = word;
+          for (int i = 2; draft.services.containsKey(name) || draft.groups.containsKey(name); i++) {
+            name = word + "-" + i;
+          }
+          draft.service(name).isExternal = true;
+          product.applyTo(draft.service(name));
+          return name;
+        });
   }
 
   /** Guesses the target of a variable such as REDIS_URL without a value, if only one store fits. */

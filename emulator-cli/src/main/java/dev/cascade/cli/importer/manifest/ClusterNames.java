@@ -175,7 +175,10 @@ final class ClusterNames implements Calls.Directory {
   @Nullable String find(String namespace, String host) {
     Backend backend = backend(namespace, host);
     if (backend != null) {
-      return backend.target == null ? external(backend) : backend.target;
+      if (backend.target == null) {
+        backend.target = Product.isTelemetry(backend.item.name()) ? "" : external(backend);
+      }
+      return backend.target;
     }
     // The files may lack the Services, which mostly have the names of their workloads.
     List<String> parts = parts(host);
@@ -201,13 +204,6 @@ final class ClusterNames implements Calls.Directory {
         .findFirst()
         .or(() -> Optional.ofNullable(Product.ofImage(backend.item.name())))
         .ifPresent(product -> product.applyTo(service));
-    backend.target = name;
     return name;
-  }
-
-  @Override
-  public @Nullable String privateName(String host) {
-    List<String> parts = parts(host);
-    return parts.isEmpty() ? null : parts.get(0);
   }
 }

@@ -211,16 +211,12 @@ final class Compose implements Calls.Directory {
           String text =
               value.exists() ? value.text() : files.variables.values.getOrDefault(name, "");
           own.values.put(name, text);
-          program.settings.add(new Setting(name, text, value, Setting.Kind.VARIABLE, false));
+          program.settings.add(new Setting(name, text, value, Setting.Kind.VARIABLE));
         });
     Node command = node.get("command").or(node.get("entrypoint"));
     program.settings.add(
         new Setting(
-            "the command",
-            own.expand(command(node), command),
-            command,
-            Setting.Kind.COMMAND,
-            false));
+            "the command", own.expand(command(node), command), command, Setting.Kind.COMMAND));
     if (!program.takesLoad()) {
       return;
     }
@@ -251,8 +247,7 @@ final class Compose implements Calls.Directory {
 
   private static void addFile(Program program, Node place, String text, Variables variables) {
     program.settings.add(
-        new Setting(
-            "a mounted file", variables.expand(text, place), place, Setting.Kind.FILE, false));
+        new Setting("a mounted file", variables.expand(text, place), place, Setting.Kind.FILE));
   }
 
   /**
@@ -318,10 +313,5 @@ final class Compose implements Calls.Directory {
   @Override
   public @Nullable String find(Program caller, String host) {
     return hosts.getOrDefault(caller.service.name + " " + host, hosts.get(host));
-  }
-
-  @Override
-  public @Nullable String privateName(String host) {
-    return host.contains(".") ? null : host;
   }
 }

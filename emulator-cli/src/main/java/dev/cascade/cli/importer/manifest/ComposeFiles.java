@@ -10,7 +10,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
@@ -39,7 +38,7 @@ final class ComposeFiles {
 
   final Variables variables = new Variables();
 
-  ComposeFiles(List<Input> files, List<Input> envFiles, Notes notes) {
+  ComposeFiles(List<Input> files, Notes notes) {
     this.notes = notes;
     List<Input> ordered = new ArrayList<>(files);
     ordered.sort(
@@ -54,9 +53,8 @@ final class ComposeFiles {
     if (override != null) {
       ordered.add(override);
     }
-    List<Input> sources = new ArrayList<>(envFiles);
-    Optional.ofNullable(first.sibling(".env")).ifPresent(sources::add);
-    for (Input source : sources) {
+    Input source = first.sibling(".env");
+    if (source != null) {
       variables.read(source).forEach((name, value) -> variables.values.put(name, value.text()));
     }
     project = Tree.emptyMapping(Location.of(first.name(), 1, 1));

@@ -45,20 +45,21 @@ final class Documents {
 
   /** The documents that are not empty. */
   static List<Node> parse(String name, String text) {
-    // Several calls of kubectl print JSON objects with nothing between them.
-    String separated = text.startsWith("{") ? text.replaceAll("(?m)^}(\\R)\\{", "}$1--- {") : text;
     Problems problems = new Problems();
-    List<Tree> trees = YamlParser.parseForeign(new ScenarioSource(name, separated), problems);
+    List<Tree> trees =
+        YamlParser.parseForeign(
+            new ScenarioSource(name, text.startsWith("{") ? asYaml(text) : text), problems);
     if (!problems.errors().isEmpty()) {
       ScenarioProblem first = problems.errors().get(0);
-      boolean isTemplate = !text.contains("# Source: ") && isTemplate(text);
+      boolean isTemplate = !text.contains("# Source: ") && TEMPLATE.matcher(text).find();
       throw new ImportException(
           name + ":" + first.location().line(), isTemplate ? UNRENDERED : first.message());
     }
     return trees.stream().map(Node::of).filter(Node::exists).toList();
   }
 
-  static boolean isTemplate(String text) {
-    return TEMPLATE.matcher(text).find();
+  /** Parts the objects of several calls of kubectl, and removes an escape that YAML 1.1 lacks. */
+  private static String asYaml(String json) {
+    return json.replaceAll("(?m)^}(\\R)\\{", "}$1--- {").replaceAll("(\\\\\\\\)|\\\\(/)", "$1$2");
   }
 }

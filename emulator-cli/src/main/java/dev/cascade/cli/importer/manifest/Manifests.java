@@ -26,8 +26,7 @@ public final class Manifests {
     return !SCENARIO.matcher(head).find()
         && (MANIFEST.matcher(head).find()
             || COMPOSE.matcher(head).find()
-            || KUSTOMIZATION.matcher(head).find()
-            || Variables.isEnvFile(head));
+            || KUSTOMIZATION.matcher(head).find());
   }
 
   /**
@@ -40,16 +39,8 @@ public final class Manifests {
     Notes notes = new Notes();
     KubernetesObjects objects = new KubernetesObjects(notes);
     List<Input> composeFiles = new ArrayList<>();
-    List<Input> envFiles = new ArrayList<>();
     for (Input input : inputs) {
-      String text = Documents.text(input);
-      if (!MANIFEST.matcher(text).find()
-          && !COMPOSE.matcher(text).find()
-          && Variables.isEnvFile(text)) {
-        envFiles.add(input);
-        continue;
-      }
-      List<Node> documents = Documents.parse(input.name(), text);
+      List<Node> documents = Documents.parse(input.name(), Documents.text(input));
       if (documents.stream().anyMatch(Manifests::isCompose)) {
         composeFiles.add(input);
       } else {
@@ -59,9 +50,7 @@ public final class Manifests {
     objects.checkKustomizations();
     new Cluster(objects, draft, notes).read();
     if (!composeFiles.isEmpty()) {
-      new Compose(new ComposeFiles(composeFiles, envFiles, notes), draft, notes).read();
-    } else if (!envFiles.isEmpty()) {
-      draft.note(envFiles.get(0).name(), "Files of variables apply only to compose files.");
+      new Compose(new ComposeFiles(composeFiles, notes), draft, notes).read();
     }
     notes.writeTo(draft);
     return draft;

@@ -7,8 +7,6 @@ import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -57,16 +55,11 @@ final class PodEnvironment {
       }
     }
     own.forEach((key, setting) -> variables.values.put(key, String.valueOf(setting.value())));
-    Set<String> secrets = new TreeSet<>();
-    own.values().stream().filter(Setting::isSecret).forEach(setting -> secrets.add(setting.key()));
     for (Node variable : container.items("env")) {
-      Setting setting = expanded(variable(variable), variables, secrets);
+      Setting setting = expanded(variable(variable), variables);
       own.put(setting.key(), setting);
       if (setting.value() != null) {
         variables.values.put(setting.key(), setting.value());
-      }
-      if (setting.isSecret()) {
-        secrets.add(setting.key());
       }
     }
     List<Setting> settings = workload.program().settings;
@@ -74,23 +67,18 @@ final class PodEnvironment {
     List<Setting> texts = new ArrayList<>();
     String command = container.get("command").words() + " " + container.get("args").words();
     Node place = container.get("args").or(container.get("command"));
-    texts.add(new Setting("the command", command, place, Setting.Kind.COMMAND, false));
+    texts.add(new Setting("the command", command, place, Setting.Kind.COMMAND));
     container.items("volumeMounts").forEach(mount -> texts.addAll(files(mount)));
-    texts.forEach(text -> settings.add(expanded(text, variables, secrets)));
+    texts.forEach(text -> settings.add(expanded(text, variables)));
   }
 
-  private static Setting expanded(Setting setting, Variables variables, Set<String> secrets) {
+  private static Setting expanded(Setting setting, Variables variables) {
     String written = setting.value();
     if (written == null || written.indexOf('$') < 0) {
       return setting;
     }
-    // The password in a URL says nothing about its host.
-    boolean isSecret =
-        setting.isSecret()
-            || secrets.stream()
-                .anyMatch(key -> written.indexOf(key, written.lastIndexOf('@') + 1) >= 0);
     String value = variables.expand(written, setting.place());
-    return new Setting(setting.key(), value, setting.place(), setting.kind(), isSecret);
+    return new Setting(setting.key(), value, setting.place(), setting.kind());
   }
 
   private Setting variable(Node variable) {
@@ -103,13 +91,13 @@ final class PodEnvironment {
       Map<String, Setting> data = data(isSecret, reference.text("name"), Setting.Kind.VARIABLE);
       Setting source = data == null ? null : data.get(reference.text("key"));
       if (source != null) {
-        return new Setting(name, source.value(), source.place(), source.kind(), isSecret);
+        return new Setting(name, source.value(), source.place(), source.kind());
       }
       value = data != null || reference.text("optional").equals("true") ? "" : null;
     } else if (from.text("fieldRef", "fieldPath").equals("metadata.namespace")) {
       value = workload.item().namespace().isEmpty() ? "default" : workload.item().namespace();
     }
-    return new Setting(name, value, variable, Setting.Kind.VARIABLE, isSecret);
+    return new Setting(name, value, variable, Setting.Kind.VARIABLE);
   }
 
   private List<Setting> files(Node mount) {
@@ -163,9 +151,7 @@ final class PodEnvironment {
                     isSecret && section.equals("data") ? decoded(value.text()) : value.text();
                 // A file of one word is a variable under the file's name.
                 boolean isWord = text.strip().chars().noneMatch(Character::isWhitespace);
-                data.put(
-                    key,
-                    new Setting(key, text, value, isWord ? Setting.Kind.VARIABLE : kind, isSecret));
+                data.put(key, new Setting(key, text, value, isWord ? Setting.Kind.VARIABLE : kind));
               });
     }
     return data;

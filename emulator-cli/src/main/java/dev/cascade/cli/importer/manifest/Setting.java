@@ -6,9 +6,8 @@ import org.jspecify.annotations.Nullable;
  * A variable, command line or configuration file of a program.
  *
  * @param value null if it comes from a Secret or ConfigMap that the files lack
- * @param isSecret whether not even a host name in it may be shown
  */
-record Setting(String key, @Nullable String value, Node place, Kind kind, boolean isSecret) {
+record Setting(String key, @Nullable String value, Node place, Kind kind) {
   /** The forms of a setting. */
   enum Kind {
     VARIABLE,

@@ -28,15 +28,6 @@ final class Variables {
 
   private long added;
 
-  /** Whether a text consists of lines such as NAME=value. */
-  static boolean isEnvFile(String text) {
-    List<String> lines =
-        text.lines().map(String::strip).filter(l -> !l.isEmpty() && !l.startsWith("#")).toList();
-    long assignments =
-        lines.stream().filter(l -> l.matches("(export )?[A-Z_][A-Z0-9_]*=.*")).count();
-    return 2 * assignments > lines.size();
-  }
-
   /** Reads a file of variables. Its values may use these variables, and its own earlier ones. */
   Map<String, Node> read(Input file) {
     Map<String, String> before = new LinkedHashMap<>(values);

@@ -1,0 +1,81 @@
+package dev.cascade.cli.importer.manifest;
+
+import static dev.cascade.cli.importer.manifest.Texts.calls;
+import static dev.cascade.cli.importer.manifest.Texts.entries;
+import static dev.cascade.cli.importer.manifest.Texts.read;
+import static dev.cascade.cli.importer.manifest.Texts.settings;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.cascade.cli.importer.draft.Draft;
+import dev.cascade.cli.importer.draft.Role;
+import org.junit.jupiter.api.Test;
+
+class ComposeTest {
+  static final String PROJECT =
+      """
+      x-app: &app
+        image: acme/app
+        env_file: app.env
+      services:
+        proxy:
+          image: nginx
+          ports: ["80:80"]
+          volumes: [./site.conf:/etc/nginx/site.conf:ro]
+        web:
+          <<: *app
+          environment:
+            - DB_HOST=${DB:?}
+            - QUEUE=${UNSET:-amqp://${MQ-bus}}
+          deploy: {replicas: 3, resources: {limits: {cpus: '0.5', memory: 512m}}}
+          depends_on: {prepare: {condition: service_completed_successfully}}
+        jobs:
+          extends: web
+          depends_on: [web]
+        prepare: {<<: *app}
+        debug: {image: adminer, profiles: [tools]}
+        db: {image: 'postgres:16', container_name: main-db, ports: [5432], env_file: app.env}
+        mq: {image: rabbitmq, networks: {default: {aliases: [bus]}}}
+        kv: {image: valkey/valkey}
+      """;
+
+  @Test
+  void readsAProjectWithItsOtherFiles() {
+    Draft draft =
+        Texts.readFirst(
+            "compose.yaml", PROJECT,
+            ".env", "export DB=\"main-db\" # the primary\r\n",
+            "app.env", "REDIS_URL=redis://:hidden@kv\n",
+            "site.conf", "location / { proxy_pass http://web; }",
+            "compose.override.yaml",
+                "services: {jobs: {environment: !override {A: 'kv:6379'}, deploy: !reset null}}");
+
+    assertThat(draft.services).containsOnlyKeys("proxy", "web", "jobs", "db", "mq", "kv");
+    assertThat(calls(draft)).containsExactly("proxy>web", "web>kv", "web>db", "web>mq", "jobs>kv");
+    assertThat(entries(draft)).containsExactly("proxy");
+    assertThat(settings(draft.service("web").deployment))
+        .containsExactly("replicas=3", "resources={limits={cpu=0.5, memory=512Mi}}");
+    assertThat(settings(draft.service("jobs").deployment)).isEmpty();
+    assertThat(draft.service("jobs").role).isEqualTo(Role.WORKER);
+    assertThat(draft.notes.toString())
+        .contains("prepare", "debug", "jobs on web")
+        .doesNotContain("hidden");
+  }
+
+  @Test
+  void dependsOnIsACallOnlyToStoresOrWithoutOtherEvidence() {
+    Draft draft =
+        read(
+            """
+            services:
+              front: {build: ., ports: [80], depends_on: [api, tracer]}
+              api: {build: ., expose: [80], environment: {DB_HOST: db}, depends_on: [kv, other]}
+              other: {build: ., links: ['db:sql']}
+              tracer: {image: jaegertracing/all-in-one, ports: [16686]}
+              db: {image: mysql}
+              kv: {image: redis}
+            """);
+
+    assertThat(calls(draft)).containsExactly("front>api", "api>db", "api>kv", "other>db");
+    assertThat(entries(draft)).containsExactly("front");
+  }
+}
