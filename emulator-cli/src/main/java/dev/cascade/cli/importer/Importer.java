@@ -77,7 +77,7 @@ public final class Importer {
       }
       List<Traces.Request> requests = List.of();
       if (!inputs.traces.isEmpty()) {
-        Traces traces = TraceFiles.read(inputs.traces);
+        Traces traces = TraceFiles.read(inputs.traces, deployed.services.keySet());
         requests = traces.requests();
         fit = Fitting.of(traces);
       }

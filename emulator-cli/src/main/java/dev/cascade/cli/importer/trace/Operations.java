@@ -189,6 +189,7 @@ final class Operations {
 
   /** Compares the counted operations of each service, and gives them their paths. */
   void settle(Draft draft) {
+    List<String> joined = new ArrayList<>();
     counts.forEach(
         (service, names) -> {
           Map<Name, String> settled = withoutVaryingSegments(names.keySet());
@@ -204,13 +205,14 @@ final class Operations {
                     .map(Map.Entry::getKey)
                     .toList();
             settled.replaceAll((name, path) -> frequent.contains(path) ? path : "/other");
-            draft.note(
-                "",
-                "The %d rarest operations of %s are joined as /other."
-                    .formatted(totals.size() - frequent.size(), service));
+            joined.add(service + " " + (totals.size() - frequent.size()));
           }
           paths.put(service, settled);
         });
+    if (!joined.isEmpty()) {
+      draft.note(
+          "", "The rarest operations are joined as /other: " + String.join(", ", joined) + ".");
+    }
   }
 
   /** Replaces segments with many values. The root of an API may have more resources than that. */

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Names the stores, brokers and other hosts that report no spans, from those of their callers. */
@@ -31,15 +32,17 @@ final class Peers {
       Pattern.compile(".*\\.(svc|local|internal|consul)\\.?");
 
   private final Map<String, Service> traced;
+  private final Set<String> deployed;
   private final Map<String, Service> untraced = new LinkedHashMap<>();
   private final Map<String, String> hosts = new LinkedHashMap<>();
   private final Map<String, String> products = new LinkedHashMap<>();
   private final Map<String, Set<String>> answering = new LinkedHashMap<>();
   private final Set<String> namedByProduct = new TreeSet<>();
-  private final Set<String> namedByCaller = new TreeSet<>();
+
   private int otherHosts;
 
-  Peers(Map<String, Service> traced) {
+  Peers(Map<String, Service> traced, Set<String> deployed) {
+    this.deployed = deployed;
     this.traced = traced;
   }
 
@@ -62,8 +65,8 @@ final class Peers {
         && !productIn(span.name).isEmpty()) {
       product = productIn(span.name);
       if (peer.isEmpty()) {
-        peer = span.service.replaceFirst("-service$", "") + "-" + product;
-        namedByCaller.add(peer);
+        peer = deployedStore(span.service, product);
+        product = peer.isEmpty() ? "" : product;
       }
     }
     if (product.isEmpty()) {
@@ -78,6 +81,15 @@ final class Peers {
     boolean isTaken =
         traced.containsKey(peer) && (peer.equals(span.service) || productIn(peer).isEmpty());
     return mark(service(isTaken ? peer + "-" + kind : peer), product);
+  }
+
+  /** The deployed store that is named after a caller or its product, or empty. */
+  private String deployedStore(String caller, String product) {
+    String stem = caller.replaceFirst("-service$", "");
+    return Stream.of(caller + "-" + product, stem + "-" + product, product + "-" + stem, product)
+        .filter(deployed::contains)
+        .findFirst()
+        .orElse("");
   }
 
   /** The product that a span's tags name; sql if they only show a statement, or else empty. */
@@ -242,12 +254,6 @@ final class Peers {
           "",
           "The spans name no host for %s, so all callers of a product share one instance."
               .formatted(String.join(", ", namedByProduct)));
-    }
-    if (!namedByCaller.isEmpty()) {
-      draft.note(
-          "",
-          "Only the names of client spans show these stores, so each caller has its own, named after it: %s."
-              .formatted(String.join(", ", namedByCaller)));
     }
     if (otherHosts > MAX_HOSTS) {
       draft.note("", "Called hosts beyond the first " + MAX_HOSTS + " are joined as other-hosts.");

@@ -7,6 +7,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -44,13 +46,20 @@ public final class TraceFiles {
   /**
    * Reads the files as one set of traces, in bounded memory.
    *
+   * @param deployed the services that manifests describe; a store at which only a span's name hints
+   *     must be one of them
    * @throws ImportException if a file is damaged, or none has a request
    */
-  public static Traces read(List<Input> inputs) {
-    return read(inputs, Sample.MAX_SPANS);
+  public static Traces read(List<Input> inputs, Set<String> deployed) {
+    return read(inputs, deployed, Sample.MAX_SPANS);
   }
 
-  static Traces read(List<Input> inputs, int maxSpans) {
+  /** Reads traces for which there are no manifests. */
+  public static Traces read(List<Input> inputs) {
+    return read(inputs, new TreeSet<>());
+  }
+
+  static Traces read(List<Input> inputs, Set<String> deployed, int maxSpans) {
     Draft draft = new Draft();
     Sample sample = new Sample(maxSpans);
     long spans = 0;
@@ -58,7 +67,7 @@ public final class TraceFiles {
       spans += SpanReader.read(input, sample::add, draft);
     }
     Map<Long, List<Span>> traces = sample.finish(draft);
-    Peers peers = new Peers(Services.name(traces.values()));
+    Peers peers = new Peers(Services.name(traces.values()), deployed);
     Operations operations = new Operations();
     List<Span> roots = SpanTrees.roots(traces, operations, draft);
     if (roots.isEmpty() && !inputs.isEmpty()) {

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** A sample has whole traces, and tells how many there were. */
@@ -16,7 +17,7 @@ class SampleTest {
   private static final int MAX_SPANS = 1_200;
 
   private static Traces read(Spans spans) {
-    return TraceFiles.read(List.of(spans.input()), MAX_SPANS);
+    return TraceFiles.read(List.of(spans.input()), Set.of(), MAX_SPANS);
   }
 
   private static Spans requests() {

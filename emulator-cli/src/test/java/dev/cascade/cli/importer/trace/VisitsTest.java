@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import dev.cascade.cli.importer.draft.Role;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -152,7 +153,6 @@ class VisitsTest {
           by-id           | cassandra.keyspace web peer.service web             | web-cassandra/by-id? | DATABASE
           query           | peer.service web                                    | web-db/query?  | DATABASE
           get             | peer.service memcache                               | memcache/get?  | CACHE
-          redis_get       | component x                                         | web-redis/redis_get? | CACHE
           POST            | url.full https://bob:pw@web.pay.example/v1/pay?k=1  | web.pay.example/v1/pay? | SERVER
           GET /redis      | http.url http://tax:80/redis                        | tax/redis?     | SERVER
           """)
@@ -213,6 +213,19 @@ class VisitsTest {
             .read();
 
     assertThat(trees(traces)).containsExactly("web/home(cart/a cart/b?!)");
+  }
+
+  @Test
+  void takesAStoreFromASpansNameOnlyIfItIsDeployed() {
+    Spans spans =
+        web()
+            .add(2, 1, "web", "", "redis_get_client", 10, 5)
+            .add(3, 1, "web", "", "mongo_find_client", 20, 5);
+    Traces traces = TraceFiles.read(List.of(spans.input()), Set.of("web-redis", "user-mongodb"));
+
+    assertThat(trees(traces)).containsExactly("web/home(web-redis/redis_get_client?)");
+    assertThat(notes(traces)).contains("own time: web 1.");
+    assertThat(trees(spans.read())).containsExactly("web/home");
   }
 
   @Test
