@@ -175,7 +175,9 @@ final class Durations {
     if (median < 1 || part.mean() * part.sigma() <= negligibleMicros) {
       return text(part.mean());
     }
-    return Keys.map("p50", text(median), "p99", text(median * StrictMath.exp(Z99 * part.sigma())));
+    // A median that is rounded down must not take the p99 beyond what a scenario accepts.
+    double p99 = Math.min(median * StrictMath.exp(Z99 * part.sigma()), 180 * Math.floor(median));
+    return Keys.map("p50", text(median), "p99", text(p99));
   }
 
   private static double[] reduced(double[] micros) {

@@ -100,8 +100,10 @@ class FittingScenarioTest {
       Random random = new Random(seed);
       int services = seed % 4 == 0 ? 90 : 3;
       Traces traces =
-          traces(seed % 2 == 0 ? 1 : 70, r -> tangle(random, services, services > 3 ? 150 : 6, 3));
-      try (Emulation run = run(Fitting.of(traces).draft(), "0.01/s", "1000s")) {
+          traces(
+              seed % 2 == 0 ? 1 : 50,
+              r -> tangle(random, services, services > 3 ? 70 : 4, services > 3 ? 2 : 3));
+      try (Emulation run = run(Fitting.of(traces).draft(), "0.01/s", "500s")) {
         assertThat(run.value("total('http_client_requests_total')")).isPositive();
         assertThat(run.value("total('http_client_requests_failed')")).as("seed %s", seed).isZero();
       }

@@ -14,6 +14,7 @@ import dev.cascade.cli.importer.draft.Operation;
 import dev.cascade.cli.importer.draft.Origin;
 import dev.cascade.cli.importer.trace.Traces;
 import dev.cascade.cli.importer.trace.Traces.Request;
+import dev.cascade.random.DurationText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,7 @@ import java.util.Random;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -269,6 +271,22 @@ class FittingTest {
         Stream.concat(arrivals(100, 0, 1_000_000, null).stream(), busy.stream()).toList();
 
     assertThat(Rates.perSecond(busy, all, 1)).isCloseTo(100, withinPercentage(0.1));
+  }
+
+  @Test
+  void widestDistributionIsOneThatAScenarioAccepts() {
+    Random random = new Random(1);
+    for (double median = 0.5; median < 4; median += 0.05) {
+      double scale = median;
+      double[] micros =
+          DoubleStream.generate(() -> scale * Math.exp(2.4 * random.nextGaussian()))
+              .limit(400)
+              .toArray();
+      if (Durations.fit(micros, 100).value() instanceof Map<?, ?> fit && fit.containsKey("p50")) {
+        assertThat(DurationText.parse(fit.get("p99").toString()))
+            .isLessThanOrEqualTo(DurationText.parse(fit.get("p50").toString()).multipliedBy(200));
+      }
+    }
   }
 
   @Test
