@@ -10,8 +10,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -25,6 +23,7 @@ final class Compose implements Calls.Directory {
   private static final Pattern CONFIGURATION =
       Pattern.compile(
           "(?i).*(\\.(conf|cfg|ini|toml|ya?ml|json|properties|template|env|vcl)|Caddyfile)");
+  private static final Pattern NAME_SERVER = Pattern.compile("unbound|coredns|dnsmasq|bind9");
   private static final Pattern MEMORY = Pattern.compile("(?i)([0-9.]{1,20}) ?([kmgt])i?b?");
 
   private final ComposeFiles files;
@@ -51,14 +50,7 @@ final class Compose implements Calls.Directory {
     files.services().forEach(this::add);
     programs.values().forEach(this::readSettings);
     Calls.find(programs.values(), this, draft, notes);
-    Set<String> configured = new TreeSet<>();
-    programs.forEach(
-        (name, program) -> {
-          if (!program.service.dependencies.isEmpty()) {
-            configured.add(name);
-          }
-        });
-    programs.forEach((name, program) -> readOrder(program, configured.contains(name)));
+    programs.values().forEach(this::readOrder);
     programs.values().forEach(this::expose);
     Calls.findWorkers(programs.values(), draft);
   }
@@ -112,7 +104,6 @@ final class Compose implements Calls.Directory {
             ? name
             : node.text("image");
     program.identify(image, command(node), ports(node));
-    program.isProxy |= name.matches(".*(nginx|proxy|gateway)");
     program.listens |= node.get("healthcheck", "test").words().contains("http");
     if (replicas.count(-1) > 0) {
       service.deployment.put("replicas", replicas.count(1), replicas.origin());
@@ -251,12 +242,9 @@ final class Compose implements Calls.Directory {
   }
 
   /**
-   * Takes calls from links and depends_on. A program waits for a store in order to use it. It also
-   * waits for servers that it never calls, such as one that migrates the database.
-   *
-   * @param isConfigured whether its settings name any of its calls, and so probably all
+   * Takes calls from links and depends_on: a program mostly waits for another in order to use it.
    */
-  private void readOrder(Program caller, boolean isConfigured) {
+  private void readOrder(Program caller) {
     if (!caller.takesLoad()) {
       return;
     }
@@ -271,11 +259,10 @@ final class Compose implements Calls.Directory {
               || caller.service.dependencies.containsKey(name)) {
             return;
           }
-          boolean isCalledBack = callee.service.dependencies.containsKey(caller.service.name);
           boolean isLink = !place.text().isEmpty();
           if (callee.isStore() || isLink) {
             caller.service.dependencies.put(name, place.origin());
-          } else if (!isCalledBack && (caller.isProxy || caller.listens) && !isConfigured) {
+          } else if (!isOnlyOrder(caller, callee)) {
             caller.service.dependencies.put(name, Origin.guessed("depends_on, " + place.place()));
           } else {
             notes.add(
@@ -284,6 +271,23 @@ final class Compose implements Calls.Directory {
                 caller.service.name + " on " + name);
           }
         });
+  }
+
+  /**
+   * Whether a program waits for one that it does not call: its own caller, a twin that migrates the
+   * database, or a part of the network.
+   */
+  private static boolean isOnlyOrder(Program caller, Program callee) {
+    return callee.service.dependencies.containsKey(caller.service.name)
+        || (!caller.listens && code(caller.place).equals(code(callee.place)))
+        || callee.place.text("network_mode").equals("host")
+        || NAME_SERVER.matcher(callee.place.text("image")).find();
+  }
+
+  private static String code(Node service) {
+    Node build = service.get("build");
+    return service.get("image").or(build.get("context")).or(build).text()
+        + build.text("dockerfile");
   }
 
   private void expose(Program program) {

@@ -25,9 +25,6 @@ final class Program {
   /** Whether it collects traces, metrics or logs, and so is on no request's path. */
   boolean isTelemetry;
 
-  /** Whether it passes requests on. */
-  boolean isProxy;
-
   /** Whether the files show that it accepts connections. */
   boolean listens;
 
@@ -46,7 +43,7 @@ final class Program {
     String repository = Product.repository(image);
     listens |= !ports.isEmpty();
     isTelemetry = Product.isTelemetry(image);
-    isProxy = PROXY.matcher(repository.substring(repository.lastIndexOf('/') + 1)).find();
+    boolean isProxy = PROXY.matcher(repository.substring(repository.lastIndexOf('/') + 1)).find();
     Product product = Product.ofImage(image);
     if ((product == null || product.equals(Product.DATABASE)) && ports.size() == 1) {
       Product byPort = Product.ofPort(ports.get(0));

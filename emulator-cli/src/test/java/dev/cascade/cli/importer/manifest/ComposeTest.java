@@ -62,20 +62,23 @@ class ComposeTest {
   }
 
   @Test
-  void dependsOnIsACallOnlyToStoresOrWithoutOtherEvidence() {
+  void dependsOnIsACallUnlessItCanOnlyBeAnOrder() {
     Draft draft =
         read(
             """
             services:
               front: {build: ., ports: [80], depends_on: [api, tracer]}
-              api: {build: ., expose: [80], environment: {DB_HOST: db}, depends_on: [kv, other]}
+              api: {build: ., expose: [80], environment: {DB_HOST: db}, depends_on: [kv, other, dns]}
+              jobs: {build: {context: .}, depends_on: [api]}
+              dns: {image: coredns/coredns}
               other: {build: ., links: ['db:sql']}
               tracer: {image: jaegertracing/all-in-one, ports: [16686]}
               db: {image: mysql}
               kv: {image: redis}
             """);
 
-    assertThat(calls(draft)).containsExactly("front>api", "api>db", "api>kv", "other>db");
+    assertThat(calls(draft))
+        .containsExactly("front>api", "api>db", "api>kv", "api>other", "other>db");
     assertThat(entries(draft)).containsExactly("front");
   }
 }
