@@ -100,7 +100,8 @@ final class Compose implements Calls.Directory {
     }
     service.isExternal = false;
     String image =
-        node.text("image").isEmpty() || node.get("build").exists() && Product.ofImage(name) != null
+        node.text("image").isEmpty()
+                || (node.get("build").exists() && Product.ofImage(name) != null)
             ? name
             : node.text("image");
     program.identify(image, command(node), ports(node));

@@ -66,8 +66,8 @@ final class KubernetesObjects {
     if (kind.endsWith("List") && node.entries().containsKey("items")) {
       node.items("items").forEach(item -> add(item, kind.replaceFirst("List$", ""), false));
     } else if (node.text("apiVersion").startsWith("kustomize.config")
-        || kind.equals("Kustomization") && name.isEmpty()
-        || kind.isEmpty() && !node.get("resources").or(node.get("bases")).items().isEmpty()) {
+        || (kind.equals("Kustomization") && name.isEmpty())
+        || (kind.isEmpty() && !node.get("resources").or(node.get("bases")).items().isEmpty())) {
       kustomizations.add(node);
     } else if (name.contains("{{")
         || (kind.isEmpty() && node.get("version").exists() && node.get("name").exists())) {

@@ -8,7 +8,8 @@ import java.util.regex.Pattern;
 
 /** Reads Kubernetes and Istio manifests, and compose files. */
 public final class Manifests {
-  private static final Pattern MANIFEST = Pattern.compile("(?m)^(- )?[\"']?apiVersion[\"']? *:");
+  private static final Pattern MANIFEST =
+      Pattern.compile("(?m)^(- |\\{\\s{0,20})?[\"']?apiVersion[\"']? *:");
   private static final Pattern SCENARIO = Pattern.compile("(?m)^apiVersion: *[\"']?cascade/");
   private static final Pattern COMPOSE =
       Pattern.compile("(?m)^(services: *(#.*)?$|services: *[{&]|include: *$|x-[\\w.-]+: *&)");
@@ -21,7 +22,7 @@ public final class Manifests {
   /** Whether a file that begins with this text is for {@link #read}, if only to be refused. */
   public static boolean recognises(String head) {
     if (head.stripLeading().startsWith("{") && !head.stripLeading().startsWith("{{")) {
-      return JSON.matcher(head).find();
+      return JSON.matcher(head).find() || MANIFEST.matcher(head).lookingAt();
     }
     return !SCENARIO.matcher(head).find()
         && (MANIFEST.matcher(head).find()

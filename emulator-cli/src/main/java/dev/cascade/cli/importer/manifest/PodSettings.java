@@ -10,7 +10,6 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -105,12 +104,7 @@ final class PodSettings {
     for (int i = 0; i < amounts.size(); i++) {
       if (!amounts.get(i).matches("0?")) {
         valid.set(i, amounts.get(i));
-        try {
-          Objects.requireNonNull(
-              new Resources(
-                  Resources.Amounts.of(valid.get(0), valid.get(1)),
-                  Resources.Amounts.of(valid.get(2), valid.get(3))));
-        } catch (IllegalArgumentException refused) {
+        if (!isValid(valid)) {
           valid.set(i, null);
           notes.invalid(place, (i % 2 == 0 ? "cpu of " : "memory of ") + owner);
         }
@@ -123,6 +117,16 @@ final class PodSettings {
         requests.isEmpty() ? null : requests,
         "limits",
         limits.isEmpty() ? null : limits);
+  }
+
+  private static boolean isValid(List<@Nullable String> amounts) {
+    try {
+      Resources.Amounts requests = Resources.Amounts.of(amounts.get(0), amounts.get(1));
+      Resources.Amounts limits = Resources.Amounts.of(amounts.get(2), amounts.get(3));
+      return new Resources(requests, limits).cpuRequestCores() >= 0;
+    } catch (IllegalArgumentException refused) {
+      return false;
+    }
   }
 
   private static double cores(String quantity) {
