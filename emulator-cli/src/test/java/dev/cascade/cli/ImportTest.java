@@ -3,6 +3,7 @@ package dev.cascade.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
+import static org.assertj.core.api.Assertions.within;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -17,6 +18,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -163,6 +165,25 @@ class ImportTest {
     JsonNode median = json.at("/latency/0/percentiles/0");
     assertThat(median.get("measured").asDouble()).isEqualTo(0.02);
     assertThat(median.get("emulated").asDouble()).isCloseTo(0.02, withinPercentage(5));
+  }
+
+  @Test
+  void workerDoesNotFeedItsOwnQueue() {
+    String compose =
+        """
+        services:
+          web: {image: example/web, ports: [80], environment: {QUEUE_URL: "amqp://mq"}}
+          jobs: {image: example/jobs, environment: {QUEUE_URL: "amqp://mq", API_URL: "http://web"}}
+          mq: {image: rabbitmq}
+        """;
+
+    importing(file("compose.yaml", compose));
+
+    try (Emulation emulation = Emulation.of(read(), List.of(), 1).start()) {
+      emulation.advanceTo(Duration.ofSeconds(60));
+      assertThat(emulation.counter("worker_jobs_done_total"))
+          .isCloseTo(emulation.counter("http_client_requests_total"), within(5.0));
+    }
   }
 
   @Test

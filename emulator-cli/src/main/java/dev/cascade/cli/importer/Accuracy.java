@@ -37,9 +37,13 @@ public record Accuracy(
       return measured == 0 ? 0 : emulated / measured - 1;
     }
 
-    /** Whether the error is more than 5 %, and more than the sample's own uncertainty. */
+    /**
+     * Whether the error is more than 5 % (15 % for the p99), and more than the sample's own
+     * uncertainty.
+     */
     public boolean differs() {
-      return Math.abs(error()) > 0.05 && (emulated < low || (high != null && emulated > high));
+      return Math.abs(error()) > (percent == 99 ? 0.15 : 0.05)
+          && (emulated < low || (high != null && emulated > high));
     }
   }
 

@@ -3,6 +3,8 @@ package dev.cascade.cli.importer;
 import dev.cascade.cli.importer.draft.Call;
 import dev.cascade.cli.importer.draft.Draft;
 import dev.cascade.cli.importer.draft.Service;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
@@ -28,6 +30,18 @@ final class Calls {
     Draft.Group group = draft.groups.get(name);
     return (group == null ? List.of(name) : group.members())
         .stream().map(draft.services::get).filter(Objects::nonNull).toList();
+  }
+
+  /** Some services, and all that they call directly or through others. */
+  static Set<Service> reachedFrom(Draft draft, List<Service> first) {
+    Set<Service> reached = new LinkedHashSet<>();
+    for (Deque<Service> open = new ArrayDeque<>(first); !open.isEmpty(); ) {
+      Service service = open.pop();
+      if (reached.add(service)) {
+        callees(draft, service).forEach(callee -> open.add(draft.service(callee)));
+      }
+    }
+    return reached;
   }
 
   /** The names of the other services that a service calls, or is configured to call. */

@@ -71,12 +71,7 @@ final class Gaps {
       return;
     }
     Optional<String> broker =
-        service.dependencies.keySet().stream()
-            .filter(
-                name ->
-                    draft.services.containsKey(name)
-                        && Model.of(draft.service(name)) == Model.QUEUE)
-            .findFirst();
+        service.dependencies.keySet().stream().filter(this::isQueue).findFirst();
     if (broker.isEmpty() || isCalled(draft, service) || traced.contains(service.name)) {
       service.role = Role.SERVER;
     } else {
@@ -98,7 +93,7 @@ final class Gaps {
       Keys.Setting queue = service.role == Role.WORKER ? service.config.get("queue") : null;
       service.dependencies.forEach(
           (target, origin) -> {
-            if (queue == null || !queue.value().equals(target)) {
+            if (queue == null || !isQueue(target)) {
               call(service, target, origin).ifPresent(calls::add);
             }
           });
@@ -137,8 +132,11 @@ final class Gaps {
         traced.contains(first.name)
             && Calls.of(first).findAny().isPresent()
             && traced.contains(caller.name);
+    boolean mayFeedItself =
+        caller.role == Role.WORKER && callees.stream().anyMatch(this::publishes);
     if (isCircle
         || mayReturn
+        || mayFeedItself
         || (more > 1 && visits.getOrDefault(caller.name, 1) + more > MAX_VISITS)) {
       path = CALLBACK;
       more = 1;
@@ -146,6 +144,16 @@ final class Gaps {
     }
     visits.merge(caller.name, more, Integer::sum);
     return Optional.of(new Call(target, path, origin, new Keys(), List.of()));
+  }
+
+  private boolean isQueue(String name) {
+    return draft.services.containsKey(name) && Model.of(draft.service(name)) == Model.QUEUE;
+  }
+
+  /** Whether a service may send a message to a queue, itself or through others. */
+  private boolean publishes(Service service) {
+    return Calls.reachedFrom(draft, List.of(service)).stream()
+        .anyMatch(reached -> isQueue(reached.name));
   }
 
   /** The path that a caller without traces asks for. */

@@ -91,7 +91,7 @@ public final class ImportText {
             "p" + percentile.percent(),
             Figures.seconds(percentile.emulated()),
             Figures.seconds(percentile.measured()),
-            String.format(Locale.ROOT, "%+.0f %%", 100 * percentile.error()),
+            String.format(Locale.ROOT, "%+d %%", Math.round(100 * percentile.error())),
             Figures.seconds(percentile.low())
                 + (high == null ? " or more" : " to " + Figures.seconds(high)),
             percentile.differs() ? "differs" : "");

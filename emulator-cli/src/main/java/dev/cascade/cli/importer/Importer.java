@@ -3,6 +3,8 @@ package dev.cascade.cli.importer;
 import dev.cascade.cli.importer.draft.Draft;
 import dev.cascade.cli.importer.draft.ImportException;
 import dev.cascade.cli.importer.draft.Input;
+import dev.cascade.cli.importer.draft.Keys;
+import dev.cascade.cli.importer.draft.Origin;
 import dev.cascade.cli.importer.draft.Role;
 import dev.cascade.cli.importer.draft.Service;
 import dev.cascade.cli.importer.fit.Fit;
@@ -18,16 +20,14 @@ import dev.cascade.scenario.ScenarioProblem;
 import dev.cascade.scenario.ScenarioReader;
 import dev.cascade.scenario.ScenarioSource;
 import dev.cascade.scenario.TopologyEntry;
+import dev.cascade.scenario.patch.ScenarioPatch;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -41,6 +41,7 @@ import java.util.stream.Stream;
 /** Reads the files of a system, writes its scenario, and runs it to see how good it is. */
 public final class Importer {
   private static final String SCENARIO = "scenario.yaml";
+  private static final int MANY_THREADS = 1000;
 
   private final Path out;
   private final ScenarioReader reader;
@@ -135,7 +136,7 @@ public final class Importer {
     String scenario;
     long requests;
     long failed;
-    try (Trial trial = new Trial(checked(text.with(List.of())), Map.of(), demand.visits())) {
+    try (Trial trial = Trial.brief(checked(text.with(List.of())), rate * demand.visits())) {
       scenario = text.with(Limits.of(loads, trial, hasErrors));
       requests = trial.requests(null);
       failed = trial.failed(null);
@@ -149,7 +150,14 @@ public final class Importer {
     List<Accuracy> accuracy = List.of();
     List<ScenarioProblem> problems = List.of();
     try {
-      accuracy = accuracy(reader.read(scenarioFile()), fit, merge, loads, demand);
+      accuracy =
+          accuracy(
+              reader.read(scenarioFile()),
+              withoutEntryQueues(draft, loads, placement),
+              fit,
+              merge,
+              loads,
+              demand);
     } catch (ScenarioException invalid) {
       problems = invalid.problems();
     }
@@ -203,18 +211,11 @@ public final class Importer {
 
   /** A fault of a service that no request reaches harms nobody, which would be a false answer. */
   private static void noteIdleServices(Draft draft, List<Load> loads) {
-    Set<Service> reached = new LinkedHashSet<>();
-    Deque<Service> open = new ArrayDeque<>();
-    loads.forEach(load -> open.addAll(Calls.behind(draft, load.target())));
-    draft.services.values().stream()
-        .filter(service -> service.role == Role.WORKER)
-        .forEach(open::add);
-    while (!open.isEmpty()) {
-      Service service = open.pop();
-      if (reached.add(service)) {
-        Calls.callees(draft, service).forEach(callee -> open.add(draft.service(callee)));
-      }
-    }
+    Stream<Service> asked =
+        loads.stream().flatMap(load -> Calls.behind(draft, load.target()).stream());
+    Stream<Service> workers =
+        draft.services.values().stream().filter(service -> service.role == Role.WORKER);
+    Set<Service> reached = Calls.reachedFrom(draft, Stream.concat(asked, workers).toList());
     List<String> idle =
         draft.services.values().stream()
             .filter(service -> !reached.contains(service))
@@ -230,8 +231,32 @@ public final class Importer {
     }
   }
 
+  /**
+   * A root span begins when a thread takes its request, so the wait for one must not be compared.
+   */
+  private static ScenarioPatch withoutEntryQueues(
+      Draft draft, List<Load> loads, Placement placement) {
+    ScenarioPatch patch = ScenarioPatch.EMPTY;
+    for (Load load : loads) {
+      for (Service service : Calls.behind(draft, load.target())) {
+        Keys.Setting threads = service.config.get("threads");
+        if (threads != null
+            && threads.origin().kind() == Origin.Kind.MEASURED
+            && Model.of(service) == Model.SERVICE) {
+          patch = patch.set(placement.settingsPath(service) + ".threads", MANY_THREADS);
+        }
+      }
+    }
+    return patch;
+  }
+
   private List<Accuracy> accuracy(
-      ScenarioFile file, Fit fit, Merge merge, List<Load> loads, Demand demand) {
+      ScenarioFile file,
+      ScenarioPatch unlimited,
+      Fit fit,
+      Merge merge,
+      List<Load> loads,
+      Demand demand) {
     List<Accuracy> accuracy = new ArrayList<>();
     Set<String> running =
         file.scenario().topology().stream().map(TopologyEntry::name).collect(Collectors.toSet());
@@ -267,7 +292,7 @@ public final class Importer {
         continue;
       }
       progress.accept("comparing with the traces");
-      try (Trial trial = new Trial(file, rates, demand.visits())) {
+      try (Trial trial = Trial.at(file.patched(unlimited), rates, demand.visits())) {
         measured.forEach((load, entry) -> accuracy.add(Accuracy.of(entry, load, trial)));
       }
     }

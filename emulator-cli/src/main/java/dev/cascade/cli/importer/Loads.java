@@ -142,6 +142,15 @@ final class Loads {
   private void ask(String target, String path, double rate, Map<Service, Double> asked) {
     for (Service service : Calls.behind(draft, target)) {
       asked.merge(service, rate, Double::sum);
+      List<Service> workers =
+          draft.services.values().stream()
+              .filter(
+                  worker ->
+                      worker.role == Role.WORKER
+                          && worker.dependencies.containsKey(service.name)
+                          && Model.of(service) == Model.QUEUE)
+              .toList();
+      workers.forEach(worker -> ask(worker.name, Gaps.REQUEST, rate / workers.size(), asked));
       service.operations.stream()
           .filter(operation -> operation.path().equals(path))
           .flatMap(operation -> Calls.flat(operation.calls()))

@@ -3,6 +3,7 @@ package dev.cascade.cli.importer;
 import dev.cascade.random.DurationText;
 import dev.cascade.run.Emulation;
 import dev.cascade.scenario.ScenarioFile;
+import dev.cascade.scenario.Timing;
 import dev.cascade.scenario.patch.ScenarioPatch;
 import java.time.Duration;
 import java.util.List;
@@ -23,28 +24,43 @@ final class Trial implements AutoCloseable {
 
   private final Emulation emulation;
 
+  private Trial(ScenarioFile file, double seconds) {
+    Duration measured = Duration.ofSeconds((long) Math.max(MIN_SECONDS, seconds));
+    Duration duration = file.scenario().timing().warmup().plus(measured);
+    emulation =
+        Emulation.of(
+                file.patched(ScenarioPatch.EMPTY.set("duration", DurationText.format(duration))),
+                List.of(),
+                1)
+            .start();
+    emulation.advanceTo(duration);
+  }
+
+  /** Runs the scenario as it is, or for less time if it has many requests a second. */
+  static Trial brief(ScenarioFile file, double visitsPerSecond) {
+    Timing timing = file.scenario().timing();
+    return new Trial(
+        file,
+        Math.min(
+            timing.duration().minus(timing.warmup()).toSeconds(),
+            MAX_VISITS / 4 / visitsPerSecond));
+  }
+
   /**
    * Runs the scenario at these rates.
    *
    * @param visits requests within the system for each one from outside
    */
-  Trial(ScenarioFile file, Map<Load, Double> rates, double visits) {
+  static Trial at(ScenarioFile file, Map<Load, Double> rates, double visits) {
     ScenarioPatch patch = ScenarioPatch.EMPTY;
     for (Map.Entry<Load, Double> rate : rates.entrySet()) {
       patch =
           patch.set("load." + rate.getKey().name() + ".rate", ScenarioText.rate(rate.getValue()));
     }
-    if (!rates.isEmpty()) {
-      double total = rates.values().stream().mapToDouble(rate -> rate).sum();
-      double seconds = Math.min(REQUESTS, MAX_VISITS / visits) / total;
-      Duration measured =
-          Duration.ofSeconds((long) Math.max(MIN_SECONDS, Math.min(MAX_SECONDS, seconds)));
-      patch =
-          patch.set(
-              "duration", DurationText.format(file.scenario().timing().warmup().plus(measured)));
-    }
-    emulation = Emulation.of(file.patched(patch), List.of(), 1).start();
-    emulation.advanceTo(emulation.scenario().timing().duration());
+    double total = rates.values().stream().mapToDouble(rate -> rate).sum();
+    return new Trial(
+        file.patched(patch),
+        Math.min(MAX_SECONDS, Math.min(REQUESTS, MAX_VISITS / visits) / total));
   }
 
   static String selector(String metric, @Nullable Load load) {

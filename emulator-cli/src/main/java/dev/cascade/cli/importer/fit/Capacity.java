@@ -236,8 +236,8 @@ final class Capacity {
           if (last(samplesOf(name)).isEntry()) {
             draft.note(
                 "",
-                ("No span shows the waiting before %s, so emulated latency, which includes it,"
-                        + " exceeds traced latency under load. If a proxy or load generator had %d"
+                ("No span shows the waiting before %s, so the comparison of latency leaves it"
+                        + " out. If a proxy or load generator had %d"
                         + " connections to it, they were taken for its threads.")
                     .formatted(name, limit.count()));
           }

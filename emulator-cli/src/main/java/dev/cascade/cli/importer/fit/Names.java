@@ -29,7 +29,14 @@ final class Names {
     findRouters(requests);
     Map<String, Map<Name, Integer>> counts = new LinkedHashMap<>();
     requests.forEach(request -> count(routed(request.root()), request.root(), counts));
-    counts.forEach((service, operations) -> fold(service, operations, draft));
+    counts.values().forEach(this::fold);
+    if (!folded.isEmpty()) {
+      draft.note(
+          "",
+          "Rare operations of %s are joined as /other."
+              .formatted(
+                  String.join(", ", folded.stream().map(Name::service).distinct().toList())));
+    }
   }
 
   Name ofEntry(Visit root) {
@@ -85,7 +92,7 @@ final class Names {
     visit.hops().forEach(hop -> count(plain(hop.callee()), hop.callee(), counts));
   }
 
-  private void fold(String service, Map<Name, Integer> counts, Draft draft) {
+  private void fold(Map<Name, Integer> counts) {
     long total = counts.values().stream().mapToLong(count -> count).sum();
     List<Name> rare =
         counts.entrySet().stream()
@@ -96,9 +103,6 @@ final class Names {
             .toList();
     if (rare.size() > 1) {
       folded.addAll(rare);
-      draft.note(
-          "",
-          "The %s rarest operations of %s are joined as /other.".formatted(rare.size(), service));
     }
   }
 }
