@@ -1,5 +1,6 @@
 package dev.cascade.cli;
 
+import dev.cascade.cli.command.AuditCommand;
 import dev.cascade.cli.command.CompareCommand;
 import dev.cascade.cli.command.CompletionCommand;
 import dev.cascade.cli.command.DoctorCommand;
@@ -71,6 +72,7 @@ public final class CascadeMain implements Callable<Integer> {
           ServeCommand.class,
           PlanCommand.class,
           ValidateCommand.class,
+          AuditCommand.class,
           CompareCommand.class,
           SweepCommand.class,
           SensitivityCommand.class,

@@ -32,6 +32,25 @@ public final class HistogramSeries extends Series {
     return change < 0 ? 0 : sums.get(change);
   }
 
+  /** The number of durations above a limit, after one tick and up to another. */
+  public long countAbove(long nanos, int after, int tick) {
+    long[] above = {0};
+    for (int change = changeAt(after) + 1; change <= changeAt(tick); change++) {
+      forEachBucket(
+          change, (index, count) -> above[0] += DurationBuckets.highest(index) > nanos ? count : 0);
+    }
+    return above[0];
+  }
+
+  /** A quantile of the durations after a tick; 0 if there are none. */
+  public long quantileNanosAfter(double quantile, int after) {
+    BucketCounts counted = new BucketCounts();
+    for (int change = changeAt(after) + 1; change < changes(); change++) {
+      addTo(counted, change, 1);
+    }
+    return counted.total() == 0 ? 0 : counted.quantileNanos(quantile);
+  }
+
   @Override
   void gather(Instrument instrument) {
     BucketDelta delta = ((Instrument.HistogramCell) instrument).delta();

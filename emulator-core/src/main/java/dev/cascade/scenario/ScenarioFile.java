@@ -227,6 +227,11 @@ public final class ScenarioFile {
     return texts.get(true, any -> document.text());
   }
 
+  /** A reader of other files that name the same models. */
+  public ScenarioReader reader() {
+    return new ScenarioReader(catalog);
+  }
+
   /** The mitigations that can be switched on. */
   public List<Mitigation> mitigations() {
     return List.copyOf(mitigations);

@@ -13,11 +13,15 @@ import dev.cascade.run.batch.Finished;
 import dev.cascade.run.batch.Runner;
 import dev.cascade.run.batch.Variant;
 import dev.cascade.scenario.Scenario;
+import dev.cascade.study.audit.Audit;
+import dev.cascade.study.audit.AuditReport;
+import dev.cascade.study.audit.Finding;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.assertj.core.api.AbstractAssert;
 import org.jspecify.annotations.Nullable;
 import org.opentest4j.TestAbortedException;
@@ -84,6 +88,39 @@ public final class EmulationAssert extends AbstractAssert<EmulationAssert, Emula
   /** Starts a comparison of a mitigation with another, or with {@code base}. */
   public MitigationAssert mitigation(String name) {
     return new MitigationAssert(studies(), name);
+  }
+
+  /**
+   * Audits the system, and fails for a finding that is new or worse than in an older version of it.
+   * A baseline that cannot be compared makes the test inconclusive.
+   */
+  public EmulationAssert hasNoWorseFindingsThan(Emulation baseline) {
+    AuditReport report =
+        studies().run(false, Audit.of(actual).against(baseline).budget(runsMax)::run);
+    if (!report.regressions().isEmpty()) {
+      throw new AssertionError(
+          report.regressions().stream()
+              .map(EmulationAssert::words)
+              .collect(
+                  Collectors.joining(
+                      "\n\n", "Findings are new or worse than in the baseline:\n\n", "")));
+    }
+    if (report.inconclusive() != null) {
+      throw new TestAbortedException(report.inconclusive());
+    }
+    return this;
+  }
+
+  private static String words(Finding finding) {
+    return "%s (%s, %s). %s%s"
+        .formatted(
+            finding.title(),
+            finding.kind().word(),
+            finding.change(),
+            String.join(" ", finding.sentences()),
+            finding.remedies().stream()
+                .map(remedy -> "\nRemedy:\n" + remedy.valuesText())
+                .collect(Collectors.joining()));
   }
 
   private Studies studies() {

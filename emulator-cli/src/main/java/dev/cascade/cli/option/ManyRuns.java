@@ -1,49 +1,20 @@
 package dev.cascade.cli.option;
 
-import dev.cascade.run.Emulation;
-import dev.cascade.run.Pace;
-import dev.cascade.run.RunOptions;
 import dev.cascade.run.batch.Finished;
-import dev.cascade.run.remote.RunPool;
-import dev.cascade.scenario.ScenarioFile;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
 import picocli.CommandLine.ITypeConverter;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Options shared by commands that need many runs. */
-public final class ManyRuns {
+/** Options of commands that run each variant with several seeds. */
+public final class ManyRuns extends StudyOptions {
   @Option(
       names = "--seeds",
       paramLabel = "SEEDS",
       converter = Counted.class,
       description = "Seeds for each variant: 10 is 1..10; also 3..8 or 3,5,8. Default: 5.")
   public SeedList seeds = Counted.upTo(5);
-
-  @Mixin private MitigationsOption mitigations = new MitigationsOption();
-
-  @Mixin private EachRun each = new EachRun();
-
-  @Mixin public ResumeOption resume = new ResumeOption();
-
-  @Mixin public RunsOption runs = new RunsOption();
-
-  /** An emulation of a file with these mitigations and options. */
-  public Emulation emulation(ScenarioFile file) {
-    return Emulation.of(file, mitigations.names, file.scenario().timing().seed())
-        .options(options());
-  }
-
-  private RunOptions options() {
-    return each.options(Pace.MAX, false, false);
-  }
-
-  /** Returns a run pool that includes any requested JVMs. The caller must close it. */
-  public RunPool pool(OutputOptions output) {
-    return each.jvms().pool(options(), output);
-  }
 
   /** Returns the options as command-line text, for the repeat command. */
   public String typed() {

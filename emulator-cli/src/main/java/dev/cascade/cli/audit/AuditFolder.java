@@ -1,0 +1,60 @@
+package dev.cascade.cli.audit;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.cascade.cli.UsageException;
+import dev.cascade.run.result.RunJson;
+import dev.cascade.study.audit.AuditReport;
+import dev.cascade.study.audit.Finding;
+import dev.cascade.study.audit.Remedy;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** The files of an audit: its result, and for each finding a scenario and a remedy. */
+public record AuditFolder(Path path, AuditReport report) {
+  public static final String JSON = "audit.json";
+
+  /** The key of the JSON that holds the audited system, for use as a baseline. */
+  public static final String SYSTEM = "systemText";
+
+  /** The name of the scenario that repeats a finding; ranks count from 1. */
+  public static String scenarioName(int rank) {
+    return "finding-" + rank + ".yaml";
+  }
+
+  /** The name of the values file with a finding's remedy. */
+  public static String remedyName(int rank) {
+    return "remedy-" + rank + ".yaml";
+  }
+
+  /** Writes all files. */
+  public void write() {
+    try {
+      for (int rank = 1; rank <= report.findings().size(); rank++) {
+        Finding finding = report.findings().get(rank - 1);
+        Files.writeString(path.resolve(scenarioName(rank)), finding.scenarioText());
+        for (Remedy remedy : finding.remedies()) {
+          Files.writeString(path.resolve(remedyName(rank)), remedy.valuesText());
+        }
+      }
+      Files.writeString(path.resolve(JSON), RunJson.text(json()));
+    } catch (IOException failed) {
+      throw new UsageException("The folder (%s) cannot be written.".formatted(path));
+    }
+  }
+
+  /** The report, with the paths of its files. */
+  public ObjectNode json() {
+    ObjectNode json = RunJson.MAPPER.valueToTree(report);
+    json.put("folder", path.toString());
+    for (int rank = 1; rank <= report.findings().size(); rank++) {
+      ObjectNode finding = (ObjectNode) json.path("findings").path(rank - 1);
+      finding.put("scenario", path.resolve(scenarioName(rank)).toString());
+      for (JsonNode remedy : finding.path("remedies")) {
+        ((ObjectNode) remedy).put("values", path.resolve(remedyName(rank)).toString());
+      }
+    }
+    return json;
+  }
+}

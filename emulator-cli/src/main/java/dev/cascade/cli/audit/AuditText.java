@@ -1,0 +1,137 @@
+package dev.cascade.cli.audit;
+
+import dev.cascade.cli.text.Paint;
+import dev.cascade.cli.text.Wrapping;
+import dev.cascade.run.Shell;
+import dev.cascade.study.audit.AuditReport;
+import dev.cascade.study.audit.Finding;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** An audit on one screen. */
+public final class AuditText {
+  /** Findings that are told in full, and further ones that get a line. */
+  private static final int IN_FULL = 3;
+
+  private static final int IN_BRIEF = 4;
+
+  private final AuditReport report;
+  private final Path folder;
+  private final Paint paint;
+  private final boolean isVerbose;
+  private final StringBuilder text = new StringBuilder();
+
+  private AuditText(AuditFolder folder, Paint paint, boolean isVerbose) {
+    this.report = folder.report();
+    this.folder = folder.path();
+    this.paint = paint;
+    this.isVerbose = isVerbose;
+  }
+
+  /** The text; a verbose one leaves nothing out. */
+  public static String of(AuditFolder folder, Paint paint, boolean isVerbose) {
+    AuditText text = new AuditText(folder, paint, isVerbose);
+    text.paragraph("  " + AuditWords.verdict(text.report), 2);
+    text.findings();
+    text.ending();
+    return text.text.toString();
+  }
+
+  private void paragraph(String words, int hang) {
+    Wrapping.of(words.replaceAll("\\p{C}", "?"), hang)
+        .forEach(line -> text.append(line).append('\n'));
+  }
+
+  private void findings() {
+    List<Finding> all = report.findings();
+    List<Integer> ranks =
+        IntStream.rangeClosed(1, all.size())
+            .filter(
+                rank ->
+                    isVerbose
+                        || report.regressions().isEmpty()
+                        || all.get(rank - 1).change() != null)
+            .boxed()
+            .toList();
+    int inFull =
+        isVerbose
+            ? all.size()
+            : report.hasBaseline() && report.regressions().isEmpty() ? 0 : IN_FULL;
+    for (int i = 0; i < Math.min(ranks.size(), inFull + IN_BRIEF); i++) {
+      Finding finding = all.get(ranks.get(i) - 1);
+      text.append(i <= inFull ? "\n" : "");
+      String heading =
+          "  %d. %s (%s%s)"
+              .formatted(
+                  ranks.get(i),
+                  finding.title(),
+                  finding.kind().word(),
+                  finding.change() == null ? "" : ", " + finding.change());
+      Wrapping.of(heading, 5).forEach(line -> text.append(paint.bold(line)).append('\n'));
+      if (i < inFull) {
+        details(finding);
+      }
+    }
+    if (ranks.size() > inFull + IN_BRIEF) {
+      text.append("  … and %d more.\n".formatted(ranks.size() - inFull - IN_BRIEF));
+    }
+  }
+
+  private void details(Finding finding) {
+    paragraph(
+        "     "
+            + (String.join(" ", finding.sentences()) + " " + AuditWords.guesses(finding)).strip(),
+        5);
+    finding.remedies().forEach(remedy -> paragraph("     Remedy: " + AuditWords.remedy(remedy), 5));
+    if (!finding.remedyNote().isEmpty() && (finding.remedies().isEmpty() || isVerbose)) {
+      paragraph("     " + finding.remedyNote(), 5);
+    }
+  }
+
+  private void ending() {
+    text.append('\n');
+    if (!report.headroom().isEmpty()) {
+      paragraph(
+          "  headroom   "
+              + report.headroom().stream()
+                  .map(AuditReport.Room::words)
+                  .collect(Collectors.joining(" ")),
+          13);
+    }
+    some("time-outs", report.timeouts());
+    some("unproved", report.unconfirmed());
+    some("not tried", report.notTried());
+    paragraph(
+        "  runs       %d, of which %d for remedies. %s"
+            .formatted(
+                report.runs(), report.runs() - report.findingRuns(), AuditWords.standard(report)),
+        13);
+    text.append("  results    ").append(folder).append('\n');
+    int rank =
+        1
+            + (report.regressions().isEmpty()
+                ? 0
+                : report.findings().indexOf(report.regressions().get(0)));
+    if (!report.findings().isEmpty()) {
+      text.append("  repeat     ./cascade run ")
+          .append(Shell.quoted(folder.resolve(AuditFolder.scenarioName(rank)).toString()))
+          .append('\n');
+    }
+  }
+
+  private void some(String label, List<String> sentences) {
+    for (int i = 0; i < (isVerbose ? sentences.size() : Math.min(1, sentences.size())); i++) {
+      paragraph(
+          "  %-10s %s%s"
+              .formatted(
+                  i == 0 ? label : "",
+                  sentences.get(i),
+                  isVerbose || sentences.size() == 1
+                      ? ""
+                      : " (And %d more.)".formatted(sentences.size() - 1)),
+          13);
+    }
+  }
+}

@@ -1,0 +1,5 @@
+/** An audit as text and files. */
+@NullMarked
+package dev.cascade.cli.audit;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,452 @@
+package dev.cascade.study.audit;
+
+import dev.cascade.property.PropertySpec;
+import dev.cascade.run.Emulation;
+import dev.cascade.run.batch.Runner;
+import dev.cascade.study.StudyException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Searches a system for outages, and for the changes that prevent them (docs/audit.md). */
+public final class Audit {
+  /** The runs that an audit may take unless it is told otherwise. */
+  public static final int DEFAULT_BUDGET = 600;
+
+  /** The share of the budget that experiments may take, so that their findings get confirmed. */
+  private static final double SCREENING = 0.6;
+
+  /** The findings whose guesses are varied; the others only list theirs. */
+  private static final int GUESS_CHECKS = 3;
+
+  /** An undisturbed system in which more requests fail has nothing to lose. */
+  private static final double MAX_FAILED_SHARE = 0.25;
+
+  /** Hears what an audit does, from the thread that runs it. */
+  public interface Listener {
+    /** A stage begins, after this many runs. */
+    default void onStage(String words, int runs) {}
+
+    /** An experiment has exposed a new mechanism, which is not confirmed yet. */
+    default void onSuspect(Kind kind, String trigger) {}
+  }
+
+  private final Subject subject;
+  private @Nullable Subject baseline;
+  private @Nullable String baselineProblem;
+  private int budget = DEFAULT_BUDGET;
+  private int remedies = Integer.MAX_VALUE;
+  private Listener listener = new Listener() {};
+
+  private Audit(Subject subject) {
+    this.subject = subject;
+  }
+
+  /** An audit of an emulation's topology, load and properties; its method is left out. */
+  public static Audit of(Emulation emulation) {
+    return new Audit(Subject.of(emulation));
+  }
+
+  /**
+   * Marks the findings that are new or worse than in this system, and seeks remedies only for them.
+   */
+  public Audit against(Emulation old) {
+    baseline = Subject.of(old);
+    return this;
+  }
+
+  /** Makes the audit inconclusive, since its baseline cannot be read for this reason. */
+  public Audit againstUnusable(String reason) {
+    baselineProblem = reason;
+    return this;
+  }
+
+  /** Sets the maximum number of runs. */
+  public Audit budget(int runs) {
+    budget = runs;
+    return this;
+  }
+
+  /** Seeks remedies only for this many findings, the first ones. */
+  public Audit remedies(int findings) {
+    remedies = findings;
+    return this;
+  }
+
+  public Audit listener(Listener newListener) {
+    listener = newListener;
+    return this;
+  }
+
+  /**
+   * Does the runs. The result depends on the scenario and its seed, not on the runner.
+   *
+   * @throws StudyException if the scenario has no load
+   */
+  public AuditReport run(Runner runner) {
+    if (subject.outline.loads().isEmpty()) {
+      throw new StudyException(
+          "An audit needs users' requests, and the scenario has none. Maybe add a load?");
+    }
+    return new Search(
+            new Lab(runner, Timetable.of(subject), subject.scenario().timing().seed(), budget))
+        .run();
+  }
+
+  /** The state of one run of the audit. */
+  private final class Search {
+    private final Lab lab;
+    private final WeakSpots weakSpots;
+    private final Disturbances disturbances = new Disturbances(subject.outline);
+    private final List<String> notTried = new ArrayList<>(disturbances.notTried);
+    private final List<Effect> effects = new ArrayList<>();
+    private final List<Spot> spots = new ArrayList<>();
+    private final Map<Spot, String> changes = new LinkedHashMap<>();
+    private final List<AuditReport.Room> rooms = new ArrayList<>();
+    private List<Flow> flows = List.of();
+    private List<String> properties = List.of();
+    private @Nullable String inconclusive;
+    private int findingRuns;
+
+    Search(Lab lab) {
+      this.lab = lab;
+      this.weakSpots = new WeakSpots(lab, subject);
+    }
+
+    AuditReport run() {
+      stage("the undisturbed system");
+      Subject old = baseline;
+      inconclusive =
+          baselineProblem == null ? null : "The baseline cannot be compared: " + baselineProblem;
+      Observation before = old == null ? null : lab.usual(old, lab.seed);
+      Observation usual = lab.usual(subject, lab.seed);
+      if (old != null) {
+        inconclusive =
+            Optional.ofNullable(problem(before))
+                .map(problem -> "The baseline cannot be compared: " + problem)
+                .orElse(null);
+        if (inconclusive == null && usual != null && before != null && usual.problem() == null) {
+          if (usual.flows().stream().noneMatch(counts -> before.of(counts.flow()) != null)) {
+            inconclusive =
+                "The baseline cannot be compared: it has no load and path in common with the scenario.";
+          } else if (isBroken(usual, before)) {
+            return report(List.of(broken(usual, before)));
+          }
+        }
+      }
+      if (problem(usual) != null || usual == null) {
+        inconclusive = "The system cannot be audited: " + problem(usual);
+        return report(List.of());
+      }
+      flows = usual.flows().stream().map(Observation.Counts::flow).toList();
+      properties =
+          subject.scenario().properties().stream()
+              .map(PropertySpec::name)
+              .filter(name -> !usual.violated().contains(name))
+              .toList();
+      noteProperties(usual);
+      experiment();
+      confirm(
+          old == null || inconclusive != null ? null : new BaselineCheck(lab, subject, old, flows));
+      headroom();
+      return report(findings());
+    }
+
+    private void stage(String words) {
+      listener.onStage(words, lab.runs());
+    }
+
+    private @Nullable String problem(@Nullable Observation usual) {
+      if (usual == null || usual.problem() != null) {
+        return usual == null ? "its first run was not done." : usual.problem() + ".";
+      }
+      double requests = usual.flows().stream().mapToInt(Observation.Counts::total).sum();
+      double failed =
+          usual.flows().stream().mapToDouble(counts -> counts.failedShare() * counts.total()).sum();
+      if (requests < Timetable.FAULT) {
+        return "it has fewer than %d requests in a run, too few to see harm. Maybe raise the load?"
+            .formatted(Timetable.FAULT);
+      }
+      return failed / requests <= MAX_FAILED_SHARE
+          ? null
+          : "%d %% of its requests fail without any fault. Maybe ./cascade run shows why?"
+              .formatted(Math.round(100 * failed / requests));
+    }
+
+    /**
+     * Whether the system fails by itself where its baseline did not; slower alone is no failure.
+     */
+    private boolean isBroken(Observation usual, Observation before) {
+      Set<String> known =
+          Objects.requireNonNull(baseline).scenario().properties().stream()
+              .map(PropertySpec::name)
+              .collect(Collectors.toSet());
+      return usual.violated().stream()
+              .anyMatch(name -> known.contains(name) && !before.violated().contains(name))
+          || usual.flows().stream()
+              .anyMatch(
+                  counts ->
+                      counts.failedShare()
+                          > 0.05
+                              + 2
+                                  * Optional.ofNullable(before.of(counts.flow()))
+                                      .map(Observation.Counts::failedShare)
+                                      .orElse(0.0));
+    }
+
+    private Finding broken(Observation usual, Observation before) {
+      Effect effect =
+          Effect.of(
+              Disturbance.NONE,
+              usual,
+              before,
+              subject,
+              lab.times,
+              lab.times.length(Disturbance.NONE, Timetable.RECOVERY));
+      flows = usual.flows().stream().map(Observation.Counts::flow).toList();
+      notTried.add("All faults: the system fails without any.");
+      String sentence =
+          "Without any fault, up to %d %% of a path's requests fail%s. The baseline is healthy."
+              .formatted(
+                  Math.round(
+                      100
+                          * usual.flows().stream()
+                              .mapToDouble(Observation.Counts::failedShare)
+                              .max()
+                              .orElse(0)),
+                  effect.violated().isEmpty()
+                      ? ""
+                      : ", and it violates " + FindingWords.list(effect.violated()));
+      return new Finding(
+          Kind.DIRECT,
+          "The system fails by itself",
+          List.of(),
+          effect.harms(),
+          effect.violated(),
+          0,
+          false,
+          usual.resource(),
+          List.of(sentence),
+          List.of(lab.seed),
+          List.of(),
+          List.of(),
+          List.of(),
+          subject.document().patched(lab.times.patch(Disturbance.NONE, effect.length())).text(),
+          List.of(),
+          "",
+          "new");
+    }
+
+    private void noteProperties(Observation usual) {
+      if (!usual.violated().isEmpty()) {
+        notTried.add(
+            "Judging by %s: violated without any fault."
+                .formatted(FindingWords.list(usual.violated())));
+      }
+      if (!subject.unjudged.isEmpty()) {
+        notTried.add(
+            "Judging by %s: only properties that must hold at all times count."
+                .formatted(FindingWords.list(subject.unjudged)));
+      }
+    }
+
+    private void experiment() {
+      lab.limit((int) Math.ceil(SCREENING * budget));
+      stage("single faults: " + disturbances.all.size());
+      Set<WeakSpots.Mechanism> told = new LinkedHashSet<>();
+      screen(disturbances.all, told);
+      List<Disturbance> harmless =
+          effects.stream()
+              .filter(effect -> effect.kind() == null)
+              .map(Effect::disturbance)
+              .toList();
+      List<Disturbance> pairs = Pairs.of(harmless, subject.outline, notTried);
+      if (!pairs.isEmpty()) {
+        stage("pairs of faults that are harmless alone: " + pairs.size());
+        screen(pairs, told);
+      }
+      lab.limit(budget);
+      notTried.add(
+          "Three faults at once, faults beyond %s, partitions, full disks, memory leaks and skewed clocks."
+              .formatted(Timetable.text(Timetable.FAULT)));
+    }
+
+    private void screen(List<Disturbance> all, Set<WeakSpots.Mechanism> told) {
+      Collection<Effect> done =
+          lab.effects(
+                  all.stream().map(one -> new Lab.Trial(subject, one, lab.seed)).toList(),
+                  effect -> {
+                    if (effect.kind() != null && told.add(weakSpots.mechanism(effect))) {
+                      listener.onSuspect(effect.kind(), effect.disturbance().words());
+                    }
+                  })
+              .values();
+      done.stream().filter(Effect::isValid).forEach(effects::add);
+      done.stream()
+          .filter(effect -> !effect.isValid())
+          .forEach(
+              effect ->
+                  notTried.add(
+                      "Whether it matters if %s: %s."
+                          .formatted(
+                              effect.disturbance().clauses(),
+                              String.valueOf(effect.observation().problem())
+                                  .replaceFirst("[.?]$", ""))));
+      if (done.size() < all.size()) {
+        notTried.add(
+            0,
+            "%d of %d experiments: the budget ended. Maybe raise it?"
+                .formatted(all.size() - done.size(), all.size()));
+        undecided();
+      }
+    }
+
+    private void undecided() {
+      if (baseline != null && inconclusive == null) {
+        inconclusive =
+            "The budget ended before all experiments were compared with the baseline. Maybe raise it?";
+      }
+    }
+
+    private void confirm(@Nullable BaselineCheck check) {
+      stage("smallest triggers, and further seeds");
+      for (Map.Entry<WeakSpots.Mechanism, List<Effect>> group : weakSpots.ranked(effects)) {
+        List<Effect> worse = new ArrayList<>();
+        BaselineCheck.Verdict verdict =
+            check == null ? BaselineCheck.Verdict.KNOWN : check.of(group.getValue(), worse);
+        Spot spot = weakSpots.confirm(group.getKey(), worse.isEmpty() ? group.getValue() : worse);
+        if (check != null
+            && spot != null
+            && spot.kind() == Kind.DIRECT
+            && spot.family() == Disturbance.Family.WHOLE
+            && verdict == BaselineCheck.Verdict.KNOWN
+            && check.lostRedundancy(group.getKey().part())) {
+          verdict = BaselineCheck.Verdict.WORSE;
+        }
+        if (verdict == BaselineCheck.Verdict.UNDECIDED || (spot == null && lab.isSpent())) {
+          undecided();
+        }
+        if (spot != null) {
+          spots.add(spot);
+          if (verdict == BaselineCheck.Verdict.NEW || verdict == BaselineCheck.Verdict.WORSE) {
+            changes.put(spot, verdict.name().toLowerCase(Locale.ROOT));
+          }
+        }
+      }
+    }
+
+    private void headroom() {
+      stage("headroom");
+      Headroom headroom = new Headroom(lab, subject, disturbances);
+      headroom.with(null).ifPresent(rooms::add);
+      effects.stream()
+          .filter(effect -> effect.disturbance().family() == Disturbance.Family.LOST_ZONE)
+          .max(Comparator.comparingDouble(Effect::lostSeconds))
+          .flatMap(
+              worst ->
+                  headroom.with(
+                      worst.disturbance().triggers().get(0).target().replace("zone:", "")))
+          .ifPresent(rooms::add);
+      if (rooms.isEmpty() && lab.isSpent()) {
+        notTried.add(0, "The headroom: the budget ended.");
+      }
+    }
+
+    private List<Finding> findings() {
+      List<Spot> wanted =
+          spots.stream()
+              .filter(
+                  spot ->
+                      (baseline == null && baselineProblem == null) || changes.containsKey(spot))
+              .toList();
+      Map<Spot, GuessCheck> guesses = new LinkedHashMap<>();
+      spots.forEach(spot -> guesses.put(spot, new GuessCheck(spot, subject)));
+      wanted.stream()
+          .limit(GUESS_CHECKS)
+          .forEach(spot -> Objects.requireNonNull(guesses.get(spot)).test(spot, subject, lab));
+      findingRuns = lab.runs();
+      Map<String, Subject> remedied = new TreeMap<>();
+      List<Finding> findings = new ArrayList<>();
+      guesses.forEach(
+          (spot, check) -> {
+            FindingWords words = new FindingWords(spot, flows);
+            RemedySearch.Outcome outcome = new RemedySearch.Outcome(null, "No remedy was sought.");
+            if (wanted.contains(spot) && wanted.indexOf(spot) < remedies) {
+              stage("a remedy for finding " + (findings.size() + 1));
+              outcome = new RemedySearch(lab, subject, spot, effects, remedied).run();
+            }
+            Effect effect = spot.smallest();
+            findings.add(
+                new Finding(
+                    spot.kind(),
+                    words.title(),
+                    effect.disturbance().triggers(),
+                    effect.harms(),
+                    effect.violated(),
+                    effect.outlasts(),
+                    effect.lastsToEnd(),
+                    effect.observation().resource(),
+                    words.sentences(),
+                    spot.seeds(),
+                    spot.members().stream()
+                        .map(member -> member.disturbance().clauses())
+                        .filter(clauses -> !clauses.equals(effect.disturbance().clauses()))
+                        .toList(),
+                    List.copyOf(check.decisive),
+                    List.copyOf(check.untested),
+                    FindingFile.of(spot, words.title(), subject, lab),
+                    Stream.ofNullable(outcome.remedy()).toList(),
+                    outcome.note(),
+                    changes.get(spot)));
+          });
+      return findings;
+    }
+
+    private AuditReport report(List<Finding> findings) {
+      List<AuditReport.Row> rows = new ArrayList<>();
+      for (Effect effect : effects) {
+        Integer rank =
+            IntStream.range(0, spots.size())
+                .filter(i -> spots.get(i).members().contains(effect))
+                .mapToObj(i -> i + 1)
+                .findFirst()
+                .orElse(null);
+        rows.add(
+            new AuditReport.Row(
+                effect.disturbance().words(),
+                effect.disturbance().triggers(),
+                effect.kind(),
+                effect.harms(),
+                rank));
+      }
+      return new AuditReport(
+          subject.scenario().metadata().name(),
+          inconclusive,
+          properties,
+          flows,
+          findings,
+          List.copyOf(weakSpots.unconfirmed),
+          rows,
+          List.copyOf(rooms),
+          NestedTimeouts.of(subject.outline),
+          List.copyOf(notTried),
+          findingRuns == 0 ? lab.runs() : findingRuns,
+          lab.runs(),
+          baseline != null || baselineProblem != null,
+          subject.document().text());
+    }
+  }
+}

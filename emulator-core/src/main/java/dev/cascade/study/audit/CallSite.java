@@ -1,0 +1,59 @@
+package dev.cascade.study.audit;
+
+import dev.cascade.node.Reference;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The settings with which a load, a proxy or an endpoint sends requests.
+ *
+ * @param caller the name of a part or a load
+ * @param endpoint null for a load, a proxy or a worker
+ * @param target the name that is called, with its cluster
+ * @param path null where it passes on the paths that it is asked for
+ */
+record CallSite(
+    String caller, @Nullable Setting endpoint, Setting call, String target, @Nullable String path) {
+  /** The limit of a whole call without a totalTimeout, and of a proxy without a timeout. */
+  private static final double ENVOY_SECONDS = 15;
+
+  /** The time for which it waits for one attempt. */
+  double timeoutSeconds() {
+    return call.get("timeout").seconds(ENVOY_SECONDS);
+  }
+
+  /** The time for which it waits if all attempts time out, without back-off. */
+  double longestSeconds() {
+    double all = timeoutSeconds() * (1 + retries());
+    Setting total = call.get("totalTimeout");
+    if (total.isAccepted()) {
+      return Math.min(all, total.seconds(Math.max(ENVOY_SECONDS, timeoutSeconds())));
+    }
+    return isLoad() ? all : timeoutSeconds();
+  }
+
+  int retries() {
+    return (int) call.get("retries").get("max").number(0);
+  }
+
+  boolean isLoad() {
+    return call.get("executor").isAccepted();
+  }
+
+  /** Whether it is a program's own call, with a pool and a breaker to set. */
+  boolean isCall() {
+    return call.get("circuitBreaker").isAccepted();
+  }
+
+  String callName() {
+    return call.get("name").isGiven() ? call.get("name").text() : call.get("target").text();
+  }
+
+  String words() {
+    return label(caller) + " to " + label(target);
+  }
+
+  static String label(String name) {
+    String service = Reference.service(name);
+    return service == null || service.equals("writer") || service.equals("reader") ? name : service;
+  }
+}

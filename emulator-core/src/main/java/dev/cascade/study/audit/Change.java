@@ -1,0 +1,40 @@
+package dev.cascade.study.audit;
+
+import dev.cascade.scenario.config.YamlWriter;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * One usual change of a system.
+ *
+ * @param values new values by path, in the syntax of a file
+ */
+record Change(String words, Map<String, String> values) {
+  Change(String words) {
+    this(words, new LinkedHashMap<>());
+  }
+
+  /** Adds a value, unless the setting does not exist there or has that value. */
+  Change set(Setting setting, Object value) {
+    if (setting.isAccepted() && !setting.text().equals(value.toString())) {
+      values.put(setting.path, value.toString());
+    }
+    return this;
+  }
+
+  /** Several changes as a values file. */
+  static String text(List<Change> changes) {
+    Set<String> written = new TreeSet<>();
+    StringBuilder text = new StringBuilder();
+    for (Change change : changes) {
+      text.append("# ").append(change.words.replaceAll("\\p{C}", "?")).append('\n');
+      change.values.forEach(
+          (path, value) ->
+              text.append(written.add(path) ? YamlWriter.inFlow(path) + ": " + value + "\n" : ""));
+    }
+    return text.toString();
+  }
+}

@@ -1,0 +1,385 @@
+package dev.cascade.study.audit;
+
+import dev.cascade.run.result.Resource;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The usual changes at the places to which a mechanism points. */
+final class Changes {
+  /** A short time-out is this many times a call's usual 99th percentile, and no less than 50 ms. */
+  private static final double TIMEOUT_FACTOR = 3;
+
+  private static final double MIN_TIMEOUT_SECONDS = 0.05;
+
+  /** The factor by which pools and threads grow, and queues shrink. */
+  private static final int STEP = 4;
+
+  private final Spot spot;
+  private final Outline outline;
+  private final Observation usual;
+  private final List<Change> all = new ArrayList<>();
+
+  /** The calls on the way to the faulty or the overloaded part. */
+  private final List<CallSite> towards;
+
+  private Changes(Spot spot, Outline outline, Observation usual) {
+    this.spot = spot;
+    this.outline = outline;
+    this.usual = usual;
+    Set<String> ends =
+        spot.kind() == Kind.METASTABLE
+            ? crowded().stream().map(Part::name).collect(Collectors.toSet())
+            : spot.faulty();
+    this.towards =
+        outline.calls.stream()
+            .filter(site -> ends.isEmpty() || !Collections.disjoint(outline.usedBy(site), ends))
+            .toList();
+  }
+
+  /** The changes to try, the least invasive first. */
+  static List<Change> of(Spot spot, Outline outline, Observation usual) {
+    Changes changes = new Changes(spot, outline, usual);
+    switch (spot.kind()) {
+      case METASTABLE -> changes.againstLoop();
+      case SPREADS -> changes.againstSpread();
+      case DIRECT -> changes.againstLoss();
+    }
+    Map<Map<String, String>, Change> distinct = new LinkedHashMap<>();
+    changes.all.stream()
+        .filter(change -> !change.values().isEmpty())
+        .forEach(change -> distinct.putIfAbsent(change.values(), change));
+    return List.copyOf(distinct.values());
+  }
+
+  private Change add(String words, Object... names) {
+    Change change = new Change(words.formatted(names));
+    all.add(change);
+    return change;
+  }
+
+  /** The parts that were measured to be overloaded, or else those that were hit. */
+  private List<Part> crowded() {
+    Stream<String> measured =
+        spot.members().stream()
+            .map(Effect::observation)
+            .flatMap(
+                seen ->
+                    Stream.concat(
+                        Stream.ofNullable(seen.resource()).map(Resource::entry),
+                        seen.saturated().stream()));
+    List<Part> parts =
+        Stream.concat(
+                Stream.ofNullable(spot.part()),
+                measured.map(outline::part).filter(Objects::nonNull))
+            .distinct()
+            .limit(3)
+            .toList();
+    return parts.isEmpty()
+        ? spot.faulty().stream().map(outline::part).filter(Objects::nonNull).limit(3).toList()
+        : parts;
+  }
+
+  private static String callers(List<CallSite> sites) {
+    return FindingWords.list(sites.stream().map(CallSite::words).distinct().toList());
+  }
+
+  private void againstLoop() {
+    List<CallSite> retrying = towards.stream().filter(site -> site.retries() > 0).toList();
+    Change budget = add("a retry budget of 10 %% for %s", callers(retrying));
+    Change jitter = add("back-off with full jitter for %s", callers(retrying));
+    for (CallSite site : retrying) {
+      Setting retries = site.call().get("retries");
+      budget
+          .set(retries.get("budget").get("ratio"), "10%")
+          .set(retries.get("budgetPercent"), "10%");
+      jitter.set(retries.get("backoff"), "{base: 1s, max: 30s, jitter: full}");
+    }
+    caches();
+    for (Part part : crowded()) {
+      queue(part);
+      List<CallSite> direct = directCalls(List.of(part));
+      breaker(direct, false);
+      pool(direct, (int) Math.max(2, 2 * Math.ceil(part.cores())));
+      probes(part);
+    }
+    crowded().forEach(this::capacity);
+  }
+
+  private void caches() {
+    List<CallSite> cached =
+        towards.stream().filter(site -> site.call().get("cache").isGiven()).toList();
+    for (String how : List.of("single-flight", "lease")) {
+      Change change = add("coalescing of misses (%s) for %s", how, callers(cached));
+      cached.forEach(site -> change.set(site.call().get("cache").get("coalescing"), how));
+    }
+    outline.parts.values().stream()
+        .filter(part -> part.config().get("origin").isGiven())
+        .forEach(
+            part ->
+                add("a cache lock in %s", part.label())
+                    .set(part.config().get("origin").get("cacheLock"), true));
+  }
+
+  private void queue(Part part) {
+    Setting queue = part.config().get("queue");
+    if (queue.get("discipline").isAccepted() && queue.isGiven()) {
+      add("a newest-first queue in %s", part.label()).set(queue.get("discipline"), "lifo");
+      for (int divisor : List.of(STEP, STEP * STEP)) {
+        long capacity = Math.round(queue.get("capacity").number(0) / divisor);
+        add("a queue of %d in %s", capacity, part.label()).set(queue.get("capacity"), capacity);
+      }
+    }
+    add("deadlines in %s, which drop expired requests", part.label())
+        .set(part.config().get("deadlines"), true);
+  }
+
+  private List<CallSite> directCalls(List<Part> parts) {
+    return outline.calls.stream()
+        .filter(site -> !Collections.disjoint(outline.callees(site), parts))
+        .toList();
+  }
+
+  private void againstSpread() {
+    Part meeting = spot.part();
+    if (meeting == null) {
+      againstLoop();
+      return;
+    }
+    probes(meeting);
+    List<CallSite> leaving =
+        towards.stream().filter(site -> site.caller().equals(meeting.name())).toList();
+    List<Setting> endpoints =
+        leaving.stream().map(CallSite::endpoint).filter(Objects::nonNull).distinct().toList();
+    boolean isAsync = meeting.config().get("style").text().equals("async");
+    int threads = (int) meeting.config().get(isAsync ? "maxInFlight" : "threads").number(0);
+    List<CallSite> pooled =
+        outline.calls.stream()
+            .filter(
+                site ->
+                    site.caller().equals(meeting.name())
+                        && site.call().get("connectionPool").get("name").isGiven())
+            .toList();
+    int slots =
+        pooled.stream()
+            .mapToInt(
+                site ->
+                    (int) site.call().get("connectionPool").get("maxConnections").number(threads))
+            .min()
+            .orElse(threads);
+    for (int limit :
+        threads == 0 ? List.<Integer>of() : List.of(threads, Math.min(threads, slots))) {
+      int each = Math.max(1, limit / 2 / Math.max(1, endpoints.size()));
+      Change bulkhead =
+          add(
+              "a bulkhead of %d requests for %s in %s",
+              each,
+              FindingWords.list(
+                  endpoints.stream().map(endpoint -> endpoint.get("path").text()).toList()),
+              meeting.label());
+      endpoints.forEach(endpoint -> bulkhead.set(endpoint.get("maxConcurrency"), each));
+    }
+    pool(leaving, Math.max(1, threads / 2 / Math.max(1, leaving.size())));
+    timeouts(add("short time-outs for %s", callers(leaving)), leaving);
+    breaker(leaving, true);
+    Change larger = add("connection pools %d times as large in %s", STEP, meeting.label());
+    pooled.stream()
+        .map(site -> site.call().get("connectionPool").get("maxConnections"))
+        .forEach(size -> larger.set(size, (int) (STEP * size.number(1))));
+    caches();
+    queue(meeting);
+    capacity(meeting);
+  }
+
+  private void timeouts(Change change, List<CallSite> sites) {
+    for (CallSite site : sites) {
+      Double p99 = usual.callSeconds().get(CallSite.label(site.caller()) + " " + site.callName());
+      double seconds =
+          p99 == null
+              ? Double.POSITIVE_INFINITY
+              : Math.max(MIN_TIMEOUT_SECONDS, TIMEOUT_FACTOR * p99);
+      if (seconds < site.timeoutSeconds()) {
+        change.set(site.call().get("timeout"), Timetable.text(seconds));
+      }
+    }
+  }
+
+  private void breaker(List<CallSite> sites, boolean withTimeouts) {
+    List<CallSite> open =
+        sites.stream()
+            .filter(site -> site.isCall() && !site.call().get("circuitBreaker").isGiven())
+            .toList();
+    Change change =
+        add(
+            "a circuit breaker%s for %s",
+            withTimeouts ? " behind a short time-out" : "", callers(open));
+    open.forEach(
+        site ->
+            change.set(
+                site.call().get("circuitBreaker"),
+                "{slidingWindowSize: 20, minimumNumberOfCalls: 10, waitDurationInOpenState: 5s, permittedNumberOfCallsInHalfOpenState: 3}"));
+    timeouts(change, withTimeouts ? open : List.of());
+  }
+
+  private void pool(List<CallSite> sites, int size) {
+    List<CallSite> own =
+        sites.stream()
+            .filter(
+                site -> site.isCall() && !site.call().get("connectionPool").get("name").isGiven())
+            .toList();
+    Change change = add("at most %d open calls, and none waiting, for %s", size, callers(own));
+    own.stream()
+        .map(site -> site.call().get("connectionPool"))
+        .forEach(
+            pool ->
+                change
+                    .set(pool.get("maxConnections"), size)
+                    .set(pool.get("maxPendingRequests"), 0));
+  }
+
+  /** A probe that needs a thread or a dependency takes pods out when they are needed most. */
+  private void probes(Part part) {
+    Change both =
+        new Change("readiness and liveness probes of %s that only connect".formatted(part.label()));
+    for (String key : List.of("readiness", "liveness")) {
+      Setting probe = part.outer().get(key);
+      if (probe.isGiven() && !probe.get("type").text().matches("tcp|exec")) {
+        Change change =
+            add("a %s probe of %s that only connects", key, part.label())
+                .set(probe.get("type"), "tcp");
+        if (probe.get("path").isGiven()) {
+          change.set(probe.get("path"), "null");
+        }
+        both.values().putAll(change.values());
+      }
+    }
+    all.add(both);
+  }
+
+  private void capacity(Part part) {
+    Setting threads = part.config().get("threads");
+    add("%d times the threads in %s", STEP, part.label())
+        .set(threads, (long) (STEP * threads.number(1)));
+    Setting limit =
+        (part.isPod() ? part.outer() : part.config()).get("resources").get("limits").get("cpu");
+    Setting cores = limit.isGiven() || part.isPod() ? limit : part.config().get("cores");
+    if (cores.cores() > 0) {
+      add("twice the CPU for %s", part.label())
+          .set(cores, BigDecimal.valueOf(2 * cores.cores()).stripTrailingZeros().toPlainString());
+    }
+    replicas(
+        add("%d replicas of %s", 2 * part.replicas(), part.label()), part, 2 * part.replicas());
+  }
+
+  /** More replicas of a store would not share its data. */
+  private static Change replicas(Change change, Part part, int count) {
+    if (part.config().get("queries").isAccepted() || part.isCache()) {
+      return change;
+    }
+    Setting hpa = part.outer().get("hpa");
+    if (hpa.isGiven()) {
+      change
+          .set(hpa.get("minReplicas"), count)
+          .set(hpa.get("maxReplicas"), (int) Math.max(count, hpa.get("maxReplicas").number(1)));
+    }
+    return change.set(part.outer().get("replicas"), count);
+  }
+
+  private void againstLoss() {
+    Part part = spot.part();
+    switch (spot.family()) {
+      case WHOLE -> {
+        if (part != null && part.replicas() == 1 && spot.needsPart()) {
+          Change more =
+              replicas(
+                  new Change(
+                      "a second replica of %s, and retries in its callers".formatted(part.label())),
+                  part,
+                  2);
+          if (!more.values().isEmpty()) {
+            all.add(retries(more, directCalls(List.of(part))));
+            avoid(List.of(part));
+          }
+        }
+        List<CallSite> optional =
+            towards.stream()
+                .filter(site -> site.call().get("fallback").text().equals("true"))
+                .toList();
+        timeouts(add("short time-outs for %s", callers(optional)), optional);
+        breaker(optional, true);
+      }
+      case GRAY_REPLICA, LOST_REPLICA, FAILOVER -> {
+        avoid(Stream.ofNullable(part).toList());
+        Stream.ofNullable(part).forEach(this::capacity);
+      }
+      case ROLLOUT -> {
+        if (part != null) {
+          add("a pause of 5s before pods of %s stop, and a graceful end", part.label())
+              .set(part.outer().get("preStop"), "5s")
+              .set(part.outer().get("onSigterm"), "finish");
+          add("no unavailable pods in a rollout of %s", part.label())
+              .set(part.outer().get("rollingUpdate").get("maxUnavailable"), 0)
+              .set(part.outer().get("rollingUpdate").get("maxSurge"), 1);
+          add("a readiness probe for %s", part.label())
+              .set(
+                  part.outer().get("readiness").isGiven()
+                      ? part.outer().get("")
+                      : part.outer().get("readiness"),
+                  "{type: tcp, period: 2s}");
+          avoid(List.of(part));
+        }
+      }
+      case LOST_ZONE, LOST_NODE -> {
+        Set<String> used =
+            spot.victims().stream()
+                .flatMap(flow -> outline.usedBy(flow).stream())
+                .collect(Collectors.toSet());
+        List<Part> parts =
+            outline.parts.values().stream().filter(one -> used.contains(one.name())).toList();
+        List<Part> single =
+            parts.stream().filter(one -> one.replicas() == 1 && one.isPod()).toList();
+        Change more = add("a second replica of each server that has one");
+        single.forEach(one -> replicas(more, one, 2));
+        avoid(parts);
+      }
+      case EMPTY_CACHE, BURST, PAIR -> againstLoop();
+    }
+  }
+
+  /** Changes by which callers avoid a bad replica. */
+  private void avoid(List<Part> parts) {
+    List<CallSite> sites = directCalls(parts);
+    List<CallSite> choosing =
+        sites.stream().filter(site -> site.call().get("lbPolicy").isAccepted()).toList();
+    Change least = add("least-request balancing for %s", callers(choosing));
+    Change outliers = add("outlier detection for %s", callers(choosing));
+    for (CallSite site : choosing) {
+      least.set(site.call().get("lbPolicy"), "least-request");
+      outliers.set(
+          site.call().get("outlierDetection"),
+          "{consecutive5xx: 3, maxEjectionPercent: 50%, successfulActiveHealthCheckUnejectHost: false}");
+    }
+    retries(add("retries of unanswered requests for %s", callers(sites)), sites);
+    timeouts(add("short time-outs for %s", callers(sites)), sites);
+  }
+
+  private static Change retries(Change change, List<CallSite> sites) {
+    sites.stream()
+        .filter(site -> !site.call().get("retries").isGiven())
+        .forEach(
+            site ->
+                change.set(
+                    site.call().get("retries"),
+                    site.isCall() || site.isLoad()
+                        ? "{max: 4, retryOn: [reset], budget: {ratio: 100%, burst: 100}}"
+                        : "{max: 2, retryOn: [reset]}"));
+    return change;
+  }
+}

@@ -1,0 +1,85 @@
+package dev.cascade.study.audit;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An experiment of an audit: triggers that begin together.
+ *
+ * @param parts the parts that they hit; empty if they may hit any, as a zone's loss does
+ */
+record Disturbance(Family family, List<String> parts, List<Trigger> triggers) {
+  static final Disturbance NONE = new Disturbance(Family.WHOLE, List.of(), List.of());
+
+  /** Experiments that expose one mechanism if they harm only those who use the part. */
+  enum Family {
+    /** All replicas of a part. */
+    WHOLE,
+    GRAY_REPLICA,
+    LOST_REPLICA,
+    EMPTY_CACHE,
+    FAILOVER,
+    ROLLOUT,
+    LOST_ZONE,
+    LOST_NODE,
+    BURST,
+    PAIR
+  }
+
+  /** The time from its start to the end of its last trigger. */
+  int seconds() {
+    return triggers.stream().mapToInt(Trigger::seconds).max().orElse(0);
+  }
+
+  Disturbance lasting(int seconds) {
+    return new Disturbance(
+        family, parts, triggers.stream().map(trigger -> trigger.lasting(seconds)).toList());
+  }
+
+  /** The same at half its strength; null if it has none to halve. */
+  @Nullable Disturbance milder() {
+    List<Trigger> milder =
+        triggers.stream()
+            .map(trigger -> Objects.requireNonNullElse(trigger.milder(), trigger))
+            .toList();
+    return milder.equals(triggers) ? null : new Disturbance(family, parts, milder);
+  }
+
+  Disturbance and(Disturbance other) {
+    return new Disturbance(
+        Family.PAIR,
+        parts.isEmpty() || other.parts.isEmpty()
+            ? List.of()
+            : Stream.concat(parts.stream(), other.parts.stream()).distinct().toList(),
+        Stream.concat(triggers.stream(), other.triggers.stream()).toList());
+  }
+
+  /** The same for a system in which parts have other names. */
+  Disturbance renamed(Map<String, String> names) {
+    return new Disturbance(
+        family,
+        parts.stream().map(part -> names.getOrDefault(part, part)).toList(),
+        triggers.stream()
+            .map(
+                one ->
+                    new Trigger(
+                        one.action(),
+                        names.getOrDefault(one.target(), one.target()),
+                        one.replicas(),
+                        one.settings(),
+                        one.seconds()))
+            .toList());
+  }
+
+  String clauses() {
+    return triggers.stream().map(Trigger::words).distinct().collect(Collectors.joining(" and "));
+  }
+
+  String words() {
+    return clauses() + (seconds() == 0 ? "" : " for " + Timetable.text(seconds()));
+  }
+}

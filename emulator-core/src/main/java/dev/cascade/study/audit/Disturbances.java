@@ -1,0 +1,191 @@
+package dev.cascade.study.audit;
+
+import dev.cascade.node.Reference;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Derives the single experiments from a system's outline. */
+final class Disturbances {
+  /** Shares of a time-out that a delay has, to stay just below it or to exceed it. */
+  private static final double BELOW = 0.8;
+
+  private static final double BEYOND = 1.2;
+
+  /** A longer delay would hardly end within its fault. */
+  private static final double MAX_DELAY_SECONDS = 30;
+
+  private static final int BURST = 2;
+
+  final List<Disturbance> all = new ArrayList<>();
+  final List<String> notTried = new ArrayList<>();
+
+  private final Outline outline;
+
+  Disturbances(Outline outline) {
+    this.outline = outline;
+    List<String> idle = new ArrayList<>();
+    for (Part part : outline.parts.values()) {
+      if (part.replicas() == 0 || !outline.isConnected(part)) {
+        idle.add(part.label());
+      } else if (isCloudBalancer(part)) {
+        notTried.add(
+            "Faults of %s: a single balancer without a zone before a cluster is taken for the cloud's."
+                .formatted(part.name()));
+      } else {
+        add(part);
+      }
+    }
+    if (!idle.isEmpty()) {
+      notTried.add(
+          "Faults of %s: no call leads there or from there.".formatted(String.join(", ", idle)));
+    }
+    addPlaces();
+    Disturbance burst = load(BURST, Timetable.FAULT, Map.of());
+    if (burst.triggers().isEmpty()) {
+      notTried.add("More load, and the headroom: no load has an arrival rate.");
+    } else {
+      all.add(burst);
+    }
+    // A small budget then reaches every part, with the faults that surprise most often.
+    all.sort(
+        Comparator.comparing(
+            one ->
+                !one.triggers().get(0).action().matches("delay|restart|" + Trigger.CHANGE_RATE)));
+  }
+
+  private boolean isCloudBalancer(Part part) {
+    String target = part.config().get("target").text();
+    return part.replicas() == 1
+        && part.config().get("healthCheck").isAccepted()
+        && !part.outer().get("zones").isGiven()
+        && outline.clusters.stream()
+            .anyMatch(cluster -> cluster.name().equals(Reference.owner(target)));
+  }
+
+  private void add(Part part) {
+    whole(part, "crash", Map.of());
+    List<CallSite> callers =
+        outline.calls.stream().filter(site -> outline.usedBy(site).contains(part.name())).toList();
+    if (!callers.isEmpty()) {
+      whole(part, "pause", Map.of());
+      whole(part, "error", Map.of("share", "100%"));
+      double shortest =
+          callers.stream().mapToDouble(site -> timeout(site, part)).min().orElseThrow();
+      double direct =
+          callers.stream()
+              .filter(site -> isDirect(site, part))
+              .mapToDouble(site -> timeout(site, part))
+              .filter(Double::isFinite)
+              .max()
+              .orElse(shortest);
+      String beyond = delay(BEYOND * direct);
+      Stream.of(delay(BELOW * shortest), beyond)
+          .distinct()
+          .forEach(latency -> whole(part, "delay", Map.of("latency", latency)));
+      if (part.replicas() > 1) {
+        one(
+            Disturbance.Family.GRAY_REPLICA,
+            part,
+            part.usesCpu() ? "cpu" : "delay",
+            part.usesCpu() ? Map.of("percent", "90%") : Map.of("latency", beyond));
+      }
+    }
+    if (part.config().get("replication").get("failover").isGiven()) {
+      add(
+          Disturbance.Family.FAILOVER,
+          part,
+          new Trigger("crash", part.name() + "/writer", null, Map.of(), Timetable.FAULT));
+    } else if (part.replicas() > 1) {
+      one(Disturbance.Family.LOST_REPLICA, part, "crash", Map.of());
+    }
+    if (part.isCache()
+        && (part.config().get("origin").isGiven()
+            || outline.calls.stream()
+                .anyMatch(site -> outline.cacheOf(site).equals(Optional.of(part.name()))))) {
+      add(
+          Disturbance.Family.EMPTY_CACHE,
+          part,
+          new Trigger("restart", part.name(), null, Map.of(), 0));
+    }
+    if (part.isPod() && !part.isCache() && !part.config().get("queries").isAccepted()) {
+      add(Disturbance.Family.ROLLOUT, part, new Trigger("rollout", part.name(), null, Map.of(), 0));
+    }
+  }
+
+  private boolean isDirect(CallSite site, Part part) {
+    return outline.callees(site).contains(part)
+        || outline.cacheOf(site).equals(Optional.of(part.name()));
+  }
+
+  private double timeout(CallSite site, Part part) {
+    return outline.cacheOf(site).equals(Optional.of(part.name()))
+        ? site.call().get("cache").get("timeout").seconds(1)
+        : site.timeoutSeconds();
+  }
+
+  private static String delay(double seconds) {
+    return Timetable.text(Math.min(MAX_DELAY_SECONDS, seconds));
+  }
+
+  private void whole(Part part, String action, Map<String, String> settings) {
+    add(
+        Disturbance.Family.WHOLE,
+        part,
+        new Trigger(action, part.name(), null, settings, Timetable.FAULT));
+  }
+
+  private void one(
+      Disturbance.Family family, Part part, String action, Map<String, String> settings) {
+    add(family, part, new Trigger(action, part.name(), 1, settings, Timetable.FAULT));
+  }
+
+  private void add(Disturbance.Family family, Part part, Trigger trigger) {
+    all.add(new Disturbance(family, List.of(part.name()), List.of(trigger)));
+  }
+
+  private void addPlaces() {
+    if (outline.zones.size() < 2) {
+      notTried.add("The loss of a zone: the system has fewer than two.");
+    } else {
+      outline.zones.forEach(zone -> all.add(lostZone(zone, Timetable.FAULT)));
+    }
+    for (Part cluster : outline.clusters) {
+      if (cluster.replicas() > outline.zones.size()) {
+        all.add(
+            new Disturbance(
+                Disturbance.Family.LOST_NODE,
+                List.of(),
+                List.of(
+                    new Trigger("crash", cluster.name() + "-1", null, Map.of(), Timetable.FAULT))));
+      }
+    }
+  }
+
+  static Disturbance lostZone(String zone, int seconds) {
+    return new Disturbance(
+        Disturbance.Family.LOST_ZONE,
+        List.of(),
+        List.of(new Trigger("crash", "zone:" + zone, null, Map.of(), seconds)));
+  }
+
+  /** All loads that have a rate, at a multiple of it. */
+  Disturbance load(double factor, int seconds, Map<String, String> more) {
+    Map<String, String> settings = new TreeMap<>(more);
+    settings.put("rate", Trigger.factor(factor));
+    return new Disturbance(
+        Disturbance.Family.BURST,
+        List.of(),
+        outline.loads().stream()
+            .filter(
+                load ->
+                    load.call().get("executor").text().endsWith("arrival-rate")
+                        && load.call().get("rate").number(1) > 0)
+            .map(load -> new Trigger(Trigger.CHANGE_RATE, load.caller(), null, settings, seconds))
+            .toList());
+  }
+}

@@ -1,0 +1,144 @@
+package dev.cascade.study.audit;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The judged result of an experiment.
+ *
+ * @param kind null if it is no finding
+ * @param violated the properties that it violates, and the undisturbed run does not
+ * @param length the time from the triggers' start to the end of its run
+ * @param outlasts the time for which a flow stayed seriously harmed after the triggers' end
+ * @param lastsToEnd whether that was so until the run ended
+ * @param lostSeconds the harmed requests, as seconds of all usual traffic
+ */
+record Effect(
+    Disturbance disturbance,
+    @Nullable Kind kind,
+    List<Harm> harms,
+    List<String> violated,
+    int length,
+    int outlasts,
+    boolean lastsToEnd,
+    double lostSeconds,
+    Observation observation) {
+  /** The share of a flow's requests that must still be harmed for an outage to go on. */
+  private static final double SERIOUS = 0.2;
+
+  /** The buckets over which that share is taken. */
+  private static final int LATE_WINDOW = 4;
+
+  /** More harm to a flow is worse beyond this factor, and this many seconds of its traffic. */
+  private static final double WORSE_FACTOR = 1.5;
+
+  private static final double WORSE_SECONDS = 2;
+
+  static Effect of(
+      Disturbance disturbance,
+      Observation seen,
+      Observation usual,
+      Subject subject,
+      Timetable times,
+      int length) {
+    List<Harm> harms = new ArrayList<>();
+    int seriousUntil = 0;
+    double lost = 0;
+    for (Observation.Counts before : usual.flows()) {
+      Observation.Counts counts = seen.of(before.flow());
+      boolean isBystander =
+          !disturbance.parts().isEmpty()
+              && Collections.disjoint(subject.outline.usedBy(before.flow()), disturbance.parts());
+      Harm harm = counts == null ? null : Harm.of(counts, before, isBystander);
+      if (counts != null && harm != null) {
+        harms.add(harm);
+        seriousUntil = Math.max(seriousUntil, seriousUntil(counts, before));
+        lost += harm.lostSeconds() * before.total();
+      }
+    }
+    List<String> violated =
+        seen.violated().stream().filter(name -> !usual.violated().contains(name)).toList();
+    boolean hasProperties = subject.scenario().properties().size() > usual.violated().size();
+    int outlasts = Math.max(0, seriousUntil - disturbance.seconds());
+    Kind kind = null;
+    if (outlasts >= Timetable.OUTLASTS + times.grace()) {
+      kind = Kind.METASTABLE;
+    } else if (hasProperties ? !violated.isEmpty() : !harms.isEmpty()) {
+      kind = harms.stream().anyMatch(Harm::isBystander) ? Kind.SPREADS : Kind.DIRECT;
+    }
+    double requests = Math.max(1, usual.flows().stream().mapToInt(Observation.Counts::total).sum());
+    return new Effect(
+        disturbance,
+        kind,
+        harms,
+        violated,
+        length,
+        outlasts,
+        seriousUntil >= length,
+        lost / requests,
+        seen);
+  }
+
+  /** The end of the last bucket with harm that ends a seriously harmed window. */
+  private static int seriousUntil(Observation.Counts counts, Observation.Counts usual) {
+    for (int end = counts.ended().size(); end >= LATE_WINDOW; end--) {
+      int ended = Harm.sum(counts.ended(), end - LATE_WINDOW, end);
+      double more =
+          IntStream.range(end - LATE_WINDOW, end).map(counts::bad).sum() - usual.badShare() * ended;
+      boolean isStillBad =
+          counts.bad(end - 1) >= (usual.badShare() + SERIOUS / 2) * counts.ended().get(end - 1);
+      if (more >= Math.max(3, SERIOUS * ended) && isStillBad) {
+        return end * Timetable.BUCKET;
+      }
+    }
+    return 0;
+  }
+
+  /** Whether the run says anything. */
+  boolean isValid() {
+    return observation.problem() == null;
+  }
+
+  /** The harms that make it a finding of this kind. */
+  List<Harm> harmsAs(Kind asked) {
+    return harms.stream()
+        .filter(
+            harm ->
+                switch (asked) {
+                  case METASTABLE ->
+                      harm.untilSeconds() >= disturbance.seconds() + Timetable.RECOVERY;
+                  case SPREADS -> harm.isBystander();
+                  case DIRECT -> true;
+                })
+        .toList();
+  }
+
+  double worstShareAs(Kind asked) {
+    return harmsAs(asked).stream().mapToDouble(Harm::worstShare).max().orElse(0);
+  }
+
+  /** Whether it is a finding that another system's result of the same experiment is clearly not. */
+  boolean isWorseThan(Effect other) {
+    if (kind == null || other.kind == Kind.METASTABLE) {
+      return kind != null
+          && harms.stream()
+              .anyMatch(harm -> other.lost(harm.flow()) == 0 && harm.lostSeconds() > WORSE_SECONDS);
+    }
+    return kind == Kind.METASTABLE
+        || (other.kind == null && other.harms.isEmpty() && harms.isEmpty())
+        || harms.stream()
+            .anyMatch(
+                harm ->
+                    harm.lostSeconds() > WORSE_FACTOR * other.lost(harm.flow()) + WORSE_SECONDS);
+  }
+
+  private double lost(Flow flow) {
+    return harms.stream()
+        .filter(harm -> harm.flow().equals(flow))
+        .mapToDouble(Harm::lostSeconds)
+        .sum();
+  }
+}

@@ -1,0 +1,49 @@
+package dev.cascade.study.audit;
+
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import dev.cascade.run.result.Resource;
+import dev.cascade.scenario.GuessedValue;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One mechanism by which the system fails.
+ *
+ * @param title the mechanism in a few words
+ * @param faults its smallest trigger
+ * @param harms the flows that this trigger harms
+ * @param violated the scenario's properties that it violates
+ * @param outlastsSeconds the time for which the outage went on after the trigger's end
+ * @param lastsToEnd whether it went on until the run ended
+ * @param resource what was measured to run out; null if nothing was
+ * @param sentences trigger, harm and proof in words
+ * @param seeds those with which the trigger causes it, while the system is unharmed without
+ * @param otherTriggers further experiments that expose it, in words
+ * @param guesses guessed values of which half or double ends it
+ * @param untestedGuesses guessed values on its path that were not varied
+ * @param scenarioText a scenario file that repeats it
+ * @param remedies the proposed change; empty if none was found
+ * @param remedyNote the changes that were tried or rejected, or why none was; empty if nothing is
+ *     to say
+ * @param change beside a baseline, new or worse; null without one, or if it is known
+ */
+@RecordBuilder
+public record Finding(
+    Kind kind,
+    String title,
+    List<Trigger> faults,
+    List<Harm> harms,
+    List<String> violated,
+    int outlastsSeconds,
+    boolean lastsToEnd,
+    @Nullable Resource resource,
+    List<String> sentences,
+    List<Long> seeds,
+    List<String> otherTriggers,
+    List<GuessedValue> guesses,
+    List<GuessedValue> untestedGuesses,
+    @JsonIgnore String scenarioText,
+    List<Remedy> remedies,
+    String remedyNote,
+    @Nullable String change) {}

@@ -1,0 +1,107 @@
+package dev.cascade.study.audit;
+
+import dev.cascade.scenario.config.Tree.Mapping;
+import dev.cascade.scenario.config.YamlWriter;
+import dev.cascade.scenario.patch.ScenarioDocument;
+import dev.cascade.scenario.patch.ScenarioPatch;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Writes the scenario that repeats a finding, with a property that shows it. */
+final class FindingFile {
+  private FindingFile() {}
+
+  static String of(Spot spot, String title, Subject subject, Lab lab) {
+    Effect effect = spot.smallest();
+    ScenarioPatch patch =
+        lab.times
+            .patch(effect.disturbance(), effect.length())
+            .set("seed", lab.seed)
+            .set("metadata.title", YamlWriter.inFlow(title));
+    List<String> violated = new ArrayList<>(effect.observation().violated());
+    Optional<Harm> worst =
+        effect.harmsAs(spot.kind()).stream().max(Comparator.comparingDouble(Harm::worstShare));
+    if (worst.isPresent()) {
+      String name =
+          switch (spot.kind()) {
+            case METASTABLE -> "audit-recovers";
+            case SPREADS -> "audit-stays-contained";
+            case DIRECT -> "audit-unharmed";
+          };
+      Observation.Counts usual =
+          Objects.requireNonNull(
+              Objects.requireNonNull(lab.usual(subject, lab.seed)).of(worst.get().flow()));
+      int from =
+          spot.kind() == Kind.METASTABLE
+              ? effect.disturbance().seconds() + Timetable.RECOVERY + lab.times.grace()
+              : 0;
+      String condition =
+          condition(
+              Objects.requireNonNull(effect.observation().of(usual.flow())),
+              usual,
+              from / Timetable.BUCKET);
+      if (subject.scenario().properties().stream()
+          .noneMatch(property -> property.name().equals(name))) {
+        patch =
+            patch.add(
+                "properties",
+                "{name: %s, always: %s}"
+                    .formatted(
+                        name,
+                        YamlWriter.inFlow(
+                            (from == 0
+                                    ? ""
+                                    : "seconds() < %d.0 || ".formatted(lab.times.start() + from))
+                                + condition)));
+        violated.add(name);
+      }
+    }
+    String expected =
+        violated.stream()
+            .map(name -> YamlWriter.inFlow(name) + ": violated, ")
+            .collect(Collectors.joining("", "{base: {", "\"*\": any}}"));
+    ScenarioDocument document = subject.document().patched(patch.set("expect", expected));
+    return (document.root().get("metadata") instanceof Mapping metadata
+                && metadata.get("description") != null
+            ? document.patched(ScenarioPatch.EMPTY.remove("metadata.description"))
+            : document)
+        .text();
+  }
+
+  /** A limit halfway between the usual share and that of the worst window, which violates it. */
+  private static String condition(
+      Observation.Counts counts, Observation.Counts usual, int firstBucket) {
+    double failed = worst(counts, counts.failed(), firstBucket);
+    double slow = worst(counts, counts.slow(), firstBucket);
+    if (failed - usual.failedShare() >= (slow - usual.badShare()) / 2) {
+      return String.format(
+          Locale.ROOT,
+          "ratio('%s,outcome=\"success\"}', '%s}', '10s') > %.3f",
+          counts.requests(),
+          counts.requests(),
+          1 - (failed + usual.failedShare()) / 2);
+    }
+    return String.format(
+        Locale.ROOT,
+        "quantile(%.3f, '%s}', '10s') < %.4f",
+        1 - (slow + usual.badShare()) / 2,
+        counts.durations(),
+        counts.slowSeconds());
+  }
+
+  private static double worst(Observation.Counts counts, List<Integer> bad, int firstBucket) {
+    return IntStream.rangeClosed(firstBucket + Harm.WINDOW, bad.size())
+        .mapToDouble(
+            end ->
+                (double) Harm.sum(bad, end - Harm.WINDOW, end)
+                    / Math.max(1, Harm.sum(counts.ended(), end - Harm.WINDOW, end)))
+        .max()
+        .orElse(0);
+  }
+}

@@ -1,0 +1,119 @@
+package dev.cascade.study.audit;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+
+/** Tells a confirmed mechanism in words. */
+final class FindingWords {
+  private static final int MAX_FLOWS = 3;
+
+  private final Spot spot;
+  private final List<Flow> flows;
+
+  FindingWords(Spot spot, List<Flow> flows) {
+    this.spot = spot;
+    this.flows = flows;
+  }
+
+  String title() {
+    Part part = spot.part();
+    String name = part == null ? "the system" : part.label();
+    return switch (spot.kind()) {
+      case METASTABLE ->
+          "An outage%s outlasts its trigger".formatted(part == null ? "" : " at " + name);
+      case SPREADS ->
+          "Faults of %s spread%s"
+              .formatted(
+                  list(spot.faulty().stream().map(CallSite::label).toList()),
+                  part == null ? " to other requests" : " through " + name);
+      case DIRECT ->
+          switch (spot.family()) {
+            case WHOLE ->
+                !spot.needsPart()
+                    ? "A slow " + name + " does harm"
+                    : part != null && part.replicas() > 1
+                        ? "Requests depend on " + name
+                        : name + " is a single point of failure";
+            case GRAY_REPLICA -> "One slow replica of " + name + " is not avoided";
+            case LOST_REPLICA -> "The loss of one replica of " + name + " does harm";
+            case EMPTY_CACHE -> "An empty " + name + " does harm";
+            case FAILOVER -> "A failover of " + name + " does harm";
+            case ROLLOUT -> "A rollout of " + name + " does harm";
+            case LOST_ZONE -> "The loss of a zone does harm";
+            case LOST_NODE -> "The loss of a node does harm";
+            case BURST -> "A burst of load does harm";
+            case PAIR -> "Two faults that are harmless alone do harm together";
+          };
+    };
+  }
+
+  List<String> sentences() {
+    Effect effect = spot.smallest();
+    List<Harm> harms = effect.harmsAs(spot.kind());
+    List<String> sentences = new ArrayList<>();
+    String harm = harms.isEmpty() ? "a property is violated" : harm(harms);
+    sentences.add(
+        "If %s, %s%s."
+            .formatted(
+                effect.disturbance().words(),
+                harm,
+                spot.kind() == Kind.SPREADS ? ", although they never use it" : ""));
+    if (spot.kind() == Kind.METASTABLE) {
+      sentences.add(
+          (effect.lastsToEnd()
+                  ? "It has not recovered %s after the trigger."
+                  : "It recovers %s after the trigger.")
+              .formatted(Timetable.text(effect.outlasts())));
+    }
+    Observation seen = effect.observation();
+    if (seen.resource() != null
+        && (spot.kind() != Kind.DIRECT || spot.family() != Disturbance.Family.WHOLE)) {
+      sentences.add("The bottleneck is " + seen.resource().words() + ".");
+    }
+    if (spot.kind() == Kind.METASTABLE && !seen.sustainedBy().isEmpty()) {
+      sentences.add(
+          "Measured meanwhile: "
+              + list(
+                  seen.sustainedBy().stream()
+                      .map(one -> one.name().toLowerCase(Locale.ROOT).replace('_', ' '))
+                      .toList())
+              + ".");
+    }
+    if (!effect.violated().isEmpty()) {
+      sentences.add("It violates " + list(effect.violated()) + ".");
+    }
+    sentences.add(
+        "Proved with %d seeds, each also run without the trigger.".formatted(spot.seeds().size()));
+    return sentences;
+  }
+
+  private String harm(List<Harm> harms) {
+    Harm worst = Collections.max(harms, Comparator.comparingDouble(Harm::worstShare));
+    String whose =
+        harms.size() == flows.size() && flows.size() > 1
+            ? "requests"
+            : "requests for " + list(harms.stream().map(one -> one.flow().words(flows)).toList());
+    String how =
+        harms.stream().allMatch(Harm::isFailure)
+            ? "fail"
+            : harms.stream().noneMatch(Harm::isFailure) ? "are slow" : "fail or are slow";
+    return "up to %d %% of the %s %s".formatted(Math.round(100 * worst.worstShare()), whose, how);
+  }
+
+  static String list(List<String> words) {
+    if (words.size() > MAX_FLOWS + 1) {
+      return String.join(", ", words.subList(0, MAX_FLOWS))
+          + " and "
+          + (words.size() - MAX_FLOWS)
+          + " more";
+    }
+    return words.size() < 2
+        ? String.join("", words)
+        : String.join(", ", words.subList(0, words.size() - 1))
+            + " and "
+            + words.get(words.size() - 1);
+  }
+}

@@ -1,0 +1,77 @@
+package dev.cascade.study.audit;
+
+import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The requests of a flow that an experiment made fail or slow, beyond those of the undisturbed run.
+ *
+ * @param worstShare their share in the worst 10 s
+ * @param lostSeconds their number, as seconds of the flow's usual traffic
+ * @param isFailure whether most of them failed; otherwise they were slow
+ * @param isBystander whether the flow never uses a faulty part
+ * @param untilSeconds the time from the trigger's start to the end of the last bad 10 s
+ */
+public record Harm(
+    Flow flow,
+    double worstShare,
+    double lostSeconds,
+    boolean isFailure,
+    boolean isBystander,
+    int untilSeconds) {
+  /** Harm takes this share of 10 s, and this many requests beyond four deviations of the usual. */
+  private static final double MIN_SHARE = 0.05;
+
+  private static final int MIN_REQUESTS = 5;
+  private static final int DEVIATIONS = 4;
+
+  /** The buckets of one window. */
+  static final int WINDOW = 2;
+
+  /** The harm of a flow; null if there is none beyond chance. */
+  static @Nullable Harm of(
+      Observation.Counts counts, Observation.Counts usual, boolean isBystander) {
+    double usualShare = usual.badShare();
+    double perBucket = Math.max(1e-9, (double) usual.total() / usual.ended().size());
+    double worst = 0;
+    double excess = 0;
+    double expected = 0;
+    long failed = 0;
+    int counted = 0;
+    for (int end = WINDOW; end <= counts.ended().size(); end++) {
+      int ended = sum(counts.ended(), end - WINDOW, end);
+      int bad = IntStream.range(end - WINDOW, end).map(counts::bad).sum();
+      double more = bad - usualShare * ended;
+      if (more >= Math.max(1, MIN_SHARE * ended)
+          && more > DEVIATIONS * Math.sqrt(usualShare * (1 - usualShare) * ended)) {
+        worst = Math.max(worst, more / Math.max(ended, Math.min(MIN_REQUESTS, WINDOW * perBucket)));
+        for (int bucket = Math.max(counted, end - WINDOW); bucket < end; bucket++) {
+          expected += usualShare * counts.ended().get(bucket);
+          excess += counts.bad(bucket) - usualShare * counts.ended().get(bucket);
+          failed += counts.failed().get(bucket);
+        }
+        counted = end;
+      }
+    }
+    if (excess < MIN_REQUESTS + DEVIATIONS * Math.sqrt(expected)) {
+      return null;
+    }
+    int until = counted - (counts.bad(counted - 1) == 0 ? 1 : 0);
+    return new Harm(
+        counts.flow(),
+        round(Math.min(1, worst)),
+        round(excess / perBucket * Timetable.BUCKET),
+        failed > (excess + expected) / 2,
+        isBystander,
+        until * Timetable.BUCKET);
+  }
+
+  static int sum(List<Integer> counts, int from, int to) {
+    return counts.subList(from, to).stream().mapToInt(count -> count).sum();
+  }
+
+  private static double round(double value) {
+    return Math.round(value * 1000) / 1000.0;
+  }
+}

@@ -1,0 +1,92 @@
+package dev.cascade.study.audit;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the multiple of its load that a system bears. */
+final class Headroom {
+  /** Beyond this multiple runs get long, and the answer matters little. */
+  private static final int MAX_FACTOR = 8;
+
+  private static final int BISECTIONS = 2;
+  private static final int RAMP_SECONDS = 20;
+
+  /** Seconds until a lost zone's nodes are noticed and an autoscaler has acted once. */
+  private static final int SETTLE_SECONDS = 75;
+
+  private static final int JUDGED_SECONDS = 30;
+  private static final double MAX_BAD_SHARE = 0.05;
+
+  private final Lab lab;
+  private final Subject subject;
+  private final Disturbances disturbances;
+
+  Headroom(Lab lab, Subject subject, Disturbances disturbances) {
+    this.lab = lab;
+    this.subject = subject;
+    this.disturbances = disturbances;
+  }
+
+  /**
+   * The headroom with a zone lost, or none; empty if the budget ends or there is no rate to raise.
+   */
+  Optional<AuditReport.Room> with(@Nullable String zone) {
+    double bears = zone == null ? 1 : 0;
+    double fails = Double.POSITIVE_INFINITY;
+    int bisections = 0;
+    for (double factor = zone == null ? 2 : 1;
+        bisections <= BISECTIONS && bears < MAX_FACTOR && fails > 1; ) {
+      Optional<Boolean> isBorne = bears(factor, zone);
+      if (isBorne.isEmpty()) {
+        return Optional.empty();
+      }
+      bears = isBorne.get() ? factor : bears;
+      fails = isBorne.get() ? fails : factor;
+      bisections += Double.isFinite(fails) ? 1 : 0;
+      factor = Double.isFinite(fails) ? (bears + fails) / 2 : 2 * factor;
+    }
+    String words =
+        bears == 0
+            ? "does not bear its load"
+            : Double.isInfinite(fails)
+                ? "bears at least %s its load".formatted(Trigger.factor(bears))
+                : "bears %s its load, but not %s"
+                    .formatted(Trigger.factor(bears), Trigger.factor(fails));
+    return Optional.of(
+        new AuditReport.Room(
+            zone,
+            bears,
+            Double.isFinite(fails) ? fails : null,
+            (zone == null ? "It " : "Without zone " + zone + " it ") + words + "."));
+  }
+
+  private Optional<Boolean> bears(double factor, @Nullable String zone) {
+    Disturbance load = disturbances.load(factor, 0, Map.of("over", RAMP_SECONDS + "s"));
+    if (load.triggers().isEmpty()) {
+      return Optional.empty();
+    }
+    Observation usual = lab.usual(subject, lab.seed);
+    Observation seen =
+        lab.observed(
+            subject,
+            zone == null ? load : Disturbances.lostZone(zone, 0).and(load),
+            SETTLE_SECONDS + JUDGED_SECONDS);
+    if (usual == null || seen == null || seen.problem() != null) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        seen.flows().stream()
+            .allMatch(
+                counts -> {
+                  int end = counts.ended().size();
+                  int from = end - JUDGED_SECONDS / Timetable.BUCKET;
+                  Observation.Counts before = usual.of(counts.flow());
+                  double limit =
+                      (MAX_BAD_SHARE + (before == null ? 0 : before.badShare()))
+                          * Harm.sum(counts.ended(), from, end);
+                  return IntStream.range(from, end).map(counts::bad).sum() <= Math.max(2, limit);
+                }));
+  }
+}

@@ -1,0 +1,22 @@
+package dev.cascade.study.audit;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.Locale;
+
+/** The kinds of findings, the most surprising first. */
+public enum Kind {
+  /** The outage outlasts its trigger. */
+  @JsonProperty("metastable")
+  METASTABLE,
+  /** It harms requests that never use the faulty part. */
+  @JsonProperty("spreads")
+  SPREADS,
+  /** It harms those who depend on the faulty part, while the fault lasts. */
+  @JsonProperty("direct")
+  DIRECT;
+
+  /** The name in files and output. */
+  public String word() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+}

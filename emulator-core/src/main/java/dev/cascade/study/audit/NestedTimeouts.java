@@ -1,0 +1,46 @@
+package dev.cascade.study.audit;
+
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Finds callers that give up while their callee still waits for a call of its own. */
+final class NestedTimeouts {
+  private NestedTimeouts() {}
+
+  /** One sentence for each such caller and callee. */
+  static List<String> of(Outline outline) {
+    Set<String> sentences = new LinkedHashSet<>();
+    for (CallSite outer : outline.calls) {
+      outline.nestedIn(outer).stream()
+          .filter(
+              inner ->
+                  !inner.call().get("await").text().equals("false")
+                      && !hasDeadlines(outline.part(inner.caller())))
+          .max(Comparator.comparingDouble(CallSite::longestSeconds))
+          .filter(inner -> inner.longestSeconds() > outer.timeoutSeconds())
+          .ifPresent(
+              inner ->
+                  sentences.add(
+                      "%s waits %s, but %s may take %s%s."
+                          .formatted(
+                              outer.words(),
+                              Timetable.text(outer.timeoutSeconds()),
+                              inner.words(),
+                              Double.isInfinite(inner.longestSeconds())
+                                  ? "for ever"
+                                  : Timetable.text(inner.longestSeconds()),
+                              outer.call().get("timeout").isGuess()
+                                      || inner.call().get("timeout").isGuess()
+                                  ? " (guessed)"
+                                  : "")));
+    }
+    return List.copyOf(sentences);
+  }
+
+  private static boolean hasDeadlines(@Nullable Part part) {
+    return part != null && part.config().get("deadlines").text().equals("true");
+  }
+}

@@ -1,0 +1,203 @@
+package dev.cascade.study.audit;
+
+import dev.cascade.analysis.AnswerSearch;
+import dev.cascade.metrics.CounterSeries;
+import dev.cascade.metrics.HistogramSeries;
+import dev.cascade.metrics.MetricIndex;
+import dev.cascade.metrics.Series;
+import dev.cascade.metrics.SeriesStore;
+import dev.cascade.node.MetricInfo.Role;
+import dev.cascade.property.Result;
+import dev.cascade.run.PropertyVerdict;
+import dev.cascade.run.RunResult;
+import dev.cascade.run.result.Answer;
+import dev.cascade.run.result.Episode;
+import dev.cascade.run.result.Resource;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The little that an audit keeps of a run.
+ *
+ * @param problem why the run shows nothing; null if it was whole and its faults reached something
+ * @param violated the names of the violated properties
+ * @param saturated the parts that ran out of capacity in the worst episode, the earliest first
+ * @param callSeconds the 99th percentile of each call, by its caller's label and its name
+ */
+record Observation(
+    @Nullable String problem,
+    List<Counts> flows,
+    List<String> violated,
+    List<String> saturated,
+    @Nullable Resource resource,
+    List<Episode.Sustainer> sustainedBy,
+    Map<String, Double> callSeconds) {
+  /** A request is slow if it takes this many times the usual 99th percentile, and 100 ms more. */
+  private static final double SLOW_FACTOR = 2;
+
+  private static final double SLOW_SECONDS = 0.1;
+
+  /**
+   * The requests of a flow that ended in each bucket from the start of the triggers.
+   *
+   * @param requests the selector of their counter, without its closing brace
+   * @param durations the same for their histogram
+   * @param slowSeconds the duration from which they count as slow
+   */
+  record Counts(
+      Flow flow,
+      String requests,
+      String durations,
+      double slowSeconds,
+      List<Integer> ended,
+      List<Integer> failed,
+      List<Integer> slow) {
+    /** A lower bound on the failed or slow requests of a bucket: a request may be both. */
+    int bad(int bucket) {
+      return Math.max(failed.get(bucket), slow.get(bucket));
+    }
+
+    int total() {
+      return ended.stream().mapToInt(count -> count).sum();
+    }
+
+    double badShare() {
+      return (double) IntStream.range(0, ended.size()).map(this::bad).sum() / Math.max(1, total());
+    }
+
+    double failedShare() {
+      return (double) failed.stream().mapToInt(count -> count).sum() / Math.max(1, total());
+    }
+  }
+
+  static Observation failed(String problem) {
+    return new Observation(problem, List.of(), List.of(), List.of(), null, List.of(), Map.of());
+  }
+
+  /**
+   * Reduces a run.
+   *
+   * @param usual the undisturbed run that says what is slow; null if this is that run
+   */
+  static Observation of(RunResult result, int start, @Nullable Observation usual) {
+    if (!result.end().ending().isWhole()) {
+      return failed("the run ended by " + result.end().ending().word());
+    }
+    if (!result.findings().missedFaults().isEmpty()) {
+      return failed(result.findings().missedFaults().get(0).reason());
+    }
+    SeriesStore store = result.recording().series();
+    MetricIndex metrics = new MetricIndex(result.recording().metrics());
+    Map<Flow, List<Series>> byFlow = new TreeMap<>();
+    for (Role role : List.of(Role.USER_REQUESTS, Role.USER_LATENCY)) {
+      for (Series series : metrics.series(store, role)) {
+        String path = series.key().label("path");
+        if (path != null) {
+          byFlow
+              .computeIfAbsent(new Flow(metrics.owner(series), path), flow -> new ArrayList<>())
+              .add(series);
+        }
+      }
+    }
+    List<Counts> flows = new ArrayList<>();
+    byFlow.forEach(
+        (flow, series) ->
+            flows.add(count(flow, series, store, start, usual == null ? null : usual.of(flow))));
+    Map<String, Double> calls = new TreeMap<>();
+    for (Series series : metrics.series(store, Role.CALL_LATENCY)) {
+      if (result.scenario().method().isEmpty() && series instanceof HistogramSeries durations) {
+        calls.put(
+            metrics.owner(series) + " " + series.key().label("call"),
+            durations.quantileNanosAfter(0.99, tick(store, start)) / 1e9);
+      }
+    }
+    Answer answer = AnswerSearch.of(result);
+    Episode worst = answer.episodes().isEmpty() ? null : answer.episodes().get(0);
+    return new Observation(
+        null,
+        flows,
+        result.findings().properties().stream()
+            .filter(verdict -> verdict.result().result() == Result.VIOLATED)
+            .map(PropertyVerdict::name)
+            .toList(),
+        answer.saturated().stream().map(Answer.Saturation::entry).toList(),
+        worst == null ? null : worst.resource(),
+        worst == null ? List.of() : worst.sustainedBy(),
+        calls);
+  }
+
+  private static int tick(SeriesStore store, int seconds) {
+    return store.tickAtOrBefore(Duration.ofSeconds(seconds).toNanos());
+  }
+
+  private static Counts count(
+      Flow flow, List<Series> series, SeriesStore store, int start, @Nullable Counts usual) {
+    List<HistogramSeries> durations =
+        series.stream()
+            .filter(HistogramSeries.class::isInstance)
+            .map(HistogramSeries.class::cast)
+            .toList();
+    List<CounterSeries> all =
+        series.stream()
+            .filter(CounterSeries.class::isInstance)
+            .map(CounterSeries.class::cast)
+            .toList();
+    List<CounterSeries> failures =
+        all.stream().filter(counter -> !"success".equals(counter.key().label("outcome"))).toList();
+    double p99 =
+        durations.stream()
+            .mapToDouble(one -> one.quantileNanosAfter(0.99, tick(store, start)) / 1e9)
+            .max()
+            .orElse(0);
+    double slowSeconds =
+        usual != null ? usual.slowSeconds() : Math.max(SLOW_FACTOR * p99, p99 + SLOW_SECONDS);
+    Counts counts =
+        new Counts(
+            flow,
+            selector(all, flow),
+            selector(durations, flow),
+            slowSeconds,
+            new ArrayList<>(),
+            new ArrayList<>(),
+            new ArrayList<>());
+    long last = Duration.ofNanos(store.timeNanos(store.ticks() - 1)).toSeconds();
+    for (int time = start; time + Timetable.BUCKET <= last; time += Timetable.BUCKET) {
+      int after = tick(store, time);
+      int until = tick(store, time + Timetable.BUCKET);
+      counts
+          .ended()
+          .add((int) all.stream().mapToLong(one -> one.totalAt(until) - one.totalAt(after)).sum());
+      counts
+          .failed()
+          .add(
+              (int)
+                  failures.stream()
+                      .mapToLong(one -> one.totalAt(until) - one.totalAt(after))
+                      .sum());
+      counts
+          .slow()
+          .add(
+              (int)
+                  durations.stream()
+                      .mapToLong(one -> one.countAbove((long) (slowSeconds * 1e9), after, until))
+                      .sum());
+    }
+    return counts;
+  }
+
+  private static String selector(List<? extends Series> series, Flow flow) {
+    return series.isEmpty()
+        ? ""
+        : "%s{load=\"%s\",path=\"%s\""
+            .formatted(series.get(0).key().name(), flow.load(), flow.path());
+  }
+
+  @Nullable Counts of(Flow flow) {
+    return flows.stream().filter(counts -> counts.flow().equals(flow)).findFirst().orElse(null);
+  }
+}

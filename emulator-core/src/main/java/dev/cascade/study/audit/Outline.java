@@ -1,0 +1,304 @@
+package dev.cascade.study.audit;
+
+import dev.cascade.node.Demand;
+import dev.cascade.node.PathPattern;
+import dev.cascade.node.Reference;
+import dev.cascade.scenario.Forms;
+import dev.cascade.scenario.Scenario;
+import dev.cascade.scenario.Section;
+import dev.cascade.scenario.TopologyEntry;
+import dev.cascade.scenario.config.Tree;
+import dev.cascade.scenario.config.Tree.Mapping;
+import dev.cascade.scenario.graph.SystemGraph;
+import dev.cascade.scenario.patch.ScenarioDocument;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The parts of a system, its calls, and which parts each request uses. */
+final class Outline {
+  private record Ask(String target, String path) {}
+
+  final Map<String, Part> parts = new LinkedHashMap<>();
+  final List<CallSite> calls = new ArrayList<>();
+
+  /** The entries that run pods. */
+  final List<Part> clusters = new ArrayList<>();
+
+  final Set<String> zones = new TreeSet<>();
+
+  private final Scenario scenario;
+  private final SystemGraph graph;
+  private final Map<Ask, Set<Ask>> reached = new LinkedHashMap<>();
+
+  Outline(Scenario scenario) {
+    this.scenario = scenario;
+    this.graph = SystemGraph.of(scenario);
+    ScenarioDocument document = ScenarioDocument.parse("the scenario", scenario.merged());
+    for (Section section : List.of(Section.TOPOLOGY, Section.LOAD)) {
+      for (Tree item : document.items(section)) {
+        String name = item instanceof Mapping mapping ? mapping.text("name") : null;
+        TopologyEntry<?> entry = name == null ? null : scenario.entry(name).orElse(null);
+        if (entry == null) {
+          continue;
+        }
+        String path = section.key + "." + name;
+        if (section == Section.LOAD) {
+          addSender(entry.name(), Setting.of(document, path, item, entry.model().configType()));
+        } else {
+          add(entry, Setting.of(document, path, item, Forms.Entry.class));
+        }
+      }
+    }
+  }
+
+  private void add(TopologyEntry<?> entry, Setting outer) {
+    zones.addAll(entry.zones());
+    Setting config = outer.get("config", outer.path, entry.model().configType());
+    Part part = new Part(entry.name(), false, entry.replicas(), outer, config);
+    if (!config.get("deployments").isAccepted()) {
+      add(part);
+      return;
+    }
+    clusters.add(part);
+    for (Setting deployment : config.get("deployments").items()) {
+      String name = deployment.get("name").text();
+      Setting program =
+          deployment.get("model").isGiven()
+              ? deployment.get(
+                  "config", deployment.get("config").path, entry.modelOf(name).configType())
+              : deployment.get(deployment.get("server").isGiven() ? "server" : "ingress");
+      add(
+          new Part(
+              Reference.name(entry.name(), name),
+              true,
+              (int) deployment.get("replicas").number(1),
+              deployment,
+              program));
+    }
+  }
+
+  private void add(Part part) {
+    parts.put(part.name(), part);
+    addSender(part.name(), part.config());
+    addCalls(part, null, part.config().get("calls").items());
+    if (part.config().get("origin").isGiven()) {
+      addCalls(part, null, List.of(part.config().get("origin").get("call")));
+    }
+    part.config()
+        .get("endpoints")
+        .items()
+        .forEach(endpoint -> addCalls(part, endpoint, endpoint.get("calls").items()));
+  }
+
+  private void addSender(String name, Setting config) {
+    if (config.get("target").isGiven() && config.get("timeout").isAccepted()) {
+      calls.add(new CallSite(name, null, config, config.get("target").text(), null));
+    }
+  }
+
+  private void addCalls(Part part, @Nullable Setting endpoint, List<Setting> list) {
+    for (Setting call : list) {
+      calls.add(
+          new CallSite(
+              part.name(),
+              endpoint,
+              call,
+              resolve(part.name(), call.get("target").text()),
+              call.get("path").text()));
+      addCalls(part, endpoint, call.get("then").items());
+    }
+  }
+
+  /** In a pod, a name stands for a service of its cluster first. */
+  private String resolve(String caller, String target) {
+    String sibling = Reference.name(Reference.owner(caller), target);
+    boolean isSibling =
+        Reference.service(caller) != null
+            && scenario
+                .entry(Reference.owner(caller))
+                .map(Scenario::askedAs)
+                .orElse(List.of())
+                .contains(sibling);
+    return isSibling ? sibling : target;
+  }
+
+  /** The part behind a target or a metric's label; null for a cluster, or a service of several. */
+  @Nullable Part part(String name) {
+    Part part = parts.getOrDefault(name, parts.get(Reference.owner(name)));
+    return part != null
+        ? part
+        : parts.values().stream().filter(one -> one.label().equals(name)).findFirst().orElse(null);
+  }
+
+  List<CallSite> loads() {
+    return calls.stream().filter(CallSite::isLoad).toList();
+  }
+
+  /** The parts that a flow's requests may pass. */
+  Set<String> usedBy(Flow flow) {
+    return loads().stream()
+        .filter(load -> load.caller().equals(flow.load()))
+        .findFirst()
+        .map(load -> names(reach(new Ask(load.target(), flow.path()))))
+        .orElseGet(() -> graph.calledBy(flow.load()));
+  }
+
+  /** The parts that a call's requests may pass. */
+  Set<String> usedBy(CallSite site) {
+    Set<String> used = new TreeSet<>();
+    asks(site).forEach(ask -> used.addAll(names(reach(ask))));
+    cacheOf(site).ifPresent(used::add);
+    return used;
+  }
+
+  /** Whether a flow's requests may make a call. */
+  boolean makes(Flow flow, CallSite site) {
+    if (site.isLoad()) {
+      return site.caller().equals(flow.load());
+    }
+    return loads().stream()
+        .filter(load -> load.caller().equals(flow.load()))
+        .flatMap(load -> reach(new Ask(load.target(), flow.path())).stream())
+        .anyMatch(ask -> serves(site, ask));
+  }
+
+  /** The parts that answer a call themselves. */
+  List<Part> callees(CallSite site) {
+    Part part = part(site.target());
+    return part != null
+        ? List.of(part)
+        : asks(site).stream()
+            .flatMap(ask -> next(ask).stream())
+            .map(ask -> part(ask.target()))
+            .filter(Objects::nonNull)
+            .distinct()
+            .toList();
+  }
+
+  /** The calls that the answer to a call waits for next, through ingresses and shared services. */
+  List<CallSite> nestedIn(CallSite site) {
+    Set<CallSite> nested = new LinkedHashSet<>();
+    Set<Ask> seen = new LinkedHashSet<>();
+    for (Deque<Ask> open = new ArrayDeque<>(asks(site)); !open.isEmpty(); ) {
+      Ask ask = open.remove();
+      List<CallSite> own =
+          calls.stream()
+              .filter(
+                  call ->
+                      serves(call, ask)
+                          && (call.isCall() || Double.isFinite(call.timeoutSeconds())))
+              .toList();
+      nested.addAll(own);
+      if (own.isEmpty() && seen.add(ask)) {
+        open.addAll(next(ask));
+      }
+    }
+    return List.copyOf(nested);
+  }
+
+  /** Whether a part calls another or is called, as the models declare it. */
+  boolean isConnected(Part part) {
+    return graph.edges().stream()
+            .anyMatch(edge -> edge.from().equals(part.name()) || edge.to().equals(part.name()))
+        || calls.stream().anyMatch(site -> callees(site).contains(part));
+  }
+
+  /** The parts that a part calls, directly or through others. */
+  Set<String> calledBy(String part) {
+    return graph.calledBy(part);
+  }
+
+  Optional<String> cacheOf(CallSite site) {
+    Setting cache = site.call().get("cache").get("target");
+    return cache.isGiven() ? Optional.of(resolve(site.caller(), cache.text())) : Optional.empty();
+  }
+
+  private boolean serves(CallSite site, Ask ask) {
+    Setting endpoint = site.endpoint();
+    return site.caller().equals(ask.target())
+        && (endpoint == null || PathPattern.matches(endpoint.get("path").text(), ask.path()));
+  }
+
+  private List<Ask> asks(CallSite site) {
+    if (site.path() != null) {
+      return List.of(new Ask(site.target(), site.path()));
+    }
+    Stream<String> own =
+        Stream.concat(
+                Stream.of(site.call().get("path")),
+                site.call().get("paths").items().stream().map(item -> item.get("path")))
+            .filter(Setting::isGiven)
+            .map(Setting::text);
+    Stream<String> paths =
+        site.isLoad()
+            ? own
+            : loads().stream()
+                .flatMap(load -> asks(load).stream())
+                .flatMap(ask -> reach(ask).stream())
+                .filter(ask -> ask.target().equals(site.caller()))
+                .map(Ask::path);
+    return paths.distinct().map(path -> new Ask(site.target(), path)).toList();
+  }
+
+  private Set<Ask> reach(Ask first) {
+    Set<Ask> seen = reached.get(first);
+    if (seen == null) {
+      seen = new LinkedHashSet<>();
+      for (Deque<Ask> open = new ArrayDeque<>(List.of(first)); !open.isEmpty(); ) {
+        Ask ask = open.remove();
+        if (seen.add(ask)) {
+          open.addAll(next(ask));
+          calls.stream()
+              .filter(site -> serves(site, ask))
+              .forEach(site -> cacheOf(site).ifPresent(cache -> open.add(new Ask(cache, "/"))));
+        }
+      }
+      reached.put(first, seen);
+    }
+    return seen;
+  }
+
+  private List<Ask> next(Ask ask) {
+    return scenario
+        .entry(Reference.owner(ask.target()))
+        .map(entry -> onBehalf(entry, ask))
+        .orElse(List.of());
+  }
+
+  private <C> List<Ask> onBehalf(TopologyEntry<C> entry, Ask ask) {
+    return entry
+        .model()
+        .demandsOnBehalf(
+            entry.config(), new Demand(ask.target(), ask.path(), 1, 1), scenario.surroundings())
+        .stream()
+        .map(demand -> new Ask(demand.target(), demand.path()))
+        .toList();
+  }
+
+  /** A model that does not say what a request makes it ask may use all that it calls. */
+  private Set<String> names(Set<Ask> asks) {
+    Set<String> names = new TreeSet<>();
+    for (Ask ask : asks) {
+      Part part = part(ask.target());
+      if (part != null
+          && names.add(part.name())
+          && calls.stream().noneMatch(site -> site.caller().equals(part.name()))
+          && next(ask).isEmpty()
+          && part.operations().isEmpty()) {
+        names.addAll(graph.calledBy(part.name()));
+      }
+    }
+    return names;
+  }
+}

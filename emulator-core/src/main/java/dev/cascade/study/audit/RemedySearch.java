@@ -1,0 +1,377 @@
+package dev.cascade.study.audit;
+
+import dev.cascade.scenario.ScenarioException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the smallest set of changes that ends a mechanism and opens no other hole. */
+final class RemedySearch {
+  private static final int MAX_CHANGES = 3;
+
+  /** Sets that work and are checked against all experiments, until one passes. */
+  private static final int MAX_CHECKS = 3;
+
+  /** Experiments of the finding that a set must end. */
+  private static final int MAX_TARGETS = 3;
+
+  /** The share of a direct finding's harm that may be left. */
+  private static final double LEFT = 0.1;
+
+  /** The distance of the confirming seeds from the search's, which nothing else uses. */
+  private static final int FRESH = 100;
+
+  /** The result: a remedy or null, and words about the search. */
+  record Outcome(@Nullable Remedy remedy, String note) {}
+
+  /** A set of changes; its harm is 0 if it ends the mechanism in all its targets. */
+  private record Candidate(
+      List<Change> changes, Subject subject, double harm, double failedShare) {}
+
+  private final Lab lab;
+  private final Subject original;
+  private final Spot spot;
+  private final List<Effect> experiments;
+  private final List<Disturbance> targets;
+  private final Map<String, Subject> subjects;
+  private final List<String> rejected = new ArrayList<>();
+  private int tried;
+
+  /**
+   * Prepares the search.
+   *
+   * @param subjects changed systems by their values, shared so that no run is done twice
+   */
+  RemedySearch(
+      Lab lab,
+      Subject original,
+      Spot spot,
+      List<Effect> experiments,
+      Map<String, Subject> subjects) {
+    this.lab = lab;
+    this.original = original;
+    this.spot = spot;
+    this.experiments = experiments;
+    this.subjects = subjects;
+    Map<String, Disturbance> byAction = new LinkedHashMap<>();
+    byAction.put(
+        spot.smallest().disturbance().triggers().get(0).action(),
+        spot.smallest().disturbance().lasting(Timetable.FAULT));
+    Part part = spot.part();
+    if (spot.kind() == Kind.DIRECT
+        && spot.family() == Disturbance.Family.WHOLE
+        && spot.needsPart()
+        && part != null) {
+      byAction.clear();
+      byAction.put(
+          "crash",
+          new Disturbance(
+              spot.family(),
+              List.of(part.name()),
+              List.of(new Trigger("crash", part.name(), null, Map.of(), Timetable.FAULT))));
+    } else if (spot.kind() != Kind.DIRECT) {
+      spot.members()
+          .forEach(
+              member ->
+                  byAction.putIfAbsent(
+                      byAction.size() == 1
+                          ? "strongest"
+                          : member.disturbance().triggers().get(0).action(),
+                      member.disturbance()));
+    }
+    this.targets = byAction.values().stream().distinct().limit(MAX_TARGETS).toList();
+  }
+
+  Outcome run() {
+    List<Change> changes =
+        Changes.of(spot, original.outline, Objects.requireNonNull(lab.usual(original, lab.seed)));
+    if (changes.isEmpty()) {
+      return new Outcome(null, "No usual change applies: it takes a fallback, or another design.");
+    }
+    List<Change> chosen = List.of();
+    double harm = Double.POSITIVE_INFINITY;
+    while (chosen.size() < MAX_CHANGES && !lab.isSpent() && rejected.size() < MAX_CHECKS) {
+      List<Candidate> round = round(chosen, changes);
+      for (Candidate candidate : round) {
+        Remedy remedy =
+            candidate.harm() == 0 && rejected.size() < MAX_CHECKS
+                ? confirmed(pruned(candidate))
+                : null;
+        if (remedy != null) {
+          return new Outcome(remedy, String.join(" ", rejected));
+        }
+      }
+      Candidate best =
+          round.stream().filter(candidate -> candidate.harm() > 0).findFirst().orElse(null);
+      if (best == null || best.harm() >= harm) {
+        break;
+      }
+      chosen = best.changes();
+      harm = best.harm();
+    }
+    String end =
+        lab.isSpent()
+            ? "The budget ended before a remedy was confirmed."
+            : "None of %d sets of usual changes ends it%s."
+                .formatted(tried, rejected.isEmpty() ? "" : " safely");
+    return new Outcome(
+        null, Stream.concat(Stream.of(end), rejected.stream()).collect(Collectors.joining(" ")));
+  }
+
+  /** Each further change on top of the chosen ones: the least harm first, then the lowest price. */
+  private List<Candidate> round(List<Change> chosen, List<Change> changes) {
+    List<List<Change>> sets =
+        changes.stream()
+            .filter(
+                change ->
+                    chosen.stream()
+                        .allMatch(
+                            other ->
+                                Collections.disjoint(
+                                    other.values().keySet(), change.values().keySet())))
+            .map(change -> Stream.concat(chosen.stream(), Stream.of(change)).toList())
+            .filter(set -> subject(set) != null)
+            .toList();
+    lab.glances(
+        sets.stream()
+            .map(set -> trial(Objects.requireNonNull(subject(set)), targets.get(0), lab.seed))
+            .toList());
+    tried += sets.size();
+    return sets.stream()
+        .map(this::candidate)
+        .filter(Objects::nonNull)
+        .sorted(
+            Comparator.comparingDouble(Candidate::harm)
+                .thenComparingDouble(one -> one.subject().cores())
+                .thenComparingInt(one -> one.subject().replicas())
+                .thenComparingLong(one -> Math.round(10 * one.failedShare())))
+        .toList();
+  }
+
+  private @Nullable Subject subject(List<Change> changes) {
+    try {
+      return subjects.computeIfAbsent(Change.text(changes), original::with);
+    } catch (ScenarioException unfit) {
+      return null;
+    }
+  }
+
+  /** Where a remedy adds replicas to a single one, the fault still hits only one. */
+  private Lab.Trial trial(Subject subject, Disturbance disturbance, long seed) {
+    List<Trigger> triggers =
+        disturbance.triggers().stream()
+            .map(
+                one -> {
+                  Part before = original.outline.parts.get(one.target());
+                  Part after = subject.outline.parts.get(one.target());
+                  boolean isDoubled =
+                      before != null
+                          && after != null
+                          && before.replicas() == 1
+                          && after.replicas() > 1;
+                  return isDoubled && one.action().matches("crash|pause")
+                      ? new Trigger(one.action(), one.target(), 1, one.settings(), one.seconds())
+                      : one;
+                })
+            .toList();
+    boolean isAboutRedundancy = spot.kind() == Kind.DIRECT;
+    return new Lab.Trial(
+        subject,
+        isAboutRedundancy
+            ? new Disturbance(disturbance.family(), disturbance.parts(), triggers)
+            : disturbance,
+        seed);
+  }
+
+  /** The targets, and the delays that the changed time-outs call for at the same parts. */
+  private List<Disturbance> targetsFor(Subject subject) {
+    Stream<Disturbance> fresh =
+        spot.kind() == Kind.DIRECT
+            ? Stream.of()
+            : fresh(subject).stream()
+                .filter(
+                    one ->
+                        one.family() == Disturbance.Family.WHOLE
+                            && targets.stream()
+                                .anyMatch(target -> target.parts().equals(one.parts())));
+    return Stream.concat(targets.stream(), fresh).toList();
+  }
+
+  private List<Disturbance> fresh(Subject subject) {
+    List<Disturbance> known = new Disturbances(original.outline).all;
+    return new Disturbances(subject.outline)
+        .all.stream().filter(one -> !known.contains(one)).toList();
+  }
+
+  /** Null if it cannot be run, the budget is spent, or it harms the undisturbed system. */
+  private @Nullable Candidate candidate(List<Change> changes) {
+    Subject subject = subject(changes);
+    if (subject == null) {
+      return null;
+    }
+    List<Disturbance> all = targetsFor(subject);
+    double failedShare = 0;
+    for (int i = 0; i < all.size(); i++) {
+      Effect effect = glance(subject, all.get(i), lab.seed);
+      if (effect == null || !effect.isValid() || harmsUndisturbed(subject, lab.seed)) {
+        return null;
+      }
+      failedShare = Math.max(failedShare, failedShare(effect));
+      if (harm(effect) > 0) {
+        // A set that ends more of the targets is better, whatever harm is left in the next.
+        return new Candidate(
+            changes,
+            subject,
+            (MAX_TARGETS + 3.0 - Math.min(i, MAX_TARGETS + 2)) * 1e6 + harm(effect),
+            failedShare);
+      }
+    }
+    return new Candidate(changes, subject, 0, failedShare);
+  }
+
+  private @Nullable Effect glance(Subject subject, Disturbance disturbance, long seed) {
+    Lab.Trial trial = trial(subject, disturbance, seed);
+    return lab.glances(List.of(trial)).get(trial);
+  }
+
+  private boolean harmsUndisturbed(Subject subject, long seed) {
+    Observation before = lab.usual(original, seed);
+    Observation after = lab.usual(subject, seed);
+    return before == null || after == null || BaselineCheck.isUnhealthier(after, before);
+  }
+
+  /** The harm that is left of the mechanism; 0 if it is gone. */
+  private double harm(Effect effect) {
+    return switch (spot.kind()) {
+      case METASTABLE -> effect.lastsToEnd() ? effect.lostSeconds() : 0;
+      case SPREADS ->
+          effect.kind() == null
+              ? 0
+              : effect.harmsAs(Kind.SPREADS).stream().mapToDouble(Harm::lostSeconds).sum();
+      case DIRECT ->
+          effect.kind() == null
+                  || (effect.violated().isEmpty()
+                      && effect.lostSeconds() <= LEFT * spot.strongest().lostSeconds())
+              ? 0
+              : effect.lostSeconds() + 1e-3;
+    };
+  }
+
+  private static double failedShare(Effect effect) {
+    int buckets = Timetable.FAULT / Timetable.BUCKET;
+    List<Observation.Counts> flows = effect.observation().flows();
+    double ended = flows.stream().mapToInt(counts -> Harm.sum(counts.ended(), 0, buckets)).sum();
+    return Math.round(
+            1000.0
+                * flows.stream().mapToInt(counts -> Harm.sum(counts.failed(), 0, buckets)).sum()
+                / Math.max(1, ended))
+        / 1000.0;
+  }
+
+  /** Leaves out an earlier change that the later ones make needless. */
+  private Candidate pruned(Candidate candidate) {
+    List<Change> changes = candidate.changes();
+    Candidate fewer =
+        changes.size() < MAX_CHANGES ? null : candidate(changes.subList(1, changes.size()));
+    return fewer != null && fewer.harm() == 0 ? fewer : candidate;
+  }
+
+  private @Nullable Remedy confirmed(Candidate candidate) {
+    Subject subject = candidate.subject();
+    String words = FindingWords.list(candidate.changes().stream().map(Change::words).toList());
+    List<Long> seeds =
+        LongStream.range(0, WeakSpots.FURTHER_SEEDS)
+            .map(i -> lab.seed + FRESH + i)
+            .boxed()
+            .toList();
+    List<Lab.Trial> again =
+        seeds.stream().map(seed -> trial(subject, targets.get(0), seed)).toList();
+    Collection<Effect> repeated = lab.glances(again).values();
+    if (repeated.size() < seeds.size()
+        || repeated.stream().anyMatch(effect -> !effect.isValid() || harm(effect) > 0)) {
+      return null;
+    }
+    // A hole is likeliest where the changed settings are used, so those experiments come first.
+    List<Disturbance> others =
+        Stream.concat(fresh(subject).stream(), experiments.stream().map(Effect::disturbance))
+            .distinct()
+            .sorted(
+                Comparator.comparing(
+                    one ->
+                        !one.parts().isEmpty() && Collections.disjoint(one.parts(), spot.faulty())))
+            .toList();
+    List<String> remaining = new ArrayList<>();
+    for (int from = 0; from < others.size(); from += Lab.PORTION) {
+      List<Disturbance> some = others.subList(from, Math.min(others.size(), from + Lab.PORTION));
+      Map<Lab.Trial, Effect> effects =
+          lab.effects(some.stream().map(one -> new Lab.Trial(subject, one, lab.seed)).toList());
+      if (effects.size() < some.size()) {
+        return null;
+      }
+      for (Effect effect : effects.values()) {
+        Optional<Boolean> isHole = isHole(subject, effect);
+        if (isHole.orElse(true)) {
+          isHole.ifPresent(
+              hole ->
+                  rejected.add(
+                      "Rejected: %s, since it is then worse if %s."
+                          .formatted(words, effect.disturbance().words())));
+          return null;
+        }
+        if (effect.kind() == spot.kind()
+            && harm(effect) > 0
+            && spot.members().stream()
+                .anyMatch(member -> member.disturbance().equals(effect.disturbance()))) {
+          remaining.add(effect.disturbance().words());
+        }
+      }
+    }
+    double before =
+        targets.stream()
+            .map(target -> glance(original, target, lab.seed))
+            .filter(Objects::nonNull)
+            .mapToDouble(RemedySearch::failedShare)
+            .max()
+            .orElse(0);
+    return new Remedy(
+        candidate.changes().stream().map(Change::words).toList(),
+        Change.text(candidate.changes()),
+        Math.round(1000 * (subject.cores() - original.cores())) / 1000.0,
+        subject.replicas() - original.replicas(),
+        candidate.failedShare(),
+        before,
+        seeds,
+        others.size(),
+        remaining);
+  }
+
+  /**
+   * Whether an experiment is worse with the changes, for two seeds; empty if the budget is spent.
+   */
+  private Optional<Boolean> isHole(Subject subject, Effect first) {
+    for (long seed = lab.seed; seed <= lab.seed + 1; seed++) {
+      Effect after = lab.effect(subject, first.disturbance(), seed);
+      if (after != null && after.kind() == null) {
+        return Optional.of(false);
+      }
+      Effect before = lab.effect(original, first.disturbance(), seed);
+      if (after == null || before == null) {
+        return Optional.empty();
+      }
+      if (!before.isValid() || !after.isWorseThan(before)) {
+        return Optional.of(false);
+      }
+    }
+    return Optional.of(true);
+  }
+}

@@ -1,0 +1,170 @@
+package dev.cascade.study.audit;
+
+import dev.cascade.node.Quantity;
+import dev.cascade.random.DurationText;
+import dev.cascade.scenario.GuessedValue;
+import dev.cascade.scenario.Section;
+import dev.cascade.scenario.config.Problems;
+import dev.cascade.scenario.config.RecordShape;
+import dev.cascade.scenario.config.RecordShape.RecordKey;
+import dev.cascade.scenario.config.Substitution;
+import dev.cascade.scenario.config.Tree;
+import dev.cascade.scenario.config.Tree.Mapping;
+import dev.cascade.scenario.config.Tree.Scalar;
+import dev.cascade.scenario.config.Tree.Sequence;
+import dev.cascade.scenario.patch.ScenarioDocument;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A place in a scenario's settings, given or not. The record behind it says which keys it accepts,
+ * so an audit finds calls, queues and probes by their keys in any model (docs/adr/0017).
+ */
+final class Setting {
+  private static final Pattern REFERENCE = Pattern.compile("\\$\\(([^()\\s]+)\\)");
+
+  /** The path that sets it as a whole. */
+  final String path;
+
+  private final Mapping configuration;
+  private final @Nullable Class<?> type;
+  private final @Nullable Class<?> itemType;
+  private final @Nullable Tree value;
+  private final boolean isGiven;
+  private final boolean isGuess;
+
+  /** The path before its keys: that of the configuration, if it refers to a shared value there. */
+  private final String inside;
+
+  private Setting(
+      Mapping configuration,
+      String path,
+      @Nullable Tree given,
+      @Nullable Class<?> type,
+      @Nullable RecordKey key) {
+    this.configuration = configuration;
+    this.path = path;
+    this.type = type;
+    this.itemType =
+        key != null && key.type().isCollectionLikeType()
+            ? key.type().getContentType().getRawClass()
+            : null;
+    Tree tree = given;
+    String place = path;
+    boolean isDeclaredGuess = false;
+    while (tree instanceof Scalar scalar && REFERENCE.matcher(scalar.text()).matches()) {
+      String name = scalar.text().substring(2, scalar.text().length() - 1);
+      isDeclaredGuess |= name.startsWith(GuessedValue.PREFIX);
+      place = name.startsWith(GuessedValue.PREFIX) ? place : Section.CONFIGURATION.key + "." + name;
+      tree = configuration.get(name);
+    }
+    this.inside = place;
+    this.isGiven = tree != null && !(tree instanceof Scalar scalar && scalar.isNull());
+    this.isGuess = isDeclaredGuess || (!isGiven && key != null && key.guess() != null);
+    this.value =
+        isGiven ? tree : key != null && key.defaultText() != null ? key.defaultTree() : null;
+  }
+
+  /** An item of a section, whose keys are those of a record. */
+  static Setting of(ScenarioDocument document, String path, @Nullable Tree item, Class<?> type) {
+    Mapping configuration =
+        document.get(Section.CONFIGURATION) instanceof Mapping values
+            ? values
+            : Tree.emptyMapping(document.root().location());
+    return new Setting(configuration, path, item, type, null);
+  }
+
+  /** The setting under a key; one that is not accepted if its record has no such key. */
+  Setting get(String name) {
+    RecordKey key =
+        type == null || !type.isRecord() || !RecordShape.isMapping(type)
+            ? null
+            : RecordShape.of(type).keys().stream()
+                .filter(one -> one.name().equals(name))
+                .findFirst()
+                .orElse(null);
+    return new Setting(
+        configuration,
+        inside + "." + name,
+        key == null ? null : raw(name),
+        key == null ? null : key.type().getRawClass(),
+        key);
+  }
+
+  /** The setting under a key whose record depends on a model. */
+  Setting get(String name, String itsPath, Class<?> itsType) {
+    return new Setting(configuration, itsPath, raw(name), itsType, null);
+  }
+
+  private @Nullable Tree raw(String name) {
+    return value instanceof Mapping mapping ? mapping.get(name) : null;
+  }
+
+  List<Setting> items() {
+    if (!(value instanceof Sequence list)) {
+      return List.of();
+    }
+    List<Setting> items = new ArrayList<>();
+    List<@Nullable String> labels = list.labels();
+    for (int i = 0; i < labels.size(); i++) {
+      String label = labels.get(i);
+      boolean isUnique =
+          label != null
+              && !label.contains("$")
+              && labels.indexOf(label) == labels.lastIndexOf(label);
+      items.add(
+          new Setting(
+              configuration,
+              inside + "." + (isUnique ? label : String.valueOf(i)),
+              list.items().get(i),
+              itemType,
+              null));
+    }
+    return items;
+  }
+
+  boolean isAccepted() {
+    return type != null;
+  }
+
+  boolean isGiven() {
+    return isGiven;
+  }
+
+  boolean isGuess() {
+    return isGuess;
+  }
+
+  /** The value or its default; empty if it has neither, or is no scalar. */
+  String text() {
+    return value instanceof Scalar
+            && new Substitution(configuration, new Problems()).in(value) instanceof Scalar scalar
+        ? scalar.text()
+        : "";
+  }
+
+  /** The number that the value begins with. */
+  double number(double otherwise) {
+    Matcher number = Pattern.compile("[0-9]+(\\.[0-9]+)?").matcher(text());
+    return number.lookingAt() ? Double.parseDouble(number.group()) : otherwise;
+  }
+
+  /** The value as a duration; infinite for {@code none}. */
+  double seconds(double otherwise) {
+    String text = text();
+    if (text.equals("none")) {
+      return Double.POSITIVE_INFINITY;
+    }
+    return text.matches(DurationText.PATTERN)
+        ? DurationText.parse(text).toNanos() / 1e9
+        : otherwise;
+  }
+
+  /** The value as a number of cores; 0 if it has none. */
+  double cores() {
+    return text().isEmpty() ? 0 : Quantity.parse(text()).cores();
+  }
+}

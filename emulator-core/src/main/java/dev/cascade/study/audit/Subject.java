@@ -1,0 +1,130 @@
+package dev.cascade.study.audit;
+
+import dev.cascade.property.PropertySpec;
+import dev.cascade.property.Severity;
+import dev.cascade.run.Emulation;
+import dev.cascade.scenario.MethodStep;
+import dev.cascade.scenario.Overrides;
+import dev.cascade.scenario.Scenario;
+import dev.cascade.scenario.ScenarioFile;
+import dev.cascade.scenario.ScenarioSource;
+import dev.cascade.scenario.Section;
+import dev.cascade.scenario.config.Tree;
+import dev.cascade.scenario.config.Tree.Mapping;
+import dev.cascade.scenario.patch.PatchFormat;
+import dev.cascade.scenario.patch.ScenarioDocument;
+import dev.cascade.scenario.patch.ScenarioPatch;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** A system under audit: a scenario's topology, load and standing properties, without its steps. */
+final class Subject {
+  final Outline outline;
+
+  /** The scenario's properties that no run of an audit can judge. */
+  final List<String> unjudged;
+
+  private final Emulation emulation;
+  private final ScenarioDocument document;
+
+  private Subject(Emulation emulation, List<String> unjudged) {
+    this.emulation = emulation;
+    this.unjudged = unjudged;
+    this.document = ScenarioDocument.parse("the scenario", emulation.scenario().merged());
+    this.outline = new Outline(emulation.scenario());
+  }
+
+  static Subject of(Emulation given) {
+    Scenario scenario = given.scenario();
+    List<String> unjudged =
+        scenario.properties().stream()
+            .filter(
+                property ->
+                    !scenario.thresholds().containsKey(property.name())
+                        && !isStanding(property, scenario))
+            .map(PropertySpec::name)
+            .toList();
+    ScenarioDocument whole = ScenarioDocument.parse(scenario.metadata().name(), scenario.merged());
+    List<Tree> kept =
+        whole.items(Section.PROPERTIES).stream()
+            .filter(
+                item ->
+                    item instanceof Mapping property && !unjudged.contains(property.text("name")))
+            .toList();
+    String text =
+        whole
+            .without(
+                Section.METHOD,
+                Section.ROLLBACKS,
+                Section.STEADY_STATE,
+                Section.TIMELINE,
+                Section.MEASUREMENTS,
+                Section.MITIGATIONS,
+                Section.EXPERIMENTS,
+                Section.EXPECT)
+            .withItems(Section.PROPERTIES, kept)
+            .scheduled(null)
+            .text();
+    ScenarioFile file =
+        given
+            .file()
+            .reader()
+            .readToRun(new ScenarioSource(scenario.metadata().name(), text), Overrides.NONE);
+    return new Subject(
+        Emulation.of(file, List.of(), scenario.timing().seed()).options(given.options()), unjudged);
+  }
+
+  /** Whether a property must hold at any time, whatever the scenario's own steps do. */
+  private static boolean isStanding(PropertySpec property, Scenario scenario) {
+    String condition = property.always() != null ? property.always() : property.never();
+    return condition != null
+        && property.when() == null
+        && property.severity() == Severity.ERROR
+        && !condition.contains("seconds()")
+        && Stream.concat(
+                Stream.concat(scenario.method().stream(), scenario.rollbacks().stream())
+                    .map(MethodStep::name),
+                scenario.stepsSwitchedOff().stream())
+            .noneMatch(
+                step ->
+                    condition.equals(step)
+                        || condition.contains("event('" + step + "'")
+                        || condition.contains("event(\"" + step + "\""));
+  }
+
+  /**
+   * The system with a values file merged in.
+   *
+   * @throws ScenarioException if that makes it invalid
+   */
+  Subject with(String values) {
+    return new Subject(
+        emulation.with(PatchFormat.values(ScenarioDocument.parse("values", values).root())),
+        unjudged);
+  }
+
+  /**
+   * The emulation with other timing and steps.
+   *
+   * @throws ScenarioException if a step does not fit the system
+   */
+  Emulation staged(ScenarioPatch patch) {
+    return emulation.with(patch);
+  }
+
+  Scenario scenario() {
+    return emulation.scenario();
+  }
+
+  ScenarioDocument document() {
+    return document;
+  }
+
+  double cores() {
+    return outline.parts.values().stream().mapToDouble(Part::cores).sum();
+  }
+
+  int replicas() {
+    return outline.parts.values().stream().mapToInt(Part::replicas).sum();
+  }
+}

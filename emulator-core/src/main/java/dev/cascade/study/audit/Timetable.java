@@ -1,0 +1,103 @@
+package dev.cascade.study.audit;
+
+import dev.cascade.random.DurationText;
+import dev.cascade.scenario.patch.ScenarioPatch;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.time.Duration;
+
+/**
+ * The times of every run of an audit, in seconds.
+ *
+ * @param start when the triggers begin
+ * @param grace the time for which users wait for a request, so that its failure shows this late
+ */
+record Timetable(int warmup, int start, int grace) {
+  /** Long enough for three failed probes at Kubernetes' default period, and their effect. */
+  static final int FAULT = 45;
+
+  /** The time in which requests are counted together. */
+  static final int BUCKET = 5;
+
+  /** The time after a trigger that a first run covers. */
+  static final int RECOVERY = 45;
+
+  /** The same for a run whose harm had not ended by then. */
+  static final int LONG_RECOVERY = 300;
+
+  /** Harm must outlast its trigger by this much to count as metastable: longer than a restart. */
+  static final int OUTLASTS = 120;
+
+  private static final int CALM = 10;
+  private static final int POD_START = 30;
+  private static final int MAX_GRACE = 60;
+  private static final int MAX_RAMP = 600;
+
+  static Timetable of(Subject subject) {
+    Outline outline = subject.outline;
+    boolean startsPods =
+        outline.clusters.stream()
+            .anyMatch(cluster -> !cluster.config().get("warmStart").text().equals("true"));
+    double warmup =
+        Math.max(subject.scenario().timing().warmup().toSeconds(), startsPods ? POD_START : CALM);
+    double grace = 0;
+    for (CallSite load : outline.loads()) {
+      warmup = Math.max(warmup, Math.min(MAX_RAMP, peakSeconds(load)));
+      grace = Math.max(grace, Math.min(MAX_GRACE, load.longestSeconds()));
+    }
+    return new Timetable(buckets(warmup), buckets(warmup) + CALM, buckets(grace));
+  }
+
+  /** The time at which a load in stages first has its highest level. */
+  private static double peakSeconds(CallSite load) {
+    double time = 0;
+    double peakTime = 0;
+    double peak = load.call().get("startRate").number(0);
+    for (Setting stage : load.call().get("stages").items()) {
+      time += stage.get("duration").seconds(0);
+      if (stage.get("target").number(0) > peak) {
+        peak = stage.get("target").number(0);
+        peakTime = time;
+      }
+    }
+    return peakTime;
+  }
+
+  private static int buckets(double seconds) {
+    return (int) Math.ceil(seconds / BUCKET) * BUCKET;
+  }
+
+  /** The time from the start to the end of a run. */
+  int length(Disturbance disturbance, int recovery) {
+    return buckets(disturbance.seconds() == 0 ? FAULT : disturbance.seconds()) + grace + recovery;
+  }
+
+  /** The timing and the steps of a run that goes on for this long after the start. */
+  ScenarioPatch patch(Disturbance disturbance, int length) {
+    ScenarioPatch patch =
+        ScenarioPatch.EMPTY
+            .set("duration", (start + length) + "s")
+            .set("warmup", warmup + "s")
+            .set("sampling", "1s");
+    for (int i = 0; i < disturbance.triggers().size(); i++) {
+      Trigger trigger = disturbance.triggers().get(i);
+      patch =
+          trigger.addTo(
+              patch,
+              trigger.action() + (disturbance.triggers().size() > 1 ? "-" + (i + 1) : ""),
+              start);
+    }
+    return patch;
+  }
+
+  /** A duration as a file has it; one below a minute keeps two digits. */
+  static String text(double seconds) {
+    BigDecimal rounded =
+        seconds < 60
+            ? BigDecimal.valueOf(seconds).round(new MathContext(2))
+            : BigDecimal.valueOf(Math.round(seconds));
+    return seconds >= 1 && seconds < 60
+        ? rounded.stripTrailingZeros().toPlainString() + "s"
+        : DurationText.format(Duration.ofNanos(rounded.movePointRight(9).longValue()));
+  }
+}

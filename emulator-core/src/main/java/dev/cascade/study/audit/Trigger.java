@@ -1,0 +1,109 @@
+package dev.cascade.study.audit;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.cascade.random.DurationText;
+import dev.cascade.scenario.config.YamlWriter;
+import dev.cascade.scenario.patch.ScenarioPatch;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.util.Collections;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One fault or action of an experiment, in the words of a scenario's step.
+ *
+ * @param replicas the number of the target's replicas that it hits; null for all
+ * @param settings its further keys, such as latency, in the syntax of a file
+ * @param seconds how long it lasts; 0 for one that happens at once
+ */
+public record Trigger(
+    String action,
+    String target,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer replicas,
+    Map<String, String> settings,
+    int seconds) {
+  static final String CHANGE_RATE = "change-rate";
+
+  /** Seconds over which a burst of load comes. */
+  private static final int RAMP_SECONDS = 2;
+
+  public Trigger {
+    settings = Collections.unmodifiableMap(new TreeMap<>(settings));
+  }
+
+  Trigger lasting(int newSeconds) {
+    return seconds == 0 ? this : new Trigger(action, target, replicas, settings, newSeconds);
+  }
+
+  /** The same at half its strength; null if it has none to halve. */
+  @Nullable Trigger milder() {
+    Map<String, String> milder = new TreeMap<>(settings);
+    milder.computeIfPresent(
+        "latency", (key, latency) -> Timetable.text(DurationText.parse(latency).toNanos() / 2e9));
+    milder.computeIfPresent(
+        "rate", (key, factor) -> factor((1 + Double.parseDouble(factor.replace("x", ""))) / 2));
+    return milder.equals(settings) ? null : new Trigger(action, target, replicas, milder, seconds);
+  }
+
+  static String factor(double factor) {
+    return BigDecimal.valueOf(factor).round(new MathContext(3)).stripTrailingZeros().toPlainString()
+        + "x";
+  }
+
+  /** Adds its steps to a scenario. */
+  ScenarioPatch addTo(ScenarioPatch patch, String name, int at) {
+    String whom =
+        replicas == null
+            ? YamlWriter.inFlow(target)
+            : "{name: %s, mode: fixed, value: %d}".formatted(target, replicas);
+    String keys =
+        settings.entrySet().stream()
+            .map(entry -> ", " + entry.getKey() + ": " + entry.getValue())
+            .collect(Collectors.joining());
+    String step = "{name: %s, at: %ds, action: %s, target: %s%s}";
+    if (!action.equals(CHANGE_RATE)) {
+      return patch.add(
+          "method",
+          step.formatted(
+              name, at, action, whom, keys + (seconds == 0 ? "" : ", duration: " + seconds + "s")));
+    }
+    ScenarioPatch risen =
+        patch.add(
+            "method",
+            step.formatted(
+                name,
+                at,
+                action,
+                whom,
+                keys + (settings.containsKey("over") ? "" : ", over: " + RAMP_SECONDS + "s")));
+    return seconds == 0
+        ? risen
+        : risen.add(
+            "method", step.formatted(name + "-ends", at + seconds, action, whom, ", rate: 1x"));
+  }
+
+  /** A clause without its duration, such as "stock answers 2s later". */
+  public String words() {
+    String whom =
+        (replicas == null ? "" : "one replica of ")
+            + CallSite.label(target).replace("zone:", "zone ");
+    return switch (action) {
+      case "crash" -> whom + " is down";
+      case "pause" -> whom + " stands still";
+      case "error" -> whom + " answers with errors";
+      case "delay" -> whom + " answers " + settings.get("latency") + " later";
+      case "cpu" ->
+          whom
+              + " loses "
+              + String.valueOf(settings.get("percent")).replace("%", " %")
+              + " of its CPU";
+      case "restart" -> whom + " restarts empty";
+      case "rollout" -> whom + " is rolled out";
+      case CHANGE_RATE -> "the load rises to " + settings.get("rate");
+      default -> action + " of " + whom;
+    };
+  }
+}

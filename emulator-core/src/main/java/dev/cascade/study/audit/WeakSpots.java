@@ -1,0 +1,255 @@
+package dev.cascade.study.audit;
+
+import dev.cascade.run.result.Resource;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Groups harmful experiments by mechanism, ranks the groups, and shrinks and confirms each. */
+final class WeakSpots {
+  /** Seeds beside the first that must show a finding too, as for the causes of a run. */
+  static final int FURTHER_SEEDS = 2;
+
+  /** The weight of harm from a fault that is rare: all replicas at once, or two faults together. */
+  private static final double RARE = 0.03;
+
+  private static final int MAX_HALVINGS = 3;
+
+  /** The identity of a mechanism; the detail tells apart those of one kind at one part. */
+  record Mechanism(Kind kind, @Nullable String part, String detail) {}
+
+  final List<String> unconfirmed = new ArrayList<>();
+
+  private final Lab lab;
+  private final Subject subject;
+
+  WeakSpots(Lab lab, Subject subject) {
+    this.lab = lab;
+    this.subject = subject;
+  }
+
+  /** The groups of the effects that are findings, ranked. */
+  List<Map.Entry<Mechanism, List<Effect>>> ranked(Collection<Effect> effects) {
+    Map<Mechanism, List<Effect>> groups = new LinkedHashMap<>();
+    List<Effect> harmful =
+        effects.stream()
+            .filter(effect -> effect.kind() != null)
+            .sorted(Comparator.comparingDouble(effect -> -weight(effect)))
+            .toList();
+    for (Effect effect : harmful) {
+      Mechanism own = mechanism(effect);
+      // One loop is measured at different places after different triggers; its victims are the
+      // same.
+      Mechanism same =
+          groups.keySet().stream()
+              .filter(
+                  other ->
+                      own.kind() == Kind.METASTABLE
+                          && other.kind() == own.kind()
+                          && isSameLoop(own, effect, other, groups.getOrDefault(other, List.of())))
+              .findFirst()
+              .orElse(own);
+      groups.computeIfAbsent(same, any -> new ArrayList<>()).add(effect);
+    }
+    return groups.entrySet().stream()
+        .sorted(Comparator.comparing(group -> group.getKey().kind()))
+        .toList();
+  }
+
+  private boolean isSameLoop(Mechanism own, Effect effect, Mechanism other, List<Effect> members) {
+    boolean areInLine =
+        own.part() == null
+            || other.part() == null
+            || own.part().equals(other.part())
+            || subject.outline.calledBy(own.part()).contains(other.part())
+            || subject.outline.calledBy(other.part()).contains(own.part());
+    return areInLine
+        && !Collections.disjoint(
+            victims(effect, Kind.METASTABLE), victims(members.get(0), Kind.METASTABLE));
+  }
+
+  private static List<Flow> victims(Effect effect, Kind kind) {
+    return effect.harmsAs(kind).stream().map(Harm::flow).toList();
+  }
+
+  /** The harm of an effect, less if its trigger is rare. */
+  private double weight(Effect effect) {
+    Disturbance disturbance = effect.disturbance();
+    double lost = effect.lostSeconds() + 1e-3 * effect.violated().size();
+    if (effect.kind() != Kind.DIRECT) {
+      return disturbance.family() == Disturbance.Family.PAIR ? RARE * lost : lost;
+    }
+    // Harm beyond the fault's own length comes from restarts, which all parts have alike.
+    double capped =
+        Math.min(
+            lost,
+            Timetable.FAULT
+                    * effect.harms().stream()
+                        .mapToDouble(harm -> harm.worstShare() * share(harm.flow()))
+                        .sum()
+                + 1e-3);
+    Part part =
+        disturbance.parts().isEmpty() ? null : subject.outline.part(disturbance.parts().get(0));
+    return switch (disturbance.family()) {
+      case WHOLE -> part != null && part.replicas() > 1 ? RARE * capped : capped;
+      case LOST_ZONE, LOST_NODE, BURST, PAIR -> capped / 2;
+      default -> capped;
+    };
+  }
+
+  private double share(Flow flow) {
+    Observation usual = Objects.requireNonNull(lab.usual(subject, lab.seed));
+    return (double) Objects.requireNonNull(usual.of(flow)).total()
+        / usual.flows().stream().mapToInt(Observation.Counts::total).sum();
+  }
+
+  Mechanism mechanism(Effect effect) {
+    Kind kind = Objects.requireNonNull(effect.kind());
+    Disturbance disturbance = effect.disturbance();
+    return switch (kind) {
+      case METASTABLE -> new Mechanism(kind, bottleneck(effect), victims(effect, kind).toString());
+      case SPREADS -> new Mechanism(kind, meetingPoint(effect), "");
+      case DIRECT ->
+          disturbance.family() == Disturbance.Family.PAIR
+              ? new Mechanism(
+                  kind,
+                  bottleneck(effect),
+                  bottleneck(effect) == null ? disturbance.words() : "PAIR")
+              : new Mechanism(
+                  kind,
+                  disturbance.parts().isEmpty() ? null : disturbance.parts().get(0),
+                  disturbance.family().name());
+    };
+  }
+
+  private @Nullable String bottleneck(Effect effect) {
+    Resource resource = effect.observation().resource();
+    Part part = resource == null ? null : subject.outline.part(resource.entry());
+    return part == null ? null : part.name();
+  }
+
+  /** The deepest part that bystanders use and that was saturated; else one that calls the fault. */
+  private @Nullable String meetingPoint(Effect effect) {
+    Outline outline = subject.outline;
+    Set<String> used = new TreeSet<>();
+    victims(effect, Kind.SPREADS).forEach(flow -> used.addAll(outline.usedBy(flow)));
+    List<String> saturated =
+        Stream.concat(
+                effect.observation().saturated().stream(), Stream.ofNullable(bottleneck(effect)))
+            .map(outline::part)
+            .filter(Objects::nonNull)
+            .map(Part::name)
+            .filter(used::contains)
+            .toList();
+    List<String> callers =
+        used.stream()
+            .filter(
+                part -> !Collections.disjoint(outline.calledBy(part), effect.disturbance().parts()))
+            .toList();
+    return (saturated.isEmpty() ? callers : saturated)
+        .stream()
+            .min(
+                Comparator.comparing((String part) -> outline.calledBy(part).size())
+                    .thenComparing(part -> part))
+            .orElse(null);
+  }
+
+  /** Finds a group's smallest trigger that does the same with further seeds; null if none does. */
+  @Nullable Spot confirm(Mechanism mechanism, List<Effect> members) {
+    Kind kind = mechanism.kind();
+    List<Effect> telling =
+        members.stream()
+            .filter(member -> member.worstShareAs(kind) >= members.get(0).worstShareAs(kind) / 2)
+            .sorted(Comparator.comparing(member -> mildness(member, kind)))
+            .limit(2)
+            .toList();
+    for (Effect member : telling) {
+      List<Effect> ladder = shrunk(member, kind);
+      Collections.reverse(ladder);
+      for (Effect effect : ladder) {
+        List<Long> seeds =
+            LongStream.rangeClosed(lab.seed, lab.seed + FURTHER_SEEDS).boxed().toList();
+        Collection<Effect> again =
+            lab.effects(
+                    seeds.stream()
+                        .map(seed -> new Lab.Trial(subject, effect.disturbance(), seed))
+                        .toList())
+                .values();
+        if (again.size() == seeds.size()
+            && again.stream().allMatch(other -> other.kind() == kind)) {
+          return new Spot(
+              kind,
+              mechanism.part() == null ? null : subject.outline.part(mechanism.part()),
+              members,
+              effect,
+              seeds);
+        }
+      }
+    }
+    unconfirmed.add(
+        "%s (%s): %s"
+            .formatted(
+                members.get(0).disturbance().words(),
+                kind.word(),
+                lab.isSpent()
+                    ? "the budget ended before further seeds"
+                    : "not with every further seed"));
+    return null;
+  }
+
+  /**
+   * Orders triggers by how little they take: one before two, a replica before all, slow before
+   * down.
+   */
+  private static int mildness(Effect effect, Kind kind) {
+    Disturbance disturbance = effect.disturbance();
+    List<String> actions =
+        kind == Kind.DIRECT
+            ? List.of("crash")
+            : List.of("restart", "rollout", "delay", Trigger.CHANGE_RATE, "cpu", "pause", "crash");
+    int place = actions.indexOf(disturbance.triggers().get(0).action());
+    return (disturbance.family() == Disturbance.Family.PAIR ? 100 : 0)
+        + (disturbance.family() == Disturbance.Family.WHOLE || disturbance.parts().isEmpty()
+            ? 10
+            : 0)
+        + (place < 0 ? 9 : place);
+  }
+
+  /** The effect, followed by those of ever smaller triggers that keep half of its worst share. */
+  private List<Effect> shrunk(Effect original, Kind kind) {
+    List<Effect> ladder = new ArrayList<>(List.of(original));
+    Predicate<Disturbance> keeps =
+        smaller -> {
+          Effect effect = lab.effect(subject, smaller, lab.seed);
+          return effect != null
+              && effect.kind() == kind
+              && effect.worstShareAs(kind) >= original.worstShareAs(kind) / 2
+              && ladder.add(effect);
+        };
+    Disturbance current = original.disturbance();
+    for (int i = 0; i < MAX_HALVINGS && kind != Kind.DIRECT; i++) {
+      Disturbance milder = current.milder();
+      if (milder == null || !keeps.test(milder)) {
+        break;
+      }
+      current = milder;
+    }
+    for (int seconds : kind == Kind.DIRECT ? List.of(10) : List.of(5, 10, 20)) {
+      if (current.seconds() == 0 || keeps.test(current.lasting(seconds))) {
+        break;
+      }
+    }
+    return ladder;
+  }
+}
