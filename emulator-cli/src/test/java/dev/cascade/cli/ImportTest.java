@@ -187,6 +187,60 @@ class ImportTest {
   }
 
   @Test
+  void errorsInTracesDoNotExcuseASystemThatAlwaysFails() throws IOException {
+    String mesh =
+        """
+        ---
+        apiVersion: networking.istio.io/v1
+        kind: VirtualService
+        metadata: {name: cart}
+        spec: {hosts: [cart-service], http: [{route: [{destination: {host: cart-service}}], timeout: 5ms}]}
+        """;
+    Path traces = Path.of(traces(60));
+    Files.writeString(
+        traces,
+        Files.readString(traces)
+            .replaceFirst("\"duration\":20000,", "$0\"tags\":{\"error\":\"true\"},"));
+
+    Cli.Said said = importing(file("shop.yaml", MANIFESTS + mesh), traces.toString());
+
+    assertThat(said.out()).contains("NOT healthy");
+    assertThat(Emulation.of(read(), List.of(), 1).run().verdict()).isNotEqualTo(Verdict.PASS);
+  }
+
+  @Test
+  void tracedServerIsNotTakenForAStoreOfASimilarName() throws IOException {
+    Path traces = Path.of(traces(8));
+    Files.writeString(traces, Files.readString(traces).replace("Cart", "db-service"));
+
+    JsonNode json =
+        OutputOptions.parse(
+            importing(file("shop.yaml", MANIFESTS), traces.toString(), "-o", "json").out());
+
+    assertThat(calls(json)).contains("web>db-service").doesNotContain("web>db");
+  }
+
+  @Test
+  void autoscalerOfADatabaseIsLeftOutWithANote() {
+    String autoscaler =
+        """
+        ---
+        apiVersion: autoscaling/v1
+        kind: HorizontalPodAutoscaler
+        metadata: {name: db}
+        spec: {scaleTargetRef: {kind: StatefulSet, name: db}, maxReplicas: 5, targetCPUUtilizationPercentage: 70}
+        """;
+    String requested =
+        MANIFESTS.replace(
+            "image: \"postgres:16\",", "image: \"postgres:16\", resources: {requests: {cpu: 1}},");
+
+    Cli.Said said = importing(file("shop.yaml", requested + autoscaler));
+
+    assertThat(said.code()).isZero();
+    assertThat(said.out().replaceAll("\\s+", " ")).contains("Left out: the autoscaler of db");
+  }
+
+  @Test
   void fewTracesAreNotJudged() {
     Cli.Said said = importing(traces(8));
 

@@ -15,9 +15,15 @@ import java.util.function.UnaryOperator;
  * @param busySeconds the mean time that one request from outside spends in each service
  * @param visits the mean number of requests that it causes
  * @param longestSeconds the duration of the longest request
+ * @param failedShare the share of the requests that failed
  */
-record Demand(Map<String, Double> busySeconds, double visits, double longestSeconds) {
-  static final Demand NONE = new Demand(Map.of(), 1, 0);
+record Demand(
+    Map<String, Double> busySeconds,
+    double visits,
+    double longestSeconds,
+    double failedShare,
+    int requests) {
+  static final Demand NONE = new Demand(Map.of(), 1, 0, 0, 0);
 
   private static final double MICROS = 1e6;
 
@@ -38,6 +44,21 @@ record Demand(Map<String, Double> busySeconds, double visits, double longestSeco
     }
     return requests.isEmpty()
         ? NONE
-        : new Demand(busy, (double) visits / requests.size(), longest / MICROS);
+        : new Demand(
+            busy,
+            (double) visits / requests.size(),
+            longest / MICROS,
+            (double) requests.stream().filter(request -> request.root().isFailed()).count()
+                / requests.size(),
+            requests.size());
+  }
+
+  /** Whether the traces' own errors explain the failures of a run, within four deviations. */
+  boolean explains(long failed, long emulated) {
+    double variance =
+        failedShare
+            * (1 - failedShare)
+            * (1.0 / Math.max(1, requests) + 1.0 / Math.max(1, emulated));
+    return failed <= emulated * (failedShare + 4 * Math.sqrt(variance));
   }
 }

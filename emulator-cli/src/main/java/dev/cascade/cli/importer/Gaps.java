@@ -244,6 +244,7 @@ final class Gaps {
               * 100;
       Origin forLoad = Origin.guessed("four times what the traced load needs");
       Keys guesses = new Keys();
+      leaveOutUnfit(draft, service);
       switch (Model.of(service)) {
         case SERVICE ->
             guesses
@@ -274,6 +275,28 @@ final class Gaps {
         case CACHE, QUEUE -> {}
       }
       service.config.merge(guesses);
+    }
+  }
+
+  /** Databases do not scale by themselves here, and a queue is one broker. */
+  private static void leaveOutUnfit(Draft draft, Service service) {
+    Model model = Model.of(service);
+    Keys.Setting autoscaler =
+        model == Model.DATABASE || model == Model.QUEUE ? service.deployment.remove("hpa") : null;
+    if (autoscaler != null) {
+      draft.note(
+          autoscaler.origin().detail(), "Left out: the autoscaler of %s.".formatted(service.name));
+    }
+    Keys.Setting replicas = service.deployment.get("replicas");
+    if (replicas != null
+        && Placement.replicas(service) > 1
+        && (model == Model.QUEUE || model == Model.DATABASE)) {
+      draft.note(
+          replicas.origin().detail(),
+          (model == Model.QUEUE
+                  ? "%s becomes one queue outside the cluster; its replicas, resources and probes are left out."
+                  : "%s becomes a primary with replicas on hosts of their own; its probes and budgets are left out.")
+              .formatted(service.name));
     }
   }
 }

@@ -129,7 +129,7 @@ public final class ImportText {
                 imported.failed(),
                 imported.requests(),
                 !imported.isHealthy()
-                    ? ". Maybe a guess is wrong; the report of a run names the bottleneck."
+                    ? ". Maybe a guess is wrong, or a time-out is shorter than its call? A run says more."
                     : imported.failed() > 0 ? "; the traces have errors too" : ""),
         11);
     paragraph(

@@ -129,15 +129,11 @@ public final class Importer {
     ScenarioText text = new ScenarioText(name, draft, placement, loads, demand, folder);
 
     progress.accept("running the scenario");
-    boolean hasErrors =
-        draft.services.values().stream()
-            .flatMap(service -> service.operations.stream())
-            .anyMatch(operation -> operation.keys().get("errorRate") != null);
     String scenario;
     long requests;
     long failed;
     try (Trial trial = Trial.brief(checked(text.with(List.of())), rate * demand.visits())) {
-      scenario = text.with(Limits.of(loads, trial, hasErrors));
+      scenario = text.with(Limits.of(loads, trial, demand));
       requests = trial.requests(null);
       failed = trial.failed(null);
     }
@@ -184,7 +180,7 @@ public final class Importer {
         guesses,
         requests,
         failed,
-        requests > 0 && (failed == 0 || hasErrors),
+        requests > 0 && demand.explains(failed, requests),
         accuracy,
         problems);
   }

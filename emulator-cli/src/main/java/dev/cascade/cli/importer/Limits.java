@@ -19,8 +19,8 @@ final class Limits {
 
   private Limits() {}
 
-  /** The lines of the properties; with measured errors, their share counts as usual. */
-  static List<String> of(List<Load> loads, Trial trial, boolean hasErrors) {
+  /** The lines of the properties; failures count as usual only if the traces have them too. */
+  static List<String> of(List<Load> loads, Trial trial, Demand demand) {
     List<String> lines = new ArrayList<>();
     double total = loads.stream().mapToDouble(Load::perSecond).sum();
     List<Load> named =
@@ -30,11 +30,11 @@ final class Limits {
             .limit(MAX_LOADS)
             .toList();
     if (named.size() < loads.size()) {
-      works("requests-succeed", null, total, trial, hasErrors).ifPresent(lines::add);
+      works("requests-succeed", null, total, trial, demand).ifPresent(lines::add);
     }
     named.forEach(
         load ->
-            works(load.name() + "-succeed", load, load.perSecond(), trial, hasErrors)
+            works(load.name() + "-succeed", load, load.perSecond(), trial, demand)
                 .ifPresent(lines::add));
     long limit = (long) Math.ceil(Math.max(1, SLOWDOWN * trial.seconds(0.99, null)));
     lines.add(
@@ -47,8 +47,11 @@ final class Limits {
   }
 
   private static Optional<String> works(
-      String name, @Nullable Load load, double rate, Trial trial, boolean hasErrors) {
-    double usual = hasErrors ? (double) trial.failed(load) / Math.max(1, trial.requests(load)) : 0;
+      String name, @Nullable Load load, double rate, Trial trial, Demand demand) {
+    double usual =
+        demand.explains(trial.failed(null), trial.requests(null))
+            ? (double) trial.failed(load) / Math.max(1, trial.requests(load))
+            : demand.failedShare();
     // The first windows are cut by the warm-up, and hold fewer requests.
     double limit =
         FAILED_SHARE + usual + DEVIATIONS * Math.sqrt(usual * (1 - usual) / WINDOW_REQUESTS);

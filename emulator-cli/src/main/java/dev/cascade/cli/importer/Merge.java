@@ -144,14 +144,18 @@ final class Merge {
         (service, candidate) -> meet(Set.of(service.name), candidate.getValue(), Merge::letters));
     matchBy(
         candidates,
-        (service, candidate) -> meet(namesOf(service), candidate.getValue(), Merge::letters));
-    matchBy(
-        candidates,
-        (service, candidate) -> meet(Set.of(service.name), candidate.getValue(), Merge::stem));
+        (service, candidate) ->
+            meet(namesOf(service), candidate.getValue(), Merge::letters)
+                && isSameKind(service, candidate.getKey()));
     matchBy(
         candidates,
         (service, candidate) ->
-            candidate.getKey().endsWith("-" + Names.plain(service.name, "-"))
+            meet(Set.of(service.name), candidate.getValue(), Merge::stem)
+                && isSameKind(service, candidate.getKey()));
+    matchBy(
+        candidates,
+        (service, candidate) ->
+            hasReleasePrefix(candidate.getKey(), Names.plain(service.name, "-"))
                 && isSameKind(service, candidate.getKey()));
     matchBy(candidates, this::isSameStore);
     List<String> unmatched = new ArrayList<>();
@@ -191,6 +195,16 @@ final class Merge {
         }
       }
     }
+  }
+
+  /** Whether a name is another after a prefix that most workloads have, as a Helm release gives. */
+  private boolean hasReleasePrefix(String deployedName, String name) {
+    if (!deployedName.endsWith("-" + name)) {
+      return false;
+    }
+    String prefix = deployedName.substring(0, deployedName.length() - name.length());
+    return ofDeployed.values().stream().filter(other -> other.startsWith(prefix)).count()
+        > Math.max(1, ofDeployed.size() / 2);
   }
 
   private boolean isSameKind(Service service, String candidate) {

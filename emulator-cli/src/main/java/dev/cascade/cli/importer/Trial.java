@@ -42,7 +42,7 @@ final class Trial implements AutoCloseable {
     return new Trial(
         file,
         Math.min(
-            timing.duration().minus(timing.warmup()).toSeconds(),
+            (double) timing.duration().minus(timing.warmup()).toSeconds(),
             MAX_VISITS / 4 / visitsPerSecond));
   }
 

@@ -65,7 +65,8 @@ public final class YamlWriter {
       return text;
     }
     StringBuilder quoted = new StringBuilder("\"");
-    for (char character : text.toCharArray()) {
+    for (int i = 0; i < text.length(); i++) {
+      char character = text.charAt(i);
       boolean isPlain =
           character >= ' ' && character <= '~' && character != '"' && character != '\\';
       quoted.append(isPlain ? String.valueOf(character) : "\\u%04x".formatted((int) character));

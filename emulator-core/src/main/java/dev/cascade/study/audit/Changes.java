@@ -59,8 +59,8 @@ final class Changes {
     return List.copyOf(distinct.values());
   }
 
-  private Change add(String words, Object... names) {
-    Change change = new Change(words.formatted(names));
+  private Change add(String words) {
+    Change change = new Change(words);
     all.add(change);
     return change;
   }
@@ -93,8 +93,8 @@ final class Changes {
 
   private void againstLoop() {
     List<CallSite> retrying = towards.stream().filter(site -> site.retries() > 0).toList();
-    Change budget = add("a retry budget of 10 %% for %s", callers(retrying));
-    Change jitter = add("back-off with full jitter for %s", callers(retrying));
+    Change budget = add("a retry budget of 10 %% for %s".formatted(callers(retrying)));
+    Change jitter = add("back-off with full jitter for %s".formatted(callers(retrying)));
     for (CallSite site : retrying) {
       Setting retries = site.call().get("retries");
       budget
@@ -117,27 +117,29 @@ final class Changes {
     List<CallSite> cached =
         towards.stream().filter(site -> site.call().get("cache").isGiven()).toList();
     for (String how : List.of("single-flight", "lease")) {
-      Change change = add("coalescing of misses (%s) for %s", how, callers(cached));
+      Change change = add("coalescing of misses (%s) for %s".formatted(how, callers(cached)));
       cached.forEach(site -> change.set(site.call().get("cache").get("coalescing"), how));
     }
     outline.parts.values().stream()
         .filter(part -> part.config().get("origin").isGiven())
         .forEach(
             part ->
-                add("a cache lock in %s", part.label())
+                add("a cache lock in %s".formatted(part.label()))
                     .set(part.config().get("origin").get("cacheLock"), true));
   }
 
   private void queue(Part part) {
     Setting queue = part.config().get("queue");
     if (queue.get("discipline").isAccepted() && queue.isGiven()) {
-      add("a newest-first queue in %s", part.label()).set(queue.get("discipline"), "lifo");
+      add("a newest-first queue in %s".formatted(part.label()))
+          .set(queue.get("discipline"), "lifo");
       for (int divisor : List.of(STEP, STEP * STEP)) {
         long capacity = Math.round(queue.get("capacity").number(0) / divisor);
-        add("a queue of %d in %s", capacity, part.label()).set(queue.get("capacity"), capacity);
+        add("a queue of %d in %s".formatted(capacity, part.label()))
+            .set(queue.get("capacity"), capacity);
       }
     }
-    add("deadlines in %s, which drop expired requests", part.label())
+    add("deadlines in %s, which drop expired requests".formatted(part.label()))
         .set(part.config().get("deadlines"), true);
   }
 
@@ -179,17 +181,19 @@ final class Changes {
       int each = Math.max(1, limit / 2 / Math.max(1, endpoints.size()));
       Change bulkhead =
           add(
-              "a bulkhead of %d requests for %s in %s",
-              each,
-              FindingWords.list(
-                  endpoints.stream().map(endpoint -> endpoint.get("path").text()).toList()),
-              meeting.label());
+              "a bulkhead of %d requests for %s in %s"
+                  .formatted(
+                      each,
+                      FindingWords.list(
+                          endpoints.stream().map(endpoint -> endpoint.get("path").text()).toList()),
+                      meeting.label()));
       endpoints.forEach(endpoint -> bulkhead.set(endpoint.get("maxConcurrency"), each));
     }
     pool(leaving, Math.max(1, threads / 2 / Math.max(1, leaving.size())));
-    timeouts(add("short time-outs for %s", callers(leaving)), leaving);
+    timeouts(add("short time-outs for %s".formatted(callers(leaving))), leaving);
     breaker(leaving, true);
-    Change larger = add("connection pools %d times as large in %s", STEP, meeting.label());
+    Change larger =
+        add("connection pools %d times as large in %s".formatted(STEP, meeting.label()));
     pooled.stream()
         .map(site -> site.call().get("connectionPool").get("maxConnections"))
         .forEach(size -> larger.set(size, (int) (STEP * size.number(1))));
@@ -218,8 +222,8 @@ final class Changes {
             .toList();
     Change change =
         add(
-            "a circuit breaker%s for %s",
-            withTimeouts ? " behind a short time-out" : "", callers(open));
+            "a circuit breaker%s for %s"
+                .formatted(withTimeouts ? " behind a short time-out" : "", callers(open)));
     open.forEach(
         site ->
             change.set(
@@ -234,7 +238,8 @@ final class Changes {
             .filter(
                 site -> site.isCall() && !site.call().get("connectionPool").get("name").isGiven())
             .toList();
-    Change change = add("at most %d open calls, and none waiting, for %s", size, callers(own));
+    Change change =
+        add("at most %d open calls, and none waiting, for %s".formatted(size, callers(own)));
     own.stream()
         .map(site -> site.call().get("connectionPool"))
         .forEach(
@@ -252,7 +257,7 @@ final class Changes {
       Setting probe = part.outer().get(key);
       if (probe.isGiven() && !probe.get("type").text().matches("tcp|exec")) {
         Change change =
-            add("a %s probe of %s that only connects", key, part.label())
+            add("a %s probe of %s that only connects".formatted(key, part.label()))
                 .set(probe.get("type"), "tcp");
         if (probe.get("path").isGiven()) {
           change.set(probe.get("path"), "null");
@@ -265,17 +270,19 @@ final class Changes {
 
   private void capacity(Part part) {
     Setting threads = part.config().get("threads");
-    add("%d times the threads in %s", STEP, part.label())
+    add("%d times the threads in %s".formatted(STEP, part.label()))
         .set(threads, (long) (STEP * threads.number(1)));
     Setting limit =
         (part.isPod() ? part.outer() : part.config()).get("resources").get("limits").get("cpu");
     Setting cores = limit.isGiven() || part.isPod() ? limit : part.config().get("cores");
     if (cores.cores() > 0) {
-      add("twice the CPU for %s", part.label())
+      add("twice the CPU for %s".formatted(part.label()))
           .set(cores, BigDecimal.valueOf(2 * cores.cores()).stripTrailingZeros().toPlainString());
     }
     replicas(
-        add("%d replicas of %s", 2 * part.replicas(), part.label()), part, 2 * part.replicas());
+        add("%d replicas of %s".formatted(2 * part.replicas(), part.label())),
+        part,
+        2 * part.replicas());
   }
 
   /** More replicas of a store would not share its data. */
@@ -312,7 +319,7 @@ final class Changes {
             towards.stream()
                 .filter(site -> site.call().get("fallback").text().equals("true"))
                 .toList();
-        timeouts(add("short time-outs for %s", callers(optional)), optional);
+        timeouts(add("short time-outs for %s".formatted(callers(optional))), optional);
         breaker(optional, true);
       }
       case GRAY_REPLICA, LOST_REPLICA, FAILOVER -> {
@@ -321,13 +328,13 @@ final class Changes {
       }
       case ROLLOUT -> {
         if (part != null) {
-          add("a pause of 5s before pods of %s stop, and a graceful end", part.label())
+          add("a pause of 5s before pods of %s stop, and a graceful end".formatted(part.label()))
               .set(part.outer().get("preStop"), "5s")
               .set(part.outer().get("onSigterm"), "finish");
-          add("no unavailable pods in a rollout of %s", part.label())
+          add("no unavailable pods in a rollout of %s".formatted(part.label()))
               .set(part.outer().get("rollingUpdate").get("maxUnavailable"), 0)
               .set(part.outer().get("rollingUpdate").get("maxSurge"), 1);
-          add("a readiness probe for %s", part.label())
+          add("a readiness probe for %s".formatted(part.label()))
               .set(
                   part.outer().get("readiness").isGiven()
                       ? part.outer().get("")
@@ -358,16 +365,16 @@ final class Changes {
     List<CallSite> sites = directCalls(parts);
     List<CallSite> choosing =
         sites.stream().filter(site -> site.call().get("lbPolicy").isAccepted()).toList();
-    Change least = add("least-request balancing for %s", callers(choosing));
-    Change outliers = add("outlier detection for %s", callers(choosing));
+    Change least = add("least-request balancing for %s".formatted(callers(choosing)));
+    Change outliers = add("outlier detection for %s".formatted(callers(choosing)));
     for (CallSite site : choosing) {
       least.set(site.call().get("lbPolicy"), "least-request");
       outliers.set(
           site.call().get("outlierDetection"),
           "{consecutive5xx: 3, maxEjectionPercent: 50%, successfulActiveHealthCheckUnejectHost: false}");
     }
-    retries(add("retries of unanswered requests for %s", callers(sites)), sites);
-    timeouts(add("short time-outs for %s", callers(sites)), sites);
+    retries(add("retries of unanswered requests for %s".formatted(callers(sites))), sites);
+    timeouts(add("short time-outs for %s".formatted(callers(sites))), sites);
   }
 
   private static Change retries(Change change, List<CallSite> sites) {

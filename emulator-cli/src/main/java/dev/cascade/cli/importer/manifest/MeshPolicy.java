@@ -45,6 +45,7 @@ final class MeshPolicy {
   /** Reads a route of a VirtualService and a trafficPolicy; either may be missing. */
   Keys read(Node route, Node policy) {
     if (backend.members.stream().anyMatch(member -> !member.program().takesLoad())) {
+      notes.leftOut(route, name, "timeout", "retries");
       notes.leftOut(policy, name, "connectionPool", "outlierDetection");
       return keys;
     }

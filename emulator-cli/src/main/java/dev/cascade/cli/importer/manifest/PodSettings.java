@@ -43,7 +43,12 @@ final class PodSettings {
     } else if (item.kind().equals("DaemonSet")) {
       notes.add(item.node(), "DaemonSets become deployments, not a pod on each node", name);
     }
-    keys.put("replicas", Math.max(1, workload.replicas()), item.spec("replicas").origin());
+    keys.put(
+        "replicas",
+        Math.max(1, workload.replicas()),
+        item.kind().equals("DaemonSet")
+            ? Origin.guessed("a DaemonSet has a pod on each node")
+            : item.spec("replicas").origin());
     put("resources", resources(main), main.get("resources"));
     sidecars(main);
     probe("readiness", main.get("readinessProbe"));

@@ -120,7 +120,8 @@ final class Workloads {
     Program program = new Program(service, item.namespace(), item.node());
     Workload workload = new Workload(item, one.pod(), replicas, program);
     if (replicas == 0 || workload.containers().isEmpty()) {
-      notes.add(item.node(), "Workloads without pods are left out", item.name());
+      notes.add(
+          item.node(), "Workloads without pods are left out, with all calls to them", item.name());
       stopped.add(workload);
       return;
     }

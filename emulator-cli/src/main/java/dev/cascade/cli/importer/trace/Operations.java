@@ -43,7 +43,8 @@ final class Operations {
           "(?=.{1,64}$)[._]?(?:(?:[A-Za-z]++\\d?+|v\\d++(?:alpha|beta)?+\\d?+)(?:[._-]++|$))++");
 
   private static final Pattern TOKEN =
-      Pattern.compile("(?i:[a-f]{8,}\\d?)|[a-z]{25,}|[A-Z]{9,}\\d?|(?:.*?[a-z][A-Z]{2}){2}.*");
+      Pattern.compile(
+          "(?i:[a-f]{8,}\\d?)|[a-z]{25,}|[A-Z]{9,}\\d?|(?:.*?[a-z][A-Z]{2}){2}.*|(?=.{16}).*(?:[A-Z][a-z]{0,2}){5}.*");
 
   /** In a URL, the segment after one of these names a person or is a secret. */
   private static final Pattern PERSONAL =

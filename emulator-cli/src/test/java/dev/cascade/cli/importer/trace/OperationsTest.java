@@ -29,6 +29,7 @@ class OperationsTest {
           select pw from t where 1  | a           | b                                   | /select
           mail to bob@example.org   | a           | b                                   | /mail-to
           load order-1234 for 'bob' | a           | b                                   | /load-order-for
+          GET                       | url.path    | /hook/kqPzXwLmNbVcRtYuHgFdSaEe      | /hook/id
           12345                     | a           | b                                   | /request
           """)
   void leavesOutIdsAndData(String name, String key, String value, String path) {
