@@ -3,6 +3,8 @@ package dev.cascade.cli.audit;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.cascade.cli.UsageException;
+import dev.cascade.run.Shell;
+import dev.cascade.run.folder.JunitXml;
 import dev.cascade.run.result.RunJson;
 import dev.cascade.study.audit.AuditReport;
 import dev.cascade.study.audit.Finding;
@@ -11,9 +13,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The files of an audit: its result, and for each finding a scenario and a remedy. */
+/**
+ * The files of an audit: its result in four formats, and for each finding a scenario and a remedy.
+ */
 public record AuditFolder(Path path, AuditReport report) {
   public static final String JSON = "audit.json";
+  public static final String PAGE = "audit.html";
+  public static final String MARKDOWN = "audit.md";
 
   /** The key of the JSON that holds the audited system, for use as a baseline. */
   public static final String SYSTEM = "systemText";
@@ -28,6 +34,16 @@ public record AuditFolder(Path path, AuditReport report) {
     return "remedy-" + rank + ".yaml";
   }
 
+  /** The name of a finding's Chaos Mesh experiment, which only some findings have. */
+  public static String chaosName(int rank) {
+    return "finding-" + rank + ".chaos.yaml";
+  }
+
+  /** The command that repeats a finding. */
+  String repeat(int rank) {
+    return "./cascade run " + Shell.quoted(path.resolve(scenarioName(rank)).toString());
+  }
+
   /** Writes all files. */
   public void write() {
     try {
@@ -39,6 +55,9 @@ public record AuditFolder(Path path, AuditReport report) {
         }
       }
       Files.writeString(path.resolve(JSON), RunJson.text(json()));
+      Files.writeString(path.resolve(PAGE), AuditPage.of(this));
+      Files.writeString(path.resolve(MARKDOWN), AuditMarkdown.of(report));
+      Files.writeString(path.resolve(JunitXml.FILE), AuditJunit.of(this));
     } catch (IOException failed) {
       throw new UsageException("The folder (%s) cannot be written.".formatted(path));
     }
@@ -48,6 +67,9 @@ public record AuditFolder(Path path, AuditReport report) {
   public ObjectNode json() {
     ObjectNode json = RunJson.MAPPER.valueToTree(report);
     json.put("folder", path.toString());
+    json.put("page", path.resolve(PAGE).toString());
+    json.put("markdown", path.resolve(MARKDOWN).toString());
+    json.put("junit", path.resolve(JunitXml.FILE).toString());
     for (int rank = 1; rank <= report.findings().size(); rank++) {
       ObjectNode finding = (ObjectNode) json.path("findings").path(rank - 1);
       finding.put("scenario", path.resolve(scenarioName(rank)).toString());

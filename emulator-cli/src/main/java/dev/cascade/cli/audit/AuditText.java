@@ -119,6 +119,7 @@ public final class AuditText {
           .append(Shell.quoted(folder.resolve(AuditFolder.scenarioName(rank)).toString()))
           .append('\n');
     }
+    text.append("  report     ").append(folder.resolve(AuditFolder.PAGE)).append('\n');
   }
 
   private void some(String label, List<String> sentences) {

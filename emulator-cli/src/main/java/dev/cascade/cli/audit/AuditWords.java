@@ -3,13 +3,19 @@ package dev.cascade.cli.audit;
 import dev.cascade.cli.text.Figures;
 import dev.cascade.study.audit.AuditReport;
 import dev.cascade.study.audit.Finding;
+import dev.cascade.study.audit.Harm;
 import dev.cascade.study.audit.Kind;
 import dev.cascade.study.audit.Remedy;
 import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
-/** Sentences about an audit that the terminal, the page and the Markdown share. */
+/** Sentences about an audit that the terminal, the page, the Markdown and the JUnit XML share. */
 public final class AuditWords {
+  private static final int UNFOLDED = 3;
+
   private AuditWords() {}
 
   /** The result in one sentence. */
@@ -40,6 +46,72 @@ public final class AuditWords {
 
   private static long count(AuditReport report, Kind kind) {
     return report.findings().stream().filter(finding -> finding.kind() == kind).count();
+  }
+
+  /** The reason why the audit is inconclusive, if the verdict does not give it; else empty. */
+  static String reservation(AuditReport report) {
+    return report.inconclusive() == null || report.regressions().isEmpty()
+        ? ""
+        : "The comparison is incomplete. " + report.inconclusive();
+  }
+
+  /** Whether the baseline has this finding too. An inconclusive comparison does not show that. */
+  static boolean isKnown(AuditReport report, Finding finding) {
+    return report.hasBaseline() && report.inconclusive() == null && finding.change() == null;
+  }
+
+  /** A finding beside the baseline: new, worse, known or undecided; empty without a baseline. */
+  static String standing(AuditReport report, Finding finding) {
+    if (finding.change() != null) {
+      return finding.change();
+    }
+    return !report.hasBaseline() ? "" : isKnown(report, finding) ? "known" : "undecided";
+  }
+
+  /** The ranks of all findings, from 1, with those of the new and worse ones first. */
+  static List<Integer> ranks(AuditReport report) {
+    return IntStream.rangeClosed(1, report.findings().size())
+        .boxed()
+        .sorted(Comparator.comparing(rank -> report.findings().get(rank - 1).change() == null))
+        .toList();
+  }
+
+  /** The number of findings, the first of {@link #ranks}, that a reader sees unfolded. */
+  static int unfolded(AuditReport report) {
+    if (!report.regressions().isEmpty()) {
+      return report.regressions().size();
+    }
+    return report.hasBaseline() && report.inconclusive() == null
+        ? 0
+        : Math.min(UNFOLDED, report.findings().size());
+  }
+
+  /** The meaning of a kind. */
+  static String meaning(Kind kind) {
+    return switch (kind) {
+      case METASTABLE -> "the outage outlasts its trigger";
+      case SPREADS -> "it harms requests that never use the faulty part";
+      case DIRECT -> "it harms requests that depend on the faulty part";
+    };
+  }
+
+  /** The harm to a flow, without the flow's name. */
+  static String harm(Harm harm) {
+    return "up to %d %% %s, until %ds after the trigger began%s"
+        .formatted(
+            Math.round(100 * harm.worstShare()),
+            harm.isFailure() ? "fail" : "are slow",
+            harm.untilSeconds(),
+            harm.isBystander() ? "; never uses the faulty part" : "");
+  }
+
+  /** The number of runs, and the standard. */
+  static String effort(AuditReport report) {
+    return "%s, of which %d for remedies. %s"
+        .formatted(
+            Figures.count(report.runs(), "run"),
+            report.runs() - report.findingRuns(),
+            standard(report));
   }
 
   /** The standard by which experiments were judged. */

@@ -8,14 +8,14 @@ import java.util.Map;
  * Writes HTML. Text and attribute values are escaped here and nowhere else, so an untrusted
  * scenario cannot inject markup. Tag and attribute names are trusted.
  */
-final class Html {
+public final class Html {
   private static final char REPLACEMENT = '\uFFFD';
 
   private final StringBuilder out = new StringBuilder();
   private final Map<String, String> contents = new LinkedHashMap<>();
 
   /** Begins an element, with keys and values of its attributes in turn. */
-  Html open(String tag, String... attributes) {
+  public Html open(String tag, String... attributes) {
     out.append('<').append(tag);
     for (int i = 0; i < attributes.length; i += 2) {
       out.append(' ').append(attributes[i]);
@@ -28,19 +28,19 @@ final class Html {
   }
 
   /** Ends an element. */
-  Html close(String tag) {
+  public Html close(String tag) {
     out.append("</").append(tag).append(">\n");
     return this;
   }
 
   /** Text between tags. */
-  Html text(String text) {
+  public Html text(String text) {
     out.append(escaped(text));
     return this;
   }
 
   /** An element that holds text alone. */
-  Html element(String tag, String text, String... attributes) {
+  public Html element(String tag, String text, String... attributes) {
     open(tag, attributes);
     text(text);
     out.append("</").append(tag).append('>');
@@ -87,12 +87,12 @@ final class Html {
   }
 
   /** Begins a part of the page. */
-  void section(String id, String title) {
+  public void section(String id, String title) {
     section(id, title, title);
   }
 
   /** Begins a part of the page that has a shorter name in the contents. */
-  void section(String id, String title, String name) {
+  public void section(String id, String title, String name) {
     list(id, name);
     open("section", "id", id).element("h2", title);
   }

@@ -1,6 +1,7 @@
 package dev.cascade.cli.report;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.cascade.run.result.RunJson;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -15,9 +16,13 @@ import java.util.Map;
  * blocks everything else. Scripts and styles are allowed by hash, so even an escaping bug cannot
  * run injected code.
  */
-final class HtmlPage {
+public final class HtmlPage {
   private static final String STYLE =
-      resource("uPlot.min.css") + resource("report.css") + resource("map.css") + MessagesSvg.STYLE;
+      resource("uPlot.min.css")
+          + resource("report.css")
+          + resource("map.css")
+          + resource("audit.css")
+          + MessagesSvg.STYLE;
   private static final String CHARTS = resource("uPlot.iife.min.js");
   private static final String SCRIPT =
       resource("numbers.js")
@@ -33,6 +38,17 @@ final class HtmlPage {
   private static final int PARTS_MIN = 3;
 
   private HtmlPage() {}
+
+  /** A page without charts. */
+  public static String of(String title, Html content) {
+    ObjectNode numbers = RunJson.MAPPER.createObjectNode();
+    numbers.put("end", 1).put("warmup", 0).put("times", "");
+    numbers.putObject("violations");
+    numbers.putArray("marks");
+    numbers.putArray("charts");
+    numbers.putArray("tracks");
+    return of(title, content, numbers);
+  }
 
   /** A page of this title and content, and the numbers that its charts draw. */
   static String of(String title, Html content, ObjectNode numbers) {

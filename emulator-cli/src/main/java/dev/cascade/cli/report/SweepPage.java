@@ -56,7 +56,6 @@ public final class SweepPage {
       }
       sweep.asked().properties().forEach(this::propertyMap);
       sweep.asked().measures().forEach(this::measureMap);
-      emptyNumbers();
     } else {
       answers();
       charts();
@@ -64,7 +63,8 @@ public final class SweepPage {
     }
     files();
     html.close("main");
-    return HtmlPage.of(sweep.asked().title() + " · swept", html, numbers);
+    String title = sweep.asked().title() + " · swept";
+    return sweep.isMap() ? HtmlPage.of(title, html) : HtmlPage.of(title, html, numbers);
   }
 
   private void header() {
@@ -142,14 +142,6 @@ public final class SweepPage {
     charts.grid(shown);
     html.close("section");
     numbers.set("tracks", tracks.json());
-  }
-
-  private void emptyNumbers() {
-    numbers.put("end", 1).put("warmup", 0).put("times", "");
-    numbers.putObject("violations");
-    numbers.putArray("marks");
-    numbers.putArray("charts");
-    numbers.putArray("tracks");
   }
 
   /** Writes the x axis: the parameter's unit, or its labels if it is not numeric. */

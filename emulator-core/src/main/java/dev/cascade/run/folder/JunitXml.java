@@ -10,6 +10,7 @@ import dev.cascade.run.ThresholdVerdict;
 import dev.cascade.run.TimelineVerdict;
 import dev.cascade.run.result.JsonNumbers;
 import dev.cascade.run.result.RunInfo;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -19,15 +20,18 @@ import org.jspecify.annotations.Nullable;
  * test case. If a fault reached nothing, it is a skipped case, and so is each that would have
  * passed.
  */
-final class JunitXml {
+public final class JunitXml {
+  /** The file's name. */
+  public static final String FILE = "junit.xml";
+
   private static final String UNWRITABLE =
       "[^\\t\\n\\r\\x{20}-\\x{D7FF}\\x{E000}-\\x{FFFD}\\x{10000}-\\x{10FFFF}]";
 
   private JunitXml() {}
 
   /** A test's outcome and its XML element. */
-  private enum How {
-    PASSED(""),
+  public enum How {
+    PASSED("system-out"),
     FAILURE("failure"),
     ERROR("error"),
     SKIPPED("skipped");
@@ -42,9 +46,9 @@ final class JunitXml {
   /**
    * One test case of the report.
    *
-   * @param message why it did not pass; null if it did
+   * @param message why it did not pass; a note or null if it did
    */
-  private record TestCase(String name, How how, @Nullable String message) {
+  public record TestCase(String name, How how, @Nullable String message) {
     void append(StringBuilder xml, String suite) {
       xml.append("  <testcase classname=\"").append(escape(suite));
       xml.append("\" time=\"0\" name=\"").append(escape(name)).append('"');
@@ -53,11 +57,14 @@ final class JunitXml {
         return;
       }
       // Some servers show the attribute, others the text.
-      xml.append("><").append(how.element).append(" message=\"").append(escape(message));
-      if (how != How.SKIPPED) {
-        xml.append("\" type=\"").append(how == How.ERROR ? "run-failed" : "deviated");
+      xml.append("><").append(how.element);
+      if (how != How.PASSED) {
+        xml.append(" message=\"").append(escape(message)).append('"');
       }
-      xml.append("\">").append(escape(message));
+      if (how == How.ERROR || how == How.FAILURE) {
+        xml.append(how == How.ERROR ? " type=\"run-failed\"" : " type=\"deviated\"");
+      }
+      xml.append('>').append(escape(message));
       xml.append("</").append(how.element).append("></testcase>\n");
     }
   }
@@ -81,14 +88,18 @@ final class JunitXml {
     if (failure != null) {
       tests.add(new TestCase("the run itself", How.ERROR, failure.message()));
     }
-    String suite = result.scenario().metadata().name();
+    return of(result.scenario().metadata().name(), tests, RunInfo.wallSeconds(result));
+  }
+
+  /** Formats any test cases as one suite. */
+  public static String of(String suite, List<TestCase> tests, BigDecimal seconds) {
     StringBuilder xml = new StringBuilder("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n");
     xml.append("<testsuite name=\"").append(escape(suite));
     xml.append("\" tests=\"").append(tests.size());
     xml.append("\" failures=\"").append(count(tests, How.FAILURE));
     xml.append("\" skipped=\"").append(count(tests, How.SKIPPED));
     xml.append("\" errors=\"").append(count(tests, How.ERROR));
-    xml.append("\" time=\"").append(RunInfo.wallSeconds(result).toPlainString()).append("\">\n");
+    xml.append("\" time=\"").append(seconds.toPlainString()).append("\">\n");
     tests.forEach(test -> test.append(xml, suite));
     return xml.append("</testsuite>\n").toString();
   }

@@ -296,7 +296,7 @@ public final class RunFolderWriter {
       }
     }
     text("cascade.log", RunLog.of(result));
-    text("junit.xml", JunitXml.of(result));
+    text(JunitXml.FILE, JunitXml.of(result));
     text(
         "run.json",
         RunJson.text(

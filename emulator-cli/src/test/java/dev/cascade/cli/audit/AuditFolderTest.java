@@ -1,0 +1,226 @@
+package dev.cascade.cli.audit;
+
+import static dev.cascade.cli.audit.SampleAudits.CART;
+import static dev.cascade.cli.audit.SampleAudits.HOME;
+import static dev.cascade.cli.audit.SampleAudits.crash;
+import static dev.cascade.cli.audit.SampleAudits.finding;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.cascade.cli.text.Paint;
+import dev.cascade.study.audit.AuditReport.Row;
+import dev.cascade.study.audit.Harm;
+import dev.cascade.study.audit.Kind;
+import dev.cascade.study.audit.Trigger;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import javax.xml.parsers.DocumentBuilderFactory;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.w3c.dom.Element;
+import org.w3c.dom.NodeList;
+
+/** The page, the Markdown and the JUnit XML of an audit. */
+class AuditFolderTest {
+  @TempDir private Path path;
+
+  private SampleAudits audit = new SampleAudits();
+
+  private AuditFolder folder() {
+    return new AuditFolder(path, audit.report());
+  }
+
+  private String written(String file) throws IOException {
+    folder().write();
+    return Files.readString(path.resolve(file));
+  }
+
+  private static List<String> matches(String text, String pattern) {
+    return Pattern.compile(pattern).matcher(text).results().map(one -> one.group(1)).toList();
+  }
+
+  /** Each test case as its name and the name of its result's element. */
+  private List<String> testCases() throws Exception {
+    folder().write();
+    NodeList cases =
+        DocumentBuilderFactory.newInstance()
+            .newDocumentBuilder()
+            .parse(path.resolve("junit.xml").toFile())
+            .getElementsByTagName("testcase");
+    return IntStream.range(0, cases.getLength())
+        .mapToObj(i -> (Element) cases.item(i))
+        .map(one -> one.getAttribute("name") + " = " + one.getFirstChild().getNodeName())
+        .toList();
+  }
+
+  private void compareWithBaseline() {
+    audit.hasBaseline = true;
+    audit.findings = List.of(finding("db", null), finding("cart", "worse"), finding("ads", "new"));
+  }
+
+  @Test
+  void jsonAndTerminalNameTheFiles() {
+    folder().write();
+
+    for (String key : List.of("page", "markdown", "junit")) {
+      assertThat(Path.of(folder().json().path(key).asText())).isNotEmptyFile();
+    }
+    assertThat(AuditText.of(folder(), new Paint(false), false))
+        .endsWith("  report     " + path.resolve("audit.html") + "\n");
+  }
+
+  @Test
+  void pageLinksOnlyFilesThatExist() throws IOException {
+    compareWithBaseline();
+    Files.writeString(path.resolve("finding-2.chaos.yaml"), "");
+
+    assertThat(matches(written("audit.html"), "<a href=\"([^#\"]+)\""))
+        .contains("finding-1.yaml", "remedy-3.yaml", "finding-2.chaos.yaml", "audit.md")
+        .allSatisfy(link -> assertThat(path.resolve(link)).exists());
+  }
+
+  @Test
+  void pageOpensNewAndWorseFindingsFirst() throws IOException {
+    compareWithBaseline();
+
+    assertThat(matches(written("audit.html"), "<details class=\"fold\"(.*?\\d)\\."))
+        .containsExactly(" open><summary><h3>2", " open><summary><h3>3", "><summary><h3>1");
+  }
+
+  @Test
+  void matrixGroupsByPartWithTheFirstFindingOnTop() throws IOException {
+    Trigger burst = new Trigger("change-rate", "users", null, Map.of(), 45);
+    Trigger otherBurst = new Trigger("change-rate", "robots", null, Map.of(), 45);
+    audit.experiments =
+        List.of(
+            new Row("burst", List.of(burst, otherBurst), null, List.of(), null),
+            new Row("db down", List.of(crash("db")), Kind.DIRECT, List.of(), 2),
+            new Row("a down", List.of(crash("zone:a")), Kind.DIRECT, List.of(), 1),
+            new Row("failover", List.of(crash("db/writer")), null, List.of(), null),
+            new Row("pair", List.of(crash("db"), burst), null, List.of(), null));
+
+    assertThat(String.join("|", matches(written("audit.html"), "scope=\"row\\w*\">(.*?) ?<")))
+        .isEqualTo("Lost zones|a down|db|db down|failover|More load|burst|Two faults at once|pair");
+  }
+
+  @Test
+  void cellsSayInTextWhatTheirColorsSay() throws IOException {
+    Harm lasting = new Harm(CART, 1, 300, true, false, 345);
+    Harm passing = new Harm(HOME, 0.25, 10, false, true, 50);
+    audit.experiments =
+        List.of(
+            new Row("a", List.of(crash("db")), Kind.METASTABLE, List.of(lasting, passing), 1),
+            new Row("b", List.of(crash("db")), Kind.DIRECT, List.of(lasting), 2));
+
+    assertThat(matches(written("audit.html"), "<td(?! colspan)[^>]*>(.*?)</td>"))
+        .map(cell -> cell.replaceAll("<.*?>", ""))
+        .containsExactly("25% slow◆", "100% fail»", "", "100% fail");
+  }
+
+  @Test
+  void markdownHasNewAndWorseFindingsFirstAndFoldsKnownOnes() throws IOException {
+    compareWithBaseline();
+
+    assertThat(written("audit.md"))
+        .containsSubsequence(
+            "2 findings are new or worse",
+            "### Finding 2, worse: Faults of cart spread (spreads)",
+            "```yaml\ncart.maxConcurrency: 10\n```",
+            "### Finding 3, new:",
+            "<details><summary>1 known finding</summary>\n\n- Finding 1, known: Faults of db",
+            "</details>");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1", "200", "5000"})
+  void markdownFitsIntoAGitHubCommentAndCountsWhatItOmits(int nameLength) {
+    String name = "*".repeat(nameLength);
+    audit.name = name;
+    audit.inconclusive = name;
+    audit.hasBaseline = true;
+    audit.findings =
+        IntStream.range(0, 600).mapToObj(i -> finding(name, i < 300 ? "new" : null)).toList();
+    audit.notes = Collections.nCopies(100, name);
+
+    String markdown = AuditMarkdown.of(audit.report());
+
+    assertThat(markdown).hasSizeLessThan(65_536).endsWith("`audit.html`.\n");
+    String open = markdown.substring(0, markdown.indexOf("<details>"));
+    int omitted = Integer.parseInt(matches(open, "… and (\\d+) more").get(0));
+    assertThat(matches(open, "(Finding \\d+, new)")).hasSize(300 - omitted);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '→',
+      textBlock =
+          """
+          up to 60 % for /cart (a-b)  → up to 60 % for /cart (a-b)
+          /a_b_/*/[id]                → \\/a\\_b\\_/\\*/\\[id\\]
+          <b>&amp; `x` $y$ ~z~        → \\<b\\>\\&amp; \\`x\\` \\$y\\$ \\~z\\~
+          see http://a.b or www.c.d   → see http\\://a.b or www\\.c.d
+          by @all in #12 :smile:      → by @\u2060all in \\#\u206012 :\u2060smile:
+          1. first                    → 1\\. first
+          - item                      → \\- item
+          """)
+  void markdownEscapesMarkupLinksAndMentions(String words, String escaped) {
+    assertThat(AuditMarkdown.escaped(words)).isEqualTo(escaped);
+  }
+
+  @Test
+  void usersTextStaysTextInEveryFile() throws Exception {
+    audit = SampleAudits.hostile();
+
+    assertThat(written("audit.html")).doesNotContain("<img", "\u0007");
+    String markdown = written("audit.md");
+    assertThat(markdown).contains("\n````yaml\n").doesNotContain("\u0007");
+    assertThat(markdown.replaceAll("(?s)````yaml.*?\n````\n", ""))
+        .doesNotContain("><img", "\n# ", "[a](b)", "```", "@all");
+    assertThat(testCases()).hasSize(3);
+  }
+
+  @Test
+  void newAndWorseFindingsFailAndKnownOnesPass() throws Exception {
+    compareWithBaseline();
+
+    assertThat(testCases())
+        .containsExactly(
+            "the audit is conclusive = system-out",
+            "spreads: Faults of db spread = system-out",
+            "spreads: Faults of cart spread = failure",
+            "spreads: Faults of ads spread = failure");
+    assertThat(written("junit.xml")).contains("tests=\"4\" failures=\"2\" skipped=\"0\"");
+  }
+
+  @Test
+  void findingsAreNoFailuresWithoutABaselineAndHaveUniqueNames() throws Exception {
+    audit.findings = List.of(finding("db", null), finding("db", null));
+
+    assertThat(testCases())
+        .endsWith(
+            "spreads: Faults of db spread = system-out",
+            "spreads: Faults of db spread (2) = system-out");
+  }
+
+  @Test
+  void anIncompleteComparisonCallsNoFindingKnown() throws Exception {
+    compareWithBaseline();
+    audit.inconclusive = "The budget ended.";
+
+    assertThat(testCases())
+        .map(one -> one.replaceFirst(".* = ", ""))
+        .containsExactly("skipped", "skipped", "failure", "failure");
+    for (String file : List.of("audit.html", "audit.md", "junit.xml")) {
+      assertThat(written(file).replaceAll("(?s)<script.*", ""))
+          .contains("The budget ended.", "undecided")
+          .doesNotContain("known");
+    }
+  }
+}
