@@ -1,6 +1,7 @@
 package dev.cascade.cli.audit;
 
 import dev.cascade.cli.report.Html;
+import dev.cascade.cli.text.Figures;
 import dev.cascade.study.audit.AuditReport;
 import dev.cascade.study.audit.AuditReport.Row;
 import dev.cascade.study.audit.Flow;
@@ -12,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** The table of an audit's experiments by its flows, grouped by the faulty part. */
@@ -26,7 +28,7 @@ final class FaultMatrix {
   private static final int OUTLASTING_SECONDS = 45;
 
   private static final String BYSTANDER = "◆";
-  private static final String OUTLASTS = "»";
+  private static final String OUTLASTS = "►";
 
   private final Html html;
   private final AuditReport report;
@@ -47,7 +49,10 @@ final class FaultMatrix {
     html.section("matrix", "Faults by endpoints");
     html.element(
         "p",
-        "The share of an endpoint's requests that fail or are slow in the worst 10 s, beyond the undisturbed run. Each row is one run.",
+        "%s by %s. A cell has the share of requests that fail or are slow in the worst 10 s, beyond the undisturbed run, and says which prevails."
+            .formatted(
+                Figures.count(report.experiments().size(), "experiment"),
+                Figures.count(report.flows().size(), "endpoint")),
         "class",
         "quiet");
     html.open("ul", "class", "legend");
@@ -63,7 +68,11 @@ final class FaultMatrix {
     html.open("table", "class", report.flows().size() > LEVEL_COLUMNS_MAX ? "upright" : "level");
     html.open("thead").open("tr").element("th", "Fault", "scope", "col");
     for (Flow flow : report.flows()) {
-      html.open("th", "scope", "col").element("span", flow.words(report.flows())).close("th");
+      html.open("th", "scope", "col").open("span");
+      Pattern.compile("(?=/)")
+          .splitAsStream(flow.words(report.flows()))
+          .forEach(segment -> html.text(segment).open("wbr"));
+      html.close("span").close("th");
     }
     html.close("tr").close("thead");
     report.experiments().stream()
@@ -112,7 +121,11 @@ final class FaultMatrix {
     } else if (row.kind() != null) {
       html.element("span", row.kind().word() + ", in no finding", "class", "quiet");
     } else if (!row.harms().isEmpty()) {
-      html.element("span", "properties hold", "class", "quiet");
+      html.element(
+          "span",
+          report.properties().isEmpty() ? "no finding" : "properties hold",
+          "class",
+          "quiet");
     }
     html.close("th");
     for (Flow flow : report.flows()) {

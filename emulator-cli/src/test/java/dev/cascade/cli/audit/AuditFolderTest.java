@@ -121,7 +121,7 @@ class AuditFolderTest {
 
     assertThat(matches(written("audit.html"), "<td(?! colspan)[^>]*>(.*?)</td>"))
         .map(cell -> cell.replaceAll("<.*?>", ""))
-        .containsExactly("25% slow◆", "100% fail»", "", "100% fail");
+        .containsExactly("25% slow◆", "100% fail►", "", "100% fail");
   }
 
   @Test
