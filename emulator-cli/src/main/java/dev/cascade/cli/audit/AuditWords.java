@@ -139,7 +139,7 @@ public final class AuditWords {
                     ? ", and in " + Figures.count(remedy.remaining().size() - 1, "more case")
                     : "")
                 + ".";
-    return "%s. Price: %s; %d %% of requests fail during the fault (%d %% without).%s"
+    return "%s. Price: %s; %d %% of requests fail during and after the fault (%d %% without).%s"
         .formatted(
             String.join("; and ", remedy.changes()),
             cores,

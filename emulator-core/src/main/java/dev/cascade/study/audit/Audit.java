@@ -328,14 +328,6 @@ public final class Audit {
         BaselineCheck.Verdict verdict =
             check == null ? BaselineCheck.Verdict.KNOWN : check.of(group.getValue(), worse);
         Spot spot = weakSpots.confirm(group.getKey(), worse.isEmpty() ? group.getValue() : worse);
-        if (check != null
-            && spot != null
-            && spot.kind() == Kind.DIRECT
-            && spot.family() == Disturbance.Family.WHOLE
-            && verdict == BaselineCheck.Verdict.KNOWN
-            && check.lostRedundancy(group.getKey().part())) {
-          verdict = BaselineCheck.Verdict.WORSE;
-        }
         if (verdict == BaselineCheck.Verdict.UNDECIDED || (spot == null && lab.isSpent())) {
           undecided();
         }

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /** Repeats a system's harmful experiments on an older version of it. */
 final class BaselineCheck {
@@ -104,12 +103,5 @@ final class BaselineCheck {
       }
     }
     return Optional.of(true);
-  }
-
-  /** Whether a part that had several replicas has only one now; its loss is then no rare fault. */
-  boolean lostRedundancy(@Nullable String name) {
-    Part after = name == null ? null : now.outline.parts.get(name);
-    Part before = name == null ? null : old.outline.parts.get(oldNames.getOrDefault(name, name));
-    return after != null && before != null && after.replicas() == 1 && before.replicas() > 1;
   }
 }

@@ -1,5 +1,6 @@
 package dev.cascade.study.audit;
 
+import dev.cascade.run.result.Answer;
 import dev.cascade.run.result.Resource;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -74,7 +75,7 @@ final class Changes {
                 seen ->
                     Stream.concat(
                         Stream.ofNullable(seen.resource()).map(Resource::entry),
-                        seen.saturated().stream()));
+                        seen.saturated().stream().map(Answer.Saturation::entry)));
     List<Part> parts =
         Stream.concat(
                 Stream.ofNullable(spot.part()),
@@ -311,6 +312,7 @@ final class Changes {
                   part,
                   2);
           if (!more.values().isEmpty()) {
+            replicas(add("a second replica of " + part.label()), part, 2);
             all.add(retries(more, directCalls(List.of(part))));
             avoid(List.of(part));
           }

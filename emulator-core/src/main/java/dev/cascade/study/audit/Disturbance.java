@@ -64,14 +64,7 @@ record Disturbance(Family family, List<String> parts, List<Trigger> triggers) {
         family,
         parts.stream().map(part -> names.getOrDefault(part, part)).toList(),
         triggers.stream()
-            .map(
-                one ->
-                    new Trigger(
-                        one.action(),
-                        names.getOrDefault(one.target(), one.target()),
-                        one.replicas(),
-                        one.settings(),
-                        one.seconds()))
+            .map(one -> one.at(names.getOrDefault(one.target(), one.target())))
             .toList());
   }
 

@@ -68,11 +68,13 @@ final class Disturbances {
   }
 
   private void add(Part part) {
-    whole(part, "crash", Map.of());
+    all.add(down(part));
     List<CallSite> callers =
         outline.calls.stream().filter(site -> outline.usedBy(site).contains(part.name())).toList();
     if (!callers.isEmpty()) {
-      whole(part, "pause", Map.of());
+      if (!part.isPod()) { // probes turn a pod that stands still into one that is down
+        whole(part, "pause", Map.of());
+      }
       whole(part, "error", Map.of("share", "100%"));
       double shortest =
           callers.stream().mapToDouble(site -> timeout(site, part)).min().orElseThrow();
@@ -130,6 +132,17 @@ final class Disturbances {
 
   private static String delay(double seconds) {
     return Timetable.text(Math.min(MAX_DELAY_SECONDS, seconds));
+  }
+
+  /** A single replica is named as one, so that the same experiment tests a system with more. */
+  static Disturbance down(Part part) {
+    boolean isSole = part.replicas() == 1;
+    return new Disturbance(
+        Disturbance.Family.WHOLE,
+        List.of(part.name()),
+        List.of(
+            new Trigger(
+                "crash", part.name(), isSole ? 1 : null, Map.of(), Timetable.FAULT, isSole)));
   }
 
   private void whole(Part part, String action, Map<String, String> settings) {

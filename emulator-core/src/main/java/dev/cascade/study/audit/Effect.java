@@ -29,6 +29,9 @@ record Effect(
   /** The share of a flow's requests that must still be harmed for an outage to go on. */
   private static final double SERIOUS = 0.2;
 
+  /** The share of a bystander's requests that must suffer while a fault lasts. */
+  private static final double SPREAD_SHARE = 0.1;
+
   /** The buckets over which that share is taken. */
   private static final int LATE_WINDOW = 4;
 
@@ -67,7 +70,7 @@ record Effect(
     if (outlasts >= Timetable.OUTLASTS + times.grace()) {
       kind = Kind.METASTABLE;
     } else if (hasProperties ? !violated.isEmpty() : !harms.isEmpty()) {
-      kind = harms.stream().anyMatch(Harm::isBystander) ? Kind.SPREADS : Kind.DIRECT;
+      kind = spreads(disturbance, harms) ? Kind.SPREADS : Kind.DIRECT;
     }
     double requests = Math.max(1, usual.flows().stream().mapToInt(Observation.Counts::total).sum());
     return new Effect(
@@ -95,6 +98,20 @@ record Effect(
       }
     }
     return 0;
+  }
+
+  /** Whether bystanders suffer for more than a moment, such as that in which a backlog clears. */
+  boolean spreads() {
+    return spreads(disturbance, harms);
+  }
+
+  private static boolean spreads(Disturbance disturbance, List<Harm> harms) {
+    return harms.stream()
+        .anyMatch(
+            harm ->
+                harm.isBystander()
+                    && harm.lostSeconds()
+                        >= Math.max(WORSE_SECONDS, SPREAD_SHARE * disturbance.seconds()));
   }
 
   /** Whether the run says anything. */

@@ -73,6 +73,16 @@ final class FindingWords {
         && (spot.kind() != Kind.DIRECT || spot.family() != Disturbance.Family.WHOLE)) {
       sentences.add("The bottleneck is " + seen.resource().words() + ".");
     }
+    if (seen.resource() == null && spot.kind() != Kind.DIRECT && !seen.saturated().isEmpty()) {
+      sentences.add(
+          "Meanwhile "
+              + list(
+                  seen.saturated().stream()
+                      .map(one -> CallSite.label(one.entry()) + " " + one.lack())
+                      .distinct()
+                      .toList())
+              + ".");
+    }
     if (spot.kind() == Kind.METASTABLE && !seen.sustainedBy().isEmpty()) {
       sentences.add(
           "Measured meanwhile: "

@@ -74,25 +74,20 @@ final class GuessCheck {
       Collection<Effect> effects = lab.glances(trials).values();
       if (effects.size() == trials.size()) {
         untested.remove(guess);
-        // A single point of failure is one because of its single replica, whatever hits them all.
-        boolean isSingle =
-            spot.kind() == Kind.DIRECT
-                && spot.family() == Disturbance.Family.WHOLE
-                && guess.value().equals("1");
-        if (isSingle
-            || effects.stream()
-                .anyMatch(effect -> effect.isValid() && isGone(spot.kind(), effect))) {
+        if (effects.stream().anyMatch(effect -> effect.isValid() && isGone(spot, effect))) {
           decisive.add(guess);
         }
       }
     }
   }
 
-  private static boolean isGone(Kind kind, Effect effect) {
+  private static boolean isGone(Spot spot, Effect effect) {
+    Kind kind = spot.kind();
     return switch (kind) {
       case METASTABLE -> !effect.lastsToEnd();
-      case SPREADS -> effect.harmsAs(kind).isEmpty();
-      case DIRECT -> effect.kind() == null;
+      case SPREADS -> !effect.spreads();
+      case DIRECT ->
+          effect.kind() == null || effect.lostSeconds() < 0.6 * spot.smallest().lostSeconds();
     };
   }
 }

@@ -33,7 +33,7 @@ record Observation(
     @Nullable String problem,
     List<Counts> flows,
     List<String> violated,
-    List<String> saturated,
+    List<Answer.Saturation> saturated,
     @Nullable Resource resource,
     List<Episode.Sustainer> sustainedBy,
     Map<String, Double> callSeconds) {
@@ -125,7 +125,7 @@ record Observation(
             .filter(verdict -> verdict.result().result() == Result.VIOLATED)
             .map(PropertyVerdict::name)
             .toList(),
-        answer.saturated().stream().map(Answer.Saturation::entry).toList(),
+        answer.saturated(),
         worst == null ? null : worst.resource(),
         worst == null ? List.of() : worst.sustainedBy(),
         calls);

@@ -9,8 +9,8 @@ import java.util.List;
  * @param changes each in words
  * @param valuesText the changes as a values file
  * @param addedCores the cores that its replicas have or request beyond the original ones
- * @param failedShare share of all requests that still fail while the finding's strongest trigger
- *     lasts
+ * @param failedShare share of all requests that fail from the start of a full trigger to the end of
+ *     its run
  * @param failedShareBefore the same without the remedy
  * @param seeds the fresh seeds that confirmed it
  * @param experiments the number of experiments that it was checked against

@@ -73,12 +73,7 @@ final class RemedySearch {
         && spot.needsPart()
         && part != null) {
       byAction.clear();
-      byAction.put(
-          "crash",
-          new Disturbance(
-              spot.family(),
-              List.of(part.name()),
-              List.of(new Trigger("crash", part.name(), null, Map.of(), Timetable.FAULT))));
+      byAction.put("crash", Disturbances.down(part));
     } else if (spot.kind() != Kind.DIRECT) {
       spot.members()
           .forEach(
@@ -144,7 +139,9 @@ final class RemedySearch {
             .toList();
     lab.glances(
         sets.stream()
-            .map(set -> trial(Objects.requireNonNull(subject(set)), targets.get(0), lab.seed))
+            .map(
+                set ->
+                    new Lab.Trial(Objects.requireNonNull(subject(set)), targets.get(0), lab.seed))
             .toList());
     tried += sets.size();
     return sets.stream()
@@ -164,33 +161,6 @@ final class RemedySearch {
     } catch (ScenarioException unfit) {
       return null;
     }
-  }
-
-  /** Where a remedy adds replicas to a single one, the fault still hits only one. */
-  private Lab.Trial trial(Subject subject, Disturbance disturbance, long seed) {
-    List<Trigger> triggers =
-        disturbance.triggers().stream()
-            .map(
-                one -> {
-                  Part before = original.outline.parts.get(one.target());
-                  Part after = subject.outline.parts.get(one.target());
-                  boolean isDoubled =
-                      before != null
-                          && after != null
-                          && before.replicas() == 1
-                          && after.replicas() > 1;
-                  return isDoubled && one.action().matches("crash|pause")
-                      ? new Trigger(one.action(), one.target(), 1, one.settings(), one.seconds())
-                      : one;
-                })
-            .toList();
-    boolean isAboutRedundancy = spot.kind() == Kind.DIRECT;
-    return new Lab.Trial(
-        subject,
-        isAboutRedundancy
-            ? new Disturbance(disturbance.family(), disturbance.parts(), triggers)
-            : disturbance,
-        seed);
   }
 
   /** The targets, and the delays that the changed time-outs call for at the same parts. */
@@ -240,7 +210,7 @@ final class RemedySearch {
   }
 
   private @Nullable Effect glance(Subject subject, Disturbance disturbance, long seed) {
-    Lab.Trial trial = trial(subject, disturbance, seed);
+    Lab.Trial trial = new Lab.Trial(subject, disturbance, seed);
     return lab.glances(List.of(trial)).get(trial);
   }
 
@@ -255,7 +225,7 @@ final class RemedySearch {
     return switch (spot.kind()) {
       case METASTABLE -> effect.lastsToEnd() ? effect.lostSeconds() : 0;
       case SPREADS ->
-          effect.kind() == null
+          effect.kind() == null || !effect.spreads()
               ? 0
               : effect.harmsAs(Kind.SPREADS).stream().mapToDouble(Harm::lostSeconds).sum();
       case DIRECT ->
@@ -268,13 +238,11 @@ final class RemedySearch {
   }
 
   private static double failedShare(Effect effect) {
-    int buckets = Timetable.FAULT / Timetable.BUCKET;
     List<Observation.Counts> flows = effect.observation().flows();
-    double ended = flows.stream().mapToInt(counts -> Harm.sum(counts.ended(), 0, buckets)).sum();
+    double failed =
+        flows.stream().mapToDouble(counts -> counts.failedShare() * counts.total()).sum();
     return Math.round(
-            1000.0
-                * flows.stream().mapToInt(counts -> Harm.sum(counts.failed(), 0, buckets)).sum()
-                / Math.max(1, ended))
+            1000 * failed / Math.max(1, flows.stream().mapToInt(Observation.Counts::total).sum()))
         / 1000.0;
   }
 
@@ -295,7 +263,7 @@ final class RemedySearch {
             .boxed()
             .toList();
     List<Lab.Trial> again =
-        seeds.stream().map(seed -> trial(subject, targets.get(0), seed)).toList();
+        seeds.stream().map(seed -> new Lab.Trial(subject, targets.get(0), seed)).toList();
     Collection<Effect> repeated = lab.glances(again).values();
     if (repeated.size() < seeds.size()
         || repeated.stream().anyMatch(effect -> !effect.isValid() || harm(effect) > 0)) {

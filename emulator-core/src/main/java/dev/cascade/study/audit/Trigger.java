@@ -1,5 +1,6 @@
 package dev.cascade.study.audit;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.cascade.random.DurationText;
 import dev.cascade.scenario.config.YamlWriter;
@@ -18,13 +19,15 @@ import org.jspecify.annotations.Nullable;
  * @param replicas the number of the target's replicas that it hits; null for all
  * @param settings its further keys, such as latency, in the syntax of a file
  * @param seconds how long it lasts; 0 for one that happens at once
+ * @param isSole whether its one replica is the only one, unless a remedy adds another
  */
 public record Trigger(
     String action,
     String target,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer replicas,
     Map<String, String> settings,
-    int seconds) {
+    int seconds,
+    @JsonIgnore boolean isSole) {
   static final String CHANGE_RATE = "change-rate";
 
   /** Seconds over which a burst of load comes. */
@@ -34,8 +37,24 @@ public record Trigger(
     settings = Collections.unmodifiableMap(new TreeMap<>(settings));
   }
 
+  /** A trigger of all replicas, or of some among several. */
+  public Trigger(
+      String action,
+      String target,
+      @Nullable Integer replicas,
+      Map<String, String> settings,
+      int seconds) {
+    this(action, target, replicas, settings, seconds, false);
+  }
+
+  Trigger at(String newTarget) {
+    return new Trigger(action, newTarget, replicas, settings, seconds, isSole);
+  }
+
   Trigger lasting(int newSeconds) {
-    return seconds == 0 ? this : new Trigger(action, target, replicas, settings, newSeconds);
+    return seconds == 0
+        ? this
+        : new Trigger(action, target, replicas, settings, newSeconds, isSole);
   }
 
   /** The same at half its strength; null if it has none to halve. */
@@ -45,7 +64,9 @@ public record Trigger(
         "latency", (key, latency) -> Timetable.text(DurationText.parse(latency).toNanos() / 2e9));
     milder.computeIfPresent(
         "rate", (key, factor) -> factor((1 + Double.parseDouble(factor.replace("x", ""))) / 2));
-    return milder.equals(settings) ? null : new Trigger(action, target, replicas, milder, seconds);
+    return milder.equals(settings)
+        ? null
+        : new Trigger(action, target, replicas, milder, seconds, isSole);
   }
 
   static String factor(double factor) {
@@ -88,7 +109,7 @@ public record Trigger(
   /** A clause without its duration, such as "stock answers 2s later". */
   public String words() {
     String whom =
-        (replicas == null ? "" : "one replica of ")
+        (replicas == null || isSole ? "" : "one replica of ")
             + CallSite.label(target).replace("zone:", "zone ");
     return switch (action) {
       case "crash" -> whom + " is down";

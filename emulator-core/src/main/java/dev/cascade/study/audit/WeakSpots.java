@@ -1,5 +1,6 @@
 package dev.cascade.study.audit;
 
+import dev.cascade.run.result.Answer;
 import dev.cascade.run.result.Resource;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -146,7 +147,8 @@ final class WeakSpots {
     victims(effect, Kind.SPREADS).forEach(flow -> used.addAll(outline.usedBy(flow)));
     List<String> saturated =
         Stream.concat(
-                effect.observation().saturated().stream(), Stream.ofNullable(bottleneck(effect)))
+                effect.observation().saturated().stream().map(Answer.Saturation::entry),
+                Stream.ofNullable(bottleneck(effect)))
             .map(outline::part)
             .filter(Objects::nonNull)
             .map(Part::name)
