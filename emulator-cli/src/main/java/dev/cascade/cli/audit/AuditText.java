@@ -34,6 +34,10 @@ public final class AuditText {
   public static String of(AuditFolder folder, Paint paint, boolean isVerbose) {
     AuditText text = new AuditText(folder, paint, isVerbose);
     text.paragraph("  " + AuditWords.verdict(text.report), 2);
+    String reservation = AuditWords.reservation(text.report);
+    if (!reservation.isEmpty()) {
+      text.paragraph("  " + reservation, 2);
+    }
     text.findings();
     text.ending();
     return text.text.toString();

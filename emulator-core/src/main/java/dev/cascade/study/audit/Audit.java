@@ -16,8 +16,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -115,6 +115,7 @@ public final class Audit {
     private final List<Effect> effects = new ArrayList<>();
     private final List<Spot> spots = new ArrayList<>();
     private final Map<Spot, String> changes = new LinkedHashMap<>();
+    private final Map<Disturbance, Integer> ranks = new LinkedHashMap<>();
     private final List<AuditReport.Room> rooms = new ArrayList<>();
     private List<Flow> flows = List.of();
     private List<String> properties = List.of();
@@ -193,7 +194,7 @@ public final class Audit {
       Set<String> known =
           Objects.requireNonNull(baseline).scenario().properties().stream()
               .map(PropertySpec::name)
-              .collect(Collectors.toSet());
+              .collect(Collectors.toCollection(TreeSet::new));
       return usual.violated().stream()
               .anyMatch(name -> known.contains(name) && !before.violated().contains(name))
           || usual.flows().stream()
@@ -333,6 +334,7 @@ public final class Audit {
         }
         if (spot != null) {
           spots.add(spot);
+          group.getValue().forEach(member -> ranks.put(member.disturbance(), spots.size()));
           if (verdict == BaselineCheck.Verdict.NEW || verdict == BaselineCheck.Verdict.WORSE) {
             changes.put(spot, verdict.name().toLowerCase(Locale.ROOT));
           }
@@ -410,12 +412,7 @@ public final class Audit {
     private AuditReport report(List<Finding> findings) {
       List<AuditReport.Row> rows = new ArrayList<>();
       for (Effect effect : effects) {
-        Integer rank =
-            IntStream.range(0, spots.size())
-                .filter(i -> spots.get(i).members().contains(effect))
-                .mapToObj(i -> i + 1)
-                .findFirst()
-                .orElse(null);
+        Integer rank = ranks.get(effect.disturbance());
         rows.add(
             new AuditReport.Row(
                 effect.disturbance().words(),

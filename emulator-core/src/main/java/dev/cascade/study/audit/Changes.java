@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -37,7 +38,7 @@ final class Changes {
     this.usual = usual;
     Set<String> ends =
         spot.kind() == Kind.METASTABLE
-            ? crowded().stream().map(Part::name).collect(Collectors.toSet())
+            ? crowded().stream().map(Part::name).collect(Collectors.toCollection(TreeSet::new))
             : spot.faulty();
     this.towards =
         outline.calls.stream()
@@ -349,7 +350,7 @@ final class Changes {
         Set<String> used =
             spot.victims().stream()
                 .flatMap(flow -> outline.usedBy(flow).stream())
-                .collect(Collectors.toSet());
+                .collect(Collectors.toCollection(TreeSet::new));
         List<Part> parts =
             outline.parts.values().stream().filter(one -> used.contains(one.name())).toList();
         List<Part> single =

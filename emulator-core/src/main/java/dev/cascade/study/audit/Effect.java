@@ -114,6 +114,12 @@ record Effect(
                         >= Math.max(WORSE_SECONDS, SPREAD_SHARE * disturbance.seconds()));
   }
 
+  /** Whether it is a finding of this kind, or a graver one that includes it. */
+  boolean shows(Kind asked) {
+    return kind == asked
+        || (kind != null && (asked == Kind.DIRECT || (asked == Kind.SPREADS && spreads())));
+  }
+
   /** Whether the run says anything. */
   boolean isValid() {
     return observation.problem() == null;

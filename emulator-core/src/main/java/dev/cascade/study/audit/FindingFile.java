@@ -74,7 +74,7 @@ final class FindingFile {
         .text();
   }
 
-  /** A limit halfway between the usual share and that of the worst window, which violates it. */
+  /** A limit a third of the way from the usual share to that of the worst window. */
   private static String condition(
       Observation.Counts counts, Observation.Counts usual, int firstBucket) {
     double failed = worst(counts, counts.failed(), firstBucket);
@@ -85,12 +85,12 @@ final class FindingFile {
           "ratio('%s,outcome=\"success\"}', '%s}', '10s') > %.3f",
           counts.requests(),
           counts.requests(),
-          1 - (failed + usual.failedShare()) / 2);
+          1 - (failed + 2 * usual.failedShare()) / 3);
     }
     return String.format(
         Locale.ROOT,
         "quantile(%.3f, '%s}', '10s') < %.4f",
-        1 - (slow + usual.badShare()) / 2,
+        1 - (slow + 2 * usual.badShare()) / 3,
         counts.durations(),
         counts.slowSeconds());
   }

@@ -83,9 +83,18 @@ final class FindingWords {
                       .toList())
               + ".");
     }
+    Part part = spot.part();
+    List<String> events =
+        seen.events().stream()
+            .filter(event -> part != null && event.endsWith(" at " + part.label()))
+            .limit(2)
+            .toList();
+    if (spot.kind() != Kind.DIRECT && !events.isEmpty()) {
+      sentences.add("The journal shows " + list(events) + ".");
+    }
     if (spot.kind() == Kind.METASTABLE && !seen.sustainedBy().isEmpty()) {
       sentences.add(
-          "Measured meanwhile: "
+          "After the trigger, the run shows: "
               + list(
                   seen.sustainedBy().stream()
                       .map(one -> one.name().toLowerCase(Locale.ROOT).replace('_', ' '))

@@ -7,8 +7,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds the multiple of its load that a system bears. */
 final class Headroom {
-  /** Beyond this multiple runs get long, and the answer matters little. */
+  /** Beyond this multiple, or this many requests a second, runs get long. */
   private static final int MAX_FACTOR = 8;
+
+  private static final double MAX_PER_SECOND = 2000;
 
   private static final int BISECTIONS = 2;
   private static final int RAMP_SECONDS = 20;
@@ -36,8 +38,17 @@ final class Headroom {
     double bears = zone == null ? 1 : 0;
     double fails = Double.POSITIVE_INFINITY;
     int bisections = 0;
+    Observation usual = lab.usual(subject, lab.seed);
+    double perSecond =
+        usual == null
+            ? 0
+            : usual.flows().stream()
+                .mapToDouble(
+                    counts -> (double) counts.total() / counts.ended().size() / Timetable.BUCKET)
+                .sum();
+    double most = Math.max(2, Math.min(MAX_FACTOR, MAX_PER_SECOND / 2 / perSecond));
     for (double factor = zone == null ? 2 : 1;
-        bisections <= BISECTIONS && bears < MAX_FACTOR && fails > 1; ) {
+        bisections <= BISECTIONS && bears < most && fails > 1; ) {
       Optional<Boolean> isBorne = bears(factor, zone);
       if (isBorne.isEmpty()) {
         return Optional.empty();
@@ -62,6 +73,11 @@ final class Headroom {
             (zone == null ? "It " : "Without zone " + zone + " it ") + words + "."));
   }
 
+  private boolean scales() {
+    return subject.outline.parts.values().stream()
+        .anyMatch(part -> part.outer().get("hpa").isGiven() || !subject.outline.isCalled(part));
+  }
+
   private Optional<Boolean> bears(double factor, @Nullable String zone) {
     Disturbance load = disturbances.load(factor, 0, Map.of("over", RAMP_SECONDS + "s"));
     if (load.triggers().isEmpty()) {
@@ -72,7 +88,7 @@ final class Headroom {
         lab.observed(
             subject,
             zone == null ? load : Disturbances.lostZone(zone, 0).and(load),
-            SETTLE_SECONDS + JUDGED_SECONDS);
+            (zone != null || scales() ? SETTLE_SECONDS : RAMP_SECONDS + 10) + JUDGED_SECONDS);
     if (usual == null || seen == null || seen.problem() != null) {
       return Optional.empty();
     }

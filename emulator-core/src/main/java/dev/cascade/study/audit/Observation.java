@@ -8,6 +8,7 @@ import dev.cascade.metrics.Series;
 import dev.cascade.metrics.SeriesStore;
 import dev.cascade.node.MetricInfo.Role;
 import dev.cascade.property.Result;
+import dev.cascade.run.JournalEntry;
 import dev.cascade.run.PropertyVerdict;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.result.Answer;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param violated the names of the violated properties
  * @param saturated the parts that ran out of capacity in the worst episode, the earliest first
  * @param callSeconds the 99th percentile of each call, by its caller's label and its name
+ * @param events the first kinds of events after the triggers, each with its pod's or service's name
  */
 record Observation(
     @Nullable String problem,
@@ -36,11 +39,13 @@ record Observation(
     List<Answer.Saturation> saturated,
     @Nullable Resource resource,
     List<Episode.Sustainer> sustainedBy,
-    Map<String, Double> callSeconds) {
+    Map<String, Double> callSeconds,
+    List<String> events) {
   /** A request is slow if it takes this many times the usual 99th percentile, and 100 ms more. */
   private static final double SLOW_FACTOR = 2;
 
   private static final double SLOW_SECONDS = 0.1;
+  private static final int MAX_EVENTS = 20;
 
   /**
    * The requests of a flow that ended in each bucket from the start of the triggers.
@@ -76,7 +81,8 @@ record Observation(
   }
 
   static Observation failed(String problem) {
-    return new Observation(problem, List.of(), List.of(), List.of(), null, List.of(), Map.of());
+    return new Observation(
+        problem, List.of(), List.of(), List.of(), null, List.of(), Map.of(), List.of());
   }
 
   /**
@@ -128,7 +134,23 @@ record Observation(
         answer.saturated(),
         worst == null ? null : worst.resource(),
         worst == null ? List.of() : worst.sustainedBy(),
-        calls);
+        calls,
+        events(result, start));
+  }
+
+  private static List<String> events(RunResult result, int start) {
+    return result.recording().journal().stream()
+        .filter(
+            entry ->
+                entry.kind() == JournalEntry.Kind.EVENT
+                    && entry.timeNanos() > Duration.ofSeconds(start).toNanos())
+        .flatMap(
+            entry ->
+                Stream.ofNullable(entry.fields().getOrDefault("pod", entry.fields().get("service")))
+                    .map(name -> entry.name() + " at " + name.replaceFirst("-[0-9]+$", "")))
+        .distinct()
+        .limit(MAX_EVENTS)
+        .toList();
   }
 
   private static int tick(SeriesStore store, int seconds) {

@@ -214,6 +214,11 @@ final class Outline {
         || calls.stream().anyMatch(site -> callees(site).contains(part));
   }
 
+  /** Whether requests reach a part; an autoscaler, for one, gets none. */
+  boolean isCalled(Part part) {
+    return calls.stream().anyMatch(site -> usedBy(site).contains(part.name()));
+  }
+
   /** The parts that a part calls, directly or through others. */
   Set<String> calledBy(String part) {
     return graph.calledBy(part);

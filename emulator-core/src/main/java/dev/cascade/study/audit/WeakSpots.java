@@ -10,9 +10,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +26,9 @@ final class WeakSpots {
   private static final double RARE = 0.03;
 
   private static final int MAX_HALVINGS = 3;
+
+  /** Direct harm needs no time to build up; this is the window in which it is measured. */
+  private static final int DIRECT_SECONDS = 10;
 
   /** The identity of a mechanism; the detail tells apart those of one kind at one part. */
   record Mechanism(Kind kind, @Nullable String part, String detail) {}
@@ -188,8 +191,7 @@ final class WeakSpots {
                         .map(seed -> new Lab.Trial(subject, effect.disturbance(), seed))
                         .toList())
                 .values();
-        if (again.size() == seeds.size()
-            && again.stream().allMatch(other -> other.kind() == kind)) {
+        if (again.size() == seeds.size() && again.stream().allMatch(other -> other.shows(kind))) {
           return new Spot(
               kind,
               mechanism.part() == null ? null : subject.outline.part(mechanism.part()),
@@ -218,7 +220,7 @@ final class WeakSpots {
     Disturbance disturbance = effect.disturbance();
     List<String> actions =
         kind == Kind.DIRECT
-            ? List.of("crash")
+            ? List.of("crash", "error")
             : List.of("restart", "rollout", "delay", Trigger.CHANGE_RATE, "cpu", "pause", "crash");
     int place = actions.indexOf(disturbance.triggers().get(0).action());
     return (disturbance.family() == Disturbance.Family.PAIR ? 100 : 0)
@@ -228,30 +230,44 @@ final class WeakSpots {
         + (place < 0 ? 9 : place);
   }
 
-  /** The effect, followed by those of ever smaller triggers that keep half of its worst share. */
+  /**
+   * The effect, followed by those of smaller triggers. Near its edge a trigger works only with some
+   * seeds, so each has twice the strength and the duration of the least that was seen to work.
+   */
   private List<Effect> shrunk(Effect original, Kind kind) {
     List<Effect> ladder = new ArrayList<>(List.of(original));
-    Predicate<Disturbance> keeps =
-        smaller -> {
-          Effect effect = lab.effect(subject, smaller, lab.seed);
-          return effect != null
-              && effect.kind() == kind
-              && effect.worstShareAs(kind) >= original.worstShareAs(kind) / 2
-              && ladder.add(effect);
-        };
     Disturbance current = original.disturbance();
-    for (int i = 0; i < MAX_HALVINGS && kind != Kind.DIRECT; i++) {
-      Disturbance milder = current.milder();
-      if (milder == null || !keeps.test(milder)) {
+    if (kind == Kind.DIRECT) {
+      kept(current.lasting(DIRECT_SECONDS), original, kind)
+          .filter(effect -> effect.worstShareAs(kind) > 0.5)
+          .ifPresent(ladder::add);
+      return ladder;
+    }
+    Disturbance half = current.milder();
+    for (int i = 0; i < MAX_HALVINGS && half != null; i++) {
+      Disturbance quarter = half.milder();
+      if (quarter == null || kept(quarter, original, kind).isEmpty()) {
         break;
       }
-      current = milder;
+      current = half;
+      half = quarter;
     }
-    for (int seconds : kind == Kind.DIRECT ? List.of(10) : List.of(5, 10, 20)) {
-      if (current.seconds() == 0 || keeps.test(current.lasting(seconds))) {
+    kept(current, original, kind).ifPresent(ladder::add);
+    for (int seconds : List.of(5, 10)) {
+      if (kept(current.lasting(seconds), original, kind).isPresent()) {
+        kept(current.lasting(2 * seconds), original, kind).ifPresent(ladder::add);
         break;
       }
     }
     return ladder;
+  }
+
+  /** The effect of a smaller trigger, if it is of the same kind and has half of the worst share. */
+  private Optional<Effect> kept(Disturbance smaller, Effect original, Kind kind) {
+    return Optional.ofNullable(lab.effect(subject, smaller, lab.seed))
+        .filter(
+            effect ->
+                effect.kind() == kind
+                    && effect.worstShareAs(kind) >= original.worstShareAs(kind) / 2);
   }
 }

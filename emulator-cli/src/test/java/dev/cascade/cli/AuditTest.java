@@ -1,0 +1,105 @@
+package dev.cascade.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.cascade.cli.option.OutputOptions;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The command audit: its JSON, its files and its exit codes. */
+class AuditTest {
+  private static final String SYSTEM =
+      """
+      apiVersion: cascade/v1alpha1
+      kind: Scenario
+      metadata: {name: shop}
+      spec:
+        duration: 1m
+        topology:
+          - name: web
+            model: service
+            config:
+              threads: 50
+              queue: {capacity: 50}
+              endpoints: [{name: home, path: /, calls: [{target: ads, timeout: 50ms, fallback: true}]}]
+          - {name: ads, model: service, config: {threads: 8, queue: {capacity: 50}, endpoints: [{path: /}]}}
+        load: [{name: users, executor: constant-arrival-rate, target: web, path: /, rate: 3/s, timeout: 1s}]
+      """;
+
+  @TempDir Path folder = Path.of("");
+
+  private Cli.Said audit(String text, String... more) {
+    Cli cli = new Cli(folder);
+    return cli.keeping(
+        Stream.concat(
+                Stream.of("audit", cli.file("shop.yaml", text), "--remedies", "0"), Stream.of(more))
+            .toArray(String[]::new));
+  }
+
+  @Test
+  void earlierAuditServesAsABaselineThatOnlyANewFindingFails() {
+    Cli.Said first = audit(SYSTEM, "-o", "json");
+    JsonNode finding = OutputOptions.parse(first.out()).at("/findings/0");
+    String earlier = new Cli(folder).file("earlier.json", first.out());
+
+    assertThat(first.code()).isZero();
+    assertThat(first.err()).contains("suspect (direct): web");
+    assertThat(
+            List.of(
+                finding.at("/kind").asText(),
+                finding.at("/faults/0/action").asText(),
+                finding.at("/faults/0/target").asText()))
+        .containsExactly("direct", "crash", "web");
+    assertThat(finding.at("/remedies").isArray()).isTrue();
+    assertThat(
+            new Cli(folder)
+                .keeping("run", finding.at("/scenario").asText(), "--no-report", "--no-causes")
+                .code())
+        .isZero();
+    assertThat(audit(SYSTEM.replace("threads: 8", "threads: 16"), "--baseline", earlier).code())
+        .isZero();
+
+    Cli.Said worse =
+        audit(SYSTEM.replace("fallback: true", "fallback: false"), "--baseline", earlier);
+
+    assertThat(worse.code()).isEqualTo(1);
+    assertThat(worse.out()).contains("ads is a single point of failure (direct, new)");
+    assertThat(worse.out().lines().filter(line -> !line.contains(folder.toString())))
+        .allMatch(line -> line.length() <= 80);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"missing", "invalid", "other"})
+  void baselineThatCannotBeComparedIsInconclusive(String kind) {
+    String text =
+        kind.equals("other")
+            ? SYSTEM
+                .replace("name: users", "name: robots")
+                .replace("path: /", "path: /x")
+                .replace("target: ads,", "target: ads, path: /x,")
+            : "spec: [";
+    String old =
+        kind.equals("missing")
+            ? folder.resolve("none.yaml").toString()
+            : new Cli(folder).file("old.yaml", text);
+
+    Cli.Said said = audit(SYSTEM, "--baseline", old, "--budget", "10");
+
+    assertThat(said.code()).isEqualTo(3);
+    assertThat(said.out()).contains("The baseline cannot be compared");
+  }
+
+  @Test
+  void rejectsAScenarioWithoutALoad() {
+    Cli.Said said = audit(SYSTEM.substring(0, SYSTEM.indexOf("  load:")));
+
+    assertThat(said.code()).isEqualTo(2);
+    assertThat(said.err()).contains("Maybe add a load?");
+  }
+}

@@ -1,0 +1,183 @@
+package dev.cascade.models;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
+
+import dev.cascade.property.PropertySpec;
+import dev.cascade.run.Emulation;
+import dev.cascade.run.Verdict;
+import dev.cascade.run.batch.Runner;
+import dev.cascade.scenario.ModelCatalog;
+import dev.cascade.scenario.Overrides;
+import dev.cascade.scenario.ScenarioReader;
+import dev.cascade.scenario.ScenarioSource;
+import dev.cascade.study.audit.Audit;
+import dev.cascade.study.audit.AuditReport;
+import dev.cascade.study.audit.Finding;
+import dev.cascade.study.audit.Harm;
+import dev.cascade.study.audit.Kind;
+import dev.cascade.testkit.EmulationAssertions;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.opentest4j.TestAbortedException;
+
+/** Audits of systems whose weak spots are known. */
+class AuditScenarioTest {
+  /** Ten requests a second hold 4 threads as soon as stock takes 0.4 s. */
+  private static final String SHOP =
+      """
+      apiVersion: cascade/v1alpha1
+      kind: Scenario
+      metadata: {name: shop}
+      spec:
+        duration: 1m
+        configuration: {call: {name: stock, target: stock, timeout: 5s}}
+        topology:
+          - name: web
+            model: service
+            config:
+              threads: 4
+              queue: {capacity: 50}
+              endpoints:
+                - {name: home, path: /, hold: 2ms}
+                - {name: cart, path: /cart, calls: ["$(call)"]}
+          - name: stock
+            model: service
+            config: {threads: 8, queue: {capacity: 50}, endpoints: [{path: /, hold: 5ms}]}
+        load:
+          - {name: users, executor: constant-arrival-rate, target: web, rate: 10/s, timeout: 2s, paths: [{path: /}, {path: /cart}]}
+      """;
+
+  private static final ScenarioReader READER = new ScenarioReader(ModelCatalog.load());
+
+  private static Emulation emulation(String text, String... values) {
+    Overrides overrides =
+        new Overrides(
+            Stream.of(values).map(one -> new ScenarioSource("values", one)).toList(), List.of());
+    return Emulation.of(READER.read(new ScenarioSource("test", text), overrides), List.of(), 1);
+  }
+
+  private static AuditReport run(Audit audit) {
+    try (Runner runner = Runner.onAllCores()) {
+      return audit.run(runner);
+    }
+  }
+
+  /** The finding's own scenario shows it with a fresh seed, and no longer does with the remedy. */
+  private static void assertRepeatsAndIsRemedied(Finding finding) {
+    Emulation repeated = emulation(finding.scenarioText());
+    String property =
+        repeated.scenario().properties().stream()
+            .map(PropertySpec::name)
+            .filter(name -> name.startsWith("audit-"))
+            .findFirst()
+            .orElseThrow();
+    assertThat(repeated.withSeed(777).run().verdict()).as(finding.title()).isEqualTo(Verdict.PASS);
+    assertThat(finding.remedies()).as(finding.remedyNote()).hasSize(1);
+    EmulationAssertions.assertThat(
+            emulation(finding.scenarioText(), finding.remedies().get(0).valuesText())
+                .withSeed(777)
+                .run())
+        .holds(property);
+  }
+
+  @Test
+  void findsSharedThreadsBeforeSinglePointsOfFailure() {
+    AuditReport report = run(Audit.of(emulation(SHOP)).remedies(1));
+
+    assertThat(report.findings())
+        .extracting(Finding::kind, Finding::title)
+        .containsExactly(
+            tuple(Kind.SPREADS, "Faults of stock spread through web"),
+            tuple(Kind.DIRECT, "web is a single point of failure"),
+            tuple(Kind.DIRECT, "stock is a single point of failure"));
+    assertThat(report.findings().get(0).harms())
+        .filteredOn(Harm::isBystander)
+        .extracting(harm -> harm.flow().path())
+        .containsExactly("/");
+    assertThat(report.timeouts())
+        .containsExactly("users to web waits 2s, but web to stock may take 5s.");
+    assertRepeatsAndIsRemedied(report.findings().get(0));
+  }
+
+  @Test
+  void staysWithinItsBudgetAndSaysWhatItLeftOut() {
+    AuditReport report = run(Audit.of(emulation(SHOP)).budget(10));
+
+    assertThat(report.runs()).isEqualTo(10);
+    assertThat(report.notTried())
+        .anyMatch(sentence -> sentence.contains("experiments: the budget ended"));
+    try (Runner serial = Runner.inCallingThread()) {
+      assertThat(Audit.of(emulation(SHOP)).budget(10).run(serial)).isEqualTo(report);
+    }
+  }
+
+  @Test
+  void systemThatFailsByItselfIsNotAudited() {
+    AuditReport report =
+        run(Audit.of(emulation(SHOP, "topology.stock.endpoints.0.errorRate: 90%")));
+
+    assertThat(report.inconclusive()).contains("fail without any fault");
+    assertThat(report.findings()).isEmpty();
+  }
+
+  @Test
+  void kitFailsOnlyForAWorseSystem() {
+    Emulation guarded =
+        emulation(
+            SHOP,
+            "topology.web.endpoints.cart.maxConcurrency: 2",
+            "topology.web.queue.capacity: 1000");
+
+    EmulationAssertions.assertThat(guarded).hasNoWorseFindingsThan(emulation(SHOP));
+    assertThatThrownBy(
+            () ->
+                EmulationAssertions.assertThat(emulation(SHOP))
+                    .inAtMost(70)
+                    .hasNoWorseFindingsThan(guarded))
+        .isInstanceOf(AssertionError.class)
+        .hasMessageContaining("Faults of stock spread through web (spreads, new)");
+    assertThatThrownBy(
+            () ->
+                EmulationAssertions.assertThat(guarded)
+                    .inAtMost(10)
+                    .hasNoWorseFindingsThan(emulation(SHOP)))
+        .isInstanceOf(TestAbortedException.class);
+  }
+
+  @Test
+  void rediscoversTheRetryStorm() {
+    rediscoversBundledOutage("retry-storm", Kind.METASTABLE, "at server");
+  }
+
+  @EnabledIfSystemProperty(named = "cascade.audits", matches = "true")
+  @ParameterizedTest
+  @CsvSource({
+    "three-services, SPREADS, through frontend",
+    "cold-cache, METASTABLE, at database",
+    "gray-replica, DIRECT, slow replica of shop",
+    "deep-readiness, SPREADS, through web",
+    "slow-call-in-transaction, SPREADS, bank spread through shop"
+  })
+  void rediscoversBundledOutage(String name, Kind kind, String words) {
+    Emulation bundled =
+        Emulation.of(READER.read(Path.of("../config/scenarios", name + ".yaml")), List.of(), 1);
+
+    List<Finding> findings =
+        run(Audit.of(bundled).remedies(kind == Kind.DIRECT ? 3 : 1)).findings();
+
+    List<Finding> first =
+        findings.stream()
+            .limit(3)
+            .filter(finding -> finding.kind() == kind && finding.title().contains(words))
+            .toList();
+    assertThat(first).as("%s", findings.stream().map(Finding::title).toList()).hasSize(1);
+    assertRepeatsAndIsRemedied(first.get(0));
+  }
+}
