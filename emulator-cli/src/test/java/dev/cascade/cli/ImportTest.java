@@ -11,6 +11,7 @@ import dev.cascade.cli.option.OutputOptions;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.Verdict;
 import dev.cascade.scenario.GuessedValue;
+import dev.cascade.scenario.RealWorkload;
 import dev.cascade.scenario.ScenarioFile;
 import dev.cascade.scenario.ScenarioReader;
 import java.io.IOException;
@@ -148,6 +149,10 @@ class ImportTest {
         .containsExactly("web", "cart-service", "db");
     assertThat(calls(json))
         .containsExactlyInAnyOrder("web>cart-service", "cart-service>db", "cart-service>web");
+    assertThat(read().scenario().metadata().workloads())
+        .containsOnlyKeys("cluster/web", "cluster/cart-service", "cluster/db")
+        .containsEntry(
+            "cluster/web", new RealWorkload("deployment/web", null, "app=web", "web", null, 8080));
     assertThat(json.get("failed").asInt()).isZero();
     assertThat(said.out() + said.err() + Files.readString(scenario())).doesNotContain(SECRET);
     assertThat(Files.readString(scenario())).containsPattern("replicas: 2 +# read: shop.yaml:5");

@@ -14,7 +14,10 @@ public record Metadata(
         Map<String, String> labels,
     @JsonPropertyDescription(
             "Description of the scenario: events, their causes, and the results to look at.")
-        @Nullable String description) {
+        @Nullable String description,
+    @JsonPropertyDescription(
+            "Real Kubernetes workloads by the targets that stand for them, such as cluster/web. The command import writes them, and audit aims its Chaos Mesh experiments at them.")
+        Map<String, RealWorkload> workloads) {
   public Metadata {
     if (!name.matches("[a-zA-Z0-9]([a-zA-Z0-9._-]{0,98}[a-zA-Z0-9])?")) {
       throw new IllegalArgumentException(
@@ -24,6 +27,16 @@ public record Metadata(
               + " names a folder.");
     }
     labels = Collections.unmodifiableMap(new TreeMap<>(labels));
+    workloads = Collections.unmodifiableMap(new TreeMap<>(workloads));
+  }
+
+  /** Creates metadata without workloads. */
+  public Metadata(
+      String name,
+      @Nullable String title,
+      Map<String, String> labels,
+      @Nullable String description) {
+    this(name, title, labels, description, new TreeMap<>());
   }
 
   /** Metadata with only a name. */

@@ -111,6 +111,7 @@ final class Merge {
     service.role = given.role;
     service.product = given.product;
     service.isInCluster = given.isInCluster;
+    service.real = given.real;
     service.isExternal = given.isExternal;
     service.deployment.merge(given.deployment);
     service.config.merge(given.config);

@@ -72,7 +72,7 @@ final class ScenarioText {
         kind: Scenario
         metadata:
           name: %s
-        %sspec:
+        %s%sspec:
           duration: %s
           warmup: %s
 
@@ -82,6 +82,7 @@ final class ScenarioText {
         .formatted(
             ValuesFile.NAME,
             Lines.flow(name),
+            workloads(),
             properties.isEmpty() ? "" : ScenarioReader.VALUES_FILE + ": " + ValuesFile.NAME + "\n",
             DurationText.format(Duration.ofSeconds(warmupSeconds() + measured)),
             DurationText.format(Duration.ofSeconds(warmupSeconds())),
@@ -92,6 +93,24 @@ final class ScenarioText {
                 : "\n  properties:  # guessed: limits well above what the undisturbed run shows\n    "
                     + String.join("\n    ", properties)
                     + "\n");
+  }
+
+  private String workloads() {
+    Keys keys = new Keys();
+    for (Service service : draft.services.values()) {
+      Keys.Setting real = service.real;
+      if (real != null) {
+        String target =
+            placement.isPod(service) ? placement.cluster + "/" + service.name : service.name;
+        keys.put(target, real.value(), real.origin());
+      }
+    }
+    Lines lines = new Lines(folder);
+    lines.block(4, keys);
+    return keys.all().isEmpty()
+        ? ""
+        : "  workloads:  # the real pods, for the Chaos Mesh experiments of ./cascade audit\n"
+            + lines.text();
   }
 
   private void topology(Lines lines) {

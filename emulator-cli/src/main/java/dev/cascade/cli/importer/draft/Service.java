@@ -21,6 +21,9 @@ public final class Service {
   /** Whether a Kubernetes workload runs it. */
   public boolean isInCluster;
 
+  /** Its entry in the scenario's metadata.workloads; null if its pods cannot be selected. */
+  public Keys.@Nullable Setting real;
+
   /** Whether the files only call it, and do not describe it. */
   public boolean isExternal;
 

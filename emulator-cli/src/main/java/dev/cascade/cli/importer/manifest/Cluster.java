@@ -18,6 +18,7 @@ final class Cluster {
   private final List<Workload> workloads;
   private final ClusterNames names;
   private final Mesh mesh;
+  private final RealWorkloads real;
 
   Cluster(KubernetesObjects objects, Draft draft, Notes notes) {
     this.objects = objects;
@@ -27,6 +28,7 @@ final class Cluster {
     this.workloads = found.running;
     this.names = new ClusterNames(objects, found, draft);
     this.mesh = new Mesh(objects, names, draft, notes);
+    this.real = new RealWorkloads(objects, found, names);
   }
 
   void read() {
@@ -53,6 +55,7 @@ final class Cluster {
     List<Item> autoscalers = objects.all("HorizontalPodAutoscaler");
     List<Item> budgets = objects.all("PodDisruptionBudget");
     workloads.forEach(workload -> new PodSettings(workload, notes).read(autoscalers, budgets));
+    workloads.forEach(workload -> real.describe(workload, mesh.hasSidecar(workload)));
     objects.noteTheRest();
   }
 

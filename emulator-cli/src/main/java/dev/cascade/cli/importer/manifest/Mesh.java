@@ -96,7 +96,7 @@ final class Mesh {
     }
   }
 
-  private boolean hasSidecar(Workload workload) {
+  boolean hasSidecar(Workload workload) {
     Node metadata = workload.pod().get("metadata");
     String key = "sidecar.istio.io/inject";
     Node own = metadata.get("labels", key).or(metadata.get("annotations", key));

@@ -76,11 +76,15 @@ final class Workloads {
     }
   }
 
+  static boolean isOneShot(Item pod) {
+    return pod.spec("restartPolicy").text().matches("Never|OnFailure")
+        || pod.node().get("metadata", "annotations", "helm.sh/hook").exists();
+  }
+
   /** Adds a pod to its owner; if the files lack that, the pods stand for it. */
   private void addPod(Item pod) {
     Node owner = owner(pod);
-    if (pod.spec("restartPolicy").text().matches("Never|OnFailure")
-        || pod.node().get("metadata", "annotations", "helm.sh/hook").exists()) {
+    if (isOneShot(pod)) {
       if (!owner.exists()) {
         notes.add(pod.node(), ONE_SHOT, pod.name());
       }

@@ -1,0 +1,170 @@
+package dev.cascade.cli.importer.manifest;
+
+import dev.cascade.cli.importer.draft.Keys;
+import dev.cascade.cli.importer.manifest.KubernetesObjects.Item;
+import dev.cascade.node.Quantity;
+import dev.cascade.scenario.RealWorkload;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Says how an experiment finds each workload's pods in the real cluster. */
+final class RealWorkloads {
+  /** Labels that controllers and injectors add, so that pods have them and templates do not. */
+  private static final Pattern ADDED =
+      Pattern.compile(
+          ".*(-hash|controller-uid|pod-name|pod-index|pod-template-generation)"
+              + "|(security|service|topology)\\.istio\\.io/.*|linkerd\\.io/.*");
+
+  /** The Job controller gives each of its pods this label. */
+  private static final String JOB_NAME = "job-name";
+
+  private record Pods(Item item, Map<String, String> labels) {}
+
+  private final List<Pods> all = new ArrayList<>();
+  private final ClusterNames names;
+
+  RealWorkloads(KubernetesObjects objects, Workloads workloads, ClusterNames names) {
+    this.names = names;
+    Stream.concat(workloads.running.stream(), workloads.stopped.stream())
+        .forEach(one -> all.add(new Pods(one.item(), labels(one.pod()))));
+    for (Item job : objects.all("Job", "CronJob")) {
+      Map<String, String> labels =
+          labels(job.spec("template").or(job.spec("jobTemplate", "spec", "template")));
+      labels.put(JOB_NAME, job.name());
+      all.add(new Pods(job, labels));
+    }
+    objects.all("Pod").stream()
+        .filter(Workloads::isOneShot)
+        .forEach(pod -> all.add(new Pods(pod, labels(pod.node()))));
+  }
+
+  private static Map<String, String> labels(Node pod) {
+    Map<String, String> labels = new TreeMap<>();
+    pod.get("metadata", "labels").entries().forEach((key, value) -> labels.put(key, value.text()));
+    labels.keySet().removeIf(ADDED.asMatchPredicate());
+    return labels;
+  }
+
+  /** Leaves a workload out if no selector tells its pods from all others in the files. */
+  void describe(Workload workload, boolean isMeshed) {
+    Item item = workload.item();
+    Node main = workload.main();
+    String limit = main.text("resources", "limits", "cpu");
+    try {
+      RealWorkload real =
+          new RealWorkload(
+              item.kind().toLowerCase(Locale.ROOT) + "/" + item.name(),
+              item.namespace().isEmpty() ? null : item.namespace(),
+              selector(workload),
+              main.text("name"),
+              limit.matches("0?") ? null : Quantity.parse(limit).cores(),
+              isMeshed || hasProxy(workload) || workload.program().isStore()
+                  ? null
+                  : httpPort(workload));
+      workload.service().real =
+          new Keys.Setting(
+              Keys.map(
+                  "object", real.object(),
+                  "namespace", real.namespace(),
+                  "selector", real.selector(),
+                  "container", real.container(),
+                  "cpuLimit", real.cpuLimit(),
+                  "httpPort", real.httpPort()),
+              item.node().origin());
+    } catch (IllegalArgumentException unusable) {
+      workload.service().real = null; // an audit says so where it matters
+    }
+  }
+
+  private static boolean hasProxy(Workload workload) {
+    return workload.pod().text("metadata", "annotations", "linkerd.io/inject").equals("enabled")
+        || workload.containers().stream()
+            .anyMatch(container -> container.text("name").matches("(istio|linkerd)-proxy"));
+  }
+
+  /** The workload's own selector, narrowed until no other pods match; empty if some always do. */
+  private String selector(Workload workload) {
+    Map<String, String> own = labels(workload.pod());
+    Set<String> keys = new LinkedHashSet<>(own.keySet());
+    Node given = workload.item().spec("selector");
+    if (given.get("matchLabels").exists() && given.items("matchExpressions").isEmpty()) {
+      keys.retainAll(given.get("matchLabels").entries().keySet());
+    }
+    for (Pods other : all) {
+      if (!other.item().equals(workload.item())
+          && other.item().isIn(workload.item().namespace())
+          && keys.stream().noneMatch(key -> differ(key, own, other))) {
+        Optional<String> telling =
+            Stream.concat(own.keySet().stream(), other.labels().keySet().stream())
+                .filter(key -> differ(key, own, other))
+                .findFirst();
+        if (telling.isEmpty()) {
+          return "";
+        }
+        keys.add(telling.get());
+      }
+    }
+    return keys.stream()
+        .map(key -> own.containsKey(key) ? key + "=" + own.get(key) : "!" + key)
+        .collect(Collectors.joining(","));
+  }
+
+  private static boolean differ(String key, Map<String, String> own, Pods other) {
+    return !Objects.equals(own.get(key), other.labels().get(key));
+  }
+
+  /** The only port that serves requests, if names or probes show that it speaks plain HTTP. */
+  private @Nullable Integer httpPort(Workload workload) {
+    List<Node> ports =
+        names.backends.stream()
+            .filter(backend -> backend.members.contains(workload))
+            .flatMap(backend -> Workload.ports(backend.item.spec()).stream())
+            .toList();
+    List<Integer> serving =
+        (ports.isEmpty() ? Workload.ports(workload.main()) : ports)
+            .stream().map(port -> number(workload, port)).distinct().toList();
+    if (serving.size() != 1 || serving.get(0) == 0) {
+      return null;
+    }
+    int port = serving.get(0);
+    List<String> signs = new ArrayList<>();
+    Stream.concat(ports.stream(), workload.main().items("ports").stream())
+        .filter(one -> number(workload, one) == port)
+        .forEach(one -> signs.addAll(List.of(one.text("name"), one.text("appProtocol"))));
+    for (String key : List.of("readinessProbe", "livenessProbe", "startupProbe")) {
+      Node probe = workload.main().get(key);
+      if (number(workload, probe.get("httpGet")) == port) {
+        signs.add(probe.text("httpGet", "scheme").equals("HTTPS") ? "https" : "http");
+      } else if (number(workload, probe.get("grpc")) == port) {
+        signs.add("grpc");
+      }
+    }
+    return signs.stream().anyMatch(sign -> sign.matches("http(-.*)?"))
+            && signs.stream().noneMatch(sign -> sign.matches(".*(grpc|https|http2|h2|tls).*"))
+        ? port
+        : null;
+  }
+
+  /** The pod's port that a port of a Service, a container or a probe means; 0 if none. */
+  private static int number(Workload workload, Node port) {
+    Node given = port.get("targetPort").or(port.get("containerPort")).or(port.get("port"));
+    return workload.containers().stream()
+        .flatMap(container -> container.items("ports").stream())
+        .filter(own -> given.exists() && own.text("name").equals(given.text()))
+        .map(own -> own.get("containerPort"))
+        .findFirst()
+        .orElse(given)
+        .count(0);
+  }
+}
