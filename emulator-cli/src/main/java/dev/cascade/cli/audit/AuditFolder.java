@@ -12,6 +12,7 @@ import dev.cascade.study.audit.Remedy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
 /**
  * The files of an audit: its result in four formats, and for each finding a scenario and a remedy.
@@ -46,12 +47,17 @@ public record AuditFolder(Path path, AuditReport report) {
 
   /** Writes all files. */
   public void write() {
+    List<ChaosMesh> experiments = ChaosMesh.of(report);
     try {
       for (int rank = 1; rank <= report.findings().size(); rank++) {
         Finding finding = report.findings().get(rank - 1);
         Files.writeString(path.resolve(scenarioName(rank)), finding.scenarioText());
         for (Remedy remedy : finding.remedies()) {
           Files.writeString(path.resolve(remedyName(rank)), remedy.valuesText());
+        }
+        String experiment = experiments.get(rank - 1).text();
+        if (experiment != null) {
+          Files.writeString(path.resolve(chaosName(rank)), experiment);
         }
       }
       Files.writeString(path.resolve(JSON), RunJson.text(json()));
@@ -66,6 +72,7 @@ public record AuditFolder(Path path, AuditReport report) {
   /** The report, with the paths of its files. */
   public ObjectNode json() {
     ObjectNode json = RunJson.MAPPER.valueToTree(report);
+    List<ChaosMesh> experiments = ChaosMesh.of(report);
     json.put("folder", path.toString());
     json.put("page", path.resolve(PAGE).toString());
     json.put("markdown", path.resolve(MARKDOWN).toString());
@@ -73,6 +80,9 @@ public record AuditFolder(Path path, AuditReport report) {
     for (int rank = 1; rank <= report.findings().size(); rank++) {
       ObjectNode finding = (ObjectNode) json.path("findings").path(rank - 1);
       finding.put("scenario", path.resolve(scenarioName(rank)).toString());
+      String reason = experiments.get(rank - 1).reason();
+      finding.put("chaosMesh", reason == null ? path.resolve(chaosName(rank)).toString() : null);
+      finding.put("chaosMeshNote", reason);
       for (JsonNode remedy : finding.path("remedies")) {
         ((ObjectNode) remedy).put("values", path.resolve(remedyName(rank)).toString());
       }

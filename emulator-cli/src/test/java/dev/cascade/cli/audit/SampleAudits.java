@@ -26,6 +26,7 @@ final class SampleAudits {
       "</script></details>\"><img src=x onerror=\"window.hostile=1\">\n# [a](b) ``` *c* @all \u0007";
 
   String name = "shop";
+  String systemText = "";
   @Nullable String inconclusive;
   boolean hasBaseline;
   List<Flow> flows = List.of(HOME, CART);
@@ -48,7 +49,7 @@ final class SampleAudits {
         50,
         80,
         hasBaseline,
-        "");
+        systemText);
   }
 
   static Trigger crash(String target) {
@@ -57,6 +58,10 @@ final class SampleAudits {
 
   /** A finding with every part, each of which names this part of the system. */
   static Finding finding(String part, @Nullable String change) {
+    return finding(part, change, crash(part));
+  }
+
+  static Finding finding(String part, @Nullable String change, Trigger trigger) {
     List<GuessedValue> guesses = List.of(new GuessedValue(part + ".cores", "2", "count", part));
     Remedy remedy =
         new Remedy(
@@ -72,7 +77,7 @@ final class SampleAudits {
     return new Finding(
         Kind.SPREADS,
         "Faults of " + part + " spread",
-        List.of(crash(part)),
+        List.of(trigger),
         List.of(new Harm(HOME, 0.6, 20, true, true, 50)),
         List.of(part),
         0,
