@@ -2,6 +2,7 @@ duration: 80
 warmup: 10
 trigger: 20
 slow: 0.9
+values: {slow-query: "1.84"}
 programs:
   db: {software: postgres}
   app:
@@ -9,8 +10,8 @@ programs:
     options: {processes: 12, listen: 100}
     endpoints:
       /: {sleep: 0.03}
-      # PostgreSQL answers 1.8 s later while the row is 0.
-      /item: {sleep: 0.02, port: $(db), sql: "SELECT pg_sleep(CASE n WHEN 0 THEN 1.84 ELSE 0.04 END) FROM stock WHERE id = 1"}
+      # PostgreSQL answers later while the row is 0.
+      /item: {sleep: 0.02, port: $(db), sql: "SELECT pg_sleep(CASE n WHEN 0 THEN $(slow-query) ELSE 0.04 END) FROM stock WHERE id = 1"}
 loads:
   home: {target: app, path: /, timeout: 3}
   items: {target: app, path: /item, timeout: 3}
@@ -20,7 +21,7 @@ variants:
   base: {}
   remedy:
     # uWSGI cannot limit one path, so HAProxy does.
-    programs:
+    programs: &proxy
       proxy:
         software: haproxy
         config: |
@@ -37,4 +38,6 @@ variants:
             server app 127.0.0.1:$(app) maxconn 6
           backend rest
             server app 127.0.0.1:$(app)
-    loads: {home: {target: proxy}, items: {target: proxy}}
+    loads: &through {home: {target: proxy}, items: {target: proxy}}
+  slower: {values: {slow-query: "3.64"}}
+  slower-remedy: {values: {slow-query: "3.64"}, programs: *proxy, loads: *through}

@@ -23,8 +23,10 @@ spec:
   load:
     - {name: home, executor: constant-arrival-rate, target: app, path: /, rate: 10/s, timeout: 3s}
     - {name: items, executor: constant-arrival-rate, target: app, path: /item, rate: 10/s, timeout: 3s}
-  # The trigger and the remedy of the first finding of ./cascade audit, unchanged.
+  # slower-remedy has the trigger and the remedy of the first finding of ./cascade audit.
   method:
     - {name: delay, at: 20s, action: delay, target: db, latency: 1.8s, duration: 10s}
   mitigations:
     - {name: remedy, set: {topology.app.endpoints.item.maxConcurrency: 6}}
+    - {name: slower, set: {method.delay.latency: 3.6s}}
+    - {name: slower-remedy, combine: [slower, remedy]}
