@@ -55,7 +55,10 @@ class ReadmeTest {
         typed.addAll(List.of("--dir", folder.toString()));
         assertThat(new Cli(folder).call(typed.toArray(String[]::new)).code()).isZero();
       } else {
-        assertThat(Path.of(scenario(command.get(1)))).isRegularFile();
+        boolean isUsersOwn = command.get(1).contains("/");
+        assertThat(isUsersOwn || Files.isRegularFile(Path.of(scenario(command.get(1)))))
+            .as("%s", command)
+            .isTrue();
         // Options are parsed before the scenario is read, so a missing file spares the runs.
         typed.set(1, folder.resolve("missing.yaml").toString());
         assertThat(new Cli(folder).call(typed.toArray(String[]::new)).err())
