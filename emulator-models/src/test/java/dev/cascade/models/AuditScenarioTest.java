@@ -119,6 +119,39 @@ class AuditScenarioTest {
   }
 
   @Test
+  void seesVirtualUsersWhoHang() {
+    String users =
+        SHOP.replace("executor: constant-arrival-rate", "executor: constant-vus")
+            .replace("rate: 10/s, timeout: 2s", "vus: 2, thinkTime: 100ms")
+            .replace("timeout: 5s", "timeout: none");
+
+    AuditReport report = run(Audit.of(emulation(users)).remedies(0).budget(25));
+
+    assertThat(report.experiments())
+        .filteredOn(row -> row.words().equals("web stands still for 45s"))
+        .singleElement()
+        .extracting(AuditReport.Row::kind)
+        .isEqualTo(Kind.DIRECT);
+    assertThat(emulation(report.findings().get(0).scenarioText()).withSeed(777).run().verdict())
+        .isEqualTo(Verdict.PASS);
+  }
+
+  @Test
+  void slowerSystemWithAnotherPathKeepsItsFindingsAndIsNotWorse() {
+    String changed =
+        SHOP.replace("path: /cart", "path: /basket")
+            .replace("name: home, path: /, hold: 2ms", "name: home, path: /, hold: 150ms");
+
+    AuditReport report = run(Audit.of(emulation(changed)).against(emulation(SHOP)));
+
+    assertThat(report.findings())
+        .extracting(Finding::kind)
+        .containsExactly(Kind.SPREADS, Kind.DIRECT, Kind.DIRECT);
+    assertThat(report.regressions()).isEmpty();
+    assertThat(report.inconclusive()).isNull();
+  }
+
+  @Test
   void systemThatFailsByItselfIsNotAudited() {
     AuditReport report =
         run(Audit.of(emulation(SHOP, "topology.stock.endpoints.0.errorRate: 90%")));

@@ -16,8 +16,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -120,6 +119,10 @@ public final class Audit {
     private List<Flow> flows = List.of();
     private List<String> properties = List.of();
     private @Nullable String inconclusive;
+
+    /** The first reason why an experiment has no result; null if all have one. */
+    private @Nullable String gap;
+
     private int findingRuns;
 
     Search(Lab lab) {
@@ -140,10 +143,10 @@ public final class Audit {
                 .map(problem -> "The baseline cannot be compared: " + problem)
                 .orElse(null);
         if (inconclusive == null && usual != null && before != null && usual.problem() == null) {
-          if (usual.flows().stream().noneMatch(counts -> before.of(counts.flow()) != null)) {
+          if (usual.flows().stream().noneMatch(counts -> before.like(counts.flow()) != null)) {
             inconclusive =
-                "The baseline cannot be compared: it has no load and path in common with the scenario.";
-          } else if (isBroken(usual, before)) {
+                "The baseline cannot be compared: it has no path in common with the scenario.";
+          } else if (isBroken(old)) {
             return report(List.of(broken(usual, before)));
           }
         }
@@ -158,7 +161,7 @@ public final class Audit {
               .map(PropertySpec::name)
               .filter(name -> !usual.violated().contains(name))
               .toList();
-      noteProperties(usual);
+      noteBlindSpots(usual);
       experiment();
       confirm(
           old == null || inconclusive != null ? null : new BaselineCheck(lab, subject, old, flows));
@@ -187,25 +190,17 @@ public final class Audit {
               .formatted(Math.round(100 * failed / requests));
     }
 
-    /**
-     * Whether the system fails by itself where its baseline did not; slower alone is no failure.
-     */
-    private boolean isBroken(Observation usual, Observation before) {
-      Set<String> known =
-          Objects.requireNonNull(baseline).scenario().properties().stream()
-              .map(PropertySpec::name)
-              .collect(Collectors.toCollection(TreeSet::new));
-      return usual.violated().stream()
-              .anyMatch(name -> known.contains(name) && !before.violated().contains(name))
-          || usual.flows().stream()
-              .anyMatch(
-                  counts ->
-                      counts.failedShare()
-                          > 0.05
-                              + 2
-                                  * Optional.ofNullable(before.of(counts.flow()))
-                                      .map(Observation.Counts::failedShare)
-                                      .orElse(0.0));
+    /** Whether the system fails by itself, with every seed, where its baseline does not. */
+    private boolean isBroken(Subject old) {
+      return LongStream.rangeClosed(lab.seed, lab.seed + WeakSpots.FURTHER_SEEDS)
+          .allMatch(
+              seed -> {
+                Observation usual = lab.usual(subject, seed);
+                Observation before = lab.usual(old, seed);
+                return usual != null
+                    && before != null
+                    && BaselineCheck.failsMore(usual, before, old);
+              });
     }
 
     private Finding broken(Observation usual, Observation before) {
@@ -220,7 +215,7 @@ public final class Audit {
       flows = usual.flows().stream().map(Observation.Counts::flow).toList();
       notTried.add("All faults: the system fails without any.");
       String sentence =
-          "Without any fault, up to %d %% of a path's requests fail%s. The baseline is healthy."
+          "Without any fault, up to %d %% of a path's requests fail%s. That is not so in the baseline."
               .formatted(
                   Math.round(
                       100
@@ -251,7 +246,28 @@ public final class Audit {
           "new");
     }
 
-    private void noteProperties(Observation usual) {
+    private void noteBlindSpots(Observation usual) {
+      List<String> rare =
+          usual.flows().stream()
+              .filter(
+                  counts ->
+                      counts.total() * Timetable.FAULT
+                          < 2 * Harm.MIN_REQUESTS * Timetable.BUCKET * counts.ended().size())
+              .map(counts -> counts.flow().words(flows))
+              .toList();
+      if (!rare.isEmpty()) {
+        notTried.add("Harm to %s: too few requests to see it.".formatted(FindingWords.list(rare)));
+      }
+      List<String> unasked =
+          subject.outline.parts.values().stream()
+              .filter(part -> subject.outline.isConnected(part) && !subject.outline.isCalled(part))
+              .map(Part::label)
+              .toList();
+      if (!unasked.isEmpty()) {
+        notTried.add(
+            "Harm to the work of %s, unless a property measures it: no request waits for it."
+                .formatted(FindingWords.list(unasked)));
+      }
       if (!usual.violated().isEmpty()) {
         notTried.add(
             "Judging by %s: violated without any fault."
@@ -309,36 +325,59 @@ public final class Audit {
       if (done.size() < all.size()) {
         notTried.add(
             0,
-            "%d of %d experiments: the budget ended. Maybe raise it?"
-                .formatted(all.size() - done.size(), all.size()));
-        undecided();
+            "%d of %d experiments: %s."
+                .formatted(all.size() - done.size(), all.size(), lab.whySpent()));
+        undecided(lab.whySpent());
+      }
+      if (done.stream().anyMatch(effect -> effect.observation().endedEarly())) {
+        undecided("a run did not come to its end");
       }
     }
 
-    private void undecided() {
-      if (baseline != null && inconclusive == null) {
-        inconclusive =
-            "The budget ended before all experiments were compared with the baseline. Maybe raise it?";
-      }
+    private void undecided(String reason) {
+      gap = gap == null ? reason : gap;
     }
 
     private void confirm(@Nullable BaselineCheck check) {
       stage("smallest triggers, and further seeds");
-      for (Map.Entry<WeakSpots.Mechanism, List<Effect>> group : weakSpots.ranked(effects)) {
+      List<Map.Entry<WeakSpots.Mechanism, List<Effect>>> groups = weakSpots.ranked(effects);
+      Map<Spot, List<Effect>> members = new LinkedHashMap<>();
+      for (Map.Entry<WeakSpots.Mechanism, List<Effect>> group : groups) {
         List<Effect> worse = new ArrayList<>();
         BaselineCheck.Verdict verdict =
             check == null ? BaselineCheck.Verdict.KNOWN : check.of(group.getValue(), worse);
-        Spot spot = weakSpots.confirm(group.getKey(), worse.isEmpty() ? group.getValue() : worse);
-        if (verdict == BaselineCheck.Verdict.UNDECIDED || (spot == null && lab.isSpent())) {
-          undecided();
+        List<Effect> shown = worse.isEmpty() ? group.getValue() : worse;
+        Spot spot = weakSpots.confirm(group.getKey(), shown);
+        // An outage that is grave with only some seeds is still an outage with all.
+        WeakSpots.Mechanism plain = weakSpots.mechanism(shown.get(0), Kind.DIRECT);
+        if (spot == null
+            && group.getKey().kind() != Kind.DIRECT
+            && (!worse.isEmpty()
+                || groups.stream().noneMatch(other -> other.getKey().equals(plain)))) {
+          spot = weakSpots.confirm(plain, shown.subList(0, 1));
+        }
+        if (verdict == BaselineCheck.Verdict.UNDECIDED
+            || (spot == null && (lab.isSpent() || !worse.isEmpty()))) {
+          undecided(
+              lab.isSpent()
+                  ? lab.whySpent()
+                  : "it is open whether it is worse if " + shown.get(0).disturbance().clauses());
         }
         if (spot != null) {
-          spots.add(spot);
-          group.getValue().forEach(member -> ranks.put(member.disturbance(), spots.size()));
-          if (verdict == BaselineCheck.Verdict.NEW || verdict == BaselineCheck.Verdict.WORSE) {
+          members.put(spot, group.getValue());
+          if (!worse.isEmpty()) {
             changes.put(spot, verdict.name().toLowerCase(Locale.ROOT));
           }
         }
+      }
+      members.keySet().stream().sorted(Comparator.comparing(Spot::kind)).forEach(spots::add);
+      members.forEach(
+          (spot, all) ->
+              all.forEach(member -> ranks.put(member.disturbance(), spots.indexOf(spot) + 1)));
+      if (inconclusive == null && gap != null && (baseline != null || spots.isEmpty())) {
+        inconclusive =
+            "Not all experiments were decided: %s.%s"
+                .formatted(gap, gap.contains("budget") ? " Maybe raise it?" : "");
       }
     }
 
@@ -355,7 +394,7 @@ public final class Audit {
                       worst.disturbance().triggers().get(0).target().replace("zone:", "")))
           .ifPresent(rooms::add);
       if (rooms.isEmpty() && lab.isSpent()) {
-        notTried.add(0, "The headroom: the budget ended.");
+        notTried.add(0, "The headroom: " + lab.whySpent() + ".");
       }
     }
 

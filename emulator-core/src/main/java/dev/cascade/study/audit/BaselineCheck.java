@@ -1,8 +1,10 @@
 package dev.cascade.study.audit;
 
+import dev.cascade.property.PropertySpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -27,6 +29,16 @@ final class BaselineCheck {
     this.lab = lab;
     this.now = now;
     this.old = old;
+    Observation before = Objects.requireNonNull(lab.usual(old, lab.seed));
+    Map<Flow, Flow> oldFlows = new TreeMap<>();
+    for (Flow flow : flows) {
+      Optional.ofNullable(before.like(flow)).ifPresent(counts -> oldFlows.put(flow, counts.flow()));
+    }
+    oldFlows.forEach(
+        (flow, oldFlow) ->
+            oldNames.put(
+                flow.load(),
+                old.scenario().entry(flow.load()).isPresent() ? flow.load() : oldFlow.load()));
     List<String> gone = new ArrayList<>(old.outline.parts.keySet());
     gone.removeAll(now.outline.parts.keySet());
     for (String name : now.outline.parts.keySet()) {
@@ -34,11 +46,11 @@ final class BaselineCheck {
         gone.stream()
             .filter(
                 other ->
-                    flows.stream()
+                    oldFlows.entrySet().stream()
                         .allMatch(
                             flow ->
-                                old.outline.usedBy(flow).contains(other)
-                                    == now.outline.usedBy(flow).contains(name)))
+                                old.outline.usedBy(flow.getValue()).contains(other)
+                                    == now.outline.usedBy(flow.getKey()).contains(name)))
             .findFirst()
             .ifPresent(
                 other -> {
@@ -49,7 +61,7 @@ final class BaselineCheck {
     }
   }
 
-  /** Whether an undisturbed run violates or fails clearly more than another. */
+  /** Whether an undisturbed run violates or fails clearly more than another, or is far slower. */
   static boolean isUnhealthier(Observation after, Observation before) {
     return after.problem() != null
         || !before.violated().containsAll(after.violated())
@@ -58,13 +70,33 @@ final class BaselineCheck {
                 counts -> {
                   Observation.Counts usual = before.of(counts.flow());
                   return usual != null
-                      && (Harm.of(counts, usual, false) != null
+                      && (counts.slowSeconds() > 2 * usual.slowSeconds()
                           || counts.failedShare()
                               > usual.failedShare()
                                   + 0.01
                                   + 4
                                       * Math.sqrt(
                                           usual.failedShare() / Math.max(1, usual.total())));
+                });
+  }
+
+  /**
+   * Whether an undisturbed run violates or fails far more than the old system's; slower is no
+   * failure.
+   */
+  static boolean failsMore(Observation now, Observation before, Subject old) {
+    return old.scenario().properties().stream()
+            .map(PropertySpec::name)
+            .anyMatch(name -> now.violated().contains(name) && !before.violated().contains(name))
+        || now.flows().stream()
+            .anyMatch(
+                counts -> {
+                  double usual =
+                      Optional.ofNullable(before.like(counts.flow()))
+                          .map(Observation.Counts::failedShare)
+                          .orElse(0.0);
+                  return counts.failedShare() > 0.05 + 2 * usual
+                      && counts.failedShare() * counts.total() >= Harm.MIN_REQUESTS;
                 });
   }
 
@@ -90,12 +122,16 @@ final class BaselineCheck {
         : isUndecided ? Verdict.UNDECIDED : Verdict.KNOWN;
   }
 
-  /** Whether it is worse with every seed; empty if the budget is spent. */
+  /** Whether it is worse with every seed; empty if that cannot be told. */
   private Optional<Boolean> isWorse(Disturbance disturbance) {
     for (long seed = lab.seed; seed <= lab.seed + WeakSpots.FURTHER_SEEDS; seed++) {
       Effect after = lab.effect(now, disturbance, seed);
       Effect before = lab.effect(old, disturbance.renamed(oldNames), seed);
-      if (after == null || before == null) {
+      // A zone, a node or a load of another name says nothing about the old system.
+      if (after == null
+          || before == null
+          || before.observation().endedEarly()
+          || (!before.isValid() && disturbance.parts().isEmpty())) {
         return Optional.empty();
       }
       if (!(before.isValid() ? after.isWorseThan(before) : after.kind() != null)) {

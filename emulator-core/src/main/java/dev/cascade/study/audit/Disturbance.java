@@ -1,5 +1,6 @@
 package dev.cascade.study.audit;
 
+import dev.cascade.node.Reference;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -64,7 +65,15 @@ record Disturbance(Family family, List<String> parts, List<Trigger> triggers) {
         family,
         parts.stream().map(part -> names.getOrDefault(part, part)).toList(),
         triggers.stream()
-            .map(one -> one.at(names.getOrDefault(one.target(), one.target())))
+            .map(
+                one ->
+                    one.at(
+                        names.getOrDefault(
+                            one.target(),
+                            one.target()
+                                .replaceFirst(
+                                    "^[^/]+",
+                                    names.getOrDefault(Reference.owner(one.target()), "$0")))))
             .toList());
   }
 

@@ -50,6 +50,18 @@ final class Disturbances {
       notTried.add("More load, and the headroom: no load has an arrival rate.");
     } else {
       all.add(burst);
+      List<String> fixed =
+          outline.loads().stream()
+              .map(CallSite::caller)
+              .filter(
+                  name ->
+                      burst.triggers().stream().noneMatch(trigger -> trigger.target().equals(name)))
+              .toList();
+      if (!fixed.isEmpty()) {
+        notTried.add(
+            "More load from %s, also for the headroom: only arrival rates are raised."
+                .formatted(FindingWords.list(fixed)));
+      }
     }
     // A small budget then reaches every part, with the faults that surprise most often.
     all.sort(

@@ -1,8 +1,10 @@
 package dev.cascade.study.audit;
 
+import dev.cascade.property.PropertySpec;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -11,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param kind null if it is no finding
  * @param violated the properties that it violates, and the undisturbed run does not
+ * @param held the properties that neither run violates
  * @param length the time from the triggers' start to the end of its run
  * @param outlasts the time for which a flow stayed seriously harmed after the triggers' end
  * @param lastsToEnd whether that was so until the run ended
@@ -21,6 +24,7 @@ record Effect(
     @Nullable Kind kind,
     List<Harm> harms,
     List<String> violated,
+    List<String> held,
     int length,
     int outlasts,
     boolean lastsToEnd,
@@ -78,9 +82,13 @@ record Effect(
         kind,
         harms,
         violated,
+        subject.scenario().properties().stream()
+            .map(PropertySpec::name)
+            .filter(name -> !seen.violated().contains(name) && !usual.violated().contains(name))
+            .toList(),
         length,
         outlasts,
-        seriousUntil >= length,
+        seriousUntil >= length - (length > Timetable.LONG_RECOVERY ? Timetable.RECOVERY : 0),
         lost / requests,
         seen);
   }
@@ -143,24 +151,61 @@ record Effect(
     return harmsAs(asked).stream().mapToDouble(Harm::worstShare).max().orElse(0);
   }
 
-  /** Whether it is a finding that another system's result of the same experiment is clearly not. */
-  boolean isWorseThan(Effect other) {
-    if (kind == null || other.kind == Kind.METASTABLE) {
-      return kind != null
-          && harms.stream()
-              .anyMatch(harm -> other.lost(harm.flow()) == 0 && harm.lostSeconds() > WORSE_SECONDS);
-    }
-    return kind == Kind.METASTABLE
-        || (other.kind == null && other.harms.isEmpty() && harms.isEmpty())
+  /**
+   * Whether harm was left when the run ended, or came back after the trigger, as in a crash loop.
+   */
+  boolean isUnsettled() {
+    return lastsToEnd
         || harms.stream()
+            .anyMatch(
+                harm ->
+                    (harm.untilSeconds() >= length && outlasts > 0)
+                        || relapses(Objects.requireNonNull(observation.of(harm.flow()))));
+  }
+
+  private boolean relapses(Observation.Counts counts) {
+    boolean wasCalm = false;
+    for (int bucket = disturbance.seconds() / Timetable.BUCKET;
+        bucket < counts.ended().size() && disturbance.seconds() > 0;
+        bucket++) {
+      if (wasCalm
+          && counts.bad(bucket) >= Math.max(Harm.MIN_REQUESTS, counts.ended().get(bucket) / 2)) {
+        return true;
+      }
+      wasCalm |= counts.bad(bucket) == 0 && counts.ended().get(bucket) >= Harm.MIN_REQUESTS;
+    }
+    return false;
+  }
+
+  /**
+   * Whether it is a finding, and clearly worse than another system's result of the same experiment.
+   * A milder kind may shed requests that the graver one served; it only must not harm further
+   * flows.
+   */
+  boolean isWorseThan(Effect other) {
+    if (kind == null) {
+      return false;
+    }
+    int graver = other.kind == null ? 1 : other.kind.compareTo(kind);
+    List<Harm> common =
+        harms.stream().filter(harm -> other.observation.like(harm.flow()) != null).toList();
+    if (graver < 0) {
+      return common.stream()
+          .anyMatch(harm -> other.lost(harm.flow()) == 0 && harm.lostSeconds() > WORSE_SECONDS);
+    }
+    return (graver > 0 && (kind == Kind.METASTABLE || common.size() < harms.size()))
+        || (kind == Kind.METASTABLE && lastsToEnd && !other.lastsToEnd)
+        || !Collections.disjoint(violated, other.held)
+        || common.stream()
             .anyMatch(
                 harm ->
                     harm.lostSeconds() > WORSE_FACTOR * other.lost(harm.flow()) + WORSE_SECONDS);
   }
 
   private double lost(Flow flow) {
+    Observation.Counts own = observation.like(flow);
     return harms.stream()
-        .filter(harm -> harm.flow().equals(flow))
+        .filter(harm -> own != null && harm.flow().equals(own.flow()))
         .mapToDouble(Harm::lostSeconds)
         .sum();
   }

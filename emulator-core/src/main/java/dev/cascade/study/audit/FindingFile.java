@@ -45,6 +45,7 @@ final class FindingFile {
           condition(
               Objects.requireNonNull(effect.observation().of(usual.flow())),
               usual,
+              lab.times.start(),
               from / Timetable.BUCKET);
       if (subject.scenario().properties().stream()
           .noneMatch(property -> property.name().equals(name))) {
@@ -76,9 +77,20 @@ final class FindingFile {
 
   /** A limit a third of the way from the usual share to that of the worst window. */
   private static String condition(
-      Observation.Counts counts, Observation.Counts usual, int firstBucket) {
+      Observation.Counts counts, Observation.Counts usual, int start, int firstBucket) {
     double failed = worst(counts, counts.failed(), firstBucket);
     double slow = worst(counts, counts.slow(), firstBucket);
+    double missing = worst(counts, counts.missing(), firstBucket);
+    if (missing > Math.max(failed, slow)) {
+      double perWindow = (double) Harm.WINDOW * usual.total() / usual.ended().size();
+      // The first window after the warm-up is not full yet.
+      return String.format(
+          Locale.ROOT,
+          "seconds() < %d.0 || increase('%s}', '10s') > %.1f",
+          start,
+          counts.requests(),
+          perWindow * (1 - missing / 2));
+    }
     if (failed - usual.failedShare() >= (slow - usual.badShare()) / 2) {
       return String.format(
           Locale.ROOT,

@@ -33,7 +33,7 @@ final class FindingWords {
           switch (spot.family()) {
             case WHOLE ->
                 !spot.needsPart()
-                    ? "A slow " + name + " does harm"
+                    ? "Faults of " + name + " reach users"
                     : part != null && part.replicas() > 1
                         ? "Requests depend on " + name
                         : name + " is a single point of failure";
@@ -65,7 +65,7 @@ final class FindingWords {
       sentences.add(
           (effect.lastsToEnd()
                   ? "It has not recovered %s after the trigger."
-                  : "It recovers %s after the trigger.")
+                  : "The outage is last seen %s after the trigger.")
               .formatted(Timetable.text(effect.outlasts())));
     }
     Observation seen = effect.observation();
@@ -105,7 +105,8 @@ final class FindingWords {
       sentences.add("It violates " + list(effect.violated()) + ".");
     }
     sentences.add(
-        "Proved with %d seeds, each also run without the trigger.".formatted(spot.seeds().size()));
+        "The cause is proved: %d seeds, each with and without the trigger."
+            .formatted(spot.seeds().size()));
     return sentences;
   }
 
@@ -118,8 +119,13 @@ final class FindingWords {
     String how =
         harms.stream().allMatch(Harm::isFailure)
             ? "fail"
-            : harms.stream().noneMatch(Harm::isFailure) ? "are slow" : "fail or are slow";
+            : harms.stream().noneMatch(this::hasFailures) ? "are slow" : "fail or are slow";
     return "up to %d %% of the %s %s".formatted(Math.round(100 * worst.worstShare()), whose, how);
+  }
+
+  private boolean hasFailures(Harm harm) {
+    Observation.Counts counts = spot.smallest().observation().of(harm.flow());
+    return counts != null && counts.failedShare() > 0;
   }
 
   static String list(List<String> words) {

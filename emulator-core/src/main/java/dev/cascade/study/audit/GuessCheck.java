@@ -84,7 +84,7 @@ final class GuessCheck {
   private static boolean isGone(Spot spot, Effect effect) {
     Kind kind = spot.kind();
     return switch (kind) {
-      case METASTABLE -> !effect.lastsToEnd();
+      case METASTABLE -> !effect.isUnsettled();
       case SPREADS -> !effect.spreads();
       case DIRECT ->
           effect.kind() == null || effect.lostSeconds() < 0.6 * spot.smallest().lostSeconds();

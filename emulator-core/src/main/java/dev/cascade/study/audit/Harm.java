@@ -23,8 +23,8 @@ public record Harm(
   /** Harm takes this share of 10 s, and this many requests beyond four deviations of the usual. */
   private static final double MIN_SHARE = 0.05;
 
-  private static final int MIN_REQUESTS = 5;
-  private static final int DEVIATIONS = 4;
+  static final int MIN_REQUESTS = 5;
+  static final int DEVIATIONS = 4;
 
   /** The buckets of one window. */
   static final int WINDOW = 2;

@@ -33,7 +33,7 @@ final class Lab {
 
   private final Runner runner;
   private final Map<Run, Observation> seen = new LinkedHashMap<>();
-  private @Nullable Observation standard;
+
   private int limit;
   private int runs;
 
@@ -57,13 +57,17 @@ final class Lab {
     return runs >= limit || runner.isStopped() || runner.isOutOfTime();
   }
 
-  /** The undisturbed run of a system; null if the budget is spent. The first says what is slow. */
+  /** The reason why no further run is done, as a clause. */
+  String whySpent() {
+    return runner.isStopped() || runner.isOutOfTime()
+        ? "the audit was stopped"
+        : "the budget ended";
+  }
+
+  /** The undisturbed run of a system; null if the budget is spent. */
   @Nullable Observation usual(Subject subject, long itsSeed) {
     Run run = undisturbed(subject, itsSeed);
     observe(List.of(run));
-    if (standard == null) {
-      standard = seen.get(run);
-    }
     return seen.get(run);
   }
 
@@ -102,7 +106,9 @@ final class Lab {
           some.stream()
               .filter(
                   trial ->
-                      judged(run(trial, Timetable.RECOVERY)).filter(Effect::lastsToEnd).isPresent())
+                      judged(run(trial, Timetable.RECOVERY))
+                          .filter(Effect::isUnsettled)
+                          .isPresent())
               .toList();
       observe(lasting.stream().map(trial -> run(trial, Timetable.LONG_RECOVERY)).toList());
       for (Trial trial : some) {
@@ -166,7 +172,16 @@ final class Lab {
             run.length()));
   }
 
+  /**
+   * A system's undisturbed run with the first seed says what is slow in all others, so it is first.
+   */
   private void observe(List<Run> wanted) {
+    run(wanted.stream().map(run -> undisturbed(run.subject(), seed)).toList());
+    run(wanted.stream().filter(run -> seen.containsKey(undisturbed(run.subject(), seed))).toList());
+  }
+
+  private void run(List<Run> wanted) {
+    List<@Nullable Observation> standards = new ArrayList<>();
     List<Run> begun = new ArrayList<>();
     List<Variant> variants = new ArrayList<>();
     for (Run run : wanted) {
@@ -177,13 +192,14 @@ final class Lab {
               run.disturbance().triggers().isEmpty() ? "undisturbed" : run.disturbance().words();
           variants.add(new Variant(name, any -> emulation.withSeed(run.seed())));
           begun.add(run);
+          standards.add(seen.get(undisturbed(run.subject(), seed)));
           runs++;
         } catch (ScenarioException unfit) {
           seen.put(run, Observation.failed(unfit.problems().get(0).message()));
         }
       }
     }
-    Observation usual = standard;
+
     if (!begun.isEmpty()) {
       try (Batch<Observation> batch =
           runner.start(
@@ -191,7 +207,9 @@ final class Lab {
               List.of(seed),
               Evaluation.of(
                   Observation.class,
-                  (variant, result) -> Observation.of(result, times.start(), usual)))) {
+                  (variant, result) ->
+                      Observation.of(
+                          result, times.start(), standards.get(variants.indexOf(variant)))))) {
         batch.forEach(finished -> seen.put(begun.get(finished.index()), finished.value()));
       }
     }

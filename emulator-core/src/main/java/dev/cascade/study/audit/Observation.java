@@ -16,6 +16,7 @@ import dev.cascade.run.result.Episode;
 import dev.cascade.run.result.Resource;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -46,6 +47,7 @@ record Observation(
 
   private static final double SLOW_SECONDS = 0.1;
   private static final int MAX_EVENTS = 20;
+  private static final String CUT_SHORT = "the run ended by ";
 
   /**
    * The requests of a flow that ended in each bucket from the start of the triggers.
@@ -53,6 +55,7 @@ record Observation(
    * @param requests the selector of their counter, without its closing brace
    * @param durations the same for their histogram
    * @param slowSeconds the duration from which they count as slow
+   * @param missing requests that hung or were never sent; they count among those that ended too
    */
   record Counts(
       Flow flow,
@@ -61,10 +64,11 @@ record Observation(
       double slowSeconds,
       List<Integer> ended,
       List<Integer> failed,
-      List<Integer> slow) {
+      List<Integer> slow,
+      List<Integer> missing) {
     /** A lower bound on the failed or slow requests of a bucket: a request may be both. */
     int bad(int bucket) {
-      return Math.max(failed.get(bucket), slow.get(bucket));
+      return Math.max(failed.get(bucket), slow.get(bucket)) + missing.get(bucket);
     }
 
     int total() {
@@ -92,7 +96,7 @@ record Observation(
    */
   static Observation of(RunResult result, int start, @Nullable Observation usual) {
     if (!result.end().ending().isWhole()) {
-      return failed("the run ended by " + result.end().ending().word());
+      return failed(CUT_SHORT + result.end().ending().word());
     }
     if (!result.findings().missedFaults().isEmpty()) {
       return failed(result.findings().missedFaults().get(0).reason());
@@ -186,6 +190,7 @@ record Observation(
             slowSeconds,
             new ArrayList<>(),
             new ArrayList<>(),
+            new ArrayList<>(),
             new ArrayList<>());
     long last = Duration.ofNanos(store.timeNanos(store.ticks() - 1)).toSeconds();
     for (int time = start; time + Timetable.BUCKET <= last; time += Timetable.BUCKET) {
@@ -209,7 +214,35 @@ record Observation(
                       .mapToLong(one -> one.countAbove((long) (slowSeconds * 1e9), after, until))
                       .sum());
     }
+    counts.missing().addAll(Collections.nCopies(counts.ended().size(), 0));
+    if (usual != null) {
+      addMissing(counts, usual);
+    }
     return counts;
+  }
+
+  /**
+   * Virtual users ask less of a system that hangs, so that few requests fail. Requests at a rate
+   * end sooner or later, which keeps their total as usual.
+   */
+  private static void addMissing(Counts counts, Counts usual) {
+    int buckets = usual.ended().size();
+    double mean = (double) usual.total() / buckets;
+    double expected = mean * counts.ended().size();
+    int drift =
+        Harm.sum(usual.ended(), 0, buckets / 2)
+            - Harm.sum(usual.ended(), buckets - buckets / 2, buckets);
+    boolean isSteady = Math.abs(drift) <= Harm.DEVIATIONS * Math.sqrt(usual.total());
+    double deviation = Math.sqrt(expected * (1 + (double) counts.ended().size() / buckets));
+    if (isSteady && expected - counts.total() > Harm.DEVIATIONS * deviation) {
+      for (int bucket = 0; bucket < counts.ended().size(); bucket++) {
+        int missing = (int) (mean - counts.ended().get(bucket));
+        if (missing > Math.min(mean / 2, Harm.DEVIATIONS * Math.sqrt(mean))) {
+          counts.missing().set(bucket, missing);
+          counts.ended().set(bucket, counts.ended().get(bucket) + missing);
+        }
+      }
+    }
   }
 
   private static String selector(List<? extends Series> series, Flow flow) {
@@ -217,6 +250,18 @@ record Observation(
         ? ""
         : "%s{load=\"%s\",path=\"%s\""
             .formatted(series.get(0).key().name(), flow.load(), flow.path());
+  }
+
+  /** Whether a limit or a defect ended the run, so that its result is unknown. */
+  boolean endedEarly() {
+    return problem != null && problem.startsWith(CUT_SHORT);
+  }
+
+  /** The counts of another system's flow, also if its load has another name here. */
+  @Nullable Counts like(Flow flow) {
+    List<Counts> ofPath =
+        flows.stream().filter(counts -> counts.flow().path().equals(flow.path())).toList();
+    return ofPath.size() == 1 ? ofPath.get(0) : of(flow);
   }
 
   @Nullable Counts of(Flow flow) {

@@ -37,6 +37,7 @@ final class Outline {
 
   final Set<String> zones = new TreeSet<>();
 
+  private final Map<CallSite, Set<String>> usedBySite = new LinkedHashMap<>();
   private final Scenario scenario;
   private final SystemGraph graph;
   private final Map<Ask, Set<Ask>> reached = new LinkedHashMap<>();
@@ -156,21 +157,14 @@ final class Outline {
 
   /** The parts that a call's requests may pass. */
   Set<String> usedBy(CallSite site) {
+    return usedBySite.computeIfAbsent(site, this::findUsedBy);
+  }
+
+  private Set<String> findUsedBy(CallSite site) {
     Set<String> used = new TreeSet<>();
     asks(site).forEach(ask -> used.addAll(names(reach(ask))));
     cacheOf(site).ifPresent(used::add);
     return used;
-  }
-
-  /** Whether a flow's requests may make a call. */
-  boolean makes(Flow flow, CallSite site) {
-    if (site.isLoad()) {
-      return site.caller().equals(flow.load());
-    }
-    return loads().stream()
-        .filter(load -> load.caller().equals(flow.load()))
-        .flatMap(load -> reach(new Ask(load.target(), flow.path())).stream())
-        .anyMatch(ask -> serves(site, ask));
   }
 
   /** The parts that answer a call themselves. */
@@ -217,6 +211,16 @@ final class Outline {
   /** Whether requests reach a part; an autoscaler, for one, gets none. */
   boolean isCalled(Part part) {
     return calls.stream().anyMatch(site -> usedBy(site).contains(part.name()));
+  }
+
+  /** The peak rate of requests for a call's target and path; 1 if the loads do not tell. */
+  double perSecond(CallSite site) {
+    double rate =
+        graph.demandsOn(site.target()).stream()
+            .filter(demand -> demand.path().equals(site.path()))
+            .mapToDouble(Demand::perSecond)
+            .sum();
+    return rate > 0 ? rate : 1;
   }
 
   /** The parts that a part calls, directly or through others. */

@@ -1,5 +1,7 @@
 package dev.cascade.study.audit;
 
+import dev.cascade.random.DurationText;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,12 +18,16 @@ final class Pairs {
   static List<Disturbance> of(List<Disturbance> harmless, Outline outline, List<String> notTried) {
     Map<String, Disturbance> chosen = new LinkedHashMap<>();
     harmless.forEach(
-        one -> chosen.putIfAbsent(one.family() + " " + one.parts() + " " + isSlow(one), one));
+        one ->
+            chosen.merge(
+                one.family() + " " + one.parts() + " " + isSlow(one),
+                one,
+                (first, next) -> delay(next) > delay(first) ? next : first));
     List<Disturbance> singles = List.copyOf(chosen.values());
-    Map<Disturbance, Integer> scores = new LinkedHashMap<>();
+    Map<Disturbance, Double> scores = new LinkedHashMap<>();
     for (int i = 0; i < singles.size(); i++) {
       for (Disturbance other : singles.subList(i + 1, singles.size())) {
-        int score =
+        double score =
             Math.max(score(singles.get(i), other, outline), score(other, singles.get(i), outline));
         if (score > 0) {
           scores.put(singles.get(i).and(other), score);
@@ -34,7 +40,7 @@ final class Pairs {
               .formatted(scores.size() - MAX_PAIRS));
     }
     return scores.keySet().stream()
-        .sorted(Comparator.comparing(pair -> -scores.getOrDefault(pair, 0)))
+        .sorted(Comparator.comparing(pair -> -scores.getOrDefault(pair, 0.0)))
         .limit(MAX_PAIRS)
         .toList();
   }
@@ -44,10 +50,20 @@ final class Pairs {
   }
 
   /** The strength of the link between two experiments; 0 for none. */
-  private static int score(Disturbance one, Disturbance other, Outline outline) {
+  private static double score(Disturbance one, Disturbance other, Outline outline) {
     if (other.family() == Disturbance.Family.BURST) {
       // Less capacity, a colder cache or a costly fallback meets more demand.
-      return one.family() == Disturbance.Family.ROLLOUT ? 1 : 3;
+      boolean hasCostlyFallback =
+          outline.calls.stream()
+              .anyMatch(
+                  site ->
+                      site.call().get("fallbackCost").isGiven()
+                          && !Collections.disjoint(outline.usedBy(site), one.parts()));
+      return hasCostlyFallback
+              || (one.family() != Disturbance.Family.WHOLE
+                  && one.family() != Disturbance.Family.ROLLOUT)
+          ? 3
+          : 1;
     }
     if (one.parts().isEmpty() || other.parts().isEmpty()) {
       return 0;
@@ -68,19 +84,55 @@ final class Pairs {
                     && outline.usedBy(site).contains(second))) {
       return 4;
     }
-    boolean shareCaller =
-        calls.stream()
-            .filter(site -> outline.usedBy(site).contains(first))
-            .anyMatch(
-                site ->
-                    calls.stream()
-                        .anyMatch(
-                            sibling ->
-                                sibling.caller().equals(site.caller())
-                                    && !sibling.equals(site)
-                                    && outline.usedBy(sibling).contains(second)));
-    boolean areWhole =
-        one.family() == Disturbance.Family.WHOLE && other.family() == Disturbance.Family.WHOLE;
-    return !shareCaller || !areWhole ? 0 : isSlow(one) && isSlow(other) ? 2 : 1;
+    if (one.family() != Disturbance.Family.WHOLE || other.family() != Disturbance.Family.WHOLE) {
+      return 0;
+    }
+    double score = 0;
+    for (Part caller : outline.parts.values()) {
+      double held = held(one, caller, outline);
+      double heldByOther = held(other, caller, outline);
+      if (held > 0 && heldByOther > 0) {
+        // Two slow callees matter as far as they fill their caller's threads together.
+        double threads =
+            caller.replicas() * caller.config().get("threads").number(Double.POSITIVE_INFINITY);
+        score =
+            Math.max(
+                score,
+                isSlow(one) && isSlow(other)
+                    ? 1 + 3 * Math.min(1, (held + heldByOther) / threads)
+                    : 0.5);
+      }
+    }
+    return score;
+  }
+
+  private static double delay(Disturbance one) {
+    String latency = one.triggers().get(0).settings().get("latency");
+    return latency == null ? 0 : DurationText.parse(latency).toNanos() / 1e9;
+  }
+
+  /** The threads of a caller that wait for a part during an experiment, by Little's law. */
+  private static double held(Disturbance one, Part caller, Outline outline) {
+    String part = one.parts().get(0);
+    double seconds = delay(one) > 0 ? delay(one) : Timetable.FAULT;
+    return outline.calls.stream()
+        .filter(
+            site ->
+                site.isCall()
+                    && site.caller().equals(caller.name())
+                    && outline.usedBy(site).contains(part))
+        .mapToDouble(
+            site ->
+                Math.min(
+                    outline.perSecond(site) * Math.min(seconds, site.longestSeconds()),
+                    caller.replicas() * limit(site)))
+        .sum();
+  }
+
+  private static double limit(CallSite site) {
+    Setting endpoint = site.endpoint();
+    return endpoint == null
+        ? Double.POSITIVE_INFINITY
+        : endpoint.get("maxConcurrency").number(Double.POSITIVE_INFINITY);
   }
 }

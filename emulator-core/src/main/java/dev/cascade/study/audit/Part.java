@@ -34,13 +34,13 @@ record Part(String name, boolean isPod, int replicas, Setting outer, Setting con
         || operations().stream().anyMatch(operation -> operation.get("cpu").isGiven());
   }
 
-  /** The cores that all its replicas have or request. */
+  /** The cores that all its replicas may use: their limits, or else their requests or hosts. */
   double cores() {
     Setting resources = (isPod ? outer : config).get("resources");
     return replicas
         * Stream.of(
-                resources.get("requests").get("cpu"),
                 resources.get("limits").get("cpu"),
+                resources.get("requests").get("cpu"),
                 (isPod ? outer : config).get("cores"))
             .mapToDouble(Setting::cores)
             .filter(cores -> cores > 0)

@@ -71,7 +71,12 @@ final class RemedySearch {
     if (spot.kind() == Kind.DIRECT
         && spot.family() == Disturbance.Family.WHOLE
         && spot.needsPart()
-        && part != null) {
+        && part != null
+        && experiments.stream()
+            .anyMatch(
+                effect ->
+                    effect.kind() != null
+                        && effect.disturbance().equals(Disturbances.down(part)))) {
       byAction.clear();
       byAction.put("crash", Disturbances.down(part));
     } else if (spot.kind() != Kind.DIRECT) {
@@ -116,7 +121,7 @@ final class RemedySearch {
     }
     String end =
         lab.isSpent()
-            ? "The budget ended before a remedy was confirmed."
+            ? "No remedy was confirmed before " + lab.whySpent() + "."
             : "None of %d sets of usual changes ends it%s."
                 .formatted(tried, rejected.isEmpty() ? "" : " safely");
     return new Outcome(
@@ -223,7 +228,7 @@ final class RemedySearch {
   /** The harm that is left of the mechanism; 0 if it is gone. */
   private double harm(Effect effect) {
     return switch (spot.kind()) {
-      case METASTABLE -> effect.lastsToEnd() ? effect.lostSeconds() : 0;
+      case METASTABLE -> effect.isUnsettled() ? effect.lostSeconds() : 0;
       case SPREADS ->
           effect.kind() == null || !effect.spreads()
               ? 0
@@ -279,6 +284,7 @@ final class RemedySearch {
                         !one.parts().isEmpty() && Collections.disjoint(one.parts(), spot.faulty())))
             .toList();
     List<String> remaining = new ArrayList<>();
+    int checked = 0;
     for (int from = 0; from < others.size(); from += Lab.PORTION) {
       List<Disturbance> some = others.subList(from, Math.min(others.size(), from + Lab.PORTION));
       Map<Lab.Trial, Effect> effects =
@@ -287,6 +293,12 @@ final class RemedySearch {
         return null;
       }
       for (Effect effect : effects.values()) {
+        if (effect.observation().endedEarly()) {
+          rejected.add(
+              "Rejected: %s, since a run with it did not come to its end.".formatted(words));
+          return null;
+        }
+        checked += effect.isValid() ? 1 : 0;
         Optional<Boolean> isHole = isHole(subject, effect);
         if (isHole.orElse(true)) {
           isHole.ifPresent(
@@ -319,7 +331,7 @@ final class RemedySearch {
         candidate.failedShare(),
         before,
         seeds,
-        others.size(),
+        checked,
         remaining);
   }
 

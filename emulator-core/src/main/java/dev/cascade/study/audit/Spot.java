@@ -26,12 +26,10 @@ record Spot(
   /** Whether requests cannot do without its part; otherwise they only suffer if it is slow. */
   boolean needsPart() {
     return members.stream()
-            .anyMatch(member -> member.disturbance().triggers().get(0).action().equals("error"))
-        || members.stream()
-            .anyMatch(
-                member ->
-                    member.disturbance().triggers().get(0).action().equals("crash")
-                        && member.harms().stream().anyMatch(Harm::isFailure));
+        .anyMatch(
+            member ->
+                member.disturbance().triggers().get(0).action().matches("crash|error")
+                    && member.harms().stream().anyMatch(Harm::isFailure));
   }
 
   /** The parts that its triggers hit. */

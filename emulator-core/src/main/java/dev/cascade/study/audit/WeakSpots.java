@@ -22,7 +22,10 @@ final class WeakSpots {
   /** Seeds beside the first that must show a finding too, as for the causes of a run. */
   static final int FURTHER_SEEDS = 2;
 
-  /** The weight of harm from a fault that is rare: all replicas at once, or two faults together. */
+  /**
+   * The weight of harm that is rare or expected: from all replicas at once, from two faults
+   * together, or slow answers from a slow part.
+   */
   private static final double RARE = 0.03;
 
   private static final int MAX_HALVINGS = 3;
@@ -51,36 +54,54 @@ final class WeakSpots {
             .filter(effect -> effect.kind() != null)
             .sorted(Comparator.comparingDouble(effect -> -weight(effect)))
             .toList();
-    for (Effect effect : harmful) {
-      Mechanism own = mechanism(effect);
-      // One loop is measured at different places after different triggers; its victims are the
-      // same.
-      Mechanism same =
-          groups.keySet().stream()
-              .filter(
-                  other ->
-                      own.kind() == Kind.METASTABLE
-                          && other.kind() == own.kind()
-                          && isSameLoop(own, effect, other, groups.getOrDefault(other, List.of())))
-              .findFirst()
-              .orElse(own);
-      groups.computeIfAbsent(same, any -> new ArrayList<>()).add(effect);
-    }
+    harmful.stream()
+        .filter(effect -> effect.kind() != Kind.METASTABLE)
+        .forEach(
+            effect ->
+                groups.computeIfAbsent(mechanism(effect), any -> new ArrayList<>()).add(effect));
+    groups.putAll(
+        loops(harmful.stream().filter(effect -> effect.kind() == Kind.METASTABLE).toList()));
     return groups.entrySet().stream()
-        .sorted(Comparator.comparing(group -> group.getKey().kind()))
+        .sorted(
+            Comparator.comparing(
+                    (Map.Entry<Mechanism, List<Effect>> group) -> group.getKey().kind())
+                .thenComparingDouble(group -> -weight(group.getValue().get(0))))
         .toList();
   }
 
-  private boolean isSameLoop(Mechanism own, Effect effect, Mechanism other, List<Effect> members) {
-    boolean areInLine =
-        own.part() == null
-            || other.part() == null
-            || own.part().equals(other.part())
-            || subject.outline.calledBy(own.part()).contains(other.part())
-            || subject.outline.calledBy(other.part()).contains(own.part());
-    return areInLine
-        && !Collections.disjoint(
-            victims(effect, Kind.METASTABLE), victims(members.get(0), Kind.METASTABLE));
+  /**
+   * Groups lasting outages by the flows that stay down, the narrowest first. A trigger that starts
+   * several known loops at once, as a burst may, joins none of them.
+   */
+  private Map<Mechanism, List<Effect>> loops(List<Effect> byWeight) {
+    Map<Mechanism, List<Effect>> groups = new LinkedHashMap<>();
+    for (Effect effect :
+        byWeight.stream()
+            .sorted(Comparator.comparing(one -> victims(one, Kind.METASTABLE).size()))
+            .toList()) {
+      Mechanism own = mechanism(effect);
+      List<Flow> victims = victims(effect, Kind.METASTABLE);
+      List<Map.Entry<Mechanism, List<Effect>>> met =
+          groups.entrySet().stream()
+              .filter(
+                  group ->
+                      !Collections.disjoint(
+                          victims, victims(group.getValue().get(0), Kind.METASTABLE)))
+              .toList();
+      boolean isCovered =
+          met.stream()
+              .flatMap(group -> victims(group.getValue().get(0), Kind.METASTABLE).stream())
+              .toList()
+              .containsAll(victims);
+      if (met.size() == 1
+          && (isCovered || (own.part() != null && own.part().equals(met.get(0).getKey().part())))) {
+        met.get(0).getValue().add(effect);
+      } else if (met.isEmpty() || !isCovered) {
+        groups.computeIfAbsent(own, any -> new ArrayList<>()).add(effect);
+      }
+    }
+    groups.values().forEach(members -> members.sort(Comparator.comparing(byWeight::indexOf)));
+    return groups;
   }
 
   private static List<Flow> victims(Effect effect, Kind kind) {
@@ -103,6 +124,11 @@ final class WeakSpots {
                         .mapToDouble(harm -> harm.worstShare() * share(harm.flow()))
                         .sum()
                 + 1e-3);
+    capped *=
+        effect.harms().stream().anyMatch(Harm::isFailure)
+                || disturbance.family() != Disturbance.Family.WHOLE
+            ? 1
+            : RARE;
     Part part =
         disturbance.parts().isEmpty() ? null : subject.outline.part(disturbance.parts().get(0));
     return switch (disturbance.family()) {
@@ -119,7 +145,10 @@ final class WeakSpots {
   }
 
   Mechanism mechanism(Effect effect) {
-    Kind kind = Objects.requireNonNull(effect.kind());
+    return mechanism(effect, Objects.requireNonNull(effect.kind()));
+  }
+
+  Mechanism mechanism(Effect effect, Kind kind) {
     Disturbance disturbance = effect.disturbance();
     return switch (kind) {
       case METASTABLE -> new Mechanism(kind, bottleneck(effect), victims(effect, kind).toString());
@@ -179,7 +208,9 @@ final class WeakSpots {
             .sorted(Comparator.comparing(member -> mildness(member, kind)))
             .limit(2)
             .toList();
-    for (Effect member : telling) {
+    // The mildest triggers may be too near their edge; the strongest is not.
+    for (Effect member :
+        Stream.concat(telling.stream(), members.stream().limit(2)).distinct().toList()) {
       List<Effect> ladder = shrunk(member, kind);
       Collections.reverse(ladder);
       for (Effect effect : ladder) {
@@ -207,7 +238,7 @@ final class WeakSpots {
                 members.get(0).disturbance().words(),
                 kind.word(),
                 lab.isSpent()
-                    ? "the budget ended before further seeds"
+                    ? lab.whySpent() + " before further seeds"
                     : "not with every further seed"));
     return null;
   }
