@@ -73,17 +73,13 @@ final class FindingWords {
         && (spot.kind() != Kind.DIRECT || spot.family() != Disturbance.Family.WHOLE)) {
       sentences.add("The bottleneck is " + seen.resource().words() + ".");
     }
-    if (seen.resource() == null && spot.kind() != Kind.DIRECT && !seen.saturated().isEmpty()) {
-      sentences.add(
-          "Meanwhile "
-              + list(
-                  seen.saturated().stream()
-                      .map(one -> CallSite.label(one.entry()) + " " + one.lack())
-                      .distinct()
-                      .toList())
-              + ".");
-    }
     Part part = spot.part();
+    if (seen.resource() == null && spot.kind() != Kind.DIRECT && part != null) {
+      seen.saturated().stream()
+          .filter(one -> CallSite.label(one.entry()).equals(part.label()))
+          .findFirst()
+          .ifPresent(one -> sentences.add("Meanwhile %s %s.".formatted(part.label(), one.lack())));
+    }
     List<String> events =
         seen.events().stream()
             .filter(event -> part != null && event.endsWith(" at " + part.label()))

@@ -151,7 +151,8 @@ final class WeakSpots {
   Mechanism mechanism(Effect effect, Kind kind) {
     Disturbance disturbance = effect.disturbance();
     return switch (kind) {
-      case METASTABLE -> new Mechanism(kind, bottleneck(effect), victims(effect, kind).toString());
+      case METASTABLE ->
+          new Mechanism(kind, deepest(saturated(effect, kind)), victims(effect, kind).toString());
       case SPREADS -> new Mechanism(kind, meetingPoint(effect), "");
       case DIRECT ->
           disturbance.family() == Disturbance.Family.PAIR
@@ -174,29 +175,42 @@ final class WeakSpots {
 
   /** The deepest part that bystanders use and that was saturated; else one that calls the fault. */
   private @Nullable String meetingPoint(Effect effect) {
-    Outline outline = subject.outline;
+    List<String> saturated = saturated(effect, Kind.SPREADS);
+    return deepest(
+        !saturated.isEmpty()
+            ? saturated
+            : usedByVictims(effect, Kind.SPREADS).stream()
+                .filter(
+                    part ->
+                        !Collections.disjoint(
+                            subject.outline.calledBy(part), effect.disturbance().parts()))
+                .toList());
+  }
+
+  private Set<String> usedByVictims(Effect effect, Kind kind) {
     Set<String> used = new TreeSet<>();
-    victims(effect, Kind.SPREADS).forEach(flow -> used.addAll(outline.usedBy(flow)));
-    List<String> saturated =
-        Stream.concat(
-                effect.observation().saturated().stream().map(Answer.Saturation::entry),
-                Stream.ofNullable(bottleneck(effect)))
-            .map(outline::part)
-            .filter(Objects::nonNull)
-            .map(Part::name)
-            .filter(used::contains)
-            .toList();
-    List<String> callers =
-        used.stream()
-            .filter(
-                part -> !Collections.disjoint(outline.calledBy(part), effect.disturbance().parts()))
-            .toList();
-    return (saturated.isEmpty() ? callers : saturated)
-        .stream()
-            .min(
-                Comparator.comparing((String part) -> outline.calledBy(part).size())
-                    .thenComparing(part -> part))
-            .orElse(null);
+    victims(effect, kind).forEach(flow -> used.addAll(subject.outline.usedBy(flow)));
+    return used;
+  }
+
+  /** The parts on the victims' paths that ran out of something. */
+  private List<String> saturated(Effect effect, Kind kind) {
+    return Stream.concat(
+            effect.observation().saturated().stream().map(Answer.Saturation::entry),
+            Stream.ofNullable(bottleneck(effect)))
+        .map(subject.outline::part)
+        .filter(Objects::nonNull)
+        .map(Part::name)
+        .filter(usedByVictims(effect, kind)::contains)
+        .toList();
+  }
+
+  private @Nullable String deepest(List<String> parts) {
+    return parts.stream()
+        .min(
+            Comparator.comparing((String part) -> subject.outline.calledBy(part).size())
+                .thenComparing(part -> part))
+        .orElse(null);
   }
 
   /** Finds a group's smallest trigger that does the same with further seeds; null if none does. */
