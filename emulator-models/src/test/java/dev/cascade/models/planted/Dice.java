@@ -4,32 +4,32 @@ import java.util.List;
 import java.util.Random;
 
 /** The random choices of one case; {@link Random} gives the same numbers in every JDK. */
-final class Dice {
+public final class Dice {
   /** Spreads small seeds, whose first numbers are otherwise nearly equal. */
   private static final long GOLDEN_RATIO = 0x9E3779B97F4A7C15L;
 
   private final Random random;
 
-  Dice(long seed) {
+  public Dice(long seed) {
     long spread = seed * GOLDEN_RATIO;
     random = new Random(spread ^ (spread >>> 29));
   }
 
   /** A whole number, both bounds included. */
-  int between(int least, int most) {
+  public int between(int least, int most) {
     return least + random.nextInt(most - least + 1);
   }
 
-  boolean percent(int chance) {
+  public boolean percent(int chance) {
     return random.nextInt(100) < chance;
   }
 
-  <T> T oneOf(List<T> choices) {
+  public <T> T oneOf(List<T> choices) {
     return choices.get(random.nextInt(choices.size()));
   }
 
   /** Removes one of the choices and returns it. */
-  <T> T take(List<T> choices) {
+  public <T> T take(List<T> choices) {
     return choices.remove(random.nextInt(choices.size()));
   }
 }
