@@ -2,6 +2,7 @@ package dev.cascade.models.planted.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.cascade.models.world.Slow;
 import dev.cascade.property.Result;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.RunResult;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
  * Scores audits of generated systems against their planted weakness. The system property {@code
  * cascade.weak} chooses the seeds; systems and findings are kept in {@code target/audits}.
  */
+@Slow
 class PlantedAuditScenarioTest {
   private static final String SEEDS = "cascade.weak";
   private static final String RANDOM_SEEDS = "cascade.randomSearch";

@@ -41,7 +41,8 @@ final class WeakSystemBuilder {
     this.seed = seed;
     this.isWeak = isWeak;
     dice = new Dice(seed);
-    mechanism = Mechanism.values()[Math.floorMod(seed, Mechanism.values().length)];
+    List<Mechanism> mechanisms = List.of(Mechanism.values());
+    mechanism = mechanisms.get(Math.floorMod(seed, mechanisms.size()));
     system =
         new Blueprint(
             dice.percent(45) || mechanism == Mechanism.LIVENESS_UNDER_LOAD, dice.percent(50));
