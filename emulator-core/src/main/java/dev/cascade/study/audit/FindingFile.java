@@ -4,7 +4,6 @@ import dev.cascade.scenario.config.Tree.Mapping;
 import dev.cascade.scenario.config.YamlWriter;
 import dev.cascade.scenario.patch.ScenarioDocument;
 import dev.cascade.scenario.patch.ScenarioPatch;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -24,7 +23,7 @@ final class FindingFile {
             .patch(effect.disturbance(), effect.length())
             .set("seed", lab.seed)
             .set("metadata.title", YamlWriter.inFlow(title));
-    List<String> violated = new ArrayList<>(effect.observation().violated());
+    List<String> violated = effect.violated();
     Optional<Harm> worst =
         effect.harmsAs(spot.kind()).stream().max(Comparator.comparingDouble(Harm::worstShare));
     if (worst.isPresent()) {
@@ -60,7 +59,7 @@ final class FindingFile {
                                     ? ""
                                     : "seconds() < %d.0 || ".formatted(lab.times.start() + from))
                                 + condition)));
-        violated.add(name);
+        violated = List.of(name); // others may be violated with only some seeds
       }
     }
     String expected =
