@@ -101,12 +101,11 @@ final class Disturbances {
       Stream.of(delay(BELOW * shortest), beyond)
           .distinct()
           .forEach(latency -> whole(part, "delay", Map.of("latency", latency)));
-      if (part.replicas() > 1) {
-        one(
-            Disturbance.Family.GRAY_REPLICA,
-            part,
-            part.usesCpu() ? "cpu" : "delay",
-            part.usesCpu() ? Map.of("percent", "90%") : Map.of("latency", beyond));
+      if (part.replicas() > 1 && part.usesCpu()) {
+        one(Disturbance.Family.GRAY_REPLICA, part, "cpu", Map.of("percent", "90%"));
+      }
+      if (part.replicas() > 1 && !part.operations().isEmpty()) { // it may mostly wait
+        one(Disturbance.Family.GRAY_REPLICA, part, "delay", Map.of("latency", beyond));
       }
     }
     if (part.config().get("replication").get("failover").isGiven()) {

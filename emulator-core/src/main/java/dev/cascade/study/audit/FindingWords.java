@@ -68,6 +68,14 @@ final class FindingWords {
                   : "The outage is last seen %s after the trigger.")
               .formatted(Timetable.text(effect.outlasts())));
     }
+    Effect strongest = spot.strongest();
+    if (spot.kind() == Kind.DIRECT && strongest.kind() != Kind.DIRECT) {
+      sentences.add(
+          "With some seeds it also "
+              + (strongest.kind() == Kind.METASTABLE
+                  ? "outlasts its trigger."
+                  : "spreads to other requests."));
+    }
     Observation seen = effect.observation();
     if (seen.resource() != null
         && (spot.kind() != Kind.DIRECT || spot.family() != Disturbance.Family.WHOLE)) {

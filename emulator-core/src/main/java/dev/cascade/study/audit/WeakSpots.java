@@ -265,7 +265,7 @@ final class WeakSpots {
     Disturbance disturbance = effect.disturbance();
     List<String> actions =
         kind == Kind.DIRECT
-            ? List.of("crash", "error")
+            ? List.of("crash", "error", "cpu")
             : List.of("restart", "rollout", "delay", Trigger.CHANGE_RATE, "cpu", "pause", "crash");
     int place = actions.indexOf(disturbance.triggers().get(0).action());
     return (disturbance.family() == Disturbance.Family.PAIR ? 100 : 0)

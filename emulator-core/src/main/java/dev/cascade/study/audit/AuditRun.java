@@ -1,0 +1,409 @@
+package dev.cascade.study.audit;
+
+import dev.cascade.property.PropertySpec;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The stages of an audit, from the undisturbed run to its report. */
+final class AuditRun {
+  /** The share of the budget that experiments may take, so that their findings get confirmed. */
+  private static final double SCREENING = 0.6;
+
+  /** The findings whose guesses are varied; the others only list theirs. */
+  private static final int GUESS_CHECKS = 3;
+
+  /** An undisturbed system in which more requests fail has nothing to lose. */
+  private static final double MAX_FAILED_SHARE = 0.25;
+
+  /** The options of an audit; at most one of the baseline and its problem is given. */
+  record Wishes(
+      @Nullable Subject baseline, @Nullable String baselineProblem, int budget, int remedies) {}
+
+  private final Subject subject;
+  private final Wishes wishes;
+  private final Audit.Listener listener;
+  private final Lab lab;
+  private final WeakSpots weakSpots;
+  private final Disturbances disturbances;
+  private final List<String> notTried;
+  private final List<Effect> effects = new ArrayList<>();
+  private final List<Spot> spots = new ArrayList<>();
+  private final Map<Spot, String> changes = new LinkedHashMap<>();
+  private final Map<Disturbance, Integer> ranks = new LinkedHashMap<>();
+  private final List<AuditReport.Room> rooms = new ArrayList<>();
+  private List<Flow> flows = List.of();
+  private List<String> properties = List.of();
+  private @Nullable String inconclusive;
+
+  /** The first reason why an experiment has no result; null if all have one. */
+  private @Nullable String gap;
+
+  private int findingRuns;
+
+  AuditRun(Lab lab, Subject subject, Wishes wishes, Audit.Listener listener) {
+    this.subject = subject;
+    this.wishes = wishes;
+    this.listener = listener;
+    this.disturbances = new Disturbances(subject.outline);
+    this.notTried = new ArrayList<>(disturbances.notTried);
+    this.lab = lab;
+    this.weakSpots = new WeakSpots(lab, subject);
+  }
+
+  AuditReport run() {
+    stage("the undisturbed system");
+    Subject old = wishes.baseline();
+    inconclusive =
+        wishes.baselineProblem() == null
+            ? null
+            : "The baseline cannot be compared: " + wishes.baselineProblem();
+    Observation before = old == null ? null : lab.usual(old, lab.seed);
+    Observation usual = lab.usual(subject, lab.seed);
+    if (old != null) {
+      inconclusive =
+          Optional.ofNullable(problem(before))
+              .map(problem -> "The baseline cannot be compared: " + problem)
+              .orElse(null);
+      if (inconclusive == null && usual != null && before != null && usual.problem() == null) {
+        if (usual.flows().stream().noneMatch(counts -> before.like(counts.flow()) != null)) {
+          inconclusive =
+              "The baseline cannot be compared: it has no path in common with the scenario.";
+        } else if (isBroken(old)) {
+          return report(List.of(broken(usual, before)));
+        }
+      }
+    }
+    if (problem(usual) != null || usual == null) {
+      inconclusive = "The system cannot be audited: " + problem(usual);
+      return report(List.of());
+    }
+    flows = usual.flows().stream().map(Observation.Counts::flow).toList();
+    properties =
+        subject.scenario().properties().stream()
+            .map(PropertySpec::name)
+            .filter(name -> !usual.violated().contains(name))
+            .toList();
+    noteBlindSpots(usual);
+    experiment();
+    confirm(
+        old == null || inconclusive != null ? null : new BaselineCheck(lab, subject, old, flows));
+    headroom();
+    return report(findings());
+  }
+
+  private void stage(String words) {
+    listener.onStage(words, lab.runs());
+  }
+
+  private @Nullable String problem(@Nullable Observation usual) {
+    if (usual == null || usual.problem() != null) {
+      return usual == null ? "its first run was not done." : usual.problem() + ".";
+    }
+    double requests = usual.flows().stream().mapToInt(Observation.Counts::total).sum();
+    double failed =
+        usual.flows().stream().mapToDouble(counts -> counts.failedShare() * counts.total()).sum();
+    if (requests < Timetable.FAULT) {
+      return "it has fewer than %d requests in a run, too few to see harm. Maybe raise the load?"
+          .formatted(Timetable.FAULT);
+    }
+    return failed / requests <= MAX_FAILED_SHARE
+        ? null
+        : "%d %% of its requests fail without any fault. Maybe ./cascade run shows why?"
+            .formatted(Math.round(100 * failed / requests));
+  }
+
+  /** Whether the system fails by itself, with every seed, where its baseline does not. */
+  private boolean isBroken(Subject old) {
+    return LongStream.rangeClosed(lab.seed, lab.seed + WeakSpots.FURTHER_SEEDS)
+        .allMatch(
+            seed -> {
+              Observation usual = lab.usual(subject, seed);
+              Observation before = lab.usual(old, seed);
+              return usual != null && before != null && BaselineCheck.failsMore(usual, before, old);
+            });
+  }
+
+  private Finding broken(Observation usual, Observation before) {
+    Effect effect =
+        Effect.of(
+            Disturbance.NONE,
+            usual,
+            before,
+            subject,
+            lab.times,
+            lab.times.length(Disturbance.NONE, Timetable.RECOVERY));
+    flows = usual.flows().stream().map(Observation.Counts::flow).toList();
+    notTried.add("All faults: the system fails without any.");
+    String sentence =
+        "Without any fault, up to %d %% of a path's requests fail%s. That is not so in the baseline."
+            .formatted(
+                Math.round(
+                    100
+                        * usual.flows().stream()
+                            .mapToDouble(Observation.Counts::failedShare)
+                            .max()
+                            .orElse(0)),
+                effect.violated().isEmpty()
+                    ? ""
+                    : ", and it violates " + FindingWords.list(effect.violated()));
+    return new Finding(
+        Kind.DIRECT,
+        "The system fails by itself",
+        List.of(),
+        effect.harms(),
+        effect.violated(),
+        0,
+        false,
+        usual.resource(),
+        List.of(sentence),
+        List.of(lab.seed),
+        List.of(),
+        List.of(),
+        List.of(),
+        subject.document().patched(lab.times.patch(Disturbance.NONE, effect.length())).text(),
+        List.of(),
+        "",
+        "new");
+  }
+
+  private void noteBlindSpots(Observation usual) {
+    List<String> rare =
+        usual.flows().stream()
+            .filter(
+                counts ->
+                    counts.total() * Timetable.FAULT
+                        < 2 * Harm.MIN_REQUESTS * Timetable.BUCKET * counts.ended().size())
+            .map(counts -> counts.flow().words(flows))
+            .toList();
+    if (!rare.isEmpty()) {
+      notTried.add("Harm to %s: too few requests to see it.".formatted(FindingWords.list(rare)));
+    }
+    List<String> unasked =
+        subject.outline.parts.values().stream()
+            .filter(part -> subject.outline.isConnected(part) && !subject.outline.isCalled(part))
+            .map(Part::label)
+            .toList();
+    if (!unasked.isEmpty()) {
+      notTried.add(
+          "Harm to the work of %s, unless a property measures it: no request waits for it."
+              .formatted(FindingWords.list(unasked)));
+    }
+    if (!usual.violated().isEmpty()) {
+      notTried.add(
+          "Judging by %s: violated without any fault."
+              .formatted(FindingWords.list(usual.violated())));
+    }
+    if (!subject.unjudged.isEmpty()) {
+      notTried.add(
+          "Judging by %s: only properties that must hold at all times count."
+              .formatted(FindingWords.list(subject.unjudged)));
+    }
+  }
+
+  private void experiment() {
+    lab.limit((int) Math.ceil(SCREENING * wishes.budget()));
+    stage("single faults: " + disturbances.all.size());
+    Set<WeakSpots.Mechanism> told = new LinkedHashSet<>();
+    screen(disturbances.all, told);
+    List<Disturbance> harmless =
+        effects.stream().filter(effect -> effect.kind() == null).map(Effect::disturbance).toList();
+    List<Disturbance> pairs = Pairs.of(harmless, subject.outline, notTried);
+    if (!pairs.isEmpty()) {
+      stage("pairs of faults that are harmless alone: " + pairs.size());
+      screen(pairs, told);
+    }
+    lab.limit(wishes.budget());
+    notTried.add(
+        "Three faults at once, faults beyond %s, partitions, full disks, memory leaks and skewed clocks."
+            .formatted(Timetable.text(Timetable.FAULT)));
+  }
+
+  private void screen(List<Disturbance> all, Set<WeakSpots.Mechanism> told) {
+    Collection<Effect> done =
+        lab.effects(
+                all.stream().map(one -> new Lab.Trial(subject, one, lab.seed)).toList(),
+                effect -> {
+                  if (effect.kind() != null && told.add(weakSpots.mechanism(effect))) {
+                    listener.onSuspect(effect.kind(), effect.disturbance().words());
+                  }
+                })
+            .values();
+    done.stream().filter(Effect::isValid).forEach(effects::add);
+    done.stream()
+        .filter(effect -> !effect.isValid())
+        .forEach(
+            effect ->
+                notTried.add(
+                    "Whether it matters if %s: %s."
+                        .formatted(
+                            effect.disturbance().clauses(),
+                            String.valueOf(effect.observation().problem())
+                                .replaceFirst("[.?]$", ""))));
+    if (done.size() < all.size()) {
+      notTried.add(
+          0,
+          "%d of %d experiments: %s."
+              .formatted(all.size() - done.size(), all.size(), lab.whySpent()));
+      undecided(lab.whySpent());
+    }
+    if (done.stream().anyMatch(effect -> effect.observation().endedEarly())) {
+      undecided("a run did not come to its end");
+    }
+  }
+
+  private void undecided(String reason) {
+    gap = gap == null ? reason : gap;
+  }
+
+  private void confirm(@Nullable BaselineCheck check) {
+    stage("smallest triggers, and further seeds");
+    List<Map.Entry<WeakSpots.Mechanism, List<Effect>>> groups = weakSpots.ranked(effects);
+    Map<Spot, List<Effect>> members = new LinkedHashMap<>();
+    for (Map.Entry<WeakSpots.Mechanism, List<Effect>> group : groups) {
+      List<Effect> worse = new ArrayList<>();
+      BaselineCheck.Verdict verdict =
+          check == null ? BaselineCheck.Verdict.KNOWN : check.of(group.getValue(), worse);
+      List<Effect> shown = worse.isEmpty() ? group.getValue() : worse;
+      Spot spot = weakSpots.confirm(group.getKey(), shown);
+      // An outage that is grave with only some seeds is still an outage with all.
+      WeakSpots.Mechanism plain = weakSpots.mechanism(shown.get(0), Kind.DIRECT);
+      if (spot == null
+          && group.getKey().kind() != Kind.DIRECT
+          && (!worse.isEmpty()
+              || groups.stream().noneMatch(other -> other.getKey().equals(plain)))) {
+        spot = weakSpots.confirm(plain, shown.subList(0, 1));
+      }
+      if (verdict == BaselineCheck.Verdict.UNDECIDED
+          || (spot == null && (lab.isSpent() || !worse.isEmpty()))) {
+        undecided(
+            lab.isSpent()
+                ? lab.whySpent()
+                : "it is open whether it is worse if " + shown.get(0).disturbance().clauses());
+      }
+      if (spot != null) {
+        members.put(spot, group.getValue());
+        if (!worse.isEmpty()) {
+          changes.put(spot, verdict.name().toLowerCase(Locale.ROOT));
+        }
+      }
+    }
+    members.keySet().stream().sorted(Comparator.comparing(Spot::kind)).forEach(spots::add);
+    members.forEach(
+        (spot, all) ->
+            all.forEach(member -> ranks.put(member.disturbance(), spots.indexOf(spot) + 1)));
+    if (inconclusive == null && gap != null && (wishes.baseline() != null || spots.isEmpty())) {
+      inconclusive =
+          "Not all experiments were decided: %s.%s"
+              .formatted(gap, gap.contains("budget") ? " Maybe raise it?" : "");
+    }
+  }
+
+  private void headroom() {
+    stage("headroom");
+    Headroom headroom = new Headroom(lab, subject, disturbances);
+    headroom.with(null).ifPresent(rooms::add);
+    effects.stream()
+        .filter(effect -> effect.disturbance().family() == Disturbance.Family.LOST_ZONE)
+        .max(Comparator.comparingDouble(Effect::lostSeconds))
+        .flatMap(
+            worst ->
+                headroom.with(worst.disturbance().triggers().get(0).target().replace("zone:", "")))
+        .ifPresent(rooms::add);
+    if (rooms.isEmpty() && lab.isSpent()) {
+      notTried.add(0, "The headroom: " + lab.whySpent() + ".");
+    }
+  }
+
+  private List<Finding> findings() {
+    List<Spot> wanted =
+        spots.stream()
+            .filter(
+                spot ->
+                    (wishes.baseline() == null && wishes.baselineProblem() == null)
+                        || changes.containsKey(spot))
+            .toList();
+    Map<Spot, GuessCheck> guesses = new LinkedHashMap<>();
+    spots.forEach(spot -> guesses.put(spot, new GuessCheck(spot, subject)));
+    wanted.stream()
+        .limit(GUESS_CHECKS)
+        .forEach(spot -> Objects.requireNonNull(guesses.get(spot)).test(spot, subject, lab));
+    findingRuns = lab.runs();
+    Map<String, Subject> remedied = new TreeMap<>();
+    List<Finding> findings = new ArrayList<>();
+    guesses.forEach(
+        (spot, check) -> {
+          FindingWords words = new FindingWords(spot, flows);
+          RemedySearch.Outcome outcome = new RemedySearch.Outcome(null, "No remedy was sought.");
+          if (wanted.contains(spot) && wanted.indexOf(spot) < wishes.remedies()) {
+            stage("a remedy for finding " + (findings.size() + 1));
+            outcome = new RemedySearch(lab, subject, spot, effects, remedied).run();
+          }
+          Effect effect = spot.smallest();
+          findings.add(
+              new Finding(
+                  spot.kind(),
+                  words.title(),
+                  effect.disturbance().triggers(),
+                  effect.harms(),
+                  effect.violated(),
+                  effect.outlasts(),
+                  effect.lastsToEnd(),
+                  effect.observation().resource(),
+                  words.sentences(),
+                  spot.seeds(),
+                  spot.members().stream()
+                      .map(member -> member.disturbance().clauses())
+                      .filter(clauses -> !clauses.equals(effect.disturbance().clauses()))
+                      .toList(),
+                  List.copyOf(check.decisive),
+                  List.copyOf(check.untested),
+                  FindingFile.of(spot, words.title(), subject, lab),
+                  Stream.ofNullable(outcome.remedy()).toList(),
+                  outcome.note(),
+                  changes.get(spot)));
+        });
+    return findings;
+  }
+
+  private AuditReport report(List<Finding> findings) {
+    List<AuditReport.Row> rows = new ArrayList<>();
+    for (Effect effect : effects) {
+      Integer rank = ranks.get(effect.disturbance());
+      rows.add(
+          new AuditReport.Row(
+              effect.disturbance().words(),
+              effect.disturbance().triggers(),
+              effect.kind(),
+              effect.harms(),
+              rank));
+    }
+    return new AuditReport(
+        subject.scenario().metadata().name(),
+        inconclusive,
+        properties,
+        flows,
+        findings,
+        List.copyOf(weakSpots.unconfirmed),
+        rows,
+        List.copyOf(rooms),
+        NestedTimeouts.of(subject.outline),
+        List.copyOf(notTried),
+        findingRuns == 0 ? lab.runs() : findingRuns,
+        lab.runs(),
+        wishes.baseline() != null || wishes.baselineProblem() != null,
+        subject.document().text());
+  }
+}
