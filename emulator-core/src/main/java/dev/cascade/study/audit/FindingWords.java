@@ -54,7 +54,7 @@ final class FindingWords {
     Effect effect = spot.smallest();
     List<Harm> harms = effect.harmsAs(spot.kind());
     List<String> sentences = new ArrayList<>();
-    String harm = harms.isEmpty() ? "a property is violated" : harm(harms);
+    String harm = harms.isEmpty() ? "hardly any request is harmed" : harm(harms);
     sentences.add(
         "If %s, %s%s."
             .formatted(
