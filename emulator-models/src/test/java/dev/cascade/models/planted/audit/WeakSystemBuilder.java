@@ -197,7 +197,8 @@ final class WeakSystemBuilder {
 
   /** Probes queue behind requests, and a pod that returns alone is overloaded at once. */
   private Weakness livenessUnderLoad(int rate) {
-    Service server = backEnd(4);
+    // Four of six pods must be up at once to bear the load, which hardly happens by chance.
+    Service server = backEnd(6);
     server.threads = 4;
     server.queue = 40;
     server.podSettings.add("readiness: {type: tcp, period: 2s}");
