@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class BaselineChangesScenarioTest {
   static LongStream numbers() {
-    return Sample.of("cascade.changes", "17,33");
+    return Sample.of("cascade.changes", "15,33");
   }
 
   @ParameterizedTest

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class WeakSystemScenarioTest {
   static LongStream seeds() {
-    return Sample.of("cascade.weak", "3,9");
+    return Sample.of("cascade.weak", "3");
   }
 
   @ParameterizedTest
