@@ -361,7 +361,7 @@ final class AuditRun {
                   effect.violated(),
                   effect.outlasts(),
                   effect.lastsToEnd(),
-                  effect.observation().resource(),
+                  spot.resource(),
                   words.sentences(),
                   spot.seeds(),
                   spot.members().stream()

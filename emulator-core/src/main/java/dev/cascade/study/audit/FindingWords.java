@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 
 /** Tells a confirmed mechanism in words. */
 final class FindingWords {
@@ -77,12 +78,12 @@ final class FindingWords {
                   : "spreads to other requests."));
     }
     Observation seen = effect.observation();
-    if (seen.resource() != null
+    if (spot.resource() != null
         && (spot.kind() != Kind.DIRECT || spot.family() != Disturbance.Family.WHOLE)) {
-      sentences.add("The bottleneck is " + seen.resource().words() + ".");
+      sentences.add("The bottleneck is " + spot.resource().words() + ".");
     }
     Part part = spot.part();
-    if (seen.resource() == null && spot.kind() != Kind.DIRECT && part != null) {
+    if (spot.resource() == null && spot.kind() != Kind.DIRECT && part != null) {
       seen.saturated().stream()
           .filter(one -> CallSite.label(one.entry()).equals(part.label()))
           .findFirst()
@@ -96,7 +97,9 @@ final class FindingWords {
     if (spot.kind() != Kind.DIRECT && !events.isEmpty()) {
       sentences.add("The journal shows " + list(events) + ".");
     }
-    if (spot.kind() == Kind.METASTABLE && !seen.sustainedBy().isEmpty()) {
+    if (spot.kind() == Kind.METASTABLE
+        && !seen.sustainedBy().isEmpty()
+        && Objects.equals(seen.resource(), spot.resource())) {
       sentences.add(
           "After the trigger, the run shows: "
               + list(

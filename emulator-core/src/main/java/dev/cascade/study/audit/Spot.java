@@ -1,5 +1,6 @@
 package dev.cascade.study.audit;
 
+import dev.cascade.run.result.Resource;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -12,9 +13,15 @@ import org.jspecify.annotations.Nullable;
  * @param part the part at which it works; null for one of the whole system
  * @param members the experiments that expose it, the most harmful first
  * @param smallest the result of its smallest trigger
+ * @param resource the one that ran out on its victims' paths; null if none was seen to
  */
 record Spot(
-    Kind kind, @Nullable Part part, List<Effect> members, Effect smallest, List<Long> seeds) {
+    Kind kind,
+    @Nullable Part part,
+    List<Effect> members,
+    Effect smallest,
+    List<Long> seeds,
+    @Nullable Resource resource) {
   Effect strongest() {
     return members.get(0);
   }

@@ -187,6 +187,14 @@ final class WeakSpots {
                 .toList());
   }
 
+  /** A trigger may also start another outage, whose bottleneck the run names. */
+  private @Nullable Resource resourceOfVictims(Effect effect, Kind kind) {
+    String part = bottleneck(effect);
+    return part == null || usedByVictims(effect, kind).contains(part)
+        ? effect.observation().resource()
+        : null;
+  }
+
   private Set<String> usedByVictims(Effect effect, Kind kind) {
     Set<String> used = new TreeSet<>();
     victims(effect, kind).forEach(flow -> used.addAll(subject.outline.usedBy(flow)));
@@ -242,7 +250,8 @@ final class WeakSpots {
               mechanism.part() == null ? null : subject.outline.part(mechanism.part()),
               members,
               effect,
-              seeds);
+              seeds,
+              resourceOfVictims(effect, kind));
         }
       }
     }
@@ -284,6 +293,10 @@ final class WeakSpots {
     Disturbance current = original.disturbance();
     if (kind == Kind.DIRECT) {
       kept(current.lasting(DIRECT_SECONDS), original, kind)
+          .filter(
+              effect ->
+                  effect.disturbance().family() == Disturbance.Family.WHOLE
+                      || effect.disturbance().parts().isEmpty())
           .filter(effect -> effect.worstShareAs(kind) > 0.5)
           .ifPresent(ladder::add);
       return ladder;
