@@ -22,6 +22,9 @@ final class WeakSpots {
   /** Seeds beside the first that must show a finding too, as for the causes of a run. */
   static final int FURTHER_SEEDS = 2;
 
+  /** The same for an outage that lasts: whether a loop closes depends more on chance. */
+  private static final int LOOP_SEEDS = 4;
+
   /**
    * The weight of harm that is rare or expected: from all replicas at once, from two faults
    * together, or slow answers from a slow part.
@@ -237,7 +240,10 @@ final class WeakSpots {
       Collections.reverse(ladder);
       for (Effect effect : ladder) {
         List<Long> seeds =
-            LongStream.rangeClosed(lab.seed, lab.seed + FURTHER_SEEDS).boxed().toList();
+            LongStream.rangeClosed(
+                    lab.seed, lab.seed + (kind == Kind.METASTABLE ? LOOP_SEEDS : FURTHER_SEEDS))
+                .boxed()
+                .toList();
         Collection<Effect> again =
             lab.effects(
                     seeds.stream()
