@@ -283,7 +283,14 @@ final class WeakSpots {
             ? List.of("crash", "error", "cpu")
             : List.of("restart", "rollout", "delay", Trigger.CHANGE_RATE, "cpu", "pause", "crash");
     int place = actions.indexOf(disturbance.triggers().get(0).action());
-    return (disturbance.family() == Disturbance.Family.PAIR ? 100 : 0)
+    // Whether the other replicas bear a loop is a matter of chance, so such a trigger repeats
+    // badly.
+    boolean isChancy =
+        kind == Kind.METASTABLE
+            && disturbance.triggers().stream()
+                .anyMatch(one -> one.replicas() != null && !one.isSole());
+    return (isChancy ? 50 : 0)
+        + (disturbance.family() == Disturbance.Family.PAIR ? 100 : 0)
         + (disturbance.family() == Disturbance.Family.WHOLE || disturbance.parts().isEmpty()
             ? 10
             : 0)
