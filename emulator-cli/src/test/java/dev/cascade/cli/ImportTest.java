@@ -116,6 +116,10 @@ class ImportTest {
 
   /** Zipkin traces, ten a second: web takes 20 ms, of which cart takes 10 ms. */
   private String traces(int count) {
+    return traces(count, 100_000);
+  }
+
+  private String traces(int count, long microsApart) {
     String trace =
         """
         {"traceId":"%1$016x","id":"1","kind":"SERVER","name":"get /buy","timestamp":%2$d,"duration":20000,"localEndpoint":{"serviceName":"web"}},
@@ -126,7 +130,7 @@ class ImportTest {
         LongStream.rangeClosed(1, count)
             .mapToObj(
                 number -> {
-                  long start = 1_700_000_000_000_000L + number * 100_000;
+                  long start = 1_700_000_000_000_000L + number * microsApart;
                   return trace.formatted(number, start, start + 4000, start + 5000);
                 })
             .collect(Collectors.joining(",\n", "[", "]")));
@@ -243,6 +247,14 @@ class ImportTest {
 
     assertThat(said.code()).isZero();
     assertThat(said.out().replaceAll("\\s+", " ")).contains("Left out: the autoscaler of db");
+  }
+
+  @Test
+  void scenarioOfARareLoadPasses() {
+    importing(traces(30, 10_000_000));
+
+    assertThat(read().text()).contains("rate: 0.1");
+    assertThat(Emulation.of(read(), List.of(), 1).run().verdict()).isEqualTo(Verdict.PASS);
   }
 
   @Test

@@ -17,6 +17,9 @@ final class Limits {
   private static final double DEVIATIONS = 5;
   private static final double SLOWDOWN = 5;
 
+  /** At this rate, 10 s have no request once in 500 million times. */
+  private static final double RARE_PER_SECOND = 2;
+
   private Limits() {}
 
   /** The lines of the properties; failures count as usual only if the traces have them too. */
@@ -40,9 +43,13 @@ final class Limits {
     lines.add(
         line(
             "fast-enough",
-            "quantile(0.9, %s, '%ds') < %d.0"
-                .formatted(
-                    Trial.selector("request_duration_seconds", null), window(total), limit)));
+            orZero(
+                    "quantile(0.9, %s, '%ds')"
+                        .formatted(Trial.selector("request_duration_seconds", null), window(total)),
+                    total)
+                + " < "
+                + limit
+                + ".0"));
     return lines;
   }
 
@@ -63,7 +70,12 @@ final class Limits {
                 usual == 0 ? 10 : window(rate));
     return limit >= 1
         ? Optional.empty()
-        : Optional.of(line(name, ratio + " < " + Math.round(100 * limit) + "%"));
+        : Optional.of(line(name, orZero(ratio, rate) + " < " + Math.round(100 * limit) + "%"));
+  }
+
+  /** A window without requests would leave the property of a rare load unknown. */
+  private static String orZero(String expression, double rate) {
+    return rate < RARE_PER_SECOND ? "orElse(" + expression + ", 0.0)" : expression;
   }
 
   private static long window(double rate) {
