@@ -299,6 +299,15 @@ class ImportTest {
   }
 
   @Test
+  void scenarioWithoutItsValuesFileSaysWhatToDo() throws IOException {
+    importing(file("shop.yaml", MANIFESTS));
+    Files.delete(folder.resolve("shop/values.yaml"));
+
+    assertThatThrownBy(this::read)
+        .hasMessageContaining("Maybe copy it there, or remove the key valuesFile?");
+  }
+
+  @Test
   void valuesFileMustLieBesideTheScenario() throws IOException {
     importing(file("shop.yaml", MANIFESTS));
     Files.writeString(

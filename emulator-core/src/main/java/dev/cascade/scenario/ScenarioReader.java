@@ -192,7 +192,12 @@ public final class ScenarioReader {
       String shown = Path.of(source.name()).resolveSibling(name).toString();
       return values(new ScenarioSource(shown, text, directory), problems);
     } catch (IOException | IllegalArgumentException unusable) {
-      problems.error(at, String.valueOf(unusable.getMessage()));
+      String message = String.valueOf(unusable.getMessage());
+      problems.error(
+          at,
+          message.endsWith("?")
+              ? message
+              : message + " Maybe copy it there, or remove the key valuesFile?");
       return ScenarioPatch.EMPTY;
     }
   }

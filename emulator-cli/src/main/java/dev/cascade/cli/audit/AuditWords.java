@@ -133,19 +133,24 @@ public final class AuditWords {
     String left =
         remedy.remaining().isEmpty()
             ? ""
-            : " It does not help if "
+            : " The finding remains if "
                 + remedy.remaining().get(0)
                 + (remedy.remaining().size() > 1
                     ? ", and in " + Figures.count(remedy.remaining().size() - 1, "more case")
                     : "")
                 + ".";
-    return "%s. Price: %s; %d %% of requests fail during and after the fault (%d %% without).%s"
+    return "%s. Price: %s; %s of requests fail during and after the fault (%s without).%s"
         .formatted(
             String.join("; and ", remedy.changes()),
             cores,
-            Math.round(100 * remedy.failedShare()),
-            Math.round(100 * remedy.failedShareBefore()),
+            percent(remedy.failedShare()),
+            percent(remedy.failedShareBefore()),
             left);
+  }
+
+  /** A share in whole percent; one that is not zero never reads as none. */
+  static String percent(double share) {
+    return share > 0 && Math.round(100 * share) == 0 ? "under 1 %" : Math.round(100 * share) + " %";
   }
 
   /** The guesses that a finding rests on; empty if it has none. */

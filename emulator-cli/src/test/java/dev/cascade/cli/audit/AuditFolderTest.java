@@ -66,6 +66,12 @@ class AuditFolderTest {
   }
 
   @Test
+  void fewFailuresDoNotReadAsNone() {
+    assertThat(List.of(AuditWords.percent(0), AuditWords.percent(0.004), AuditWords.percent(0.21)))
+        .containsExactly("0 %", "under 1 %", "21 %");
+  }
+
+  @Test
   void jsonAndTerminalNameTheFiles() {
     folder().write();
 

@@ -337,12 +337,10 @@ final class Changes {
           add("no unavailable pods in a rollout of %s".formatted(part.label()))
               .set(part.outer().get("rollingUpdate").get("maxUnavailable"), 0)
               .set(part.outer().get("rollingUpdate").get("maxSurge"), 1);
-          add("a readiness probe for %s".formatted(part.label()))
-              .set(
-                  part.outer().get("readiness").isGiven()
-                      ? part.outer().get("")
-                      : part.outer().get("readiness"),
-                  "{type: tcp, period: 2s}");
+          Setting readiness = part.outer().get("readiness");
+          if (!readiness.isGiven()) {
+            add("a readiness probe for " + part.label()).set(readiness, "{type: tcp, period: 2s}");
+          }
           avoid(List.of(part));
         }
       }

@@ -96,7 +96,7 @@ final class RemedySearch {
     List<Change> changes =
         Changes.of(spot, original.outline, Objects.requireNonNull(lab.usual(original, lab.seed)));
     if (changes.isEmpty()) {
-      return new Outcome(null, "No usual change applies: it takes a fallback, or another design.");
+      return new Outcome(null, "None of the usual changes applies here.");
     }
     List<Change> chosen = List.of();
     double harm = Double.POSITIVE_INFINITY;
@@ -122,8 +122,7 @@ final class RemedySearch {
     String end =
         lab.isSpent()
             ? "No remedy was confirmed before " + lab.whySpent() + "."
-            : "None of %d sets of usual changes ends it%s."
-                .formatted(tried, rejected.isEmpty() ? "" : " safely");
+            : "No remedy was confirmed among %d sets of usual changes.".formatted(tried);
     return new Outcome(
         null, Stream.concat(Stream.of(end), rejected.stream()).collect(Collectors.joining(" ")));
   }
