@@ -25,7 +25,9 @@ class AuditPageIT {
 
   @BeforeAll
   static void start() throws IOException, InterruptedException {
-    assumeThat(Chromium.find()).as("A Chromium on the PATH").isPresent();
+    if (System.getenv("CASCADE_BROWSER_REQUIRED") == null) {
+      assumeThat(Chromium.find()).as("A Chromium on the PATH").isPresent();
+    }
     browser = Chromium.start(Chromium.find().orElseThrow(), folder.resolve("profile"));
   }
 
