@@ -96,6 +96,18 @@ class AuditTest {
   }
 
   @Test
+  void headroomSaysThatItRestsOnGuesses() {
+    String guessed =
+        SYSTEM
+            .replace("threads: 50", "threads: $(guessed-threads)")
+            .replace("  topology:", "  configuration: {guessed-threads: 50}\n  topology:");
+
+    JsonNode json = OutputOptions.parse(audit(guessed, "-o", "json").out());
+
+    assertThat(json.at("/headroom/0/words").asText()).contains("with guessed threads");
+  }
+
+  @Test
   void rejectsAScenarioWithoutALoad() {
     Cli.Said said = audit(SYSTEM.substring(0, SYSTEM.indexOf("  load:")));
 

@@ -329,7 +329,9 @@ class ImportTest {
 
     Cli.Said said = importing(sources.toString());
 
-    assertThat(said.out()).contains("3 services, 3 calls", "package.json:1");
+    assertThat(said.out())
+        .contains(
+            "3 services, 3 calls", "package.json:1", "A request fails if one of its calls does");
   }
 
   @ParameterizedTest

@@ -122,6 +122,15 @@ public final class Importer {
     double rate = loads.stream().mapToDouble(Load::perSecond).sum();
     Gaps.fillSettings(
         draft, service -> rate * demand.busySeconds().getOrDefault(service.name, 0.0));
+    if (draft.services.values().stream()
+        .flatMap(Calls::of)
+        .anyMatch(call -> call.keys().get("fallback") == null)) {
+      draft.notes.add(
+          0,
+          new Draft.Note(
+              "",
+              "A request fails if one of its calls does, unless traces show otherwise. Give optional calls fallback: true, or they look like single points of failure."));
+    }
     noteIdleServices(draft, loads);
     Placement placement = new Placement(draft, loads, names);
     String name =

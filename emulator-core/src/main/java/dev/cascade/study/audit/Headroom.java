@@ -1,5 +1,7 @@
 package dev.cascade.study.audit;
 
+import dev.cascade.scenario.GuessedValue;
+import dev.cascade.scenario.Section;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -70,7 +72,22 @@ final class Headroom {
             zone,
             bears,
             Double.isFinite(fails) ? fails : null,
-            (zone == null ? "It " : "Without zone " + zone + " it ") + words + "."));
+            (zone == null ? "It " : "Without zone " + zone + " it ")
+                + words
+                + (zone == null && restsOnGuesses()
+                    ? ", with guessed threads, CPU times or rates."
+                    : ".")));
+  }
+
+  /**
+   * Whether the scenario itself declares its capacity or its load to be a guess, as import does.
+   */
+  private boolean restsOnGuesses() {
+    return subject.scenario().guesses().stream()
+        .anyMatch(
+            guess ->
+                guess.note().startsWith(Section.CONFIGURATION.key + "." + GuessedValue.PREFIX)
+                    && guess.path().matches(".*\\.(threads|cpu|rate)"));
   }
 
   private boolean scales() {
