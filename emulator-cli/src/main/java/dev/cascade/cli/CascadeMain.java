@@ -28,6 +28,7 @@ import dev.cascade.cli.command.VersionCommand;
 import dev.cascade.cli.command.WhyCommand;
 import dev.cascade.cli.command.WorkerCommand;
 import dev.cascade.cli.importer.draft.ImportException;
+import dev.cascade.cli.text.PrintableWriter;
 import dev.cascade.engine.RunFailure;
 import dev.cascade.run.UnsupportedScenarioException;
 import dev.cascade.run.Version;
@@ -148,7 +149,7 @@ public final class CascadeMain implements Callable<Integer> {
     commandsFor(args).forEach(commands::addSubcommand); // first: they inherit the settings below
     commands
         .setOut(out)
-        .setErr(err)
+        .setErr(new PrintableWriter(err))
         .setCaseInsensitiveEnumValuesAllowed(true)
         .setParameterExceptionHandler(CascadeMain::correct)
         .setExecutionExceptionHandler(CascadeMain::explain)
@@ -234,7 +235,7 @@ public final class CascadeMain implements Callable<Integer> {
   /** No command was given. */
   @Override
   public Integer call() {
-    spec.commandLine().usage(spec.commandLine().getErr());
+    spec.commandLine().usage(PrintableWriter.unfiltered(spec.commandLine().getErr()));
     return ExitCode.USAGE.code;
   }
 

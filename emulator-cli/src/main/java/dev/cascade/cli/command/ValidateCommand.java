@@ -7,6 +7,7 @@ import dev.cascade.cli.Models;
 import dev.cascade.cli.UsageException;
 import dev.cascade.cli.option.OutputOptions;
 import dev.cascade.cli.option.ScenarioNames;
+import dev.cascade.cli.text.PrintableWriter;
 import dev.cascade.run.DryRun;
 import dev.cascade.run.UnsupportedScenarioException;
 import dev.cascade.run.result.RunJson;
@@ -76,7 +77,7 @@ public final class ValidateCommand implements Callable<Integer> {
       output.print(json(problems));
       return;
     }
-    PrintWriter out = output.screen().out();
+    PrintWriter out = new PrintableWriter(output.screen().out());
     problems.forEach(out::println);
     if (problems.isEmpty()) {
       out.println(scenarios.size() == 1 ? "The scenario is valid." : "All scenarios are valid.");

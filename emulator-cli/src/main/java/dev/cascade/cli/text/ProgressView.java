@@ -178,7 +178,7 @@ public final class ProgressView implements RunListener {
 
   private void clear() {
     if (linesDrawn > 0) {
-      err.print(UP_AND_CLEAR.formatted(linesDrawn));
+      PrintableWriter.unfiltered(err).print(UP_AND_CLEAR.formatted(linesDrawn));
       linesDrawn = 0;
     }
   }
