@@ -7,6 +7,7 @@ import dev.cascade.cli.importer.draft.Operation;
 import dev.cascade.cli.importer.draft.Origin;
 import dev.cascade.cli.importer.draft.Role;
 import dev.cascade.cli.importer.draft.Service;
+import dev.cascade.cli.importer.draft.Shown;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -76,7 +77,9 @@ final class Gaps {
       service.role = Role.SERVER;
     } else {
       service.config.put(
-          "queue", broker.get(), Objects.requireNonNull(service.dependencies.get(broker.get())));
+          "queue",
+          Shown.name(broker.get()),
+          Objects.requireNonNull(service.dependencies.get(broker.get())));
     }
   }
 
@@ -104,8 +107,9 @@ final class Gaps {
       if (!service.dependencies.isEmpty()) {
         draft.note(
             service.dependencies.values().iterator().next().detail(),
-            "Left out: the calls of %s to %s. Stores and brokers make no calls here."
-                .formatted(service.name, String.join(", ", service.dependencies.keySet())));
+            "Left out: the calls of %s to %s. Stores and brokers make no calls here.",
+            Shown.name(service.name),
+            Shown.names(service.dependencies.keySet()));
         service.dependencies.clear();
       }
     }
@@ -197,14 +201,17 @@ final class Gaps {
                     operation.calls().add(new Call(target, path, origin, new Keys(), List.of())));
             draft.note(
                 origin.detail(),
-                "No trace shows %s call %s. The guess is one call for each request."
-                    .formatted(service.name, target));
+                "No trace shows %s call %s. The guess is one call for each request.",
+                Shown.name(service.name),
+                Shown.name(target));
           } else {
             call(service, target, origin).ifPresent(rare::add);
             draft.note(
                 origin.detail(),
-                "No trace shows %s call %s. The call is in its endpoint %s, which gets no load."
-                    .formatted(service.name, target, UNTRACED));
+                "No trace shows %s call %s. The call is in its endpoint %s, which gets no load.",
+                Shown.name(service.name),
+                Shown.name(target),
+                UNTRACED);
           }
         });
     if (!rare.isEmpty()) {
@@ -285,7 +292,9 @@ final class Gaps {
         model == Model.DATABASE || model == Model.QUEUE ? service.deployment.remove("hpa") : null;
     if (autoscaler != null) {
       draft.note(
-          autoscaler.origin().detail(), "Left out: the autoscaler of %s.".formatted(service.name));
+          autoscaler.origin().detail(),
+          "Left out: the autoscaler of %s.",
+          Shown.name(service.name));
     }
     Keys.Setting replicas = service.deployment.get("replicas");
     if (replicas != null
@@ -293,10 +302,10 @@ final class Gaps {
         && (model == Model.QUEUE || model == Model.DATABASE)) {
       draft.note(
           replicas.origin().detail(),
-          (model == Model.QUEUE
-                  ? "%s becomes one queue outside the cluster; its replicas, resources and probes are left out."
-                  : "%s becomes a primary with replicas on hosts of their own; its probes and budgets are left out.")
-              .formatted(service.name));
+          model == Model.QUEUE
+              ? "%s becomes one queue outside the cluster; its replicas, resources and probes are left out."
+              : "%s becomes a primary with replicas on hosts of their own; its probes and budgets are left out.",
+          Shown.name(service.name));
     }
   }
 }

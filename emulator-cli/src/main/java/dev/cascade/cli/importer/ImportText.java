@@ -1,5 +1,6 @@
 package dev.cascade.cli.importer;
 
+import dev.cascade.cli.importer.draft.Shown;
 import dev.cascade.cli.text.Figures;
 import dev.cascade.cli.text.Table;
 import dev.cascade.cli.text.Wrapping;
@@ -117,7 +118,7 @@ public final class ImportText {
   }
 
   private static String name(Accuracy accuracy) {
-    return accuracy.service() + " " + Lines.printable(accuracy.path());
+    return accuracy.service() + " " + Shown.printable(accuracy.path());
   }
 
   private void ending() {

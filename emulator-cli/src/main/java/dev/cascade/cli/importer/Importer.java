@@ -7,6 +7,7 @@ import dev.cascade.cli.importer.draft.Keys;
 import dev.cascade.cli.importer.draft.Origin;
 import dev.cascade.cli.importer.draft.Role;
 import dev.cascade.cli.importer.draft.Service;
+import dev.cascade.cli.importer.draft.Shown;
 import dev.cascade.cli.importer.fit.Fit;
 import dev.cascade.cli.importer.fit.Fitting;
 import dev.cascade.cli.importer.manifest.Manifests;
@@ -65,6 +66,33 @@ public final class Importer {
    * @throws ImportException if a file is unusable; nothing has been written then
    */
   public Imported run(List<Path> sources, InputStream standardInput) {
+    return written(plan(sources, standardInput));
+  }
+
+  /** All that the files say, before a run has checked it. */
+  record Plan(
+      Merge merge,
+      Fit fit,
+      Demand demand,
+      List<Load> loads,
+      Placement placement,
+      ScenarioText text) {}
+
+  /** Reads the files. The message of an unexpected exception may quote them, and is left out. */
+  Plan plan(List<Path> sources, InputStream standardInput) {
+    try {
+      return read(sources, standardInput);
+    } catch (ImportException refused) {
+      throw refused;
+    } catch (RuntimeException defect) {
+      RuntimeException unquoted =
+          new IllegalStateException(defect.getClass().getName() + " while reading the files");
+      unquoted.setStackTrace(defect.getStackTrace());
+      throw unquoted;
+    }
+  }
+
+  private Plan read(List<Path> sources, InputStream standardInput) {
     Draft deployed = new Draft();
     Fit fit = new Fit(new Draft(), List.of());
     Merge merge;
@@ -92,13 +120,14 @@ public final class Importer {
     if (merge.draft().services.isEmpty()) {
       throw new ImportException(
           sources.get(0).toString(),
-          "The files describe no service. Maybe add those with the Deployments, or traces?"
-              + merge.draft().notes.stream()
+          "The files describe no service. Maybe add those with the Deployments, or traces?%s",
+          Shown.trusted(
+              merge.draft().notes.stream()
                   .limit(3)
-                  .map(note -> "\n  " + Lines.printable(note.place() + ": " + note.text()))
-                  .collect(Collectors.joining()));
+                  .map(note -> "\n  " + note.place() + ": " + note.text())
+                  .collect(Collectors.joining())));
     }
-    return written(merge, fit, demand, folder);
+    return completed(merge, fit, demand, folder);
   }
 
   private static String commonFolder(List<Input> inputs) {
@@ -112,7 +141,7 @@ public final class Importer {
     return folder;
   }
 
-  private Imported written(Merge merge, Fit fit, Demand demand, String folder) {
+  private Plan completed(Merge merge, Fit fit, Demand demand, String folder) {
     Draft draft = merge.draft();
     Gaps.fillOperations(draft);
     Names names = new Names();
@@ -127,7 +156,7 @@ public final class Importer {
         .anyMatch(call -> call.keys().get("fallback") == null)) {
       draft.notes.add(
           0,
-          new Draft.Note(
+          Draft.Note.of(
               "",
               "A request fails if one of its calls does, unless traces show otherwise. Give optional calls fallback: true, or they look like single points of failure."));
     }
@@ -136,7 +165,16 @@ public final class Importer {
     String name =
         Names.plain(String.valueOf(out.toAbsolutePath().normalize().getFileName()), "imported");
     ScenarioText text = new ScenarioText(name, draft, placement, loads, demand, folder);
+    return new Plan(merge, fit, demand, loads, placement, text);
+  }
 
+  private Imported written(Plan plan) {
+    Draft draft = plan.merge().draft();
+    Demand demand = plan.demand();
+    List<Load> loads = plan.loads();
+    Placement placement = plan.placement();
+    ScenarioText text = plan.text();
+    double rate = loads.stream().mapToDouble(Load::perSecond).sum();
     progress.accept("running the scenario");
     String scenario;
     long requests;
@@ -159,8 +197,8 @@ public final class Importer {
           accuracy(
               reader.read(scenarioFile()),
               withoutEntryQueues(draft, loads, placement),
-              fit,
-              merge,
+              plan.fit(),
+              plan.merge(),
               loads,
               demand);
     } catch (ScenarioException invalid) {
@@ -181,11 +219,7 @@ public final class Importer {
         values,
         List.copyOf(draft.services.keySet()),
         calls,
-        draft.notes.stream()
-            .map(
-                note -> new Draft.Note(Lines.printable(note.place()), Lines.printable(note.text())))
-            .distinct()
-            .toList(),
+        draft.notes.stream().distinct().toList(),
         guesses,
         requests,
         failed,
@@ -209,8 +243,9 @@ public final class Importer {
           lines.get(Math.max(0, Math.min(lines.size(), first.location().line()) - 1)).strip();
       throw new ImportException(
           scenarioFile().toString(),
-          "Not written, since a value cannot be emulated. %s\n  %s"
-              .formatted(first.message(), line));
+          "Not written, since a value cannot be emulated. %s\n  %s",
+          Shown.trusted(first.message()),
+          Shown.trusted(line));
     }
   }
 
@@ -229,10 +264,11 @@ public final class Importer {
     if (!idle.isEmpty()) {
       draft.notes.add(
           0,
-          new Draft.Note(
+          Draft.Note.of(
               "",
-              "No request reaches %s, so faults there harm nobody. Maybe add traces, or their callers in %s?"
-                  .formatted(String.join(", ", idle), ValuesFile.NAME)));
+              "No request reaches %s, so faults there harm nobody. Maybe add traces, or their callers in %s?",
+              Shown.names(idle),
+              ValuesFile.NAME));
     }
   }
 
@@ -311,8 +347,8 @@ public final class Importer {
     } catch (IOException failed) {
       throw new ImportException(
           file.toString(),
-          "It cannot be written (%s). Maybe another --out?"
-              .formatted(failed.getClass().getSimpleName()));
+          "It cannot be written (%s). Maybe another --out?",
+          Shown.name(failed.getClass().getSimpleName()));
     }
   }
 }

@@ -3,6 +3,7 @@ package dev.cascade.cli.importer;
 import dev.cascade.cli.importer.draft.Draft;
 import dev.cascade.cli.importer.draft.ImportException;
 import dev.cascade.cli.importer.draft.Input;
+import dev.cascade.cli.importer.draft.Shown;
 import dev.cascade.cli.importer.manifest.Manifests;
 import dev.cascade.cli.importer.trace.TraceFiles;
 import dev.cascade.scenario.config.FileText;
@@ -17,6 +18,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -90,16 +92,23 @@ final class Inputs implements AutoCloseable {
         } else {
           throw new ImportException(path.toString(), "There is no such file or folder.");
         }
-      } catch (IOException | UncheckedIOException unreadable) {
-        throw new ImportException(
-            path.toString(), "It cannot be read (%s).".formatted(unreadable.getMessage()));
+      } catch (IOException failed) {
+        throw unreadable(path, failed);
+      } catch (UncheckedIOException failed) {
+        throw unreadable(path, Objects.requireNonNull(failed.getCause()));
       }
     }
     if (manifests.isEmpty() && traces.isEmpty()) {
       throw new ImportException(
-          typed.get(0).toString(),
-          "No file there holds %s. Maybe name another folder?".formatted(SOURCES));
+          typed.get(0).toString(), "No file there holds %s. Maybe name another folder?", SOURCES);
     }
+  }
+
+  private static ImportException unreadable(Path path, IOException failed) {
+    return new ImportException(
+        path.toString(),
+        "It cannot be read (%s). Maybe check its permissions, or copy it again?",
+        Shown.reason(failed));
   }
 
   /** Keeps a stream in a file that only the user can read, since readers open an input twice. */
@@ -131,8 +140,7 @@ final class Inputs implements AutoCloseable {
     }
     if (files.size() > MAX_FILES) {
       throw new ImportException(
-          folder.toString(),
-          "It has more than %d files. Maybe name a part of it?".formatted(MAX_FILES));
+          folder.toString(), "It has more than %d files. Maybe name a part of it?", MAX_FILES);
     }
     for (Path file : files) {
       file(file, false);
@@ -167,13 +175,13 @@ final class Inputs implements AutoCloseable {
       manifests.add(input);
     } else if (!isNamed) {
       notes.add(
-          new Draft.Note(input.name() + ":1", "Left out: no manifest, compose file or traces."));
+          Draft.Note.of(input.name() + ":1", "Left out: no manifest, compose file or traces."));
     } else if (head.isBlank()) {
       throw new ImportException(
           input.name(), "It is empty. Maybe the command that wrote it failed?");
     } else if (!input.name().endsWith(".env")) {
       throw new ImportException(
-          input.name() + ":1", "The content is unknown. Expected %s.".formatted(SOURCES));
+          input.name() + ":1", "The content is unknown. Expected %s.", SOURCES);
     } else {
       throw new ImportException(
           input.name(),

@@ -2,6 +2,7 @@ package dev.cascade.cli.importer;
 
 import dev.cascade.cli.importer.draft.Keys;
 import dev.cascade.cli.importer.draft.Origin;
+import dev.cascade.cli.importer.draft.Shown;
 import dev.cascade.scenario.GuessedValue;
 import dev.cascade.scenario.config.YamlWriter;
 import java.math.BigDecimal;
@@ -118,8 +119,8 @@ final class Lines {
       return BigDecimal.valueOf(number).stripTrailingZeros().toPlainString();
     }
     // A dollar sign would begin a reference to the configuration.
-    return value instanceof String words
-        ? YamlWriter.inFlow(words.replace("$", "%24"))
+    return value instanceof String || value instanceof Shown
+        ? YamlWriter.inFlow(value.toString().replace("$", "%24"))
         : value.toString();
   }
 
@@ -152,13 +153,8 @@ final class Lines {
         : line
             + " ".repeat(Math.max(2, COMMENT_COLUMN - line.length()))
             + "# "
-            + printable(comment)
+            + Shown.printable(comment)
             + "\n";
-  }
-
-  /** A text from a user's file, without characters that would end a comment or move a cursor. */
-  static String printable(String text) {
-    return text.replaceAll("[\\p{C}\\p{Zl}\\p{Zp}]", "?");
   }
 
   /** The entries of the configuration for all guesses so far. */

@@ -6,6 +6,7 @@ import dev.cascade.cli.importer.draft.Keys;
 import dev.cascade.cli.importer.draft.Operation;
 import dev.cascade.cli.importer.draft.Role;
 import dev.cascade.cli.importer.draft.Service;
+import dev.cascade.cli.importer.draft.Shown;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -87,8 +88,9 @@ final class Merge {
       ofGroups.put(group.name(), members.get(0));
       merged.note(
           group.origin().detail(),
-          "The Service %s selects several stores. Its calls all go to %s."
-              .formatted(group.name(), members.get(0)));
+          "The Service %s selects several stores. Its calls all go to %s.",
+          Shown.name(group.name()),
+          Shown.name(members.get(0)));
     }
   }
 
@@ -101,9 +103,12 @@ final class Merge {
     if (value instanceof List<?> list) {
       return list.stream().map(item -> renamed(item, members)).toList();
     }
-    return value instanceof String name && members.contains(name)
-        ? ofDeployed.getOrDefault(name, name)
-        : value;
+    for (String member : members) {
+      if (Shown.name(member).equals(value)) {
+        return Shown.name(ofDeployed.getOrDefault(member, member));
+      }
+    }
+    return value;
   }
 
   private void addDeployed(Service given) {
@@ -167,14 +172,16 @@ final class Merge {
       } else if (!tracedName(service.name).equals(Names.plain(service.name, ""))) {
         merged.note(
             "",
-            "The traces' %s is taken for %s.".formatted(service.name, tracedName(service.name)));
+            "The traces' %s is taken for %s.",
+            Shown.name(service.name),
+            Shown.name(tracedName(service.name)));
       }
     }
     if (!deployed.services.isEmpty() && !unmatched.isEmpty()) {
       merged.note(
           "",
-          "Only the traces name %s. Replicas and resources are guesses there."
-              .formatted(String.join(", ", unmatched)));
+          "Only the traces name %s. Replicas and resources are guesses there.",
+          Shown.names(unmatched));
     }
   }
 
@@ -256,8 +263,9 @@ final class Merge {
     if (!seen.isEmpty() && seen.size() < members.size()) {
       merged.note(
           "",
-          "Of %s, the traces show only %s. The other versions make no calls here."
-              .formatted(name, String.join(", ", seen)));
+          "Of %s, the traces show only %s. The other versions make no calls here.",
+          Shown.name(name),
+          Shown.names(seen));
     }
     for (String member : seen.isEmpty() ? members : seen) {
       boolean isNew = !merged.services.containsKey(member);

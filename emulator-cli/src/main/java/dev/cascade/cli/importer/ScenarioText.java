@@ -4,6 +4,7 @@ import dev.cascade.cli.importer.draft.Draft;
 import dev.cascade.cli.importer.draft.Keys;
 import dev.cascade.cli.importer.draft.Origin;
 import dev.cascade.cli.importer.draft.Service;
+import dev.cascade.cli.importer.draft.Shown;
 import dev.cascade.random.DurationText;
 import dev.cascade.scenario.ScenarioReader;
 import java.math.BigDecimal;
@@ -174,7 +175,10 @@ final class ScenarioText {
     for (Draft.Group group : draft.groups.values()) {
       Keys keys =
           ServiceText.shape("name", group.name())
-              .put("deployments", group.members(), group.origin());
+              .put(
+                  "deployments",
+                  group.members().stream().map(Shown::name).toList(),
+                  group.origin());
       Integer port = placement.nodePort(group.name());
       lines.blockItem(
           10,

@@ -6,6 +6,7 @@ import dev.cascade.cli.importer.draft.Keys;
 import dev.cascade.cli.importer.draft.Operation;
 import dev.cascade.cli.importer.draft.Origin;
 import dev.cascade.cli.importer.draft.Service;
+import dev.cascade.cli.importer.draft.Shown;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -86,8 +87,8 @@ final class ServiceText {
       return;
     }
     if (model == Model.SERVICE) {
-      if (given.get("path") instanceof String path) {
-        paths.add(path);
+      if (given.get("path") instanceof Shown path) {
+        paths.add(path.toString());
       }
       return;
     }
@@ -177,7 +178,7 @@ final class ServiceText {
       Keys keys = name.equals(address) ? new Keys() : shape("name", name);
       keys.put(
           "target",
-          address,
+          Shown.name(address),
           call.origin().kind() == Origin.Kind.GUESSED ? Lines.STRUCTURE : call.origin());
       keys.put("path", call.path(), Lines.STRUCTURE).merge(call.keys());
       keys.merge(draft.callsTo.getOrDefault(call.target(), new Keys())).merge(TIMEOUT);

@@ -29,9 +29,14 @@ public final class Draft {
    * Something that was left out or that the user should know.
    *
    * @param place a file and line, a file, or empty
-   * @param text a sentence; it never has a secret or the value of a variable
+   * @param text a sentence
    */
-  public record Note(String place, String text) {}
+  public record Note(String place, String text) {
+    /** A note of a literal and parts that may be {@link Shown}. */
+    public static Note of(String place, String format, Object... parts) {
+      return new Note(Shown.printable(place), Shown.of(format, parts).toString());
+    }
+  }
 
   public final Map<String, Service> services = new LinkedHashMap<>();
   public final Map<String, Group> groups = new LinkedHashMap<>();
@@ -52,7 +57,8 @@ public final class Draft {
     return services.computeIfAbsent(name, Service::new);
   }
 
-  public void note(String place, String text) {
-    notes.add(new Note(place, text));
+  /** Adds a note of a literal and parts that may be {@link Shown}. */
+  public void note(String place, String format, Object... parts) {
+    notes.add(Note.of(place, format, parts));
   }
 }

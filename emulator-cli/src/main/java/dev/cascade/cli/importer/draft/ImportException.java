@@ -4,8 +4,11 @@ package dev.cascade.cli.importer.draft;
 public final class ImportException extends RuntimeException {
   private static final long serialVersionUID = 1;
 
-  /** Reports a problem at a file, or a file and line. */
-  public ImportException(String place, String problem) {
-    super(place + ": " + problem);
+  /**
+   * Reports a problem at a file, or a file and line: a literal, and parts that may be {@link
+   * Shown}.
+   */
+  public ImportException(String place, String format, Object... parts) {
+    super(Shown.printable(place) + ": " + Shown.of(format, parts));
   }
 }

@@ -11,9 +11,15 @@ public final class Keys {
    * A setting.
    *
    * @param value a String such as 250m or 5ms, a Number, a Boolean, or a List or an ordered Map of
-   *     these
+   *     these. If it was read from a file, its other texts must be {@link Shown}
    */
-  public record Setting(Object value, Origin origin) {}
+  public record Setting(Object value, Origin origin) {
+    public Setting {
+      if (origin.kind() == Origin.Kind.READ && !origin.detail().isEmpty()) {
+        Shown.require(value);
+      }
+    }
+  }
 
   private final Map<String, Setting> settings = new LinkedHashMap<>();
 

@@ -22,7 +22,8 @@ public record Origin(Kind kind, String detail) {
     return new Origin(Kind.MEASURED, sample);
   }
 
-  public static Origin guessed(String basis) {
-    return new Origin(Kind.GUESSED, basis);
+  /** A guess, whose basis is a literal with parts that may be {@link Shown}. */
+  public static Origin guessed(String format, Object... parts) {
+    return new Origin(Kind.GUESSED, Shown.of(format, parts).toString());
   }
 }

@@ -4,6 +4,7 @@ import static dev.cascade.cli.importer.fit.CapacityLimit.last;
 
 import dev.cascade.cli.importer.draft.Draft;
 import dev.cascade.cli.importer.draft.Origin;
+import dev.cascade.cli.importer.draft.Shown;
 import dev.cascade.cli.importer.fit.CapacityLimit.Evidence;
 import dev.cascade.cli.importer.fit.LoadSample.Stay;
 import dev.cascade.cli.importer.trace.Traces.Request;
@@ -202,33 +203,35 @@ final class Capacity {
     if (limits.isEmpty()) {
       draft.note(
           "",
-          ("The traces of %d loads (%s) show no limit of threads or cores. Capacity is a guess;"
-                  + " they only show that it is at least %s requests/s.")
-              .formatted(rates.size(), loads, rounded(highest)));
+          "The traces of %d loads (%s) show no limit of threads or cores. Capacity is a guess;"
+              + " they only show that it is at least %s requests/s.",
+          rates.size(),
+          loads,
+          rounded(highest));
     } else {
       String name = limits.get(0).getKey();
       CapacityLimit limit = limits.get(0).getValue();
       draft.note(
           "",
-          ("By the traces of %d loads (%s), the system saturates at about %s requests/s%s:"
-                  + " %s is limited to %s%d %s%s %s.")
-              .formatted(
-                  rates.size(),
-                  loads,
-                  rounded(highest / Math.min(1, limit.utilization())),
-                  unknown.isEmpty() ? "" : " or below",
-                  name,
-                  limit.evidence() == Evidence.CEILING ? "" : "about ",
-                  limit.count(),
-                  limit.evidence() == Evidence.OWN_TIME ? "core" : "thread",
-                  limit.count() == 1 ? "" : "s",
-                  last(samplesOf(name)).namesReplicas() ? "per replica" : "in all replicas"));
+          "By the traces of %d loads (%s), the system saturates at about %s requests/s%s:"
+              + " %s is limited to %s%d %s%s %s.",
+          rates.size(),
+          loads,
+          rounded(highest / Math.min(1, limit.utilization())),
+          unknown.isEmpty() ? "" : " or below",
+          Shown.name(name),
+          limit.evidence() == Evidence.CEILING ? "" : "about ",
+          limit.count(),
+          limit.evidence() == Evidence.OWN_TIME ? "core" : "thread",
+          limit.count() == 1 ? "" : "s",
+          last(samplesOf(name)).namesReplicas() ? "per replica" : "in all replicas");
       if (!unknown.isEmpty()) {
         draft.note(
             "",
-            ("The traces show no limit of %s. Capacity is a guess there, and may end anywhere"
-                    + " above %s requests/s.")
-                .formatted(names(unknown), rounded(highest)));
+            "The traces show no limit of %s. Capacity is a guess there, and may end anywhere"
+                + " above %s requests/s.",
+            names(unknown),
+            rounded(highest));
       }
     }
     threads.forEach(
@@ -236,20 +239,22 @@ final class Capacity {
           if (last(samplesOf(name)).isEntry()) {
             draft.note(
                 "",
-                ("No span shows the waiting before %s, so the comparison of latency leaves it"
-                        + " out. If a proxy or load generator had %d"
-                        + " connections to it, they were taken for its threads.")
-                    .formatted(name, limit.count()));
+                "No span shows the waiting before %s, so the comparison of latency leaves it"
+                    + " out. If a proxy or load generator had %d"
+                    + " connections to it, they were taken for its threads.",
+                Shown.name(name),
+                limit.count());
           }
         });
     List<String> slower = unknown.stream().filter(this::slowsDown).toList();
     if (!slower.isEmpty()) {
       draft.note(
           "",
-          ("Calls of %s get slower with load, for a reason that the traces do not show, such"
-                  + " as a shared machine. The scenario has their durations at %s/s, and is too fast"
-                  + " at higher rates.")
-              .formatted(names(slower), rounded(rates.get(0))));
+          "Calls of %s get slower with load, for a reason that the traces do not show, such"
+              + " as a shared machine. The scenario has their durations at %s/s, and is too fast"
+              + " at higher rates.",
+          names(slower),
+          rounded(rates.get(0)));
     }
   }
 
@@ -259,9 +264,11 @@ final class Capacity {
         > NOTABLE_GROWTH * LoadSample.mean(all.get(0).values(Stay::micros));
   }
 
-  private static String names(List<String> names) {
-    return String.join(", ", names.subList(0, Math.min(MAX_NAMES, names.size())))
-        + (names.size() > MAX_NAMES ? " and " + (names.size() - MAX_NAMES) + " more" : "");
+  private static Shown names(List<String> names) {
+    Shown first = Shown.names(names.subList(0, Math.min(MAX_NAMES, names.size())));
+    return names.size() > MAX_NAMES
+        ? Shown.of("%s and %d more", first, names.size() - MAX_NAMES)
+        : first;
   }
 
   private static String rounded(double value) {

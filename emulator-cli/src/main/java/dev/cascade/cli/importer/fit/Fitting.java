@@ -4,6 +4,7 @@ import dev.cascade.cli.importer.draft.Draft;
 import dev.cascade.cli.importer.draft.Keys;
 import dev.cascade.cli.importer.draft.Operation;
 import dev.cascade.cli.importer.draft.Origin;
+import dev.cascade.cli.importer.draft.Shown;
 import dev.cascade.cli.importer.fit.Names.Name;
 import dev.cascade.cli.importer.trace.Traces;
 import dev.cascade.cli.importer.trace.Traces.Request;
@@ -134,12 +135,9 @@ public final class Fitting {
     if (!entries.isEmpty()) {
       draft.note(
           "",
-          ("The parts of a request are correlated, but a scenario draws each by itself. So the durations"
-                  + " under %s are adjusted to give the measured total: means by up to 5 %%, single quantiles by up to half.")
-              .formatted(
-                  entries.stream()
-                      .map(entry -> entry.name.service() + entry.path)
-                      .collect(Collectors.joining(", "))));
+          "The parts of a request are correlated, but a scenario draws each by itself. So the durations"
+              + " under %s are adjusted to give the measured total: means by up to 5 %%, single quantiles by up to half.",
+          Shown.names(entries.stream().map(entry -> entry.name.service() + entry.path).toList()));
     }
   }
 

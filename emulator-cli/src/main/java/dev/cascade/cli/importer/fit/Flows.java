@@ -1,6 +1,7 @@
 package dev.cascade.cli.importer.fit;
 
 import dev.cascade.cli.importer.draft.Draft;
+import dev.cascade.cli.importer.draft.Shown;
 import dev.cascade.cli.importer.trace.Visit.Hop;
 import dev.cascade.node.WorkerPool;
 import java.util.ArrayList;
@@ -58,8 +59,9 @@ final class Flows {
     if (node.calls.size() > WorkerPool.MAX_AWAITED) {
       draft.note(
           "",
-          "The operation %s of %s makes too many different calls; some are nested under another, and may be too rare."
-              .formatted(node.path, node.name.service()));
+          "The operation %s of %s makes too many different calls; some are nested under another, and may be too rare.",
+          Shown.name(node.path),
+          Shown.name(node.name.service()));
     }
     node.calls = shortened(node.calls);
   }

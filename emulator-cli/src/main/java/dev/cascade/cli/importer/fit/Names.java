@@ -2,6 +2,7 @@ package dev.cascade.cli.importer.fit;
 
 import dev.cascade.cli.importer.draft.Draft;
 import dev.cascade.cli.importer.draft.Role;
+import dev.cascade.cli.importer.draft.Shown;
 import dev.cascade.cli.importer.trace.Traces.Request;
 import dev.cascade.cli.importer.trace.Visit;
 import java.util.LinkedHashMap;
@@ -33,9 +34,8 @@ final class Names {
     if (!folded.isEmpty()) {
       draft.note(
           "",
-          "Rare operations of %s are joined as /other."
-              .formatted(
-                  String.join(", ", folded.stream().map(Name::service).distinct().toList())));
+          "Rare operations of %s are joined as /other.",
+          Shown.names(folded.stream().map(Name::service).distinct().toList()));
     }
   }
 

@@ -5,6 +5,7 @@ import dev.cascade.cli.importer.draft.Draft;
 import dev.cascade.cli.importer.draft.Keys;
 import dev.cascade.cli.importer.draft.Operation;
 import dev.cascade.cli.importer.draft.Origin;
+import dev.cascade.cli.importer.draft.Shown;
 import dev.cascade.cli.importer.trace.Visit;
 import dev.cascade.cli.importer.trace.Visit.Hop;
 import java.util.ArrayList;
@@ -154,8 +155,11 @@ final class Operations {
     } else if (failed > 0) {
       draft.note(
           "",
-          "The operation %s of %s failed in %s of %s spans, too few for an error share."
-              .formatted(node.path, node.name.service(), failed, visits.size()));
+          "The operation %s of %s failed in %s of %s spans, too few for an error share.",
+          Shown.name(node.path),
+          Shown.name(node.name.service()),
+          failed,
+          visits.size());
     }
   }
 

@@ -5,6 +5,7 @@ import dev.cascade.cli.importer.draft.ImportException;
 import dev.cascade.cli.importer.draft.Origin;
 import dev.cascade.cli.importer.draft.Role;
 import dev.cascade.cli.importer.draft.Service;
+import dev.cascade.cli.importer.draft.Shown;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -102,13 +103,15 @@ final class Calls {
               : callee.isTelemetry || (address.isTelemetry() && !callee.isStore());
       if (isTelemetry) {
         notes.add(
-            setting.place(), "Addresses for traces, metrics and logs are no calls", setting.key());
+            setting.place(),
+            "Addresses for traces, metrics and logs are no calls",
+            setting.title());
       } else if (callee != null && isAddressBook(caller, callee, setting)) {
         notes.add(
             setting.place(),
             "Services that share a list of each other's addresses do not show who calls whom;"
                 + " traces would. No calls are taken from",
-            setting.key());
+            setting.title());
       } else {
         target = target == null ? external(setting, address) : target;
         if (target != null) {
@@ -144,7 +147,7 @@ final class Calls {
     if (product == null) {
       if (setting.kind() != Setting.Kind.FILE) {
         notes.add(
-            setting.place(), "Calls to hosts that no file describes are left out", setting.key());
+            setting.place(), "Calls to hosts that no file describes are left out", setting.title());
       }
       return null;
     }
@@ -183,12 +186,13 @@ final class Calls {
       if (fitting.size() == 1) {
         caller.service.dependencies.putIfAbsent(
             fitting.get(0).name,
-            Origin.guessed("the name " + setting.key() + ", " + setting.place().place()));
+            Origin.guessed(
+                "the name %s, %s", setting.title(), Shown.name(setting.place().place())));
       } else {
         notes.add(
             setting.place(),
             "Calls may be missing, as the files lack the values of",
-            setting.key() + " of " + caller.service.name);
+            Shown.of("%s of %s", setting.title(), Shown.name(caller.service.name)));
       }
     }
   }

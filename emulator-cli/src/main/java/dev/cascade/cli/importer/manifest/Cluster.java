@@ -28,7 +28,7 @@ final class Cluster {
     this.workloads = found.running;
     this.names = new ClusterNames(objects, found, draft);
     this.mesh = new Mesh(objects, names, draft, notes);
-    this.real = new RealWorkloads(objects, found, names);
+    this.real = new RealWorkloads(objects, found, names, notes);
   }
 
   void read() {

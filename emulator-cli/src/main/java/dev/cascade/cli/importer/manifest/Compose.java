@@ -5,6 +5,7 @@ import dev.cascade.cli.importer.draft.ImportException;
 import dev.cascade.cli.importer.draft.Input;
 import dev.cascade.cli.importer.draft.Origin;
 import dev.cascade.cli.importer.draft.Service;
+import dev.cascade.cli.importer.draft.Shown;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -44,7 +45,10 @@ final class Compose implements Calls.Directory {
     files.variables.unset.forEach(
         (name, place) -> {
           if (Address.isHostKey(name)) {
-            notes.add(place, "Calls may be missing, as no .env file sets", name);
+            notes.add(
+                place,
+                "Calls may be missing, as no .env file sets",
+                Shown.ifName(name, Variables.UNUSUAL_NAME));
           }
         });
     files.services().forEach(this::add);
@@ -80,7 +84,7 @@ final class Compose implements Calls.Directory {
         .forEach(network -> network.items("aliases").forEach(alias -> aliases.add(alias.text())));
     aliases.removeIf(alias -> alias.isEmpty() || alias.equals(name));
     if (reason != null) {
-      notes.add(node, reason, name);
+      notes.add(node, reason, Shown.name(name));
       Stream.concat(Stream.of(name), aliases.stream())
           .forEach(host -> hosts.putIfAbsent(lower(host), ""));
       return;
@@ -109,7 +113,7 @@ final class Compose implements Calls.Directory {
     if (replicas.count(-1) > 0) {
       service.deployment.put("replicas", replicas.count(1), replicas.origin());
     } else if (replicas.exists()) {
-      notes.invalid(replicas, "replicas of " + name);
+      notes.invalid(replicas, "replicas", Shown.name(name));
     }
     readResources(service, node);
   }
@@ -165,7 +169,10 @@ final class Compose implements Calls.Directory {
     Node place = amounts.stream().filter(Node::exists).findFirst().orElse(node);
     Map<String, Object> valid =
         PodSettings.resources(
-            amounts.stream().map(Compose::quantity).toList(), place, service.name, notes);
+            amounts.stream().map(Compose::quantity).toList(),
+            place,
+            Shown.name(service.name),
+            notes);
     if (!valid.isEmpty()) {
       service.deployment.put("resources", valid, place.origin());
     }
@@ -193,7 +200,10 @@ final class Compose implements Calls.Directory {
       if (file != null) {
         environment.putAll(files.variables.read(file));
       } else if (!entry.text("required").equals("false")) {
-        notes.add(entry, "Calls may be missing, as an env_file is not there", program.service.name);
+        notes.add(
+            entry,
+            "Calls may be missing, as an env_file is not there",
+            Shown.name(program.service.name));
       }
     }
     environment.putAll(node.get("environment").entries());
@@ -232,7 +242,7 @@ final class Compose implements Calls.Directory {
       notes.add(
           place,
           "Mounted files that cannot be read as text are left out",
-          "line " + place.location().line());
+          Shown.of("line %d", place.location().line()));
       return "";
     }
   }
@@ -264,12 +274,13 @@ final class Compose implements Calls.Directory {
           if (callee.isStore() || isLink) {
             caller.service.dependencies.put(name, place.origin());
           } else if (!isOnlyOrder(caller, callee)) {
-            caller.service.dependencies.put(name, Origin.guessed("depends_on, " + place.place()));
+            caller.service.dependencies.put(
+                name, Origin.guessed("depends_on, %s", Shown.name(place.place())));
           } else {
             notes.add(
                 place,
                 "These depends_on count as an order of starts, not as calls",
-                caller.service.name + " on " + name);
+                Shown.of("%s on %s", Shown.name(caller.service.name), Shown.name(name)));
           }
         });
   }

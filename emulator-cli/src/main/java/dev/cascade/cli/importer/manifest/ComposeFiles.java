@@ -2,6 +2,7 @@ package dev.cascade.cli.importer.manifest;
 
 import dev.cascade.cli.importer.draft.ImportException;
 import dev.cascade.cli.importer.draft.Input;
+import dev.cascade.cli.importer.draft.Shown;
 import dev.cascade.scenario.Location;
 import dev.cascade.scenario.config.Tree;
 import java.util.ArrayList;
@@ -90,7 +91,7 @@ final class ComposeFiles {
       for (Node path : include.get("path").or(include).items()) {
         Input included = file(path, path.text());
         if (included == null) {
-          notes.add(path, "Files that are not there are left out", "include");
+          notes.add(path, "Files that are not there are left out", Shown.of("include"));
         } else {
           add(included);
         }
@@ -191,7 +192,7 @@ final class ComposeFiles {
     }
     Node base = source.get("services", parent.get("service").or(parent).text());
     if (!base.exists()) {
-      notes.add(parent, "Files that are not there are left out", "extends");
+      notes.add(parent, "Files that are not there are left out", Shown.of("extends"));
       return own;
     }
     Tree both = merge(extended(base, source, depth + 1), own, "");

@@ -2,6 +2,7 @@ package dev.cascade.cli.importer.manifest;
 
 import dev.cascade.cli.importer.draft.ImportException;
 import dev.cascade.cli.importer.draft.Input;
+import dev.cascade.cli.importer.draft.Shown;
 import dev.cascade.scenario.ScenarioProblem;
 import dev.cascade.scenario.ScenarioSource;
 import dev.cascade.scenario.config.FileText;
@@ -52,8 +53,11 @@ final class Documents {
     if (!problems.errors().isEmpty()) {
       ScenarioProblem first = problems.errors().get(0);
       boolean isTemplate = !text.contains("# Source: ") && TEMPLATE.matcher(text).find();
+      // The problems of parseForeign never quote the file.
       throw new ImportException(
-          name + ":" + first.location().line(), isTemplate ? UNRENDERED : first.message());
+          name + ":" + first.location().line(),
+          "%s",
+          isTemplate ? UNRENDERED : Shown.trusted(first.message()));
     }
     return trees.stream().map(Node::of).filter(Node::exists).toList();
   }

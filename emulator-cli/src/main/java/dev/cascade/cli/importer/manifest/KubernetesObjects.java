@@ -1,6 +1,7 @@
 package dev.cascade.cli.importer.manifest;
 
 import dev.cascade.cli.importer.draft.ImportException;
+import dev.cascade.cli.importer.draft.Shown;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,8 +24,8 @@ final class KubernetesObjects {
     }
 
     /** The kind and name, for notes. */
-    String title() {
-      return kind + " " + name;
+    Shown title() {
+      return Shown.name(kind + " " + name);
     }
   }
 
@@ -60,9 +61,9 @@ final class KubernetesObjects {
   }
 
   private void add(Node node, String listedKind, boolean isLast) {
-    String kind = node.text("kind").isEmpty() ? listedKind : node.text("kind");
+    String kind = node.name("kind").isEmpty() ? listedKind : node.name("kind");
     Node metadata = node.get("metadata");
-    String name = metadata.get("name").or(metadata.get("generateName")).text();
+    String name = metadata.get("name").or(metadata.get("generateName")).name();
     if (kind.endsWith("List") && node.entries().containsKey("items")) {
       node.items("items").forEach(item -> add(item, kind.replaceFirst("List$", ""), false));
     } else if (node.text("apiVersion").startsWith("kustomize.config")
@@ -82,17 +83,20 @@ final class KubernetesObjects {
       notes.add(
           node,
           "Documents that are no whole objects are left out",
-          "line " + node.location().line());
-    } else if (SYSTEM.contains(metadata.text("namespace"))
+          Shown.of("line %d", node.location().line()));
+    } else if (SYSTEM.contains(metadata.name("namespace"))
         && !node.text("apiVersion").contains("istio")) {
-      notes.add(node, "The cluster's own namespaces are left out", metadata.text("namespace"));
+      notes.add(
+          node,
+          "The cluster's own namespaces are left out",
+          Shown.name(metadata.name("namespace")));
     } else {
       if (++count > MAX_OBJECTS) {
         throw new ImportException(
             node.place(),
             "The files have more than 20,000 objects. Maybe import fewer namespaces?");
       }
-      String namespace = metadata.text("namespace");
+      String namespace = metadata.name("namespace");
       namespaces.add(kind.equals("Namespace") ? name : namespace);
       String known = node.text("apiVersion").contains("knative") ? "Knative " + kind : kind;
       byKind
@@ -158,7 +162,9 @@ final class KubernetesObjects {
             notes.add(
                 first.node(),
                 "Kinds that are not emulated are left out",
-                items.size() == 1 ? first.title() : items.size() + " of " + kind);
+                items.size() == 1
+                    ? first.title()
+                    : Shown.of("%d of %s", items.size(), Shown.name(kind)));
           }
         });
   }

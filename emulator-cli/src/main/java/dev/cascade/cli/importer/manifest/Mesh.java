@@ -2,6 +2,8 @@ package dev.cascade.cli.importer.manifest;
 
 import dev.cascade.cli.importer.draft.Draft;
 import dev.cascade.cli.importer.draft.Keys;
+import dev.cascade.cli.importer.draft.Shown;
+import dev.cascade.cli.importer.draft.Words;
 import dev.cascade.cli.importer.manifest.ClusterNames.Backend;
 import dev.cascade.cli.importer.manifest.KubernetesObjects.Item;
 import java.util.ArrayList;
@@ -12,7 +14,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -20,14 +21,16 @@ import org.jspecify.annotations.Nullable;
 final class Mesh {
   static final String NO_TARGET = "Routes to Services or subsets that the files lack are left out";
 
-  private static final Pattern SECRET_HEADER =
-      Pattern.compile("(?i).*(auth|cookie|token|key|secret|password).*");
-
   private final KubernetesObjects objects;
   private final ClusterNames names;
   private final Draft draft;
   private final Notes notes;
   private final List<Item> rules;
+
+  /**
+   * The placeholders of each header by its real values; a request keeps a header across services.
+   */
+  private final Map<String, Map<String, Shown>> placeholders = new LinkedHashMap<>();
 
   /** The services and groups behind gateways. */
   final Map<String, Node> exposed = new LinkedHashMap<>();
@@ -92,7 +95,10 @@ final class Mesh {
       }
       rule.spec("subsets")
           .items()
-          .forEach(one -> notes.leftOut(one, "a subset of " + rule.name(), "trafficPolicy"));
+          .forEach(
+              one ->
+                  notes.leftOut(
+                      one, Shown.of("a subset of %s", Shown.name(rule.name())), "trafficPolicy"));
     }
   }
 
@@ -126,7 +132,12 @@ final class Mesh {
       String split = isChoice && !isRouted ? split(service, destinations) : null;
       if (!isRouted) {
         notes.leftOut(
-            route, "the gateway's " + service.title(), "timeout", "retries", "fault", "mirror");
+            route,
+            Shown.of("the gateway's %s", service.title()),
+            "timeout",
+            "retries",
+            "fault",
+            "mirror");
       }
       for (Node destination : destinations) {
         String target =
@@ -174,9 +185,7 @@ final class Mesh {
         .forEach(destination -> members.addAll(members(service, destination)));
     if (members.size() < 2 || members.stream().anyMatch(one -> one.program().isStore())) {
       routes.forEach(
-          route ->
-              notes.leftOut(
-                  route, "a conditional route of " + service.name(), "timeout", "retries"));
+          route -> notes.leftOut(route, conditionalRouteOf(service), "timeout", "retries"));
       return usual;
     }
     Draft.Group group = backend.target == null ? null : draft.groups.get(backend.target);
@@ -195,6 +204,10 @@ final class Mesh {
     return usual;
   }
 
+  private static Shown conditionalRouteOf(Item service) {
+    return Shown.of("a conditional route of %s", Shown.name(service.name()));
+  }
+
   private static boolean matchesAll(Node match) {
     return match.text("uri", "prefix").equals("/")
         && List.of("uri", "name").containsAll(match.entries().keySet());
@@ -205,13 +218,13 @@ final class Mesh {
         && members(owner, destinations.get(0)).size() == group.members().size()) {
       return;
     }
-    Map<String, Integer> weights = new LinkedHashMap<>();
+    Map<Shown, Integer> weights = new LinkedHashMap<>();
     for (Node destination : destinations) {
       // A missing weight is 0 beside others in Istio, and 1 in the Gateway API.
       boolean isIstio = destination.get("destination").exists();
       int weight =
           destinations.size() == 1 ? 100 : destination.get("weight").count(isIstio ? 0 : 1);
-      String subset = subset(group, owner, destination);
+      Shown subset = subset(group, owner, destination);
       if (subset != null) {
         weights.merge(subset, Math.min(weight, 1_000_000), Integer::sum);
       }
@@ -224,9 +237,9 @@ final class Mesh {
   private void routeByHeaders(Draft.Group group, Item service, List<Node> routes) {
     List<Object> written = new ArrayList<>();
     for (Node route : routes) {
-      notes.leftOut(route, "a conditional route of " + service.name(), "timeout", "retries");
+      notes.leftOut(route, conditionalRouteOf(service), "timeout", "retries");
       for (Node match : route.items("match")) {
-        Map<String, Object> headers = new TreeMap<>();
+        Map<String, String> headers = new TreeMap<>();
         match
             .get("headers")
             .entries()
@@ -235,16 +248,20 @@ final class Mesh {
         boolean isExact =
             !headers.isEmpty()
                 && !headers.containsValue("")
-                && headers.keySet().stream().noneMatch(SECRET_HEADER.asMatchPredicate())
+                && headers.keySet().stream().allMatch(Words::isName)
                 && List.of("headers", "name").containsAll(match.entries().keySet())
                 && route.items("route").size() == 1;
-        String subset = isExact ? subset(group, service, route.items("route").get(0)) : null;
+        Shown subset = isExact ? subset(group, service, route.items("route").get(0)) : null;
         if (subset != null) {
-          written.add(Keys.map("headers", headers, "to", subset));
+          written.add(Keys.map("headers", withPlaceholders(headers, subset), "to", subset));
+          notes.add(
+              match,
+              "Header values are replaced by placeholders. To take such a route, a load must send the placeholder",
+              service.title());
         } else if (!isExact) {
           notes.add(
               match,
-              "Conditional routes are left out, unless exact headers without credentials lead to one subset",
+              "Conditional routes are left out, unless exact headers with ordinary names lead to one subset",
               service.title());
         }
       }
@@ -254,10 +271,27 @@ final class Mesh {
     }
   }
 
+  /** Equal values get equal placeholders, named after the first subset that they lead to. */
+  private Map<Shown, Shown> withPlaceholders(Map<String, String> headers, Shown subset) {
+    Map<Shown, Shown> replaced = new LinkedHashMap<>();
+    headers.forEach(
+        (name, value) -> {
+          Map<String, Shown> known =
+              placeholders.computeIfAbsent(name, unused -> new LinkedHashMap<>());
+          Shown free = Shown.of("for-%s", subset);
+          for (int number = 2; known.containsValue(free); number++) {
+            free = Shown.of("for-%s-%d", subset, number);
+          }
+          known.putIfAbsent(value, free);
+          replaced.put(Shown.name(name), known.getOrDefault(value, free));
+        });
+    return replaced;
+  }
+
   /** The name of a destination in a group: its only workload, or a subset that is added. */
-  private @Nullable String subset(Draft.Group group, Item owner, Node destination) {
-    List<String> members =
-        members(owner, destination).stream().map(one -> one.service().name).toList();
+  private @Nullable Shown subset(Draft.Group group, Item owner, Node destination) {
+    List<Shown> members =
+        members(owner, destination).stream().map(one -> Shown.name(one.service().name)).toList();
     if (members.isEmpty()) {
       notes.add(destination, NO_TARGET, owner.title());
       return null;
@@ -268,12 +302,13 @@ final class Mesh {
     Keys.Setting before = group.keys().get("subsets");
     Map<Object, Object> subsets =
         new LinkedHashMap<>(before == null ? Map.of() : (Map<?, ?>) before.value());
-    String name =
-        destination.get("destination", "subset").or(host(destination)).text().split("\\.", -1)[0];
-    while (name.equals("all")
-        || group.members().contains(name)
+    Node declared = destination.get("destination", "subset");
+    String label = declared.or(host(destination)).name().split("\\.", -1)[0];
+    Shown name = declared.exists() ? Shown.name(label) : Shown.ifName(label, "subset");
+    while (name.toString().equals("all")
+        || group.members().contains(name.toString())
         || !members.equals(subsets.getOrDefault(name, members))) {
-      name += "-subset";
+      name = Shown.of("%s-subset", name);
     }
     subsets.put(name, members);
     group.keys().put("subsets", subsets, destination.origin());

@@ -2,6 +2,7 @@ package dev.cascade.cli.importer.manifest;
 
 import dev.cascade.cli.importer.draft.Keys;
 import dev.cascade.cli.importer.draft.Origin;
+import dev.cascade.cli.importer.draft.Shown;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -33,13 +34,13 @@ final class MeshPolicy {
 
   private final ClusterNames.Backend backend;
   private final Notes notes;
-  private final String name;
+  private final Shown name;
   private final Keys keys = new Keys();
 
   MeshPolicy(ClusterNames.Backend backend, Notes notes) {
     this.backend = backend;
     this.notes = notes;
-    this.name = backend.item.name();
+    this.name = Shown.name(backend.item.name());
   }
 
   /** Reads a route of a VirtualService and a trafficPolicy; either may be missing. */
@@ -89,7 +90,9 @@ final class MeshPolicy {
     for (String condition : retries.text("retryOn").split(",", -1)) {
       switch (condition.strip()) {
         case "", "connect-failure" -> failures.add("connect-failure");
-        case "5xx", "reset", "429" -> failures.add(condition.strip());
+        case "5xx" -> failures.add("5xx");
+        case "reset" -> failures.add("reset");
+        case "429" -> failures.add("429");
         case "gateway-error", "500", "502", "503", "504" -> {
           failures.add(condition.contains("gateway") ? "5xx" : "5xx-answer");
           notes.add(retries, "Retries after some statuses from 500 apply to all of them", name);
@@ -207,7 +210,7 @@ final class MeshPolicy {
       end = part.end();
     }
     if (end < value.text().length()) {
-      notes.invalid(value, "a duration of " + name);
+      notes.invalid(value, "a duration", name);
       return 0;
     }
     return Math.round(millis);

@@ -40,6 +40,11 @@ record Node(@Nullable Tree tree, Location location) {
     return get(path).text();
   }
 
+  /** A name up to its first space, since YAML joins a wrongly indented line to the value before. */
+  String name(String... path) {
+    return text(path).split("\\s", 2)[0];
+  }
+
   /** The value if it is a whole number from 0 to 999,999,999, else the fallback. */
   int count(int fallback) {
     return text().matches("[0-9]{1,9}") ? Integer.parseInt(text()) : fallback;

@@ -1,6 +1,7 @@
 package dev.cascade.cli.importer.manifest;
 
 import dev.cascade.cli.importer.draft.Draft;
+import dev.cascade.cli.importer.draft.Shown;
 import dev.cascade.scenario.Location;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -17,28 +18,28 @@ final class Notes {
   /**
    * Adds a note.
    *
-   * @param text a sentence without its period
-   * @param subject names of objects or keys, never values
+   * @param text a literal sentence without its period
    */
-  void add(Node place, String text, String subject) {
-    String shown = subject.substring(0, Math.min(subject.length(), LONGEST_SUBJECT));
+  void add(Node place, String text, Shown subject) {
+    String whole = subject.toString();
     subjects
         .computeIfAbsent(text, key -> new LinkedHashMap<>())
-        .putIfAbsent(shown.replaceAll("\\p{Cntrl}", " "), place.location());
+        .putIfAbsent(
+            whole.substring(0, Math.min(whole.length(), LONGEST_SUBJECT)), place.location());
   }
 
   /** Notes each of these keys that a node has. */
-  void leftOut(Node parent, String owner, String... keys) {
+  void leftOut(Node parent, Shown owner, String... keys) {
     for (String key : keys) {
       Node value = parent.get(key);
       if (!value.items().isEmpty() || !value.entries().isEmpty()) {
-        add(value, "Settings that are not emulated are left out", key + " of " + owner);
+        add(value, "Settings that are not emulated are left out", Shown.of("%s of %s", key, owner));
       }
     }
   }
 
-  void invalid(Node value, String subject) {
-    add(value, "Values that are not valid are left out", subject);
+  void invalid(Node value, String key, Shown owner) {
+    add(value, "Values that are not valid are left out", Shown.of("%s of %s", key, owner));
   }
 
   void writeTo(Draft draft) {
@@ -49,11 +50,12 @@ final class Notes {
           places.entrySet().stream()
               .limit(MAX_LISTED)
               .forEach(entry -> listed.add(entry.getKey() + beside(first, entry.getValue())));
-          String rest =
-              places.size() > MAX_LISTED ? " and " + (places.size() - MAX_LISTED) + " more" : "";
+          Shown rest =
+              places.size() > MAX_LISTED
+                  ? Shown.of(" and %d more", places.size() - MAX_LISTED)
+                  : Shown.of("");
           draft.note(
-              first.source() + ":" + first.line(),
-              text + ": " + String.join(", ", listed) + rest + ".");
+              first.source() + ":" + first.line(), "%s: %s%s.", text, Shown.names(listed), rest);
         });
   }
 

@@ -1,5 +1,6 @@
 package dev.cascade.cli.importer.manifest;
 
+import dev.cascade.cli.importer.draft.Shown;
 import dev.cascade.cli.importer.manifest.KubernetesObjects.Item;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -49,7 +50,7 @@ final class PodEnvironment {
         notes.add(
             reference,
             "Calls may be missing, as the files lack the Secrets or ConfigMaps",
-            reference.text("name"));
+            Shown.name(reference.name("name")));
       } else if (data != null) {
         data.forEach((key, setting) -> own.put(source.text("prefix") + key, setting));
       }

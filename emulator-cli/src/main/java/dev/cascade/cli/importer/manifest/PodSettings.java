@@ -3,6 +3,7 @@ package dev.cascade.cli.importer.manifest;
 import dev.cascade.cli.importer.draft.Keys;
 import dev.cascade.cli.importer.draft.Origin;
 import dev.cascade.cli.importer.draft.Role;
+import dev.cascade.cli.importer.draft.Shown;
 import dev.cascade.cli.importer.manifest.KubernetesObjects.Item;
 import dev.cascade.node.Resources;
 import java.util.ArrayList;
@@ -24,14 +25,15 @@ final class PodSettings {
 
   private final Workload workload;
   private final Notes notes;
-  private final String name;
+  private final Shown name;
   private final Keys keys;
+  private final Map<String, Shown> replacedPaths = new LinkedHashMap<>();
   private double requestedCores;
 
   PodSettings(Workload workload, Notes notes) {
     this.workload = workload;
     this.notes = notes;
-    this.name = workload.service().name;
+    this.name = Shown.name(workload.service().name);
     this.keys = workload.service().deployment;
   }
 
@@ -103,15 +105,14 @@ final class PodSettings {
    * Returns the valid ones of the CPU and memory requests and the CPU and memory limits, which are
    * given in this order.
    */
-  static Map<String, Object> resources(
-      List<String> amounts, Node place, String owner, Notes notes) {
+  static Map<String, Object> resources(List<String> amounts, Node place, Shown owner, Notes notes) {
     List<@Nullable String> valid = new ArrayList<>(Collections.nCopies(amounts.size(), null));
     for (int i = 0; i < amounts.size(); i++) {
       if (!amounts.get(i).matches("0?")) {
         valid.set(i, amounts.get(i));
         if (!isValid(valid)) {
           valid.set(i, null);
-          notes.invalid(place, (i % 2 == 0 ? "cpu of " : "memory of ") + owner);
+          notes.invalid(place, i % 2 == 0 ? "cpu" : "memory", owner);
         }
       }
     }
@@ -156,7 +157,7 @@ final class PodSettings {
       Map<String, Object> resources =
           own.matches("[a-z0-9]([a-z0-9-]*[a-z0-9])?") ? resources(other) : Map.of();
       if (!resources.isEmpty()) {
-        sidecars.put(own, Keys.map("name", own, "resources", resources));
+        sidecars.put(own, Keys.map("name", Shown.name(own), "resources", resources));
       }
     }
     if (!sidecars.isEmpty()) {
@@ -181,8 +182,7 @@ final class PodSettings {
     }
     Map<String, Object> settings = new LinkedHashMap<>();
     if (type.equals("httpGet")) {
-      String path = probe.text("httpGet", "path").split("[?#\\s]", -1)[0];
-      settings.put("path", path.startsWith("/") ? path : "/" + path);
+      settings.put("path", probePath(probe.get("httpGet", "path")));
     } else {
       settings.put("type", type);
     }
@@ -194,6 +194,22 @@ final class PodSettings {
             "successThreshold", unlessDefault(probe.get("successThreshold"), 1),
             "failureThreshold", unlessDefault(probe.get("failureThreshold"), 3)));
     put(key, settings, probe);
+  }
+
+  /** Paths that differ stay different, since each becomes an endpoint. */
+  private Shown probePath(Node written) {
+    String own = written.text().split("[?#]", 2)[0];
+    Shown path = Shown.probePath(own);
+    if (path.toString().equals(own.startsWith("/") ? own : "/" + own)) {
+      return path;
+    }
+    notes.add(written, "Parts of probe paths that may be credentials are replaced", name);
+    return replacedPaths.computeIfAbsent(
+        own,
+        unused ->
+            replacedPaths.containsValue(path)
+                ? Shown.of("%s-%d", path, replacedPaths.size() + 1)
+                : path);
   }
 
   /** The number, or null for Kubernetes' default, which 0 also stands for. */
@@ -236,7 +252,7 @@ final class PodSettings {
       keys.put(
           "rollingUpdate",
           Keys.map("maxSurge", 0, "maxUnavailable", "100%"),
-          Origin.guessed("closest to Recreate, " + strategy.place()));
+          Origin.guessed("closest to Recreate, %s", Shown.name(strategy.place())));
       return;
     }
     notes.leftOut(strategy, name, "blueGreen");
@@ -245,7 +261,7 @@ final class PodSettings {
     Object surge = amount(limits, "maxSurge");
     Object unavailable = amount(limits, "maxUnavailable");
     if ((surge + " " + unavailable).matches("0%? 0%?")) {
-      notes.invalid(limits, "rollingUpdate of " + name);
+      notes.invalid(limits, "rollingUpdate", name);
     } else if (!("25%".equals(surge) && "25%".equals(unavailable))) {
       put("rollingUpdate", Keys.map("maxSurge", surge, "maxUnavailable", unavailable), limits);
     }
@@ -261,7 +277,7 @@ final class PodSettings {
       return value.text();
     }
     if (!value.text().isEmpty()) {
-      notes.invalid(value, key + " of " + name);
+      notes.invalid(value, key, name);
     }
     return null;
   }
@@ -277,7 +293,7 @@ final class PodSettings {
     int min = Math.max(1, autoscaler.spec("minReplicas").count(1));
     int max = autoscaler.spec("maxReplicas").count(0);
     if (max < min) {
-      notes.invalid(autoscaler.node(), "maxReplicas of " + autoscaler.title());
+      notes.invalid(autoscaler.node(), "maxReplicas", autoscaler.title());
       return;
     }
     int replicas = Math.min(max, Math.max(min, workload.replicas()));

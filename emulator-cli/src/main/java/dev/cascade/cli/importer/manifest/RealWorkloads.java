@@ -1,10 +1,13 @@
 package dev.cascade.cli.importer.manifest;
 
 import dev.cascade.cli.importer.draft.Keys;
+import dev.cascade.cli.importer.draft.Shown;
+import dev.cascade.cli.importer.draft.Words;
 import dev.cascade.cli.importer.manifest.KubernetesObjects.Item;
 import dev.cascade.node.Quantity;
 import dev.cascade.scenario.RealWorkload;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -13,6 +16,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -33,9 +37,11 @@ final class RealWorkloads {
 
   private final List<Pods> all = new ArrayList<>();
   private final ClusterNames names;
+  private final Notes notes;
 
-  RealWorkloads(KubernetesObjects objects, Workloads workloads, ClusterNames names) {
+  RealWorkloads(KubernetesObjects objects, Workloads workloads, ClusterNames names, Notes notes) {
     this.names = names;
+    this.notes = notes;
     Stream.concat(workloads.running.stream(), workloads.stopped.stream())
         .forEach(one -> all.add(new Pods(one.item(), labels(one.pod()))));
     for (Item job : objects.all("Job", "CronJob")) {
@@ -75,10 +81,10 @@ final class RealWorkloads {
       workload.service().real =
           new Keys.Setting(
               Keys.map(
-                  "object", real.object(),
-                  "namespace", real.namespace(),
-                  "selector", real.selector(),
-                  "container", real.container(),
+                  "object", Shown.name(real.object()),
+                  "namespace", real.namespace() == null ? null : Shown.name(item.namespace()),
+                  "selector", Shown.trusted(real.selector()),
+                  "container", Shown.name(real.container()),
                   "cpuLimit", real.cpuLimit(),
                   "httpPort", real.httpPort()),
               item.node().origin());
@@ -93,13 +99,20 @@ final class RealWorkloads {
             .anyMatch(container -> container.text("name").matches("(istio|linkerd)-proxy"));
   }
 
-  /** The workload's own selector, narrowed until no other pods match; empty if some always do. */
+  /**
+   * The workload's own selector, narrowed until no other pods match; empty if some always do, or if
+   * it needs a label that may be a credential.
+   */
   private String selector(Workload workload) {
     Map<String, String> own = labels(workload.pod());
+    Predicate<String> mayPass =
+        key -> Words.isName(key) && isName(own.getOrDefault(key, ""), workload.item());
     Set<String> keys = new LinkedHashSet<>(own.keySet());
     Node given = workload.item().spec("selector");
     if (given.get("matchLabels").exists() && given.items("matchExpressions").isEmpty()) {
       keys.retainAll(given.get("matchLabels").entries().keySet());
+    } else {
+      keys.removeIf(mayPass.negate());
     }
     for (Pods other : all) {
       if (!other.item().equals(workload.item())
@@ -108,16 +121,27 @@ final class RealWorkloads {
         Optional<String> telling =
             Stream.concat(own.keySet().stream(), other.labels().keySet().stream())
                 .filter(key -> differ(key, own, other))
-                .findFirst();
+                .min(Comparator.comparing(key -> !mayPass.test(key)));
         if (telling.isEmpty()) {
           return "";
         }
         keys.add(telling.get());
       }
     }
+    if (!keys.stream().allMatch(mayPass)) {
+      notes.add(
+          given,
+          "Selectors with a label that may be a credential are left out of metadata.workloads, so audit writes no Chaos Mesh experiment for",
+          workload.item().title());
+      return "";
+    }
     return keys.stream()
         .map(key -> own.containsKey(key) ? key + "=" + own.get(key) : "!" + key)
         .collect(Collectors.joining(","));
+  }
+
+  private static boolean isName(String value, Item item) {
+    return Words.isName(value) || item.name().contains(value);
   }
 
   private static boolean differ(String key, Map<String, String> own, Pods other) {

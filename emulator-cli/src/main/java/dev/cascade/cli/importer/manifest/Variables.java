@@ -12,11 +12,15 @@ import java.util.regex.Pattern;
 
 /** Variables, and their substitution as in compose files, shells and a container's arguments. */
 final class Variables {
+  /** Stands in a note for a name that may be a credential. */
+  static final String UNUSUAL_NAME = "a variable with an unusual name";
+
   /** Characters that substitutions may add in all; variables can double each other. */
   private static final int MAX_ADDED = 16 << 20;
 
   private static final int MAX_NESTING = 10;
   private static final Pattern NAME = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*+");
+  private static final Pattern USUAL_NAME = Pattern.compile("[A-Z][A-Z0-9_]{3,}");
   private static final Pattern OPERATOR = Pattern.compile(":?[-+?=]|:");
   private static final Pattern LINE =
       Pattern.compile("\\s*+(?:export\\s++)?([A-Za-z_][\\w.-]*+)\\s*+[=:]\\s*+(.*+)");
@@ -80,7 +84,10 @@ final class Variables {
         result.append(braced(text.substring(at + 1, end), place, depth));
         at = Math.min(end + 1, text.length());
       } else if (name.region(at, text.length()).lookingAt()) {
-        result.append(value(name.group(), place));
+        // A dollar sign in a password begins a name too, which must not be reported as unset.
+        if (values.containsKey(name.group()) || USUAL_NAME.matcher(name.group()).matches()) {
+          result.append(value(name.group(), place));
+        }
         at = name.end();
       } else if (text.startsWith("(", at)
           && name.region(at + 1, text.length()).lookingAt()

@@ -2,6 +2,7 @@ package dev.cascade.cli.importer.manifest;
 
 import dev.cascade.cli.importer.draft.Draft;
 import dev.cascade.cli.importer.draft.Service;
+import dev.cascade.cli.importer.draft.Shown;
 import dev.cascade.cli.importer.manifest.KubernetesObjects.Item;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -36,7 +37,7 @@ final class Workloads {
         .forEach(this::add);
     objects.all("Job", "CronJob").stream()
         .filter(item -> !owner(item).exists())
-        .forEach(item -> notes.add(item.node(), ONE_SHOT, item.name()));
+        .forEach(item -> notes.add(item.node(), ONE_SHOT, Shown.name(item.name())));
     objects.all("Pod").forEach(this::addPod);
     Map<String, Integer> uses = new TreeMap<>();
     found.values().forEach(one -> uses.merge(one.item().name(), 1, Integer::sum));
@@ -54,7 +55,7 @@ final class Workloads {
 
   private void add(Item item, Node pod, int replicas) {
     if (item.spec("replicas").exists() && replicas < 0) {
-      notes.invalid(item.spec("replicas"), "replicas of " + item.name());
+      notes.invalid(item.spec("replicas"), "replicas", Shown.name(item.name()));
     }
     found.put(
         key(item.kind(), item.namespace(), item.name()),
@@ -86,12 +87,12 @@ final class Workloads {
     Node owner = owner(pod);
     if (isOneShot(pod)) {
       if (!owner.exists()) {
-        notes.add(pod.node(), ONE_SHOT, pod.name());
+        notes.add(pod.node(), ONE_SHOT, Shown.name(pod.name()));
       }
       return;
     }
-    String kind = owner.exists() ? owner.text("kind") : "Pod";
-    String name = owner.exists() ? owner.text("name") : pod.name();
+    String kind = owner.exists() ? owner.name("kind") : "Pod";
+    String name = owner.exists() ? owner.name("name") : pod.name();
     if (kind.equals("ReplicaSet") && !found.containsKey(key(kind, pod.namespace(), name))) {
       name = name.replaceFirst("-[a-z0-9]+$", "");
       kind = found.containsKey(key("Rollout", pod.namespace(), name)) ? "Rollout" : "Deployment";
@@ -125,7 +126,9 @@ final class Workloads {
     Workload workload = new Workload(item, one.pod(), replicas, program);
     if (replicas == 0 || workload.containers().isEmpty()) {
       notes.add(
-          item.node(), "Workloads without pods are left out, with all calls to them", item.name());
+          item.node(),
+          "Workloads without pods are left out, with all calls to them",
+          Shown.name(item.name()));
       stopped.add(workload);
       return;
     }

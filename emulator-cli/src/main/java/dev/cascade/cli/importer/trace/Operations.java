@@ -1,6 +1,8 @@
 package dev.cascade.cli.importer.trace;
 
 import dev.cascade.cli.importer.draft.Draft;
+import dev.cascade.cli.importer.draft.Shown;
+import dev.cascade.cli.importer.draft.Words;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -24,9 +26,7 @@ final class Operations {
   /** A segment of URLs with more values than this after one prefix is an id. A guess. */
   static final int MAX_VALUES = 12;
 
-  private static final int MAX_SEGMENTS = 6;
   private static final int MAX_WORDS = 5;
-  private static final String ID = "id";
 
   private static final Pattern REQUEST =
       Pattern.compile(
@@ -34,25 +34,8 @@ final class Operations {
   private static final Pattern SQL =
       Pattern.compile(
           "(?is)\\s*(select|insert|update|delete|with|merge)\\s.*\\b(from|into|set)\\s.*");
-  static final Pattern ORIGIN = Pattern.compile("^[a-zA-Z][a-zA-Z0-9+.-]*://[^/?#]*");
-  private static final Pattern PLACEHOLDER = Pattern.compile("[{:<\\[*$(].*|_.*_");
-
-  /** Letters, with a short number only at the end of a word, as in v1, oauth2 or wrk2-api. */
-  private static final Pattern WORDS =
-      Pattern.compile(
-          "(?=.{1,64}$)[._]?(?:(?:[A-Za-z]++\\d?+|v\\d++(?:alpha|beta)?+\\d?+)(?:[._-]++|$))++");
-
-  private static final Pattern TOKEN =
-      Pattern.compile(
-          "(?i:[a-f]{8,}\\d?)|[a-z]{25,}|[A-Z]{9,}\\d?|(?:.*?[a-z][A-Z]{2}){2}.*|(?=.{16}).*(?:[A-Z][a-z]{0,2}){5}.*");
-
-  /** In a URL, the segment after one of these names a person or is a secret. */
-  private static final Pattern PERSONAL =
-      Pattern.compile(
-          "(?i)u|~|people|(user|username|account|customer|member|profile|author|patient|employee|tenant|org|email|token|session|key|secret|invite|reset|search)s?");
-
-  private static final Pattern ACTION =
-      Pattern.compile("(?i)me|new|list|login|logout|register|signup|search|create|update|delete");
+  private static final Pattern USER_INFO = Pattern.compile("://\\S*@");
+  private static final Pattern NO_LETTER = Pattern.compile("[^\\p{L}\\p{N}]");
 
   /**
    * An operation before those of its service are compared.
@@ -65,6 +48,9 @@ final class Operations {
   private final Map<List<String>, Name> cache = new LinkedHashMap<>();
   private final Map<String, Map<Name, Integer>> counts = new TreeMap<>();
   private final Map<String, Map<Name, String>> paths = new LinkedHashMap<>();
+
+  /** The operations whose span name or topic had more than their path has. */
+  private final Set<Name> shortened = new LinkedHashSet<>();
 
   Name of(Span span) {
     if (span.operation == null) {
@@ -96,7 +82,7 @@ final class Operations {
         key -> {
           String word = text.strip().replaceFirst("(?i)^sql ", "").split("[\\s(;]", 2)[0];
           return new Name(
-              "", "/" + (isWord(word) ? word.toLowerCase(Locale.ROOT) : "query"), false);
+              "", "/" + (Words.isWord(word) ? word.toLowerCase(Locale.ROOT) : "query"), false);
         });
   }
 
@@ -104,79 +90,69 @@ final class Operations {
   Name ofMessage(Span span) {
     String destination = span.tags.get(Tag.DESTINATION);
     return cache.computeIfAbsent(
-        List.of(destination, ""), key -> new Name("", words(destination, "messages"), false));
+        List.of(destination, ""), key -> words("", destination, "messages"));
   }
 
-  private static Name name(String name, String method, String route, String rpc, String url) {
+  private Name name(String name, String method, String route, String rpc, String url) {
     Matcher request = REQUEST.matcher(name);
     boolean isRequest = request.matches();
     String verb = isRequest && method.isEmpty() ? request.group(1) : method;
     verb = REQUEST.matcher(verb).matches() ? verb.strip().toLowerCase(Locale.ROOT) : "";
     String named = isRequest && request.group(2) != null ? request.group(2) : "";
     if (!rpc.isEmpty()) {
-      return new Name("", path(rpc, false), false);
+      return new Name("", Words.path(rpc, false), false);
     }
     // A route that matches everything says less than the URL.
     if (!route.isEmpty() && (url.isEmpty() || !route.matches("/?\\*+"))) {
-      return new Name(verb, path(route, false), false);
+      return new Name(verb, Words.path(route, false), false);
     }
-    if (Arrays.stream(named.split("/", -1)).anyMatch(PLACEHOLDER.asMatchPredicate())
+    if (Arrays.stream(named.split("/", -1)).anyMatch(Words::isPlaceholder)
         && !named.endsWith("/*")) {
-      return new Name(verb, path(named, true), false);
+      return new Name(verb, Words.path(named, true), false);
     }
     // The tracer of nginx names a span after its location, and may repeat that in the URL.
     if (name.length() > 1 && name.startsWith("/") && url.endsWith(name + name)) {
-      return new Name(verb, path(name, true), true);
+      return new Name(verb, Words.path(name, true), true);
     }
     if (!url.isEmpty() || isRequest) {
-      return new Name(verb, path(url.isEmpty() ? named : url, true), true);
+      return new Name(verb, Words.path(url.isEmpty() ? named : url, true), true);
     }
     if (name.contains("/") && !name.contains(" ")) {
       boolean isRpc = name.matches("/?[\\w.]+\\.[A-Z]\\w*/\\w+");
-      return new Name(verb, path(name, !isRpc), !isRpc);
+      return new Name(verb, Words.path(name, !isRpc), !isRpc);
     }
     Matcher sql = SQL.matcher(name);
-    return new Name(verb, words(sql.matches() ? sql.group(1) : name, "request"), false);
-  }
-
-  private static String path(String url, boolean mayHaveData) {
-    List<String> segments = new ArrayList<>();
-    String previous = "";
-    for (String segment :
-        ORIGIN.matcher(url).replaceFirst("").split("[?#;]", 2)[0].split("/", -1)) {
-      if (!segment.isEmpty() && segments.size() < MAX_SEGMENTS) {
-        boolean isPersonal =
-            mayHaveData
-                && PERSONAL.matcher(previous).matches()
-                && !ACTION.matcher(segment).matches();
-        segments.add(isWord(segment) && !isPersonal ? segment : ID);
-        previous = segment;
-      }
-    }
-    return "/" + String.join("/", segments);
+    return words(verb, sql.matches() ? sql.group(1) : name, "request");
   }
 
   /** Keeps the plain words of a text, up to the first sign that a value follows. */
-  private static String words(String text, String otherwise) {
+  private Name words(String method, String text, String otherwise) {
     String words =
-        Arrays.stream(text.split("[\"'`=?({]|: ", 2)[0].split("[\\s/#]+|::", -1))
+        Arrays.stream(
+                USER_INFO
+                    .matcher(text)
+                    .replaceAll("://@")
+                    .split("[\"'`=?({]|: ", 2)[0]
+                    .split("[\\s/#]+|::", -1))
             .filter(word -> !word.contains("@"))
             .map(word -> word.split(":", 2)[0])
-            .map(word -> isWord(word) ? word : word.replaceFirst("(^|[._-])[^._-]*\\d.*", ""))
-            .filter(Operations::isWord)
+            .map(word -> Words.isWord(word) ? word : word.replaceFirst("(^|[._-])[^._-]*\\d.*", ""))
+            .filter(Words::isWord)
             .limit(MAX_WORDS)
             .collect(Collectors.joining("-"));
-    return "/" + (words.isEmpty() ? otherwise : words);
+    Name name = new Name(method, "/" + (words.isEmpty() ? otherwise : words), false);
+    if (letters(words) < letters(text)) {
+      shortened.add(name);
+    }
+    return name;
+  }
+
+  private static int letters(String text) {
+    return NO_LETTER.matcher(text).replaceAll("").length();
   }
 
   static boolean isSql(String text) {
     return SQL.matcher(text).matches();
-  }
-
-  private static boolean isWord(String text) {
-    return WORDS.matcher(text).matches()
-        && !PLACEHOLDER.matcher(text).matches()
-        && !TOKEN.matcher(text).matches();
   }
 
   void count(String service, Name name) {
@@ -191,9 +167,15 @@ final class Operations {
   /** Compares the counted operations of each service, and gives them their paths. */
   void settle(Draft draft) {
     List<String> joined = new ArrayList<>();
+    List<String> replaced = new ArrayList<>();
     counts.forEach(
         (service, names) -> {
           Map<Name, String> settled = withoutVaryingSegments(names.keySet());
+          if (names.keySet().stream().anyMatch(shortened::contains)
+              || settled.values().stream()
+                  .anyMatch(path -> (path + "/").contains("/" + Words.ID + "/"))) {
+            replaced.add(service);
+          }
           addMethods(settled);
           Map<String, Integer> totals = new TreeMap<>();
           settled.forEach(
@@ -210,9 +192,14 @@ final class Operations {
           }
           paths.put(service, settled);
         });
-    if (!joined.isEmpty()) {
+    if (!replaced.isEmpty()) {
       draft.note(
-          "", "The rarest operations are joined as /other: " + String.join(", ", joined) + ".");
+          "",
+          "Parts of URLs and span names that may be ids or credentials are replaced by id or left out, in the paths of %s.",
+          Shown.names(replaced));
+    }
+    if (!joined.isEmpty()) {
+      draft.note("", "The rarest operations are joined as /other: %s.", Shown.names(joined));
     }
   }
 
@@ -220,7 +207,7 @@ final class Operations {
   private static Map<Name, String> withoutVaryingSegments(Set<Name> names) {
     Map<Name, String[]> split = new LinkedHashMap<>();
     names.forEach(name -> split.put(name, name.path().split("/", -1)));
-    for (int i = 1; i <= MAX_SEGMENTS; i++) {
+    for (int i = 1; i <= Words.MAX_SEGMENTS; i++) {
       Map<List<String>, List<String[]>> byPrefix = new LinkedHashMap<>();
       for (Map.Entry<Name, String[]> entry : split.entrySet()) {
         String[] segments = entry.getValue();
@@ -236,7 +223,7 @@ final class Operations {
             boolean isRoot = prefix.get(index - 1).matches("|api|v\\d+");
             long values = group.stream().map(segments -> segments[index]).distinct().count();
             if (values > (isRoot ? MAX_PER_SERVICE : MAX_VALUES)) {
-              group.forEach(segments -> segments[index] = ID);
+              group.forEach(segments -> segments[index] = Words.ID);
             }
           });
     }

@@ -3,6 +3,8 @@ package dev.cascade.cli.importer.trace;
 import dev.cascade.cli.importer.draft.Draft;
 import dev.cascade.cli.importer.draft.Role;
 import dev.cascade.cli.importer.draft.Service;
+import dev.cascade.cli.importer.draft.Shown;
+import dev.cascade.cli.importer.draft.Words;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -24,7 +26,8 @@ final class Peers {
           "(?<![a-z])(postgres(?:ql)?|mysql|mariadb|mongo(?:db)?|cassandra|elasticsearch|dynamodb|redis|valkey|memcached?)(?![a-z])");
   private static final Pattern HOST =
       Pattern.compile(
-          "(?:[a-z][a-z0-9+.-]*://)?(?:[^/?#]*@)?([a-z0-9_.-]+)(?::\\d+)?(?:[/?#][^@]*)?");
+          "(?:[a-z][a-z0-9+.-]*://)?(?:[^/?#]*@)?([a-z0-9_.-]+)(?::\\d+)?(?:[/?#][^@]*)?",
+          Pattern.CASE_INSENSITIVE);
   private static final Pattern RPC = Pattern.compile("/?[\\w.]+/\\w+");
   private static final Pattern NO_NAME =
       Pattern.compile("[\\d.]+|localhost|host\\.docker\\.internal|unknown|-");
@@ -35,9 +38,13 @@ final class Peers {
   private final Set<String> deployed;
   private final Map<String, Service> untraced = new LinkedHashMap<>();
   private final Map<String, String> hosts = new LinkedHashMap<>();
+  private final Map<String, String> allowedNames = new LinkedHashMap<>();
   private final Map<String, String> products = new LinkedHashMap<>();
   private final Map<String, Set<String>> answering = new LinkedHashMap<>();
   private final Set<String> namedByProduct = new TreeSet<>();
+
+  /** The names that stand for hosts and products which may hold a credential. */
+  private final Set<String> replaced = new TreeSet<>();
 
   private int otherHosts;
 
@@ -109,7 +116,7 @@ final class Peers {
                 : system);
     return !known.isEmpty()
         ? known
-        : system.isEmpty() || system.equals("other_sql") ? "sql" : Services.printable(system);
+        : system.isEmpty() || system.equals("other_sql") ? "sql" : allowed(Services.printable(tags.get(Tag.STORE)));
   }
 
   /** The known store that a text names as a word, or empty. */
@@ -150,7 +157,7 @@ final class Peers {
     if (system.isEmpty() && (!isMessage || !span.tags.has(Tag.PEER) || traced.containsKey(peer))) {
       return null;
     }
-    String name = system.isEmpty() ? peer : Services.printable(system);
+    String name = system.isEmpty() ? peer : allowed(Services.printable(span.tags.get(Tag.BROKER)));
     boolean isTaken = traced.containsKey(name) || name.equals(productIn(name));
     Service broker = service(isTaken ? name + "-broker" : name);
     broker.role = Role.BROKER;
@@ -203,19 +210,19 @@ final class Peers {
     if (!host.isEmpty() || !tags.has(Tag.URL)) {
       return host;
     }
-    Matcher origin = Operations.ORIGIN.matcher(tags.get(Tag.URL));
-    return origin.lookingAt() ? host(origin.group()) : "";
+    return host(Words.origin(tags.get(Tag.URL)));
   }
 
   private String host(String address) {
     return hosts.computeIfAbsent(
         address,
         unused -> {
-          Matcher matcher = HOST.matcher(address.toLowerCase(Locale.ROOT));
-          if (!matcher.matches() || NO_NAME.matcher(matcher.group(1)).matches()) {
+          Matcher matcher = HOST.matcher(address);
+          String written = matcher.matches() ? matcher.group(1) : "";
+          String host = written.toLowerCase(Locale.ROOT);
+          if (host.isEmpty() || NO_NAME.matcher(host).matches()) {
             return "";
           }
-          String host = matcher.group(1);
           List<String> labels = List.of(host.split("\\.", -1));
           String name = PRIVATE_DOMAIN.matcher(host).matches() ? labels.get(0) : host;
           String qualified = String.join(".", labels.subList(0, Math.min(2, labels.size())));
@@ -228,8 +235,29 @@ final class Peers {
               .filter(service -> service.aliases.contains(name))
               .map(service -> service.name)
               .findFirst()
-              .orElse(name);
+              .orElseGet(
+                  () ->
+                      deployed.contains(name)
+                          ? name
+                          : allowed(written.substring(0, name.length())));
         });
+  }
+
+  /** A host or product in lower case, without the parts that may be a credential. */
+  private String allowed(String written) {
+    return allowedNames.computeIfAbsent(written, this::withoutTokens);
+  }
+
+  private String withoutTokens(String written) {
+    String stem = Words.host(written).toLowerCase(Locale.ROOT);
+    if (stem.equalsIgnoreCase(written)) {
+      return stem;
+    }
+    String name = stem;
+    for (int number = 2; traced.containsKey(name) || !replaced.add(name); number++) {
+      name = stem + "-" + number;
+    }
+    return name;
   }
 
   /** Whether a span shows a request by HTTP or RPC. */
@@ -252,11 +280,18 @@ final class Peers {
     if (!namedByProduct.isEmpty()) {
       draft.note(
           "",
-          "The spans name no host for %s, so all callers of a product share one instance."
-              .formatted(String.join(", ", namedByProduct)));
+          "The spans name no host for %s, so all callers of a product share one instance.",
+          Shown.names(namedByProduct));
+    }
+    List<String> called = replaced.stream().filter(draft.services::containsKey).toList();
+    if (!called.isEmpty()) {
+      draft.note(
+          "",
+          "Parts of host names that may be credentials are replaced by id: %s.",
+          Shown.names(called));
     }
     if (otherHosts > MAX_HOSTS) {
-      draft.note("", "Called hosts beyond the first " + MAX_HOSTS + " are joined as other-hosts.");
+      draft.note("", "Called hosts beyond the first %d are joined as other-hosts.", MAX_HOSTS);
     }
   }
 }

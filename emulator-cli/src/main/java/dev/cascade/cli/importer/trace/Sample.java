@@ -7,7 +7,6 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Set;
@@ -89,20 +88,16 @@ final class Sample {
     if (share() < 1) {
       draft.note(
           "",
-          String.format(
-              Locale.ROOT,
-              "The traces have more than %,d spans, so %.2g %% of them were used, chosen by their"
-                  + " ids. Rates are corrected for that. A rare operation may be missing%s.",
-              maxSpans,
-              100 * share(),
-              hasMissedEdges ? ", and so may a rare call between services" : ""));
+          "The traces have more than %,d spans, so %.2g %% of them were used, chosen by their"
+              + " ids. Rates are corrected for that. A rare operation may be missing%s.",
+          maxSpans,
+          100 * share(),
+          hasMissedEdges ? ", and so may a rare call between services" : "");
       addRareCalls(draft);
     }
     if (excessSpans > 0) {
       draft.note(
-          "",
-          "Spans beyond the first %d of a trace were left out: %d."
-              .formatted(maxSpans / 4, excessSpans));
+          "", "Spans beyond the first %d of a trace were left out: %d.", maxSpans / 4, excessSpans);
     }
     Map<Long, List<Span>> traces = new LinkedHashMap<>();
     held.values().stream().filter(t -> t.isKept).forEach(t -> traces.put(t.id, t.spans));
@@ -124,8 +119,8 @@ final class Sample {
     if (added > 0) {
       draft.note(
           "",
-          "Traces with calls too rare for the sample were added to it: %d. The shares of these calls are too high."
-              .formatted(added));
+          "Traces with calls too rare for the sample were added to it: %d. The shares of these calls are too high.",
+          added);
     }
   }
 

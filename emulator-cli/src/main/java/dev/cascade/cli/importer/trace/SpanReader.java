@@ -10,6 +10,7 @@ import com.fasterxml.jackson.core.io.JsonEOFException;
 import dev.cascade.cli.importer.draft.Draft;
 import dev.cascade.cli.importer.draft.ImportException;
 import dev.cascade.cli.importer.draft.Input;
+import dev.cascade.cli.importer.draft.Shown;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;
@@ -72,7 +73,7 @@ final class SpanReader {
       return new SpanReader(input.name(), json, sink).documents(draft);
     } catch (IOException e) {
       throw new ImportException(
-          input.name(), "The file cannot be read (" + e.getMessage() + "). Maybe copy it again.");
+          input.name(), "The file cannot be read (%s). Maybe copy it again.", Shown.reason(e));
     }
   }
 
@@ -93,16 +94,17 @@ final class SpanReader {
       if (e instanceof StreamConstraintsException) {
         throw problem("A value is too long or too deeply nested for a trace. Maybe remove it.");
       }
+      if (e instanceof JsonEOFException || e.getOriginalMessage().contains("end-of-input")) {
+        throw problem(
+            "The file ends in the middle of its JSON. Maybe export it again, or remove an"
+                + " unfinished last line.");
+      }
       throw problem(
-          e instanceof JsonEOFException || e.getOriginalMessage().contains("end-of-input")
-              ? "The file ends in the middle of its JSON. Maybe export it again, or remove an"
-                  + " unfinished last line."
-              : "This is not valid JSON, at column "
-                  + json.currentLocation().getColumnNr()
-                  + ". Maybe the file was cut, or has other output in it.");
+          "This is not valid JSON, at column %d. Maybe the file was cut, or has other output in it.",
+          json.currentLocation().getColumnNr());
     }
     if (empty > 0) {
-      draft.note(firstEmpty, "JSON documents without spans were left out: " + empty + ".");
+      draft.note(firstEmpty, "JSON documents without spans were left out: %d.", empty);
     }
     return spans;
   }
@@ -357,7 +359,7 @@ final class SpanReader {
                 ? Long.parseLong(text) / unitsPerMicro
                 : (long) (Double.parseDouble(text) / unitsPerMicro);
       } catch (NumberFormatException e) {
-        throw problem("The value of " + key + " is not a number. " + TraceFiles.FORMATS);
+        throw problem("The value of %s is not a number. " + TraceFiles.FORMATS, Shown.name(key));
       }
     }
     return micros > Long.MAX_VALUE / 1000 ? Span.UNKNOWN : micros;
@@ -422,7 +424,7 @@ final class SpanReader {
     return json.nextToken() != JsonToken.END_ARRAY;
   }
 
-  private ImportException problem(String text) {
-    return new ImportException(file + ":" + json.currentLocation().getLineNr(), text);
+  private ImportException problem(String format, Object... parts) {
+    return new ImportException(file + ":" + json.currentLocation().getLineNr(), format, parts);
   }
 }

@@ -1,6 +1,7 @@
 package dev.cascade.cli.importer.trace;
 
 import dev.cascade.cli.importer.draft.Draft;
+import dev.cascade.cli.importer.draft.Shown;
 import dev.cascade.cli.importer.trace.Span.Kind;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -49,14 +50,14 @@ final class SpanTrees {
     if (trees.unplaced > 0) {
       draft.note(
           "",
-          "Spans were left out because their parents are missing, form a cycle or are more than %d deep: %d. Their time counts as that of their callers, and rates lack the requests that have no root."
-              .formatted(MAX_DEPTH, trees.unplaced));
+          "Spans were left out because their parents are missing, form a cycle or are more than %d deep: %d. Their time counts as that of their callers, and rates lack the requests that have no root.",
+          MAX_DEPTH,
+          trees.unplaced);
     }
     trees.roots.removeIf(root -> root.children.isEmpty() && trees.polls.contains(root));
     int count = trees.roots.size();
     if (trees.roots.removeIf(root -> root.startMicros == Span.UNKNOWN)) {
-      draft.note(
-          "", "Requests without a timestamp were left out: " + (count - trees.roots.size()) + ".");
+      draft.note("", "Requests without a timestamp were left out: %d.", count - trees.roots.size());
     }
     return trees.roots;
   }
@@ -186,14 +187,15 @@ final class SpanTrees {
     if (!entered.isEmpty()) {
       draft.note(
           "",
-          "No trace shows the caller of some requests to %s (%d), so they count as load from outside. If a service makes them, add its spans."
-              .formatted(String.join(", ", entered), roots.size() - traced));
+          "No trace shows the caller of some requests to %s (%d), so they count as load from outside. If a service makes them, add its spans.",
+          Shown.names(entered),
+          roots.size() - traced);
     }
     if (adopted > 0) {
       draft.note(
           "",
-          "Spans whose parents are missing were given the caller that other traces show: %d."
-              .formatted(adopted));
+          "Spans whose parents are missing were given the caller that other traces show: %d.",
+          adopted);
     }
   }
 

@@ -2,6 +2,7 @@ package dev.cascade.cli.importer.trace;
 
 import dev.cascade.cli.importer.draft.Draft;
 import dev.cascade.cli.importer.draft.Service;
+import dev.cascade.cli.importer.draft.Shown;
 import dev.cascade.cli.importer.trace.Span.Kind;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -81,8 +82,8 @@ final class Visits {
       visits.unnamedCalls.forEach((service, count) -> callers.add(service + " " + count));
       draft.note(
           "",
-          "Calls that have no server span and name no host count as their callers' own time: %s."
-              .formatted(String.join(", ", callers)));
+          "Calls that have no server span and name no host count as their callers' own time: %s.",
+          Shown.names(callers));
     }
     return nodes.stream().map(visits::finish).toList();
   }

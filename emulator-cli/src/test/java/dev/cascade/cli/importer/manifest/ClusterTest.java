@@ -11,8 +11,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.cascade.cli.importer.draft.Draft;
 import java.nio.charset.Charset;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ClusterTest {
@@ -103,7 +105,9 @@ class ClusterTest {
     Draft draft = read(MESH);
 
     assertThat(settings(draft.groups.get("api").keys()))
-        .containsExactly("weights={v1=80, v2=20}", "routes=[{headers={beta=yes}, to=v2}]");
+        .containsExactly(
+            "weights={v1=80, v2=20}",
+            "routes=[{headers={beta=for-v2}, to=v2}, {headers={cookie=for-v2}, to=v2}]");
     assertThat(settings(draft.callsTo.get("api")))
         .containsExactly(
             "timeout=500ms",
@@ -113,6 +117,60 @@ class ClusterTest {
             "connectionPool={maxConnections=4, maxPendingRequests=1000000}",
             "outlierDetection={consecutive5xx=2, baseEjectionTime=600s, maxEjectionTime=600s,"
                 + " successRateMinimumHosts=1000000}");
+  }
+
+  @Test
+  void equalHeaderValuesGetEqualPlaceholdersAndOthersDoNot() {
+    String routes =
+        """
+        spec: {hosts: [api], http: [
+          {match: [{headers: {user: {exact: ada}}}, {headers: {user: {exact: bob}}}],
+           route: [{destination: {host: api, subset: new}}]},
+          {match: [{headers: {user: {exact: ada}, beta: {exact: ada}}}],
+           route: [{destination: {host: api, subset: old}}]}]}""";
+
+    Draft draft = read(MESH + object("VirtualService", "api", routes));
+
+    assertThat(settings(draft.groups.get("api").keys()))
+        .containsExactly(
+            "routes=[{headers={user=for-v2}, to=v2}, {headers={user=for-v2-2}, to=v2},"
+                + " {headers={beta=for-v1, user=for-v2}, to=v1}]");
+    assertThat(draft.notes.toString()).contains("Header values are replaced").doesNotContain("ada");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "/healthz,",
+    "/actuator/health/readiness,",
+    "/api/v1.0/k8s-ready/,",
+    "/-/healthy,",
+    "/__heartbeat__,",
+    "/search/health,",
+    "/health/9f8e7d6c, /health/id",
+    "/token/zebra/ping, /token/id/ping",
+    "/up;key=zebra, /up",
+    "http://ada:ze/bra@web/up, /up"
+  })
+  void keepsAnOrdinaryProbePathAndNotesEachOther(String path, @Nullable String replaced) {
+    Draft draft = read(deployment("web", "web", probe("liveness", path)) + service("web"));
+
+    assertThat(settings(draft.service("web").deployment))
+        .contains("liveness={path=" + (replaced == null ? path : replaced) + "}");
+    assertThat(draft.notes).hasSize(replaced == null ? 0 : 1);
+  }
+
+  @Test
+  void probePathsThatDifferStayDifferent() {
+    String probes = probe("readiness", "/up/1111") + ", " + probe("liveness", "/up/2222");
+
+    assertThat(
+            settings(
+                read(deployment("web", "web", probes) + service("web")).service("web").deployment))
+        .contains("readiness={path=/up/id}", "liveness={path=/up/id-2}");
+  }
+
+  private static String probe(String kind, String path) {
+    return "%sProbe: {httpGet: {port: 80, path: '%s'}}".formatted(kind, path);
   }
 
   @Test

@@ -4,6 +4,7 @@ import static dev.cascade.cli.importer.manifest.Texts.object;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.cascade.cli.importer.draft.Keys;
+import dev.cascade.cli.importer.draft.Shown;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -27,7 +28,8 @@ class RealWorkloadsTest {
 
   private static @Nullable Object valueOf(String key, String manifests) {
     Keys.Setting real = Texts.read(manifests).service("web").real;
-    return real == null ? null : ((Map<?, ?>) real.value()).get(key);
+    Object value = real == null ? null : ((Map<?, ?>) real.value()).get(key);
+    return value instanceof Shown ? value.toString() : value;
   }
 
   @ParameterizedTest
@@ -45,6 +47,18 @@ class RealWorkloadsTest {
     String other = object(kind, "other", "spec: {%s}".formatted(template(labels, "")));
 
     assertThat(valueOf("selector", web("") + other)).isEqualTo(selector);
+  }
+
+  @Test
+  void aLabelThatMayBeACredentialIsAvoidedOrLeavesTheWorkloadOut() {
+    String label = "build: " + "a1".repeat(8);
+    String other = object("Deployment", "other", "spec: {%s}".formatted(template("app: web", "")));
+    String selected = web("").replace("app: web", "app: web, " + label);
+
+    assertThat(valueOf("selector", web("").replace("tier:", label + ", tier:") + other))
+        .isEqualTo("app=web,tier=front");
+    assertThat(valueOf("selector", selected)).isNull();
+    assertThat(Texts.read(selected).notes.toString()).contains("no Chaos Mesh experiment for");
   }
 
   @Test

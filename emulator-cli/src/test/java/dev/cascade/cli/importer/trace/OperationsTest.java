@@ -30,11 +30,40 @@ class OperationsTest {
           mail to bob@example.org   | a           | b                                   | /mail-to
           load order-1234 for 'bob' | a           | b                                   | /load-order-for
           GET                       | url.path    | /hook/kqPzXwLmNbVcRtYuHgFdSaEe      | /hook/id
+          GET                       | http.url    | http://u:pass/word/x@h/v1/pay       | /v1/pay
+          dial amqp://u:p/word/x@h  | a           | b                                   | /dial-amqp
           12345                     | a           | b                                   | /request
           """)
   void leavesOutIdsAndData(String name, String key, String value, String path) {
     assertThat(trees(new Spans().add(1, 0, "web", "SERVER", name, 0, 1, key, value).read()))
         .containsExactly("web" + path);
+  }
+
+  @Test
+  void replacesATokenInAHostAndKeepsHostsApart() {
+    String token = "a1".repeat(8);
+    Traces traces =
+        new Spans()
+            .add(1, 0, "web", "SERVER", "GET /", 0, 9)
+            .add(2, 1, "web", "CLIENT", "GET", 1, 1, "http.url", "https://" + token + ".hook.dev")
+            .add(3, 1, "web", "CLIENT", "GET", 3, 1, "http.url", "https://b" + token + ".hook.dev")
+            .add(
+                4,
+                1,
+                "web",
+                "CLIENT",
+                "GET",
+                5,
+                1,
+                "http.url",
+                "https://db.c9akciq32xyz.us-east-1.dev/7")
+            .read();
+
+    assertThat(traces.draft().services)
+        .containsOnlyKeys("web", "id.hook.dev", "id.hook.dev-2", "db.c9akciq32xyz.us-east-1.dev");
+    assertThat(Spans.notes(traces))
+        .contains(
+            "by id: id.hook.dev, id.hook.dev-2.", "in the paths of db.c9akciq32xyz.us-east-1.dev.");
   }
 
   @Test

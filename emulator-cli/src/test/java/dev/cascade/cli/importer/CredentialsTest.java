@@ -1,0 +1,123 @@
+package dev.cascade.cli.importer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.stream.Collectors;
+import dev.cascade.cli.Models;
+import dev.cascade.cli.importer.draft.Draft;
+import dev.cascade.cli.importer.draft.ImportException;
+import dev.cascade.cli.importer.draft.Keys;
+import dev.cascade.cli.importer.draft.Origin;
+import dev.cascade.cli.importer.draft.Words;
+import dev.cascade.scenario.ScenarioReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** No credential reaches the scenario, the values, a note or an error (issue 46). Nothing runs. */
+class CredentialsTest {
+  private static final ScenarioReader READER = new ScenarioReader(Models.catalog());
+
+  /** Two turns of each source and each kind of case. */
+  private static final int FEW = 48;
+
+  @TempDir Path folder = Path.of("");
+
+  private String output(Path file) {
+    Importer.Plan plan =
+        new Importer(folder.resolve("shop"), READER, stage -> {})
+            .plan(List.of(file), InputStream.nullInputStream());
+    Draft draft = plan.merge().draft();
+    return plan.text().with(List.of())
+        + ValuesFile.template(draft, plan.placement(), plan.loads())
+        + draft.notes.stream().map(Draft.Note::toString).collect(Collectors.joining("\n"));
+  }
+
+  @Test
+  void noneIsShown() throws IOException {
+    check(MarkedFiles.cases(0, FEW));
+  }
+
+  @Test
+  @Tag("incident")
+  void noneIsShownOfManyMore() throws IOException {
+    check(MarkedFiles.cases(FEW, 600));
+  }
+
+  private void check(List<Integer> cases) throws IOException {
+    int refused = 0;
+    for (int number : cases) {
+      MarkedFiles files = new MarkedFiles(number);
+      String output;
+      try {
+        output = output(files.writeTo(folder));
+      } catch (ImportException broken) {
+        output = broken.getMessage();
+        refused++;
+      } catch (RuntimeException defect) {
+        throw new AssertionError(files.repeat(getClass()), defect);
+      }
+      assertThat(files.leaksIn(output)).as(files.repeat(getClass())).isEmpty();
+    }
+    if (cases.size() >= FEW) {
+      assertThat(refused).isBetween(cases.size() / 10, cases.size() / 2);
+    }
+  }
+
+  /** The sources reach the fields that pass, so a credential there would too. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          kubernetes | path: /actuator/health/readiness; app=web,track=stable; OTEL_ENDPOINT; PAYMENT_URL; name: postgres; hpa:
+          istio      | end-user: for-web-v2; subsets:; outlierDetection:; Header values are replaced
+          compose    | target: cart; target: db; SEARCH_HOST; MAIL_URL; replicas: 2
+          jaeger     | path: /api/v1/cart; pay-example; path: /select; /shop.Cart/Add; target: stock
+          otlp       | path: /carts/id; name: kafka; path: /orders; name: oracle; path: /send-mail
+          zipkin     | path: /buy; name: memcache; name: tax; path: /invoices
+          """)
+  void ordinaryNamesAndPathsAreShown(String source, String expected) throws IOException {
+    assertThat(output(MarkedFiles.unmarked(source, folder))).contains(expected.split("; "));
+  }
+
+  @Test
+  void aRandomTokenSeldomHasTheFormOfWords() {
+    Random random = new Random(46);
+    int count = 5000;
+
+    assertThat(
+            Stream.generate(() -> Credentials.generated(random, false))
+                .limit(count)
+                .filter(Words::isWord))
+        .hasSizeLessThan(count / 1000);
+  }
+
+  @Test
+  void notesErrorsAndSettingsRefuseATextThatWasRead() throws IOException {
+    String read = Files.readString(Files.writeString(folder.resolve("value"), "tcp"));
+    Origin origin = Origin.read("in.yaml", 1);
+
+    assertThat(new Keys().put("type", "tcp", origin).all()).hasSize(1);
+    Stream.<Runnable>of(
+            () -> new Keys().put("probe", Map.of("type", List.of(read)), origin),
+            () -> new Draft().note("", read),
+            () -> new Draft().note("", "It is %s.", read),
+            () -> Origin.guessed("the name " + read),
+            () -> {
+              throw new ImportException("in.yaml", "It is %s.", read);
+            })
+        .forEach(use -> assertThatThrownBy(use::run).isInstanceOf(IllegalArgumentException.class));
+  }
+}
