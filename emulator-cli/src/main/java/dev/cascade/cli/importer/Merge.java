@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Joins what manifests and traces say into one draft, whose names are valid in a scenario. */
 final class Merge {
@@ -47,8 +48,21 @@ final class Merge {
     deployed.entries.forEach(entry -> addEntry(entry, deployedName(entry.target())));
     traced.entries.forEach(entry -> addEntry(entry, tracedName(entry.target())));
     merged.network.merge(traced.network);
+    noteRealNames();
     merged.notes.addAll(deployed.notes);
     merged.notes.addAll(traced.notes);
+  }
+
+  private void noteRealNames() {
+    List<String> pairs =
+        merged.services.values().stream()
+            .filter(service -> service.realName != null)
+            .map(service -> service.realName + " is " + service.name)
+            .toList();
+    if (!pairs.isEmpty()) {
+      merged.note(
+          "", "Names in a scenario have only a to z, digits and hyphens: %s.", Shown.names(pairs));
+    }
   }
 
   Draft draft() {
@@ -67,6 +81,12 @@ final class Merge {
   private String fresh(String name) {
     String plain = Names.plain(name, "unnamed");
     return names.unique(plain.matches("[0-9]+") ? "service-" + plain : plain);
+  }
+
+  private static @Nullable Shown realName(Service given) {
+    return given.name.chars().allMatch(character -> character < 128)
+        ? null
+        : Shown.name(given.name);
   }
 
   /** Only servers can share a Service; for others, its first workload stands for all. */
@@ -115,6 +135,7 @@ final class Merge {
     Service service = merged.service(ofDeployed.getOrDefault(given.name, given.name));
     service.role = given.role;
     service.product = given.product;
+    service.realName = realName(given);
     service.isInCluster = given.isInCluster;
     service.real = given.real;
     service.isExternal = given.isExternal;
@@ -270,6 +291,9 @@ final class Merge {
     for (String member : seen.isEmpty() ? members : seen) {
       boolean isNew = !merged.services.containsKey(member);
       Service service = merged.service(member);
+      if (isNew) {
+        service.realName = realName(given);
+      }
       if (isNew || service.role == Role.WORKER) {
         service.role = given.role;
         service.product = given.product;

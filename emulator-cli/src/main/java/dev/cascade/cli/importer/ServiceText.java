@@ -45,8 +45,16 @@ final class ServiceText {
     return keys;
   }
 
+  private Keys name() {
+    Origin origin =
+        service.realName == null
+            ? Lines.STRUCTURE
+            : new Origin(Origin.Kind.READ, "the name " + service.realName);
+    return new Keys().put("name", Shown.name(service.name), origin);
+  }
+
   void asDeployment(int indent) {
-    Keys keys = shape("name", service.name).merge(service.deployment);
+    Keys keys = name().merge(service.deployment);
     Integer port = placement.nodePort(service.name);
     if (port != null) {
       keys.put("nodePorts", List.of(port), Lines.STRUCTURE);
@@ -101,7 +109,7 @@ final class ServiceText {
   }
 
   void asEntry(int indent) {
-    Keys keys = shape("name", service.name, "model", model.word);
+    Keys keys = name().merge(shape("model", model.word));
     Keys config = new Keys().merge(service.config);
     if (model != Model.QUEUE) {
       move("replicas", keys);

@@ -120,4 +120,17 @@ class CredentialsTest {
             })
         .forEach(use -> assertThatThrownBy(use::run).isInstanceOf(IllegalArgumentException.class));
   }
+
+  @Test
+  void aNameInAnotherScriptStaysInACommentAndANote() throws IOException {
+    String span =
+        """
+        [{"traceId":"1","id":"1","name":"get /a","timestamp":1,"duration":9,"localEndpoint":{"serviceName":"订单"}},
+         {"traceId":"1","id":"2","parentId":"1","name":"get /b","timestamp":2,"duration":5,"localEndpoint":{"serviceName":"库存"}}]""";
+
+    assertThat(output(Files.writeString(folder.resolve("traces.json"), span)))
+        .containsPattern("name: unnamed +# read: the name 订单")
+        .containsPattern("name: unnamed-2 +# read: the name 库存")
+        .contains("订单 is unnamed, 库存 is unnamed-2.");
+  }
 }

@@ -13,6 +13,9 @@ public final class Service {
   /** The name as the files have it. */
   public final String name;
 
+  /** The name in the files, if it has letters that a scenario's names cannot have. */
+  public @Nullable Shown realName;
+
   public Role role = Role.SERVER;
 
   /** The product, if a known one: postgres, mysql, redis, memcached, rabbitmq, kafka and so on. */
