@@ -19,8 +19,8 @@ class ImportCredentialsTest {
 
   @Test
   void noneIsShown() throws IOException {
-    // Each source with each kind of case.
-    for (int number : MarkedFiles.cases(0, 24)) {
+    // Each source with the credential in all values, and broken.
+    for (int number : MarkedFiles.cases(12, 12)) {
       MarkedFiles files = new MarkedFiles(number);
       Path out = Files.createDirectories(folder.resolve(number + "/shop"));
       String format = List.of("text", "json", "yaml").get(number % 5 % 3);

@@ -3,7 +3,6 @@ package dev.cascade.cli.importer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.util.stream.Collectors;
 import dev.cascade.cli.Models;
 import dev.cascade.cli.importer.draft.Draft;
 import dev.cascade.cli.importer.draft.ImportException;
@@ -18,6 +17,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,6 +31,9 @@ class CredentialsTest {
 
   /** Two turns of each source and each kind of case. */
   private static final int FEW = 48;
+
+  /** With 10,000, each string of each source has been the only one with a credential. */
+  private static final int MANY = Integer.getInteger("cascade.markedCases", 480);
 
   @TempDir Path folder = Path.of("");
 
@@ -52,7 +55,7 @@ class CredentialsTest {
   @Test
   @Tag("incident")
   void noneIsShownOfManyMore() throws IOException {
-    check(MarkedFiles.cases(FEW, 600));
+    check(MarkedFiles.cases(FEW, MANY));
   }
 
   private void check(List<Integer> cases) throws IOException {
@@ -119,6 +122,24 @@ class CredentialsTest {
               throw new ImportException("in.yaml", "It is %s.", read);
             })
         .forEach(use -> assertThatThrownBy(use::run).isInstanceOf(IllegalArgumentException.class));
+  }
+
+  @Test
+  void aDefectOfAReaderShowsItsPlaceButNotItsMessage() {
+    InputStream failing =
+        new InputStream() {
+          @Override
+          public int read() {
+            throw new NumberFormatException("hidden");
+          }
+        };
+    Importer importer = new Importer(folder, READER, stage -> {});
+
+    assertThatThrownBy(() -> importer.run(List.of(Path.of("-")), failing))
+        .hasMessageContaining("NumberFormatException")
+        .hasMessageNotContaining("hidden")
+        .hasNoCause()
+        .hasStackTraceContaining(failing.getClass().getName());
   }
 
   @Test

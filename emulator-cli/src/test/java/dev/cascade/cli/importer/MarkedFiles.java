@@ -132,14 +132,10 @@ public final class MarkedFiles {
     }
   }
 
-  /** The numbers of the cases: these, unless cascade.markedCases or cascade.markedCase is set. */
+  /** The numbers of the cases: these, unless cascade.markedCase names one. */
   public static List<Integer> cases(int first, int count) {
     Integer only = Integer.getInteger("cascade.markedCase");
-    return only != null
-        ? List.of(only)
-        : IntStream.range(first, first + Integer.getInteger("cascade.markedCases", count))
-            .boxed()
-            .toList();
+    return only != null ? List.of(only) : IntStream.range(first, first + count).boxed().toList();
   }
 
   /** Writes a source without a credential, and returns the file to import. */

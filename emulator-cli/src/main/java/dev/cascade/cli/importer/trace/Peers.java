@@ -116,7 +116,9 @@ final class Peers {
                 : system);
     return !known.isEmpty()
         ? known
-        : system.isEmpty() || system.equals("other_sql") ? "sql" : allowed(Services.printable(tags.get(Tag.STORE)));
+        : system.isEmpty() || system.equals("other_sql")
+            ? "sql"
+            : allowed(Services.printable(tags.get(Tag.STORE)));
   }
 
   /** The known store that a text names as a word, or empty. */
