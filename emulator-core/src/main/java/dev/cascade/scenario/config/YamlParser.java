@@ -132,6 +132,9 @@ public final class YamlParser {
       problems.error(at(1, 1), "The file is refused: " + refused.getMessage() + ".");
     } catch (NumberFormatException beyondUnicode) {
       problems.error(at(1, 1), "The file has an escape (\\U) that stands for no character.");
+    } catch (IllegalArgumentException spaceInTag) {
+      problems.error(
+          at(1, 1), "The file has a tag (!) that ends with a space. Maybe quote the text?");
     }
     return List.of();
   }

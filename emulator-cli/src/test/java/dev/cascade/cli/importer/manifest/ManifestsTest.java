@@ -28,6 +28,7 @@ class ManifestsTest {
           apiVersion: v1;kind: Secret;data: {a: "hidden                          | cut off
           apiVersion: v1;kind: Secret;data: *hidden                              | not valid YAML
           apiVersion: v1;kind: Secret;data: "\\UFFFFFFFFhidden"                  | in.yaml:
+          apiVersion: v1;kind: Secret;data: !hidden%20 x                         | quote the text
           {;  apiVersion: "v1",;  kind: "Secret",                                | cut off
           ---;{apiVersion: v1, kind: Secret,                                     | cut off
           services:;  web:;    ima                                               | cut off
