@@ -32,17 +32,23 @@ import java.util.stream.Stream;
 /**
  * Lists the signatures of the API that docs/extending.md declares. For a release, run this file
  * with the release's jars, JUnit, AssertJ and Awaitility on the class path, and keep the output
- * under src/test/resources/released.
+ * under src/test/resources/released. Generated classes count like all others.
  */
 final class ApiListing {
   /** Begins the line of a method that users' implementations must have. */
   static final String ABSTRACT = "abstract ";
 
+  /** The releases, oldest first. */
+  static final List<String> RELEASES = List.of("b488426", "86c48bbb", "24de5bf0");
+
   private static final String ROOT = "dev.cascade.";
   private static final Pattern OWN_TYPE = Pattern.compile("dev\\.cascade\\.[\\w.$]+");
+  private static final Pattern JDK_PACKAGE =
+      Pattern.compile("\\bjava\\.(lang|util|time)\\.(?=[A-Z])");
   private static final Pattern NOT_API =
       Pattern.compile(
-          "dev\\.cascade\\.(engine\\..*|(scenario|run)\\.[a-z]+\\..*|fault\\.(Injector|FaultText).*|.*Copy(\\$.*)?)");
+          "dev\\.cascade\\.(?!scenario\\.patch\\.ScenarioPatch\\b|run\\.result\\.Resource\\$Kind)"
+              + "(engine\\..*|(scenario|run)\\.[a-z]+\\..*|fault\\.(Injector|FaultText).*)");
 
   private ApiListing() {}
 
@@ -53,8 +59,10 @@ final class ApiListing {
     }
   }
 
-  /** Reads what {@link #main} printed: the signatures by type. */
-  static SortedMap<String, SortedSet<String>> parse(List<String> lines) {
+  /** Reads what {@link #main} printed for a release: the signatures by type. */
+  static SortedMap<String, SortedSet<String>> of(String release) throws IOException {
+    List<String> lines =
+        Files.readAllLines(Path.of("src/test/resources/released", release + "-api.txt"));
     SortedMap<String, SortedSet<String>> types = new TreeMap<>();
     SortedSet<String> current = new TreeSet<>();
     for (String line : lines) {
@@ -101,9 +109,17 @@ final class ApiListing {
         }
       }
     }
-    return lines.stream()
-        .map(line -> line.replaceAll("\\bjava\\.(lang|util|time)\\.(?=[A-Z])", ""))
-        .collect(Collectors.toCollection(TreeSet::new));
+    return lines.stream().map(ApiListing::shortened).collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  /** The line of a constructor with these parameters. */
+  static String constructor(List<Type> parameters) {
+    return shortened(
+        parameters.stream().map(Type::getTypeName).collect(Collectors.joining(", ", "new(", ")")));
+  }
+
+  private static String shortened(String line) {
+    return JDK_PACKAGE.matcher(line).replaceAll("");
   }
 
   private static boolean isGenerated(Method method) {
@@ -142,7 +158,8 @@ final class ApiListing {
     return type.getName().startsWith(ROOT);
   }
 
-  private static SortedSet<String> apiTypes() throws Exception {
+  /** The names of the API's types in the build on the class path. */
+  static SortedSet<String> apiTypes() throws Exception {
     SortedMap<String, Class<?>> types = new TreeMap<>();
     for (String named :
         List.of(
@@ -150,6 +167,11 @@ final class ApiListing {
             "scenario.ScenarioBuilder",
             "scenario.ScenarioReader",
             "scenario.Settings",
+            "scenario.patch.ScenarioPatch",
+            "models.code.JavaCode",
+            "models.code.Host",
+            "models.http.Content",
+            "run.result.Resource$Kind",
             "run.Emulation",
             "run.RunOptions",
             "run.RunResult")) {
@@ -174,12 +196,19 @@ final class ApiListing {
         add(type, types);
       }
     }
+    settings().forEach(type -> add(type, types));
+    return new TreeSet<>(types.keySet());
+  }
+
+  /** The settings of the bundled models, and the types of their components. */
+  static List<Class<?>> settings() throws ClassNotFoundException {
     SortedMap<String, Class<?>> settings = new TreeMap<>();
     for (Model<?> model : ServiceLoader.load(Model.class)) {
-      addSettings(model.configType(), settings);
+      if (model.getClass().getName().startsWith(ROOT + "models.")) {
+        addSettings(model.configType(), settings);
+      }
     }
-    settings.values().forEach(type -> add(type, types));
-    return new TreeSet<>(types.keySet());
+    return List.copyOf(settings.values());
   }
 
   private static void add(Class<?> type, Map<String, Class<?>> types) {
@@ -217,10 +246,12 @@ final class ApiListing {
 
   private static List<Class<?>> inPackage(String name, Class<?> ofSameJar)
       throws IOException, URISyntaxException, ClassNotFoundException {
-    Path jar = Path.of(ofSameJar.getProtectionDomain().getCodeSource().getLocation().toURI());
+    Path source = Path.of(ofSameJar.getProtectionDomain().getCodeSource().getLocation().toURI());
+    String folder = (ROOT + name).replace('.', '/');
     List<Class<?>> types = new ArrayList<>();
-    try (FileSystem zip = FileSystems.newFileSystem(jar);
-        Stream<Path> files = Files.list(zip.getPath((ROOT + name).replace('.', '/')))) {
+    try (FileSystem zip = Files.isDirectory(source) ? null : FileSystems.newFileSystem(source);
+        Stream<Path> files =
+            Files.list(zip == null ? source.resolve(folder) : zip.getPath(folder))) {
       for (String file : files.map(path -> path.getFileName().toString()).toList()) {
         if (file.matches("\\w+\\.class")) {
           types.add(load(ROOT + name + "." + file.replace(".class", "")));
