@@ -9,13 +9,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Files of the releases: their bundled scenarios, and run folders that their builds wrote. */
+/** Files of the releases: their bundled scenarios, and folders that their builds wrote. */
 final class Released {
   /** The first release, 0.1. */
   static final String FIRST = "b488426";
 
   static final String SECOND = "86c48bbb";
-  static final List<String> ALL = List.of(FIRST, SECOND);
+  static final String THIRD = "24de5bf0";
+  static final List<String> ALL = List.of(FIRST, SECOND, THIRD);
 
   private Released() {}
 

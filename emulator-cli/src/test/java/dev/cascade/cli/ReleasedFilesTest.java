@@ -6,6 +6,10 @@ import dev.cascade.run.Version;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -15,21 +19,34 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.FieldSource;
 
 /**
- * The scenarios of the releases, and run folders that they wrote, open unchanged. Each release's
- * {@code crash} is {@link Cli#QUEUE} for 30 s. In 0.1 it sets {@code synRetransmits} to the default
- * of that time; {@code other-history} does not, so it differs today once the host is back.
+ * The scenarios of the releases, and folders that they wrote, open unchanged. Each release's {@code
+ * crash} is {@link Cli#QUEUE} for 30 s. In 0.1 it sets {@code synRetransmits} to the default of
+ * that time; {@code other-history} does not, so it differs today once the host is back. The folders
+ * {@code imported-…} have their source and two added values; {@code audit} is of {@code
+ * imported-traces}.
  */
 class ReleasedFilesTest {
   private static final String RELEASES = "dev.cascade.cli.Released#ALL";
 
   @TempDir private Path folder;
 
-  @ParameterizedTest
-  @CsvSource({"b488426, 15", "86c48bbb, 37"})
-  void scenariosAreValid(String release, int count) throws IOException {
-    try (Stream<Path> files = Files.list(Released.unpack(release, "scenarios", folder))) {
-      assertThat(files).hasSize(count).allSatisfy(file -> call("validate", file.toString()));
+  @Tag("incident") // checks each variant of some 80 files
+  @Test
+  void scenariosAreValid() throws IOException {
+    Map<String, Path> byText = new LinkedHashMap<>();
+    List<Integer> counts = new ArrayList<>();
+    for (String release : Released.ALL) {
+      try (Stream<Path> listed = Files.list(Released.unpack(release, "scenarios", folder))) {
+        List<Path> files = listed.toList();
+        counts.add(files.size());
+        for (Path file : files) {
+          byText.putIfAbsent(Files.readString(file), file);
+        }
+      }
     }
+
+    assertThat(counts).containsExactly(15, 37, 44);
+    assertThat(byText.values()).allSatisfy(file -> call("validate", file.toString()));
   }
 
   @ParameterizedTest
@@ -58,19 +75,26 @@ class ReleasedFilesTest {
     assertThat(run.resolve("report.html")).content().contains("CAUSAL CHAIN");
   }
 
-  @Test
-  void reportShowsTheSavedAnswer() {
-    Path run = Released.unpack(Released.SECOND, "crash", folder);
+  @ParameterizedTest
+  @CsvSource({
+    "86c48bbb, It did not recover in the 5s after the fault had ended.",
+    "24de5bf0, It did not recover in the 5s after"
+  })
+  void reportShowsTheSavedAnswer(String release, String sentence) {
+    Path run = Released.unpack(release, "crash", folder);
 
     call("report", run.toString(), "--no-why");
 
-    assertThat(run.resolve("report.html"))
-        .content()
-        .contains("It did not recover in the 5s after the fault had ended.");
+    assertThat(run.resolve("report.html")).content().contains(sentence);
   }
 
+  @Tag("incident") // starts JVMs
   @ParameterizedTest
-  @CsvSource({"b488426, 2d238230c63267e3", "86c48bbb, d9ccd95aa8372e01"})
+  @CsvSource({
+    "b488426, 2d238230c63267e3",
+    "86c48bbb, d9ccd95aa8372e01",
+    "24de5bf0, d9ccd95aa8372e01"
+  })
   void runIsReplayed(String release, String trace) {
     assertThat(call("replay", Released.unpack(release, "crash", folder).toString(), "-q"))
         .contains("30 checkpoints agree, trace " + trace);
@@ -127,6 +151,75 @@ class ReleasedFilesTest {
     assertThat(said.out())
         .contains("differs  between 25s and 26s", "made by 0.1.0-SNAPSHOT, this is " + Version.of())
         .doesNotContain("changed");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"imported-manifests, threads: 32", "imported-traces, guessed-threads: 4"})
+  void importedScenarioRunsWithItsValues(String name, String value) {
+    Path file = Released.unpack(Released.THIRD, name, folder).resolve("scenario.yaml");
+    Cli cli = new Cli(folder);
+
+    Cli.Said said = cli.keeping("run", file.toString(), "--duration", "30s", "--no-report");
+
+    assertThat(said.code()).as(said.toString()).isZero();
+    assertThat(cli.runs().resolve(name + "/latest/scenario.yaml"))
+        .content()
+        .contains(value, "rate: 3/s");
+  }
+
+  @Tag("incident") // checks the scenario by a run
+  @ParameterizedTest
+  @CsvSource({"imported-manifests, manifests.yaml", "imported-traces, traces.json"})
+  void storedValuesFitANewImport(String name, String source) throws IOException {
+    Path imported = Released.unpack(Released.THIRD, name, folder);
+    String values = Files.readString(imported.resolve("values.yaml"));
+
+    call("import", imported.resolve(source).toString(), "--out", imported.toString(), "--force");
+
+    assertThat(imported.resolve("values.yaml")).hasContent(values);
+  }
+
+  @Test
+  void findingOfAnAuditRepeatsAndItsRemedyEndsIt() {
+    Path audit = Released.unpack(Released.THIRD, "audit", folder);
+    String finding = audit.resolve("finding-1.yaml").toString();
+    String remedy = audit.resolve("remedy-1.yaml").toString();
+    Cli cli = new Cli(folder);
+
+    Cli.Said repeated = cli.keeping("run", finding, "--no-report", "--no-causes");
+    Cli.Said cured = cli.keeping("run", finding, "--values", remedy, "--no-report", "--no-causes");
+
+    assertThat(repeated.out()).contains("outage reproduced, as expected");
+    assertThat(cured.code()).as(cured.toString()).isEqualTo(1);
+  }
+
+  /** The audited home page calls nothing; with a call it fails whenever {@code cart} does. */
+  @Tag("incident") // whole audits
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "[] | 0 | nothing is new or worse",
+        "[{name: badge, target: cart, path: /add}] | 1 | new or worse than in the baseline"
+      })
+  void auditJsonServesAsBaseline(String calls, int code, String words) {
+    Path system = Released.unpack(Released.THIRD, "imported-traces", folder);
+    Path baseline = Released.unpack(Released.THIRD, "audit", folder).resolve("audit.json");
+
+    Cli.Said said =
+        new Cli(folder)
+            .keeping(
+                "audit",
+                system.resolve("scenario.yaml").toString(),
+                "--set",
+                "topology.web.endpoints.home.calls=" + calls,
+                "--baseline",
+                baseline.toString(),
+                "--remedies",
+                "0");
+
+    assertThat(said.code()).as(said.toString()).isEqualTo(code);
+    assertThat(said.out()).containsIgnoringWhitespaces(words);
   }
 
   private String call(String... arguments) {

@@ -1,8 +1,10 @@
 package dev.cascade.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import dev.cascade.cli.text.CorrectedDefaults;
+import dev.cascade.property.PropertySpec;
 import dev.cascade.property.Result;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.RunResult;
@@ -17,6 +19,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
@@ -27,13 +31,19 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The scenarios of the releases pass as they did, unchanged. One that a corrected default makes
- * deviate names the corrections. A file that still means the same as today's is left to the test of
- * the bundled scenarios.
+ * deviate names the corrections. No run is done twice: a file is left out if it means the same as
+ * one of an earlier release, or as today's with the seed of its pinned run.
  */
 class ReleasedVerdictsScenarioTest {
-  private static final List<String> SHORT = List.of("lost-update", "three-services", "torn-read");
-  private static final List<String> INCIDENTS =
+  private static final Path PINNED =
+      Path.of("../emulator-models/src/test/resources/pinned-runs.txt");
+
+  private static final Pattern PINNED_BASE = Pattern.compile("\\w+ +(\\S+) +base +(\\d+) ");
+
+  /** The scenarios that take minutes. */
+  private static final List<String> LONG =
       List.of(
+          "four-data-centers",
           "gossip-poisoning",
           "healthcheck-storm",
           "journald-restart",
@@ -50,21 +60,16 @@ class ReleasedVerdictsScenarioTest {
     Released.ALL.forEach(release -> Released.unpack(release, "scenarios", folder));
   }
 
-  @TestFactory
-  List<DynamicTest> shortScenariosPass() throws IOException {
-    return passes(SHORT::contains);
-  }
-
   @Tag("incident")
   @TestFactory
-  List<DynamicTest> longerScenariosPass() throws IOException {
-    return passes(name -> !SHORT.contains(name) && !INCIDENTS.contains(name));
+  List<DynamicTest> scenariosPass() throws IOException {
+    return passes(name -> !LONG.contains(name));
   }
 
   @Tag("long")
   @TestFactory
   List<DynamicTest> wholeIncidentsPass() throws IOException {
-    return passes(INCIDENTS::contains);
+    return passes(LONG::contains);
   }
 
   /**
@@ -108,14 +113,27 @@ class ReleasedVerdictsScenarioTest {
   }
 
   private static List<DynamicTest> passes(Predicate<String> isMeant) throws IOException {
+    List<List<Object>> covered = new ArrayList<>();
+    for (String row : Files.readAllLines(PINNED)) {
+      Matcher pinned = PINNED_BASE.matcher(row);
+      if (pinned.lookingAt() && isMeant.test(pinned.group(1))) {
+        Path today = Path.of("../config/scenarios", pinned.group(1) + ".yaml");
+        covered.add(meaning(read(today).seed(Long.parseLong(pinned.group(2)))));
+      }
+    }
+    assertThat(covered).as("base rows of %s", PINNED).isNotEmpty();
     List<DynamicTest> tests = new ArrayList<>();
     for (String release : Released.ALL) {
       try (Stream<Path> files = Files.list(folder.resolve(release).resolve("scenarios"))) {
         for (Path file : files.sorted().toList()) {
           String name = file.getFileName().toString().replace(".yaml", "");
           boolean isCorrected = release.equals(Released.FIRST) && CORRECTED.contains(name);
-          if (isMeant.test(name) && !isCorrected && differsFromToday(file)) {
-            tests.add(DynamicTest.dynamicTest(name + " of " + release, () -> assertPasses(file)));
+          if (isMeant.test(name) && !isCorrected) {
+            Scenario scenario = read(file);
+            if (!covered.contains(meaning(scenario))) {
+              covered.add(meaning(scenario));
+              tests.add(dynamicTest(name + " of " + release, () -> assertPasses(scenario)));
+            }
           }
         }
       }
@@ -123,17 +141,17 @@ class ReleasedVerdictsScenarioTest {
     return tests;
   }
 
-  private static boolean differsFromToday(Path file) {
-    Path today = Path.of("../config/scenarios").resolve(file.getFileName().toString());
-    return !Files.exists(today) || !meaning(read(today)).equals(meaning(read(file)));
-  }
-
+  /** All that a verdict depends on. */
   private static List<Object> meaning(Scenario scenario) {
-    return List.of(scenario.hash(), scenario.expected(), scenario.timeline());
+    return List.of(
+        scenario.hash(),
+        scenario.properties().stream().map(PropertySpec::name).toList(),
+        scenario.expected().written(),
+        scenario.timeline());
   }
 
-  private static void assertPasses(Path file) {
-    RunResult result = run(read(file));
+  private static void assertPasses(Scenario scenario) {
+    RunResult result = run(scenario);
 
     assertThat(result.verdict())
         .as(
@@ -162,7 +180,7 @@ class ReleasedVerdictsScenarioTest {
 
   private static Scenario read(Path file, String... settings) {
     return new ScenarioReader(Models.catalog())
-        .read(ScenarioSource.file(file), Overrides.set(settings))
+        .readToRun(ScenarioSource.file(file), Overrides.set(settings))
         .scenario();
   }
 }
