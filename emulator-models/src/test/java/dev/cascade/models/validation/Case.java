@@ -37,6 +37,9 @@ record Case(String experiment, String variant, Setup setup) {
   /** The prediction that was recorded before the case was measured. It is never written again. */
   static final String BLIND = "blind.csv";
 
+  /** The build whose wrong predictions showed what today's models had to learn. */
+  private static final String EARLIER_MODELS = "Cascade 86c48bbb";
+
   private static final Map<String, ScenarioFile> SCENARIOS = new TreeMap<>();
 
   static List<Case> all() {
@@ -99,8 +102,17 @@ record Case(String experiment, String variant, Setup setup) {
 
   /** The versions of the programs that were measured. */
   List<String> versions() {
+    return versions(MEASURED);
+  }
+
+  /** Whether it has a blind prediction by models that were not built with its figures at hand. */
+  boolean isHeldOut() {
+    return !recorded(BLIND).isEmpty() && !versions(BLIND).contains(EARLIER_MODELS);
+  }
+
+  private List<String> versions(String file) {
     String start = variant + "," + VERSIONS + ",";
-    return lines(MEASURED).stream()
+    return lines(file).stream()
         .filter(line -> line.startsWith(start))
         .flatMap(line -> Stream.of(line.substring(start.length()).split("; ")))
         .toList();

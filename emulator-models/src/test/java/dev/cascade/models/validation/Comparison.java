@@ -26,6 +26,11 @@ record Comparison(Case subject, Figures real, Figures predicted) {
     return !misleading().isEmpty() ? "misleads" : misses().isEmpty() ? "agrees" : "misses";
   }
 
+  /** The same real figures beside the prediction that was recorded before them. */
+  Comparison blind() {
+    return new Comparison(subject, real, subject.recorded(Case.BLIND));
+  }
+
   /** The comparison for a terminal. */
   String text() {
     StringBuilder text = new StringBuilder("%-62s %s%n".formatted(subject, verdict()));
@@ -56,8 +61,11 @@ record Comparison(Case subject, Figures real, Figures predicted) {
   }
 
   private List<String> rows() {
-    Figures blind = subject.recorded(Case.BLIND);
-    String first = blind.isEmpty() ? "" : new Comparison(subject, real, blind).verdict();
+    Comparison blind = blind();
+    String first =
+        blind.predicted.isEmpty()
+            ? ""
+            : subject.isHeldOut() ? blind.verdict() : "(" + blind.verdict() + ")";
     List<String> loads = real.names().stream().map(Comparison::load).distinct().toList();
     List<String> rows = new ArrayList<>();
     for (String load : loads) {

@@ -73,14 +73,17 @@ class RecordedMeasurementsScenarioTest {
         .contains(headline(all));
   }
 
+  /** Counts only the cases that the models were not built with. */
   private static String headline(List<Comparison> all) {
-    long agree = all.stream().filter(one -> one.verdict().equals("agrees")).count();
-    long mislead = all.stream().filter(one -> !one.misleading().isEmpty()).count();
-    return "Of %d cases measured on real programs, %d agree with the prediction, %d miss a figure, and %s."
+    List<Comparison> blind =
+        all.stream().filter(one -> one.subject().isHeldOut()).map(Comparison::blind).toList();
+    long agree = blind.stream().filter(one -> one.verdict().equals("agrees")).count();
+    long mislead = blind.stream().filter(one -> !one.misleading().isEmpty()).count();
+    return "Of %d blind predictions by today's models, %d agree with the real programs, %d miss a figure, and %s."
         .formatted(
-            all.size(),
+            blind.size(),
             agree,
-            all.size() - agree - mislead,
+            blind.size() - agree - mislead,
             mislead == 0 ? "none misleads" : mislead + " mislead");
   }
 }
