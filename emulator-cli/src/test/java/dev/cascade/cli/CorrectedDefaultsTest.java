@@ -11,12 +11,15 @@ import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.ScenarioReader;
 import dev.cascade.scenario.ScenarioSource;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A deviating run names the corrected defaults that its file relies on, and only those. */
+/** A deviating run names the corrections that touch its file, and only those. */
 class CorrectedDefaultsTest {
   private static final List<String> DROPS = List.of("overflow");
 
@@ -75,6 +78,58 @@ class CorrectedDefaultsTest {
           - {name: no-502, always: "orElse(sum(total('balancer_requests_total{status=\\"502\\"}')), 0.0) < 1.0"}
       """;
 
+  /** Passed with 86c48bbb, where a database did not wait for its disk. */
+  private static final String SLOW_DISK =
+      """
+      apiVersion: cascade/v1alpha1
+      kind: Scenario
+      metadata: {name: ledger}
+      spec:
+        duration: 15s
+        topology:
+          - {name: ledger, model: database, config: {queries: [{name: book, path: /book, write: true, cpu: 1ms}]}}
+        load: [{name: tills, executor: constant-arrival-rate, target: ledger, path: /book, rate: 4/s, timeout: 1s}]
+        method: [{name: worn, at: 5s, action: disk, target: ledger, latency: 3s}]
+        properties: [{name: booking-works, always: success() > 90%}]
+      """;
+
+  /** Has something for most corrections after 86c48bbb, in the keys of that release. */
+  private static final String OF_SECOND_RELEASE =
+      """
+      apiVersion: cascade/v1alpha1
+      kind: Scenario
+      metadata: {name: second}
+      spec:
+        duration: 10s
+        topology:
+          - name: db
+            model: database
+            replicas: 2
+            config: {queries: [{name: get, path: /}], replication: {synchronous: {}, failover: {}}}
+          - {name: items, model: cache}
+          - name: kafka
+            model: broker
+            replicas: 3
+            config: {topics: [{name: orders, replicationFactor: 3, minInsyncReplicas: 2, acks: 1}]}
+          - {name: jobs, model: work-queue, config: {protocol: celery-redis}}
+          - {name: consul, model: consul, replicas: 3, config: {gossip: {entryCpu: 50us, packetCpu: 1ms}}}
+          - name: cluster
+            model: kubernetes
+            config:
+              deployments:
+                - name: web
+                  replicas: 2
+                  liveness: {path: /}
+                  rollingUpdate: {maxSurge: 1, maxUnavailable: 0}
+                  server: {threads: 1, queue: {capacity: 1}, endpoints: [{path: /, cpu: 1ms}]}
+        load: [{name: users, executor: constant-arrival-rate, target: items, path: /, rate: 1/s}]
+        method:
+          - {name: dies, at: 1s, action: crash, target: db-1/database}
+          - {name: ntp, at: 2s, action: clock, target: items, offset: 1h}
+          - {name: worn, at: 3s, action: disk, target: consul, latency: 1s, duration: 1s}
+          - {name: off, enabled: false, at: 4s, action: disk, target: db, latency: 1s}
+      """;
+
   @TempDir private Path folder;
 
   @Test
@@ -83,10 +138,9 @@ class CorrectedDefaultsTest {
     String file = cli.file("retries.yaml", RETRIES);
     String setting = "configuration.policy.retryOn=[5xx-answer]";
 
-    Cli.Said text = cli.keeping("run", file, "--no-report");
-    JsonNode json =
-        RunJson.MAPPER.readTree(cli.keeping("run", file, "--no-report", "-o", "json").out());
-    Cli.Said restored = cli.keeping("run", file, "--no-report", "--set", setting);
+    Cli.Said text = run(cli, file);
+    JsonNode json = RunJson.MAPPER.readTree(run(cli, file, "-o", "json").out());
+    Cli.Said restored = run(cli, file, "--set", setting);
 
     assertThat(text.code()).as(text.toString()).isEqualTo(1);
     assertThat(text.out())
@@ -102,7 +156,7 @@ class CorrectedDefaultsTest {
     Cli cli = new Cli(folder);
     String file = cli.file("new.yaml", RETRIES.replaceFirst("(?s)  expect:.*", ""));
 
-    assertThat(cli.keeping("run", file, "--no-report").out())
+    assertThat(run(cli, file).out())
         .contains("-o json lists 1 corrected default", "misspelt")
         .doesNotContain("CORRECTED DEFAULTS");
   }
@@ -112,7 +166,9 @@ class CorrectedDefaultsTest {
     Scenario scenario = read(Path.of(new Cli(folder).queue()));
 
     assertThat(CorrectedDefaults.of(scenario, List.of("late"))).isEmpty();
-    assertThat(CorrectedDefaults.of(scenario, List.of("late", "full"))).hasSize(1);
+    assertThat(CorrectedDefaults.of(scenario, List.of("late", "full")))
+        .map(Correction::name)
+        .containsExactly("synRetransmits", "full listen queues");
   }
 
   @Test
@@ -156,7 +212,11 @@ class CorrectedDefaultsTest {
         .map(Correction::change)
         .satisfiesExactly(
             change -> assertThat(change).contains("503, not 502"),
-            change -> assertThat(change).contains("log appender"));
+            change -> assertThat(change).contains("log appender"),
+            change -> assertThat(change).contains("short spike"),
+            change -> assertThat(change).contains("avoid a dead broker"),
+            change -> assertThat(change).contains("Kinesis counts"),
+            change -> assertThat(change).contains("out of a scale-down"));
   }
 
   @Test
@@ -175,8 +235,117 @@ class CorrectedDefaultsTest {
     assertThat(CorrectedDefaults.of(read(file, settings), List.of()))
         .map(Correction::change)
         .satisfiesExactly(
+            change -> assertThat(change).contains("accepts no connection"),
             change -> assertThat(change).contains("probed while"),
-            change -> assertThat(change).contains("first restart"));
+            change -> assertThat(change).contains("first restart"),
+            change -> assertThat(change).contains("evicted by zone"),
+            change -> assertThat(change).contains("drained first"),
+            change -> assertThat(change).contains("Pods are actors"),
+            change -> assertThat(change).contains("routes are prefixes"));
+  }
+
+  /** Issue 46: only the corrections up to 86c48bbb were named. */
+  @Test
+  void fileOfALaterReleaseNamesItsCorrection() throws IOException {
+    Cli cli = new Cli(folder);
+    String file = cli.file("ledger.yaml", SLOW_DISK);
+    String setting = "method.worn.enabled=false";
+
+    Cli.Said text = run(cli, file);
+    JsonNode json = RunJson.MAPPER.readTree(run(cli, file, "-o", "json").out());
+
+    assertThat(text.code()).as(text.toString()).isEqualTo(1);
+    assertThat(text.out()).containsSubsequence("written for an earlier release?", "the disk fault");
+    assertThat(json.get("correctedDefaults")).hasSize(1);
+    assertThat(json.at("/correctedDefaults/0/change").asText()).contains("slows commits");
+    assertThat(json.at("/correctedDefaults/0/changedAfter").asText()).isEqualTo(Released.SECOND);
+    assertThat(json.at("/correctedDefaults/0/restoredBy/0").asText()).isEqualTo(setting);
+    assertThat(run(cli, file, "--set", setting).code()).isZero();
+  }
+
+  @Test
+  void inconclusiveRunNamesTheRuleForFaultsThatReachNothing() throws IOException {
+    Cli cli = new Cli(folder);
+    String file =
+        cli.file(
+            "ledger.yaml",
+            SLOW_DISK.replace(
+                "disk, target: ledger, latency: 3s", "error, target: ledger, share: 0%"));
+
+    Cli.Said said = run(cli, file, "-o", "json");
+    JsonNode corrections = RunJson.MAPPER.readTree(said.out()).get("correctedDefaults");
+
+    assertThat(said.code()).isEqualTo(3);
+    assertThat(corrections).hasSize(1);
+    assertThat(run(cli, file, "--set", corrections.at("/0/restoredBy/0").asText()).code()).isZero();
+  }
+
+  @Test
+  void namesTheSettingsForAFileOfTheSecondRelease() {
+    Path file = Path.of(new Cli(folder).file("second.yaml", OF_SECOND_RELEASE));
+
+    String[] settings = settings(afterSecondRelease(read(file)));
+
+    assertThat(settings)
+        .containsExactly(
+            "topology.items.expiryClock=wall",
+            "topology.db.replication.synchronous.strict=true",
+            "topology.db.replication.synchronous.quorum=true",
+            "topology.db.replication.failover.maxLag=1Ti",
+            "topology.db.replication.failover.startTimeout=0s",
+            "topology.kafka.topics.orders.minInsyncReplicas=1",
+            "topology.cluster.deployments.web.onSigterm=ignore",
+            "topology.cluster.deployments.web.rollingUpdate.maxSurge=100%",
+            "topology.consul.gossip.newsCpu=10us",
+            "topology.consul.gossip.costs.change=0s",
+            "topology.consul.gossip.costs.merge=0s",
+            "topology.consul.gossip.snapshot.rewrite=15ms",
+            "topology.consul.gossip.snapshot.lineCpu=0s",
+            "topology.consul.gossip.snapshot.throughput=1000GB/s",
+            "topology.consul.gossip.costs.status=50us",
+            "topology.consul.catalog.scanCpu=0s");
+    assertThat(afterSecondRelease(read(file, settings)))
+        .allMatch(one -> one.restoredBy().isEmpty())
+        .map(Correction::name)
+        .containsExactly(
+            "the end of a disk fault",
+            "failover",
+            "direct calls to a cache",
+            "Kafka's clients",
+            "celery-redis",
+            "probes",
+            "gossip",
+            "Consul's clients",
+            "Consul's leader");
+  }
+
+  /** The paths and values of all settings are valid, and none is named again once it is set. */
+  @Tag("incident") // reads each file twice
+  @Test
+  void releasedScenariosTakeTheSettingsThatTheyAreGiven() throws IOException {
+    List<String> drops = List.of("overflow", "full", "lost");
+    try (Stream<Path> files = Files.list(Released.unpack(Released.SECOND, "scenarios", folder))) {
+      assertThat(files)
+          .allSatisfy(
+              file -> {
+                String[] settings = settings(CorrectedDefaults.of(read(file), drops));
+                assertThat(settings(CorrectedDefaults.of(read(file, settings), drops)))
+                    .as(file.getFileName().toString())
+                    .isEmpty();
+              });
+    }
+  }
+
+  private static List<Correction> afterSecondRelease(Scenario scenario) {
+    return CorrectedDefaults.of(scenario, List.of()).stream()
+        .filter(one -> one.changedAfter().equals(Released.SECOND))
+        .toList();
+  }
+
+  private static Cli.Said run(Cli cli, String file, String... options) {
+    return cli.keeping(
+        Stream.concat(Stream.of("run", file, "--no-report", "--no-causes"), Stream.of(options))
+            .toArray(String[]::new));
   }
 
   private static String[] settings(List<Correction> corrections) {
@@ -185,7 +354,7 @@ class CorrectedDefaultsTest {
 
   private static Scenario read(Path file, String... settings) {
     return new ScenarioReader(Models.catalog())
-        .read(ScenarioSource.file(file), Overrides.set(settings))
+        .readToRun(ScenarioSource.file(file), Overrides.set(settings))
         .scenario();
   }
 }

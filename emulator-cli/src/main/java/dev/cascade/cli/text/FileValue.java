@@ -32,6 +32,15 @@ record FileValue(@Nullable Tree tree, String path, @Nullable Tree configuration)
     return here.at(child(here.tree, key), key);
   }
 
+  /** The value at a path of keys that are joined by dots; unset if there is none. */
+  FileValue find(String keys) {
+    FileValue value = this;
+    for (String key : keys.split("\\.", -1)) {
+      value = value.get(key);
+    }
+    return value;
+  }
+
   /** The settings of a topology entry, whose paths leave out the key {@code config}. */
   FileValue config() {
     return new FileValue(get("config").tree, path, configuration);

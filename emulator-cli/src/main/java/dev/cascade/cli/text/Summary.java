@@ -312,8 +312,13 @@ public final class Summary {
       return;
     }
     heading("CORRECTED DEFAULTS");
-    out.println("    Only for a file written for 0.1: these changes may be why it deviates.");
+    out.println("    These changes may explain the verdict. CHANGELOG.md has the upgrade steps.");
+    String release = "";
     for (CorrectedDefaults.Correction correction : corrections) {
+      if (!correction.changedAfter().equals(release)) {
+        release = correction.changedAfter();
+        out.println("    If the file is not newer than release " + release + ":");
+      }
       boolean isFixed = correction.restoredBy().isEmpty();
       println("    - " + correction.change() + (isFixed ? " No setting restores it." : ""), 6);
       correction.restoredBy().forEach(one -> out.println("        --set " + Shell.quoted(one)));
@@ -325,8 +330,12 @@ public final class Summary {
     if (!corrections.isEmpty() && !listsCorrections()) {
       out.println(
           paint.dim(
-              "  note     written for 0.1? -o json lists %s"
+              "  note     written for an earlier release? -o json lists %s:"
                   .formatted(Figures.count(corrections.size(), "corrected default"))));
+      List<String> names =
+          corrections.stream().map(CorrectedDefaults.Correction::name).distinct().toList();
+      Wrapping.of(" ".repeat(11) + String.join(", ", names), 11, TERMINAL_COLUMNS)
+          .forEach(line -> out.println(paint.dim(line)));
     }
   }
 

@@ -1,0 +1,597 @@
+package dev.cascade.cli.text;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Every correction since 0.1 that can change the verdict of a run, oldest release first. {@code
+ * ChangelogTest} ties the rows to the entries of CHANGELOG.md that begin with "Breaking".
+ */
+public final class CorrectionTable {
+  /**
+   * One correction.
+   *
+   * @param changedAfter the last release with the old behavior, as the changelog names it
+   * @param name a few words for a list
+   * @param change today's behavior, in a sentence that the changelog's entry contains
+   */
+  public record Row(String changedAfter, String name, String change, Rule rule) {}
+
+  /** Decides whether a correction touches a run. If in doubt it does: these are candidates. */
+  interface Rule {
+    /** Returns the values for {@code --set} that undo it, maybe none; empty if it is untouched. */
+    Optional<List<String>> restoringSettings(RunFacts run);
+  }
+
+  private static final String FIRST = "0.1";
+  private static final String SECOND = "86c48bbb";
+
+  /** Values for limits that a release did not have. */
+  private static final String NO_LIMIT = "1000000";
+
+  private static final String NEVER = "1000h";
+
+  /** The models that waited for a slow disk in 86c48bbb. */
+  private static final String[] FIRST_DISK_USERS = {
+    "machine", "consul", "classifier", "automation"
+  };
+
+  /** The only correction that makes a run inconclusive; it makes none deviate. */
+  static final Row MISSED_FAULTS =
+      new Row(
+          SECOND,
+          "faults that reach nothing",
+          "A run in which a fault reached nothing is inconclusive.",
+          run -> run.missedSteps().oldDefaults("optional=true"));
+
+  public static final List<Row> ROWS =
+      List.of(
+          // ---- after 0.1: calls, caches and balancers
+          new Row(
+              FIRST,
+              "totalTimeout",
+              "All attempts of a call together have 15s.",
+              run -> run.calls().having("retries").oldDefaults("totalTimeout=" + NEVER)),
+          new Row(
+              FIRST,
+              "retryOn",
+              "retryOn: 5xx and reset cover every failure without an answer.",
+              run ->
+                  run.settings()
+                      .at("retries.retryOn")
+                      .where(list -> !oldRetryOn(list).equals(words(list)))
+                      .restoredBy(list -> List.of(list.setting(oldRetryOn(list))))),
+          new Row(
+              FIRST,
+              "503 after a refused call",
+              "A server whose call was refused or reset answers 503, not 502.",
+              run -> run.settings().each("calls").onlyIf(run.mentions("\\b50[23]\\b")).noSetting()),
+          new Row(
+              FIRST,
+              "log appenders",
+              "A log appender takes all lines of its queue at once, so its process blocks later.",
+              run -> run.settings().having("logs.stream", "log.stream").noSetting()),
+          new Row(
+              FIRST,
+              "cacheLock",
+              "Requests wait for a cacheLock for 5s at most.",
+              run ->
+                  run.entries("cache")
+                      .at("origin")
+                      .where("cacheLock", "true")
+                      .oldDefaults("cacheLockTimeout=" + NEVER, "cacheLockAge=" + NEVER)),
+          new Row(
+              FIRST,
+              "a balancer's maxConnections",
+              "A balancer's maxConnections covers all hosts together.",
+              run ->
+                  run.entries("balancer")
+                      .onlyIf(run.dropped("overflow"))
+                      .where(config -> !config.get("maxConnectionsPerHost").isSet())
+                      .restoredBy(CorrectionTable::limitPerHost)),
+          new Row(
+              FIRST,
+              "outlierDetection",
+              "outlierDetection ejects no host beyond maxEjectionPercent: at 10%, none of fewer than ten.",
+              run -> outlierDetection(run).oldDefaults("alwaysEjectOneHost=true")),
+          new Row(
+              FIRST,
+              "outlierDetection",
+              "outlierDetection also ejects hosts by their success rate.",
+              run -> outlierDetection(run).oldDefaults("successRateMinimumHosts=" + NO_LIMIT)),
+          new Row(
+              FIRST,
+              "load-balancer's connect time-out",
+              "A target of a load-balancer that accepts no connection costs a request 10s, not 60s.",
+              run -> run.entries("load-balancer").onlyIf(run.hostsMayFail()).noSetting()),
+
+          // ---- after 0.1: scaling, streams and files
+          new Row(
+              FIRST,
+              "autoscaler",
+              "An autoscaler takes a silent replica out of discovery, and replaces it.",
+              run ->
+                  run.entries("autoscaler")
+                      .onlyIf(run.hostsMayFail())
+                      .oldDefaults("unreachableAfter=" + NEVER)),
+          new Row(
+              FIRST,
+              "autoscaler",
+              "An autoscaler follows a short spike to its end.",
+              run -> run.entries("autoscaler").noSetting()),
+          new Row(
+              FIRST,
+              "scaling groups",
+              "A scaling group replaces dead machines.",
+              run ->
+                  run.entries("scaling-group")
+                      .onlyIf(run.hostsMayFail())
+                      .oldDefaults("replaceUnhealthy=false")),
+          new Row(
+              FIRST,
+              "autoOffsetReset",
+              "A consumer group without a valid offset begins at the latest record.",
+              run -> run.entries("consumer").oldDefaults("autoOffsetReset=earliest")),
+          new Row(
+              FIRST,
+              "a broker's restart",
+              "A broker that restarts rebalances no group.",
+              run -> run.steps("crash", "broker").and(run.steps("restart", "broker")).noSetting()),
+          new Row(
+              FIRST,
+              "kinesis-consumer",
+              "A kinesis-consumer reads as the client library 2: with enhanced fan-out, or every 1.5s.",
+              run ->
+                  run.entries("kinesis-consumer")
+                      .where(one -> !one.get("fanOut").isSet() || !one.get("pollInterval").isSet())
+                      .oldDefaults("library=kcl-1")),
+          new Row(
+              FIRST,
+              "kinesis-consumer",
+              "A kinesis-consumer begins at the latest record.",
+              run -> run.entries("kinesis-consumer").oldDefaults("initialPosition=trim-horizon")),
+          new Row(
+              FIRST,
+              "file locks",
+              "Readers pass a writer that waits for a file lock.",
+              run -> run.entries("classifier", "automation").noSetting()),
+
+          // ---- after 0.1: machines
+          new Row(
+              FIRST,
+              "journald",
+              "A restart of journald keeps the standard outputs of services.",
+              run ->
+                  run.entries("machine")
+                      .onlyIf(run.mentions("restart +systemd-journald"))
+                      .oldDefaults("journald.streams=lost-on-restart")),
+          new Row(
+              FIRST,
+              "docker",
+              "docker's unit has no Restart=.",
+              run -> run.entries("machine").oldDefaults("docker.restart=on-failure")),
+          new Row(
+              FIRST,
+              "docker",
+              "requiresDocker does not end a unit when the daemon dies.",
+              run ->
+                  run.entries("machine")
+                      .each("units")
+                      .where("requiresDocker", "true")
+                      .oldDefaults("bindsToDocker=true")),
+          new Row(
+              FIRST,
+              "docker",
+              "ignoresSigpipe of docker covers the daemon only.",
+              run -> run.entries("machine").where("docker.ignoresSigpipe", "true").noSetting()),
+          new Row(
+              FIRST,
+              "systemd",
+              "systemd's start limit has a fixed window.",
+              run -> run.entries("machine").noSetting()),
+          new Row(
+              FIRST,
+              "fleet",
+              "A fleetd takes over its machine's key.",
+              run -> machineClusters(run).oldDefaults("takesOverKey=false")),
+          new Row(
+              FIRST,
+              "fleet",
+              "fleet gives its engine's lease back on SIGTERM.",
+              run -> machineClusters(run).onlyIf(run.hostsMayFail()).noSetting()),
+          new Row(
+              FIRST,
+              "etcd",
+              "etcd does not check its quorum.",
+              run -> machineClusters(run).oldDefaults("etcd.checkQuorum=true")),
+          new Row(
+              FIRST,
+              "etcd",
+              "etcd keeps 5,000 entries after a snapshot.",
+              run -> machineClusters(run).oldDefaults("etcd.catchUpEntries=0")),
+          new Row(
+              FIRST,
+              "Consul's elections",
+              "In Consul a candidate that cannot win delays no election.",
+              run -> run.consulServers().onlyIf(run.hostsMayFail()).noSetting()),
+
+          // ---- after 0.1: Kubernetes, network and clocks
+          new Row(
+              FIRST,
+              "lost nodes",
+              "A silent node is lost after 50s.",
+              run ->
+                  run.entries("kubernetes")
+                      .onlyIf(run.hostsMayFail())
+                      .oldDefaults("control.nodeMonitorGracePeriod=40s")),
+          new Row(
+              FIRST,
+              "topologySpread",
+              "The pods of a deployment are spread over nodes and zones.",
+              run ->
+                  run.entries("kubernetes")
+                      .having("deployments")
+                      .oldDefaults("topologySpread=false")),
+          new Row(
+              FIRST,
+              "onSigterm",
+              "A deleted pod's program ends on SIGTERM.",
+              run -> run.deployments().oldDefaults("onSigterm=ignore")),
+          new Row(
+              FIRST,
+              "probes",
+              "A container is probed while its program still starts.",
+              run -> run.deployments().having("liveness", "readiness").noSetting()),
+          new Row(
+              FIRST,
+              "containers' restarts",
+              "A container's first restart comes at once.",
+              run ->
+                  run.deployments()
+                      .where(one -> one.get("liveness").isSet() || run.steps("crash").exist())
+                      .noSetting()),
+          new Row(
+              FIRST,
+              "lost nodes",
+              "Lost nodes are evicted by zone and at a limited rate.",
+              run -> run.entries("kubernetes").onlyIf(run.hostsMayFail()).noSetting()),
+          new Row(
+              FIRST,
+              "scaling down",
+              "A node that is removed is drained first, and scaling down removes pods that do not serve.",
+              run ->
+                  run.entries("kubernetes")
+                      .having("autoscaler")
+                      .and(run.steps("scale", "kubernetes"))
+                      .noSetting()),
+          new Row(
+              FIRST,
+              "synRetransmits",
+              "Lost SYNs are sent again as by Linux 6.5: each second at first.",
+              run ->
+                  run.spec()
+                      .onlyIf(run.mayLoseRequests())
+                      .oldDefaults("network.synRetransmits=[1s,3s,7s]")),
+          new Row(
+              FIRST,
+              "the clock fault",
+              "A clock fault does not affect time-outs, deadlines and measured durations.",
+              run -> run.steps("clock").noSetting()),
+
+          // ---- after 86c48bbb: faults and TCP
+          MISSED_FAULTS,
+          new Row(
+              SECOND,
+              "the disk fault",
+              "The disk fault slows commits, replicas, RabbitMQ's confirms, container starts, image pulls, inline snapshots, and a broker whose page cache is full.",
+              CorrectionTable::newDiskUsers),
+          new Row(
+              SECOND,
+              "the end of a disk fault",
+              "A write that waits for a slow disk goes on when the fault ends.",
+              run -> run.steps("disk", FIRST_DISK_USERS).having("duration").noSetting()),
+          new Row(
+              SECOND,
+              "overlapping faults",
+              "Overlapping crashes and pauses last until the last one ends.",
+              run -> repeated(run.steps("crash")).and(repeated(run.steps("pause"))).noSetting()),
+          new Row(
+              SECOND,
+              "the clock fault",
+              "A clock step does not change intervals in caches, Sparta, fleet, the automation, metric senders or Kinesis's readers.",
+              CorrectionTable::wallClockUsers),
+          new Row(
+              SECOND,
+              "lost zones",
+              "Control planes, controller quorums, failover monitors and managed services survive the loss of one of three zones.",
+              CorrectionTable::quorums),
+          new Row(
+              SECOND,
+              "full listen queues",
+              "At a full listen queue many clients are half connected, repeat after 0.2s, and are served after they gave up.",
+              run -> run.spec().onlyIf(run.dropped("full")).noSetting()),
+          new Row(
+              SECOND,
+              "lost requests",
+              "A request lost on an open connection comes again after 0.2s, not 1s.",
+              run -> run.spec().onlyIf(run.dropped("lost", "cut", "dead")).noSetting()),
+          new Row(
+              SECOND,
+              "lost SYN-ACKs",
+              "Loss or a cut on the way back also loses SYN-ACKs, so a new connection does not reach its server.",
+              run -> run.spec().onlyIf(run.dropped("lost", "cut")).noSetting()),
+          new Row(
+              SECOND,
+              "places of drops",
+              "Drops at processes numbered 20 or more share one place.",
+              run ->
+                  run.spec().onlyIf(run.mentions("messages_dropped\\w*\\{[^}]*place")).noSetting()),
+
+          // ---- after 86c48bbb: calls, databases, caches and queues
+          new Row(
+              SECOND,
+              "shared pools",
+              "Calls that share a named connectionPool and a target share its idle connections.",
+              run ->
+                  run.calls()
+                      .at("connectionPool")
+                      .having("name")
+                      .having("idleTimeout")
+                      .noSetting()),
+          new Row(
+              SECOND,
+              "kept connections",
+              "A graceful shutdown closes kept connections.",
+              run ->
+                  run.settings()
+                      .having("keepAliveTimeout")
+                      .onlyIf(run.entries("autoscaler", "kubernetes").exist())
+                      .noSetting()),
+          new Row(
+              SECOND,
+              "failover",
+              "With failover, a synchronous primary drops a dead standby, and only a standby is promoted.",
+              run ->
+                  run.replicationWithFailover()
+                      .having("synchronous")
+                      .where(one -> !one.find("synchronous.timeout").isSet())
+                      .oldDefaults("synchronous.strict=true", "synchronous.quorum=true")),
+          new Row(
+              SECOND,
+              "failover",
+              "A replica that lacks more than 1 MiB of log is not promoted.",
+              run -> run.replicationWithFailover().oldDefaults("failover.maxLag=1Ti")),
+          new Row(
+              SECOND,
+              "failover",
+              "With failover, a crashed process database is restarted in place.",
+              run ->
+                  run.replicationWithFailover()
+                      .onlyIf(run.steps("crash", "database").exist())
+                      .oldDefaults("failover.startTimeout=0s")),
+          new Row(
+              SECOND,
+              "failover",
+              "A primary that is cut off is fenced after 10 to 20s, so fewer writes are lost and more fail.",
+              run ->
+                  run.replicationWithFailover()
+                      .where(one -> !one.find("failover.fencing").text().equals("false"))
+                      .onlyIf(run.hostsMayFail())
+                      .noSetting()),
+          new Row(
+              SECOND,
+              "direct calls to a cache",
+              "A cache without origin serves direct calls.",
+              CorrectionTable::directCacheCalls),
+          new Row(
+              SECOND,
+              "minInsyncReplicas",
+              "Below minInsyncReplicas consumers get no new records, whatever the acks.",
+              run ->
+                  run.entries("broker")
+                      .each("topics")
+                      .where(topic -> !topic.get("minInsyncReplicas").text().matches("1?"))
+                      .restoredBy(CorrectionTable::withoutMinimum)),
+          new Row(
+              SECOND,
+              "Kafka's clients",
+              "Kafka's consumers and shippers avoid a dead broker, and the controller fences it up to an eighth of brokerSessionTimeout later.",
+              run -> run.entries("broker").onlyIf(run.hostsMayFail()).noSetting()),
+          new Row(
+              SECOND,
+              "a topic's retention",
+              "A configure step that changes a topic's retention applies to existing partitions.",
+              run -> run.steps("configure", "broker").noSetting()),
+          new Row(
+              SECOND,
+              "Kinesis's readers",
+              "Kinesis counts a record that expires while it is processed once, and a reader behind a slow link starts.",
+              run -> run.entries("kinesis-consumer").noSetting()),
+          new Row(
+              SECOND,
+              "celery-redis",
+              "celery-redis deletes a job that failed, and restores overdue ones every 100s.",
+              run -> run.entries("work-queue").where("protocol", "celery-redis").noSetting()),
+
+          // ---- after 86c48bbb: Kubernetes and autoscalers
+          new Row(
+              SECOND,
+              "probes",
+              "Pods are actors, and their probes have other random phases.",
+              run -> run.deployments().noSetting()),
+          new Row(
+              SECOND,
+              "probes",
+              "A failed liveness or startup probe runs preStop and sends SIGTERM.",
+              run ->
+                  run.deployments()
+                      .having("liveness", "startupProbe")
+                      .oldDefaults("onSigterm=ignore")),
+          new Row(
+              SECOND,
+              "rollingUpdate",
+              "A whole number in maxSurge or maxUnavailable is a count of pods.",
+              run ->
+                  run.deployments()
+                      .at("rollingUpdate.maxSurge")
+                      .and(run.deployments().at("rollingUpdate.maxUnavailable"))
+                      .where(limit -> limit.text().equals("1"))
+                      .restoredBy(limit -> List.of(limit.setting("100%")))),
+          new Row(
+              SECOND,
+              "configure on a cluster",
+              "configure rolls changed deployments instead of restarting the cluster.",
+              run -> run.steps("configure", "kubernetes").noSetting()),
+          new Row(
+              SECOND,
+              "an ingress's routes",
+              "An ingress's routes are prefixes, so paths below them no longer get 404.",
+              run -> run.deployments().having("ingress").noSetting()),
+          new Row(
+              SECOND,
+              "autoscaler",
+              "Autoscalers leave unready and pending replicas out of a scale-down.",
+              run -> run.entries("autoscaler").and(run.deployments().having("hpa")).noSetting()),
+          new Row(
+              SECOND,
+              "autoscaler",
+              "The CPU time of a pod does not fall when one of its threads ends.",
+              run -> run.deployments().having("hpa").noSetting()),
+
+          // ---- after 86c48bbb: gossip, Consul and etcd
+          new Row(
+              SECOND,
+              "gossip",
+              "Gossip has measured costs.",
+              run ->
+                  run.gossip()
+                      .oldDefaults(
+                          "packetCpu=20us",
+                          "newsCpu=10us",
+                          "costs.change=0s",
+                          "costs.merge=0s",
+                          "snapshot.rewrite=15ms",
+                          "snapshot.lineCpu=0s",
+                          "snapshot.throughput=1000GB/s")),
+          new Row(
+              SECOND,
+              "gossip",
+              "A failed or left member in an exchanged table costs costs.status, not entryCpu.",
+              run ->
+                  run.gossip()
+                      .where(one -> !one.find("costs.status").isSet())
+                      .restoredBy(CorrectionTable::statusAsEntry)),
+          new Row(
+              SECOND,
+              "gossip",
+              "Gossip's exchanges, joins and probes follow its source more closely.",
+              run -> run.gossip().noSetting()),
+          new Row(
+              SECOND,
+              "gossip",
+              "gossip-log does not depend on faults of links.",
+              run -> run.entries("gossip-log").onlyIf(run.dropped("lost", "cut")).noSetting()),
+          new Row(
+              SECOND,
+              "Consul's lists",
+              "Consul's lists run in time slices on all cores, and the list of services costs 2.5us for each instance, dead ones too.",
+              run -> run.entries("consul").oldDefaults("catalog.scanCpu=0s")),
+          new Row(
+              SECOND,
+              "Consul's clients",
+              "Consul's clients leave only a server that failed or that gossip declares dead.",
+              run -> run.consulServers().onlyIf(run.hostsMayFail()).noSetting()),
+          new Row(
+              SECOND,
+              "Consul's leader",
+              "A call that a Consul follower forwards waits for a slow leader, and a leader that is starved or paused for longer than its lease steps down.",
+              run -> run.consulServers().noSetting()),
+          new Row(
+              SECOND,
+              "etcd",
+              "etcd with checkQuorum counts its waits in ticks, so one election in ten needs a second term.",
+              run -> run.settings().where("checkQuorum", "true").noSetting()));
+
+  private CorrectionTable() {}
+
+  private static String words(FileValue list) {
+    return "[" + String.join(",", list.items().stream().map(FileValue::text).toList()) + "]";
+  }
+
+  private static String oldRetryOn(FileValue list) {
+    return words(list).replaceAll("5xx(?!-)", "5xx-answer").replace("reset", "disconnect");
+  }
+
+  private static List<String> limitPerHost(FileValue balancer) {
+    FileValue limit = balancer.get("maxConnections");
+    return List.of(
+        balancer.get("maxConnectionsPerHost").setting(limit.isSet() ? limit.text() : "1024"),
+        limit.setting(NO_LIMIT));
+  }
+
+  private static FileValues outlierDetection(RunFacts run) {
+    return run.entries("balancer").at("outlierDetection").where(FileValue::isSet);
+  }
+
+  private static FileValues machineClusters(RunFacts run) {
+    return run.entries("machine").at("cluster").where(FileValue::isSet);
+  }
+
+  /** A step that hit none of the first users had no effect, as if it were switched off. */
+  private static Optional<List<String>> newDiskUsers(RunFacts run) {
+    return run.steps("disk", "database", "work-queue", "broker", "kubernetes", "scaling-group")
+        .and(run.steps("disk", "machine"))
+        .and(run.steps("disk").onlyIf(run.gossip().where("snapshot.inline", "true").exist()))
+        .restoredBy(
+            step ->
+                run.mayHit(step, FIRST_DISK_USERS)
+                    ? List.of()
+                    : List.of(step.get("enabled").setting("false")));
+  }
+
+  private static FileValues repeated(FileValues steps) {
+    return steps.onlyIf(steps.values().size() > 1);
+  }
+
+  private static Optional<List<String>> wallClockUsers(RunFacts run) {
+    return run.entries("cache")
+        .onlyIf(run.steps("clock", "cache").exist())
+        .oldDefaults("expiryClock=wall")
+        .or(
+            () ->
+                run.steps("clock", "sparta", "spartan", "machine", "automation")
+                    .and(run.steps("clock", "metric-sender", "canary", "kinesis-consumer"))
+                    .noSetting());
+  }
+
+  private static Optional<List<String>> quorums(RunFacts run) {
+    return run.entries("kubernetes", "scaling-group", "autoscaler", "broker")
+        .and(run.entries("kinesis", "work-queue"))
+        .and(run.replicationWithFailover())
+        .onlyIf(run.steps().having("target.zones", "against.zones").exist())
+        .noSetting();
+  }
+
+  private static Optional<List<String>> directCacheCalls(RunFacts run) {
+    FileValues callers = run.calls().and(run.loads());
+    return run.spec()
+        .each("topology")
+        .where("model", "cache")
+        .where(entry -> !entry.config().get("origin").isSet())
+        .where(entry -> callers.where("target", entry.get("name").text()).exist())
+        .noSetting();
+  }
+
+  /** With {@code acks: all}, the default, the minimum also refuses writes, and has to stay. */
+  private static List<String> withoutMinimum(FileValue topic) {
+    return topic.get("acks").text().matches("[01]")
+        ? List.of(topic.get("minInsyncReplicas").setting("1"))
+        : List.of();
+  }
+
+  private static List<String> statusAsEntry(FileValue gossip) {
+    FileValue entryCpu = gossip.get("entryCpu");
+    return List.of(
+        gossip.find("costs.status").setting(entryCpu.isSet() ? entryCpu.text() : "10us"));
+  }
+}

@@ -1,0 +1,133 @@
+package dev.cascade.architecture;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.cascade.cli.text.CorrectionTable;
+import dev.cascade.cli.text.CorrectionTable.Row;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Each corrected result has an upgrade step, and a deviating run can name it. */
+class ChangelogTest {
+  private static final String BREAKING = "**Breaking:** ";
+  private static final Pattern PARTS =
+      Pattern.compile("(?s).+\n  Affects: \\S.+\n  Upgrade: (\\S.+)");
+  private static final Pattern NO_STEP =
+      Pattern.compile("(?i)\\b(run|repeat|measure)\\b[^.]*\\b(again|anew)\\b|\\b(rerun|revise)\\b");
+
+  /** The first words of the entries that cannot make a run deviate, and so have no row. */
+  private static final List<String> NO_VERDICT_CHANGES =
+      List.of(
+          // errors that give their reason themselves
+          "setting a value inside `config: $(name)`",
+          "a supervisor with `restartWithBackoff`",
+          // the answer, and files
+          "`answer.harm`, `trigger`",
+          "without harm to users, the episode",
+          "for a metric with more than 200 series",
+          // other commands, and the test kit
+          "remedies rank by properties",
+          "`rescue` and the drill",
+          "`rescue` no longer delays",
+          "experiments, `rescue` and the live page",
+          "`why`, `rescue`, `shrink`",
+          "in `explore -o json`",
+          "`plan` no longer takes",
+          "`plan` counts the copies",
+          "on a run that a model has failed");
+
+  private static List<Entry> entries = List.of();
+
+  /**
+   * An entry for a corrected result.
+   *
+   * @param changedAfter the release whose section follows the entry's
+   * @param text all after "Breaking"
+   */
+  private record Entry(String changedAfter, String text) {
+    boolean has(Row row) {
+      return changedAfter.equals(row.changedAfter())
+          && letters(text).contains(letters(row.change()));
+    }
+  }
+
+  @BeforeAll
+  static void read() throws IOException {
+    entries = entries(Files.readString(Path.of("../CHANGELOG.md")));
+  }
+
+  @Test
+  void eachEntrySaysWhoIsAffectedAndWhatToDo() {
+    assertThat(entries).hasSizeGreaterThan(44);
+    assertThat(entries)
+        .filteredOn(entry -> !hasStep(entry.text()))
+        .as("An entry needs the lines Affects and Upgrade, the latter with a setting or an edit")
+        .isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "Upgrade: set `a: 1`.",
+        "Affects: all.",
+        "Affects: all.\n  Upgrade: run scenarios that aim it at these again.",
+        "Affects: all.\n  Upgrade: revise expectations."
+      })
+  void anEntryWithoutEitherIsFound(String rest) {
+    assertThat(hasStep("disks are slow.\n  " + rest)).isFalse();
+  }
+
+  @Test
+  void eachEntryHasARowOrChangesNoVerdict() {
+    assertThat(entries)
+        .filteredOn(entry -> CorrectionTable.ROWS.stream().noneMatch(entry::has))
+        .filteredOn(entry -> NO_VERDICT_CHANGES.stream().noneMatch(entry.text()::startsWith))
+        .as("Maybe add a row to CorrectionTable, or the first words to NO_VERDICT_CHANGES")
+        .isEmpty();
+  }
+
+  @Test
+  void eachRowAndEachExceptionHasItsEntry() {
+    assertThat(CorrectionTable.ROWS)
+        .filteredOn(row -> entries.stream().noneMatch(entry -> entry.has(row)))
+        .map(Row::change)
+        .as("An entry in the section of the next release must contain the row's sentence")
+        .isEmpty();
+    assertThat(NO_VERDICT_CHANGES)
+        .filteredOn(words -> entries.stream().filter(e -> e.text().startsWith(words)).count() != 1)
+        .as("An exception must fit exactly one entry")
+        .isEmpty();
+  }
+
+  private static boolean hasStep(String text) {
+    return PARTS.matcher(text).results().anyMatch(m -> !NO_STEP.matcher(m.group(1)).find());
+  }
+
+  private static List<Entry> entries(String changelog) {
+    List<Entry> found = new ArrayList<>();
+    String[] sections = changelog.split("\n## (Build )?", -1);
+    for (int i = 1; i + 1 < sections.length; i++) {
+      String releaseBefore = sections[i + 1].lines().findFirst().orElseThrow();
+      for (String item : sections[i].split("\n(- |#)", -1)) {
+        if (item.contains(BREAKING)) {
+          found.add(new Entry(releaseBefore, item.replace(BREAKING, "").strip()));
+        }
+      }
+    }
+    return found;
+  }
+
+  /** A sentence without its markup, spaces and punctuation. */
+  private static String letters(String text) {
+    return text.toLowerCase(Locale.ROOT).replace('µ', 'u').replaceAll("[^a-z0-9]", "");
+  }
+}
