@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The listings in docs/extending.md match the sources of the example and of a test. */
+/** The listings in docs/extending.md match the sources of the example and of two tests. */
 class ExtendingTest {
   private static final Path ROOT = Path.of("").toAbsolutePath().getParent();
   private static final Pattern BLOCK = Pattern.compile("```java\\n(.*?)```", Pattern.DOTALL);
@@ -29,6 +29,9 @@ class ExtendingTest {
         Files.readString(
             ROOT.resolve(
                 "emulator-models/src/test/java/dev/cascade/models/workload/GatewayModel.java")));
+    sources.add(
+        Files.readString(
+            Path.of("src/test/java/dev/cascade/architecture/SettingsGrowthTest.java")));
     List<String> shown =
         BLOCK
             .matcher(Files.readString(ROOT.resolve("docs/extending.md")))

@@ -9,6 +9,7 @@ import dev.cascade.scenario.config.YamlParser;
 import dev.cascade.scenario.config.YamlWriter;
 import dev.cascade.scenario.patch.PatchFormat;
 import dev.cascade.scenario.patch.ScenarioDocument;
+import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.util.Map;
 import java.util.Optional;
@@ -97,7 +98,9 @@ public final class Settings {
       for (RecordComponent component : built.getRecordComponents()) {
         Object value = DEFAULTS.get(built).get(component.getName());
         if (value != null) {
-          type.getMethod(component.getName(), component.getType()).invoke(builder, value);
+          Method setter = type.getMethod(component.getName(), component.getType());
+          setter.setAccessible(true); // the builder of a group is not public
+          setter.invoke(builder, value);
         }
       }
       return builder;

@@ -65,7 +65,7 @@ public final class ModelTables {
 
   private void keys(Class<?> type, String prefix) {
     inside.push(type);
-    sources.add("`" + type.getNestHost().getSimpleName() + "`");
+    addSources(RecordShape.of(type));
     for (RecordKey key : RecordShape.of(type).keys()) {
       String given = key.defaultText();
       String value = key.required() ? "required" : given == null ? "" : "`" + given + "`";
@@ -82,6 +82,17 @@ public final class ModelTables {
       }
     }
     inside.pop();
+  }
+
+  /** Adds a record, and the unwrapped ones of its package. */
+  private void addSources(RecordShape shape) {
+    sources.add("`" + shape.type().getNestHost().getSimpleName() + "`");
+    for (RecordShape.Part part : shape.parts()) {
+      RecordShape inner = part.unwrapped();
+      if (inner != null && inner.type().getPackageName().equals(home)) {
+        addSources(inner);
+      }
+    }
   }
 
   private void row(String... cells) {
