@@ -63,6 +63,26 @@ class RankingTest {
                 + " seed was tried.");
   }
 
+  /** Issue 46. */
+  @Test
+  void nothingIsNeededOnlyAsFarAsTheBaseWasJudged() {
+    RemedyResult unknown = run(Result.UNKNOWN, Duration.ZERO, load("users", 1000, 0));
+    RemedyResult holds = run(Result.HOLDS, Duration.ZERO, load("users", 1000, 0));
+
+    variants.put("base", List.of(unknown, unknown));
+    assertThat(sentence()).isEqualTo("Helps: unknown, as no property could be judged.");
+
+    variants.put("base", List.of(holds, unknown));
+    assertThat(sentence())
+        .isEqualTo("Helps: nothing is needed for what was judged. Not judged: works.");
+
+    variants.put("base", List.of(violated(Duration.ZERO)));
+    assertThat(sentence()).startsWith("Helps: unknown, as nothing was judged");
+
+    variants.put("base", List.of(holds, holds));
+    assertThat(sentence()).isEqualTo("Helps: nothing is needed.");
+  }
+
   @Test
   void propertiesRankBeforeHarm() {
     variants.put("base", List.of(run(Result.VIOLATED, null, load("users", 1000, 400))));

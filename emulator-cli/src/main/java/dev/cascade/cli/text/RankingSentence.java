@@ -30,7 +30,7 @@ final class RankingSentence {
             && base.violated().isEmpty()
             && Duration.ZERO.equals(base.lasted());
     if (isHealthy) {
-      return "nothing is needed.";
+      return withoutHarm();
     }
     if (!others.isEmpty() && others.stream().noneMatch(Row::isComparable)) {
       return "unknown, as each mitigation changes the length of the run.";
@@ -53,6 +53,21 @@ final class RankingSentence {
     named.forEach(row -> sentences.addAll(costs(row)));
     sentences.addAll(doubts(named));
     return String.join(" ", sentences) + uncompared;
+  }
+
+  /** A base without harm or violations needs nothing only as far as it was judged. */
+  private String withoutHarm() {
+    if (base.properties() == 0 && ranking.loads().isEmpty()) {
+      return "unknown, as nothing was judged: there are no properties and no requests.";
+    }
+    if (base.unknown().isEmpty()) {
+      return "nothing is needed.";
+    }
+    boolean isAnyJudged =
+        base.scores().stream().anyMatch(score -> score.unknown().size() < score.properties());
+    return isAnyJudged
+        ? "nothing is needed for what was judged. Not judged: %s.".formatted(list(base.unknown()))
+        : "unknown, as no property could be judged.";
   }
 
   private String facts(Row row, boolean isBest) {
