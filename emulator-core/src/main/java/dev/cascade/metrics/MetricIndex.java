@@ -49,8 +49,8 @@ public final class MetricIndex {
   /** Selects the series of a metric that have the same owner as this one. */
   public Selector ofSameOwner(Series series) {
     List<String> labels = of(series).labels();
-    String value = owner(series).replace("\\", "\\\\").replace("\"", "\\\"");
+    String value = Selector.quoted(owner(series));
     String label = labels.isEmpty() ? "host" : labels.get(0);
-    return Selector.parse("%s{%s=\"%s\"}".formatted(series.key().name(), label, value));
+    return Selector.parse("%s{%s=%s}".formatted(series.key().name(), label, value));
   }
 }

@@ -57,6 +57,11 @@ public final class Selector {
     return new Parser(text).selector();
   }
 
+  /** A label's value in quotes, as a selector has it. */
+  public static String quoted(String value) {
+    return '"' + value.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
+  }
+
   /** The metric's name. */
   public String name() {
     return name;

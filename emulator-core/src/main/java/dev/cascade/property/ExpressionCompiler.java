@@ -238,8 +238,7 @@ final class ExpressionCompiler {
   /** The share of the users' requests that succeeded: of all, or of those for a path. */
   private Quantity success(CelExpr expr, List<CelExpr> args) {
     String path = args.isEmpty() ? "" : literal(args.get(0), "A path");
-    String quoted = path.replace("\\", "\\\\").replace("\"", "\\\"");
-    String asked = args.isEmpty() ? "" : "path=\"" + quoted + "\"";
+    String asked = args.isEmpty() ? "" : "path=" + Selector.quoted(path);
     String comma = args.isEmpty() ? "" : ",";
     if (args.size() < 2) {
       longestWindowNanos = Math.max(longestWindowNanos, SUCCESS_WINDOW_NANOS);

@@ -10,6 +10,7 @@ import dev.cascade.node.Suggestion;
 import dev.cascade.port.Attempt;
 import dev.cascade.port.HttpPort;
 import dev.cascade.property.Expression;
+import dev.cascade.property.language.Literals;
 import dev.cascade.random.DurationText;
 import dev.cascade.scenario.Exposed;
 import dev.cascade.scenario.Latest;
@@ -629,7 +630,7 @@ public final class Emulation implements AutoCloseable {
    * @throws IllegalStateException if the gauge has no value yet
    */
   public double gauge(String selector) {
-    Double value = value("gauge('" + selector + "')");
+    Double value = value("gauge(" + Literals.keepingEscapes(selector) + ")");
     if (value == null) {
       throw new IllegalStateException(
           "The gauge (%s) has no value at %s. Maybe advance further?"
@@ -640,7 +641,7 @@ public final class Emulation implements AutoCloseable {
 
   /** A counter since the start of the measured part, at the last tick; 0 if it was not touched. */
   public double counter(String selector) {
-    Double value = value("total('" + selector + "')");
+    Double value = value("total(" + Literals.keepingEscapes(selector) + ")");
     return value == null ? 0 : value;
   }
 

@@ -122,8 +122,9 @@ public final class Remedy {
     ScenarioPatch patch = ScenarioPatch.EMPTY;
     for (int i = 0; i < steps.size(); i++) {
       Mapping step = steps.get(i);
-      if (present.contains(step.text("name"))) { // the mitigation switches it on
-        patch = patch.remove(Section.METHOD.key + "." + step.text("name"));
+      String written = Substitution.escaped(String.valueOf(step.text("name")));
+      if (present.contains(written)) { // the mitigation switches it on
+        patch = patch.remove(Section.METHOD.key + "." + written);
       }
       Tree at = Rendering.value(time.plus(delays.get(i)));
       patch = patch.add(Section.METHOD.key, Substitution.escaped(step.with("at", HERE, at)));

@@ -1,13 +1,17 @@
 package dev.cascade.scenario;
 
+import dev.cascade.metrics.Selector;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.MetricInfo.Kind;
 import dev.cascade.property.PropertySpec;
 import dev.cascade.property.Vocabulary;
+import dev.cascade.property.language.Literals;
 import dev.cascade.scenario.config.RecordShape;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -30,7 +34,13 @@ record Threshold(String text, String aggregation, String relation, BigDecimal bo
           "\\s*(avg|med|min|max|count|rate|value|p\\([0-9]{1,2}(?:\\.[0-9]{1,9})?\\)|p\\(100\\))"
               + "\\s*(<=|>=|<|>|===?|!=)\\s*(-?[0-9]{1,15}(?:\\.[0-9]{1,15})?)"
               + "\\s*(us|µs|ms|s|m|h|%|/s|)\\s*");
-  private static final Pattern TAG = Pattern.compile("([a-zA-Z_][a-zA-Z0-9_]*):\"?([^\",}]*)\"?");
+
+  /** A value in Prometheus's syntax, which may contain a colon, or a tag in k6's. */
+  private static final Pattern TAG =
+      Pattern.compile(
+          "[=~]\\s*(?:\"(?:[^\"\\\\]|\\\\.)*\"|'(?:[^'\\\\]|\\\\.)*')"
+              + "|([a-zA-Z_][a-zA-Z0-9_]*):(?:\"([^\"]*)\"|\"?([^\",}]*)\"?)");
+
   private static final int NANOS_DIGITS = 9;
   private static final String PERCENT = "%";
   private static final String PER_SECOND = "/s";
@@ -115,15 +125,25 @@ record Threshold(String text, String aggregation, String relation, BigDecimal bo
   /** The comparison, in the language of properties. */
   private Limit limit(String key, MetricInfo metric, Vocabulary vocabulary) {
     // k6 writes tags as tag:value, Prometheus as tag="value"; both are understood.
-    String selector = TAG.matcher(key).replaceAll("$1=\"$2\"");
+    String selector = TAG.matcher(key).replaceAll(Threshold::matcher);
     String whole = aggregation.equals("rate") ? whole(metric, selector, vocabulary) : null;
     checkUnit(metric, whole != null);
     String number =
         whole == null
-            ? aggregated(metric, "'" + selector + "'")
-            : "ratio('%s', '%s')".formatted(selector, whole);
+            ? aggregated(metric, Literals.keepingEscapes(selector))
+            : "ratio(%s, %s)"
+                .formatted(Literals.keepingEscapes(selector), Literals.keepingEscapes(whole));
     return new Limit(
         text, aggregation, number, relation, decimal(bound), measure(metric, whole != null));
+  }
+
+  /** A tag as a selector's condition, with the backslashes that an expression needs. */
+  private static String matcher(MatchResult tag) {
+    if (tag.group(1) == null) {
+      return "$0";
+    }
+    String value = Selector.quoted(Objects.requireNonNullElse(tag.group(2), tag.group(3)));
+    return Matcher.quoteReplacement(tag.group(1) + "=" + value.replace("\\", "\\\\"));
   }
 
   /**

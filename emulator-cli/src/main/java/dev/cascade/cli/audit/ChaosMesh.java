@@ -6,6 +6,7 @@ import dev.cascade.scenario.Overrides;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.ScenarioReader;
 import dev.cascade.scenario.ScenarioSource;
+import dev.cascade.scenario.config.YamlWriter;
 import dev.cascade.study.audit.AuditReport;
 import dev.cascade.study.audit.Finding;
 import dev.cascade.study.audit.Trigger;
@@ -128,7 +129,7 @@ record ChaosMesh(@Nullable String text, @Nullable String reason) {
 
   private static String comment(String paragraph) {
     return Wrapping.of(paragraph.strip(), 0).stream()
-        .map(line -> "# " + line + "\n")
+        .map(YamlWriter::comment)
         .collect(Collectors.joining());
   }
 }

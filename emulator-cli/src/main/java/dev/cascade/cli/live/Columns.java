@@ -371,9 +371,8 @@ final class Columns {
   private static String labels(String... keysAndValues) {
     StringBuilder text = new StringBuilder("{");
     for (int i = 0; i < keysAndValues.length; i += 2) {
-      String value = keysAndValues[i + 1].replace("\\", "\\\\").replace("\"", "\\\"");
-      text.append(i == 0 ? "" : ",").append(keysAndValues[i]).append("=\"").append(value);
-      text.append('"');
+      text.append(i == 0 ? "" : ",").append(keysAndValues[i]).append('=');
+      text.append(Selector.quoted(keysAndValues[i + 1]));
     }
     return text.append('}').toString();
   }

@@ -71,17 +71,17 @@ public final class Substitution {
   /** The tree in which what looks like a reference is escaped, so that it reads back as it is. */
   public static Tree escaped(Tree tree) {
     return replaced(
-        tree,
-        scalar -> {
-          String text =
-              REFERENCE
-                  .matcher(scalar.text())
-                  .replaceAll(
-                      found ->
-                          Matcher.quoteReplacement(
-                              found.group(2) == null ? found.group() : "$" + found.group()));
-          return Scalar.of(scalar.location(), text, scalar.scalarKind());
-        });
+        tree, scalar -> Scalar.of(scalar.location(), escaped(scalar.text()), scalar.scalarKind()));
+  }
+
+  /** The same for one text. */
+  public static String escaped(String text) {
+    return REFERENCE
+        .matcher(text)
+        .replaceAll(
+            found ->
+                Matcher.quoteReplacement(
+                    found.group(2) == null ? found.group() : "$" + found.group()));
   }
 
   /** Warns of entries that nothing has referred to. */

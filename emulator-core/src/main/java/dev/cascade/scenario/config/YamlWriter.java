@@ -29,6 +29,9 @@ public final class YamlWriter {
   private static final Pattern SIMPLE =
       Pattern.compile("(?!(?:yes|no|on|off)$)[\\w/$][\\w/.%$()-]*");
 
+  /** YAML reads these as line breaks, and keeps them only as escapes in double quotes. */
+  private static final Pattern OTHER_LINE_BREAK = Pattern.compile("[\\x85\\p{Zl}\\p{Zp}]");
+
   private YamlWriter() {}
 
   public static String write(Tree tree) {
@@ -74,6 +77,11 @@ public final class YamlWriter {
     return quoted.append('"').toString();
   }
 
+  /** A comment line, without the characters that would end it or that YAML refuses. */
+  public static String comment(String text) {
+    return "# " + text.replaceAll("[\\p{C}\\p{Zl}\\p{Zp}]", "?") + "\n";
+  }
+
   private static Node node(Tree tree) {
     if (tree instanceof Mapping mapping) {
       List<NodeTuple> tuples = new ArrayList<>();
@@ -93,6 +101,9 @@ public final class YamlWriter {
 
   /** A text, quoted if it would be read as something else. */
   private static Node text(String text) {
+    if (OTHER_LINE_BREAK.matcher(text).find()) {
+      return new ScalarNode(Tag.STR, text, null, null, ScalarStyle.DOUBLE_QUOTED);
+    }
     if (text.indexOf('\n') >= 0) {
       return new ScalarNode(Tag.STR, text, null, null, ScalarStyle.LITERAL);
     }

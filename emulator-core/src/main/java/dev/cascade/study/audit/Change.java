@@ -30,7 +30,7 @@ record Change(String words, Map<String, String> values) {
     Set<String> written = new TreeSet<>();
     StringBuilder text = new StringBuilder();
     for (Change change : changes) {
-      text.append("# ").append(change.words.replaceAll("\\p{C}", "?")).append('\n');
+      text.append(YamlWriter.comment(change.words));
       change.values.forEach(
           (path, value) ->
               text.append(written.add(path) ? YamlWriter.inFlow(path) + ": " + value + "\n" : ""));

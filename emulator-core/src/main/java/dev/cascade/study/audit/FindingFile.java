@@ -1,5 +1,6 @@
 package dev.cascade.study.audit;
 
+import dev.cascade.property.language.Literals;
 import dev.cascade.scenario.config.Tree.Mapping;
 import dev.cascade.scenario.config.YamlWriter;
 import dev.cascade.scenario.patch.ScenarioDocument;
@@ -85,24 +86,24 @@ final class FindingFile {
       // The first window after the warm-up is not full yet.
       return String.format(
           Locale.ROOT,
-          "seconds() < %d.0 || increase('%s}', '10s') > %.1f",
+          "seconds() < %d.0 || increase(%s, '10s') > %.1f",
           start,
-          counts.requests(),
+          Literals.of(counts.requests() + "}"),
           perWindow * (1 - missing / 2));
     }
     if (failed - usual.failedShare() >= (slow - usual.badShare()) / 2) {
       return String.format(
           Locale.ROOT,
-          "ratio('%s,outcome=\"success\"}', '%s}', '10s') > %.3f",
-          counts.requests(),
-          counts.requests(),
+          "ratio(%s, %s, '10s') > %.3f",
+          Literals.of(counts.requests() + ",outcome=\"success\"}"),
+          Literals.of(counts.requests() + "}"),
           1 - (failed + 2 * usual.failedShare()) / 3);
     }
     return String.format(
         Locale.ROOT,
-        "quantile(%.3f, '%s}', '10s') < %.4f",
+        "quantile(%.3f, %s, '10s') < %.4f",
         1 - (slow + 2 * usual.badShare()) / 3,
-        counts.durations(),
+        Literals.of(counts.durations() + "}"),
         counts.slowSeconds());
   }
 

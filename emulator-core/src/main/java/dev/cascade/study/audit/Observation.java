@@ -4,6 +4,7 @@ import dev.cascade.analysis.AnswerSearch;
 import dev.cascade.metrics.CounterSeries;
 import dev.cascade.metrics.HistogramSeries;
 import dev.cascade.metrics.MetricIndex;
+import dev.cascade.metrics.Selector;
 import dev.cascade.metrics.Series;
 import dev.cascade.metrics.SeriesStore;
 import dev.cascade.node.MetricInfo.Role;
@@ -248,8 +249,11 @@ record Observation(
   private static String selector(List<? extends Series> series, Flow flow) {
     return series.isEmpty()
         ? ""
-        : "%s{load=\"%s\",path=\"%s\""
-            .formatted(series.get(0).key().name(), flow.load(), flow.path());
+        : "%s{load=%s,path=%s"
+            .formatted(
+                series.get(0).key().name(),
+                Selector.quoted(flow.load()),
+                Selector.quoted(flow.path()));
   }
 
   /** Whether a limit or a defect ended the run, so that its result is unknown. */

@@ -3,6 +3,7 @@ package dev.cascade.study.audit;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.cascade.random.DurationText;
+import dev.cascade.scenario.config.Substitution;
 import dev.cascade.scenario.config.YamlWriter;
 import dev.cascade.scenario.patch.ScenarioPatch;
 import java.math.BigDecimal;
@@ -76,10 +77,11 @@ public record Trigger(
 
   /** Adds its steps to a scenario. */
   ScenarioPatch addTo(ScenarioPatch patch, String name, int at) {
+    String written = YamlWriter.inFlow(Substitution.escaped(target));
     String whom =
         replicas == null
-            ? YamlWriter.inFlow(target)
-            : "{name: %s, mode: fixed, value: %d}".formatted(target, replicas);
+            ? written
+            : "{name: %s, mode: fixed, value: %d}".formatted(written, replicas);
     String keys =
         settings.entrySet().stream()
             .map(entry -> ", " + entry.getKey() + ": " + entry.getValue())

@@ -11,6 +11,7 @@ import dev.cascade.run.batch.Runner;
 import dev.cascade.run.batch.Variant;
 import dev.cascade.run.result.Episode;
 import dev.cascade.scenario.ScenarioException;
+import dev.cascade.scenario.config.Substitution;
 import dev.cascade.scenario.patch.ScenarioPatch;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -72,8 +73,8 @@ final class Repetitions {
     for (String step : new TreeSet<>(steps)) {
       boolean isRollback =
           result.scenario().rollbacks().stream().anyMatch(one -> one.name().equals(step));
-      patch =
-          patch.set("%s.%s.enabled".formatted(isRollback ? "rollbacks" : "method", step), false);
+      String section = isRollback ? "rollbacks" : "method";
+      patch = patch.set("%s.%s.enabled".formatted(section, Substitution.escaped(step)), false);
     }
     return patch;
   }
