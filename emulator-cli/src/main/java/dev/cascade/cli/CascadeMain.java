@@ -32,6 +32,7 @@ import dev.cascade.cli.text.PrintableWriter;
 import dev.cascade.engine.RunFailure;
 import dev.cascade.run.UnsupportedScenarioException;
 import dev.cascade.run.Version;
+import dev.cascade.run.WriteException;
 import dev.cascade.run.folder.OtherHistoryException;
 import dev.cascade.run.folder.RunFolderException;
 import dev.cascade.scenario.ScenarioException;
@@ -283,6 +284,7 @@ public final class CascadeMain implements Callable<Integer> {
             StudyException.class,
             UnsupportedScenarioException.class,
             RunFolderException.class,
+            WriteException.class,
             dev.cascade.property.ExpressionException.class)
         .contains(thrown.getClass());
   }

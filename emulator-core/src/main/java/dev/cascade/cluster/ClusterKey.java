@@ -54,7 +54,20 @@ public final class ClusterKey {
       keytool(store, password);
       restrictToOwner(store);
     } catch (IOException refused) {
-      throw new ClusterException("No keys could be made in (%s): %s.".formatted(folder, refused));
+      remove(store);
+      remove(password);
+      throw new ClusterException(
+          "No keys could be made in (%s): %s. Maybe free some disk space, or name another folder?"
+              .formatted(folder, refused));
+    }
+  }
+
+  /** Half a key would make the next attempt refuse the folder. */
+  private static void remove(Path file) {
+    try {
+      Files.deleteIfExists(file);
+    } catch (IOException kept) {
+      // the failure that led here is the one to report
     }
   }
 
@@ -104,7 +117,7 @@ public final class ClusterKey {
     try (InputStream out = process.getInputStream()) {
       said = new String(out.readAllBytes(), StandardCharsets.UTF_8).strip();
     }
-    if (!Files.exists(store)) {
+    if (process.onExit().join().exitValue() != 0) {
       throw new IOException("keytool said: " + said);
     }
   }

@@ -8,13 +8,8 @@ import dev.cascade.run.result.ResultMapper;
 import dev.cascade.run.result.RunInfo;
 import dev.cascade.run.result.RunJson;
 import dev.cascade.scenario.Scenario;
-import java.io.BufferedOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
 
@@ -30,32 +25,24 @@ import java.util.List;
 public record Snapshot(
     long timeNanos, SeriesStore series, List<MetricInfo> metrics, List<JournalEntry> journal) {
 
+  /** Replaces the earlier snapshot in a folder. */
   public void write(Path folder, Scenario scenario, String command) throws IOException {
-    replace(folder, "series.bin", out -> SeriesFile.write(series, metrics, out));
-    replace(
-        folder,
-        "journal.jsonl",
-        out -> {
-          for (JournalEntry entry : journal) {
-            out.write(RunJson.line(RunJson.journal(entry)).getBytes(StandardCharsets.UTF_8));
-          }
-        });
     ObjectNode about =
         ResultMapper.tree(RunInfo.unfinished(scenario, Duration.ofNanos(timeNanos), command));
-    replace(
-        folder, "run.json", out -> out.write(RunJson.text(about).getBytes(StandardCharsets.UTF_8)));
-  }
-
-  private interface Content {
-    void write(OutputStream out) throws IOException;
-  }
-
-  /** Replaces a file atomically, because the process may be killed while writing. */
-  private static void replace(Path folder, String name, Content content) throws IOException {
-    Path next = folder.resolve(name + ".next");
-    try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(next))) {
-      content.write(out);
+    try {
+      new WholeFiles(WholeFiles.OTHER_OUT)
+          .addBytes(folder.resolve("series.bin"), out -> SeriesFile.write(series, metrics, out))
+          .addText(
+              folder.resolve("journal.jsonl"),
+              out -> {
+                for (JournalEntry entry : journal) {
+                  out.write(RunJson.line(RunJson.journal(entry)));
+                }
+              })
+          .add(folder.resolve("run.json"), RunJson.text(about))
+          .write();
+    } catch (WriteException failed) {
+      throw failed.failure();
     }
-    Files.move(next, folder.resolve(name), StandardCopyOption.ATOMIC_MOVE);
   }
 }

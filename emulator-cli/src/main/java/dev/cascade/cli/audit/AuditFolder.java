@@ -2,15 +2,13 @@ package dev.cascade.cli.audit;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.cascade.cli.UsageException;
 import dev.cascade.run.Shell;
+import dev.cascade.run.WholeFiles;
 import dev.cascade.run.folder.JunitXml;
 import dev.cascade.run.result.RunJson;
 import dev.cascade.study.audit.AuditReport;
 import dev.cascade.study.audit.Finding;
 import dev.cascade.study.audit.Remedy;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -45,28 +43,26 @@ public record AuditFolder(Path path, AuditReport report) {
     return "./cascade run " + Shell.quoted(path.resolve(scenarioName(rank)).toString());
   }
 
-  /** Writes all files. */
-  public void write() {
+  /** All files, not written yet. */
+  public WholeFiles files() {
     List<ChaosMesh> experiments = ChaosMesh.of(report);
-    try {
-      for (int rank = 1; rank <= report.findings().size(); rank++) {
-        Finding finding = report.findings().get(rank - 1);
-        Files.writeString(path.resolve(scenarioName(rank)), finding.scenarioText());
-        for (Remedy remedy : finding.remedies()) {
-          Files.writeString(path.resolve(remedyName(rank)), remedy.valuesText());
-        }
-        String experiment = experiments.get(rank - 1).text();
-        if (experiment != null) {
-          Files.writeString(path.resolve(chaosName(rank)), experiment);
-        }
+    WholeFiles files = new WholeFiles(WholeFiles.OTHER_OUT);
+    for (int rank = 1; rank <= report.findings().size(); rank++) {
+      Finding finding = report.findings().get(rank - 1);
+      files.add(path.resolve(scenarioName(rank)), finding.scenarioText());
+      for (Remedy remedy : finding.remedies()) {
+        files.add(path.resolve(remedyName(rank)), remedy.valuesText());
       }
-      Files.writeString(path.resolve(JSON), RunJson.text(json()));
-      Files.writeString(path.resolve(PAGE), AuditPage.of(this));
-      Files.writeString(path.resolve(MARKDOWN), AuditMarkdown.of(report));
-      Files.writeString(path.resolve(JunitXml.FILE), AuditJunit.of(this));
-    } catch (IOException failed) {
-      throw new UsageException("The folder (%s) cannot be written.".formatted(path));
+      String experiment = experiments.get(rank - 1).text();
+      if (experiment != null) {
+        files.add(path.resolve(chaosName(rank)), experiment);
+      }
     }
+    return files
+        .add(path.resolve(JSON), RunJson.text(json()))
+        .add(path.resolve(PAGE), AuditPage.of(this))
+        .add(path.resolve(MARKDOWN), AuditMarkdown.of(report))
+        .add(path.resolve(JunitXml.FILE), AuditJunit.of(this));
   }
 
   /** The report, with the paths of its files. */

@@ -8,7 +8,6 @@ import dev.cascade.scenario.GuessedValue;
 import dev.cascade.study.audit.AuditReport;
 import dev.cascade.study.audit.Finding;
 import dev.cascade.study.audit.Remedy;
-import java.nio.file.Files;
 import java.util.List;
 
 /** {@code audit.html}: the verdict, the findings, and the matrix of faults by endpoints. */
@@ -17,11 +16,13 @@ final class AuditPage {
   private static final int ITEMS_MAX = 4;
 
   private final AuditFolder folder;
+  private final List<ChaosMesh> chaosExperiments;
   private final AuditReport report;
   private final Html html = new Html();
 
   private AuditPage(AuditFolder folder) {
     this.folder = folder;
+    this.chaosExperiments = ChaosMesh.of(folder.report());
     this.report = folder.report();
   }
 
@@ -185,7 +186,7 @@ final class AuditPage {
     if (!finding.remedies().isEmpty()) {
       file(AuditFolder.remedyName(rank), "the remedy, for --values");
     }
-    if (Files.exists(folder.path().resolve(AuditFolder.chaosName(rank)))) {
+    if (chaosExperiments.get(rank - 1).text() != null) {
       file(AuditFolder.chaosName(rank), "the Chaos Mesh experiment that tests it for real");
     }
     html.close("ul").close("dd").element("dt", "Repeat").open("dd", "class", "repeat");

@@ -18,23 +18,21 @@ public final class AuditText {
   private static final int IN_BRIEF = 4;
 
   private final AuditReport report;
-  private final Path folder;
   private final Paint paint;
   private final boolean isVerbose;
   private final StringBuilder text = new StringBuilder();
 
-  private AuditText(AuditFolder folder, Paint paint, boolean isVerbose) {
-    this.report = folder.report();
-    this.folder = folder.path();
+  private AuditText(AuditReport report, Paint paint, boolean isVerbose) {
+    this.report = report;
     this.paint = paint;
     this.isVerbose = isVerbose;
   }
 
   /** The text; a verbose one leaves nothing out. */
-  public static String of(AuditFolder folder, Paint paint, boolean isVerbose) {
-    AuditText text = new AuditText(folder, paint, isVerbose);
-    text.paragraph("  " + AuditWords.verdict(text.report), 2);
-    String reservation = AuditWords.reservation(text.report);
+  public static String of(AuditReport report, Paint paint, boolean isVerbose) {
+    AuditText text = new AuditText(report, paint, isVerbose);
+    text.paragraph("  " + AuditWords.verdict(report), 2);
+    String reservation = AuditWords.reservation(report);
     if (!reservation.isEmpty()) {
       text.paragraph("  " + reservation, 2);
     }
@@ -112,6 +110,13 @@ public final class AuditText {
             .formatted(
                 report.runs(), report.runs() - report.findingRuns(), AuditWords.standard(report)),
         13);
+  }
+
+  /** The lines that follow the text once the files are written. */
+  public static String places(AuditFolder saved) {
+    AuditReport report = saved.report();
+    Path folder = saved.path();
+    StringBuilder text = new StringBuilder();
     text.append("  results    ").append(folder).append('\n');
     int rank =
         1
@@ -124,6 +129,7 @@ public final class AuditText {
           .append('\n');
     }
     text.append("  report     ").append(folder.resolve(AuditFolder.PAGE)).append('\n');
+    return text.toString();
   }
 
   private void some(String label, List<String> sentences) {

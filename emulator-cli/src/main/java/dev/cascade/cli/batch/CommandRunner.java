@@ -2,7 +2,6 @@ package dev.cascade.cli.batch;
 
 import dev.cascade.cli.ExitCode;
 import dev.cascade.cli.Interrupts;
-import dev.cascade.cli.UsageException;
 import dev.cascade.cli.option.OutputOptions;
 import dev.cascade.cli.option.ResumeOption;
 import dev.cascade.cli.text.FailureReport;
@@ -11,6 +10,8 @@ import dev.cascade.cli.text.Wrapping;
 import dev.cascade.engine.RunFailure;
 import dev.cascade.run.MissedFault;
 import dev.cascade.run.RunResult;
+import dev.cascade.run.WholeFiles;
+import dev.cascade.run.WriteException;
 import dev.cascade.run.batch.Finished;
 import dev.cascade.run.batch.Runner;
 import dev.cascade.run.remote.RunPool;
@@ -47,6 +48,7 @@ public final class CommandRunner implements Runner.Listener, AutoCloseable {
   private long printedNanos;
   private ExitCode gravest = ExitCode.AS_EXPECTED;
   private boolean hasReturned;
+  private boolean isComplete;
 
   /** Runs in a pool, which is closed with it. */
   public CommandRunner(RunPool pool, OutputOptions output) {
@@ -56,18 +58,18 @@ public final class CommandRunner implements Runner.Listener, AutoCloseable {
   }
 
   /**
-   * Saves each finished run in the folder that will hold the command's results.
+   * Saves each finished run in the folder that will hold the command's results, until {@link
+   * #conclude}.
    *
    * @param command the command as it is repeated, without options that change no result
-   * @throws UsageException if the folder cannot be written
+   * @throws WriteException if the folder cannot be written
    */
   public void saveIn(Path folder, String command, ResumeOption resume) {
     try {
       resumeFile = new ResumeFile(folder, command, resume, output);
       runner.log(resumeFile.log());
     } catch (IOException failed) {
-      throw new UsageException(
-          "The folder (%s) cannot be written. Maybe choose another with --out?".formatted(folder));
+      throw new WriteException("folder", folder, failed, WholeFiles.OTHER_OUT);
     }
   }
 
@@ -75,7 +77,7 @@ public final class CommandRunner implements Runner.Listener, AutoCloseable {
   public void saveIfPossibleIn(Path folder, String command, ResumeOption resume) {
     try {
       saveIn(folder, command, resume);
-    } catch (UsageException unwritable) {
+    } catch (WriteException unwritable) {
       if (resume.isGiven) {
         throw unwritable;
       }
@@ -167,8 +169,28 @@ public final class CommandRunner implements Runner.Listener, AutoCloseable {
   public void close() {
     runner.close();
     interrupts.close();
+    isComplete = !runner.isOutOfTime() && gravest() == ExitCode.AS_EXPECTED;
     if (resumeFile != null) {
-      resumeFile.close(hasReturned && !runner.isOutOfTime() && gravest() == ExitCode.AS_EXPECTED);
+      resumeFile.tellReuse();
+      if (!hasReturned) {
+        resumeFile.close(false);
+      }
+    }
+  }
+
+  /**
+   * Ends the command, after {@link #close}. The saved runs are removed only if printing and saving
+   * its result succeeds, so that {@code --resume} has them otherwise.
+   */
+  public void conclude(Runnable printAndSave) {
+    boolean isSaved = false;
+    try {
+      printAndSave.run();
+      isSaved = true;
+    } finally {
+      if (resumeFile != null) {
+        resumeFile.close(isSaved && isComplete);
+      }
     }
   }
 }

@@ -22,7 +22,6 @@ import dev.cascade.scenario.Experiment;
 import dev.cascade.scenario.ScenarioFile;
 import dev.cascade.study.compare.VariantResult;
 import java.io.PrintWriter;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -65,20 +64,23 @@ public final class ExperimentRuns {
             .formatted(
                 experiments.stream().filter(one -> one.verdict() == Verdict.PASS).count(),
                 experiments.size());
-    Path page =
-        batch.page("experiments.html", file.scenario().metadata().title(), sentence, command);
+    batch.conclude(
+        () -> print(experiments),
+        () ->
+            batch.page("experiments.html", file.scenario().metadata().title(), sentence, command));
+    return batch.code();
+  }
+
+  private void print(List<VariantResult> experiments) {
     if (output.isText()) {
       PrintWriter out = output.screen().out();
       table(experiments, out);
       experiments.forEach(experiment -> reasons(experiment, out));
       out.println("  verdict  " + verdict(batch.code()));
-      batch.printPlaces(page, out);
     } else {
       batch.printJson(
           (run, json) -> json.put("experiment", run.variant()).putPOJO("users", run.users()));
     }
-    batch.requireSaved();
-    return batch.code();
   }
 
   private void table(List<VariantResult> experiments, PrintWriter out) {

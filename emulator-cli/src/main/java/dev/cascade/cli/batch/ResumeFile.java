@@ -16,13 +16,17 @@ import java.util.List;
 
 /**
  * The file in which a command saves its finished runs for {@code --resume}: {@code
- * unfinished-<command>-<digest>.log}. It is removed when the command has done all its runs.
+ * unfinished-<command>-<digest>.log}. It is removed last, when the command has done all its runs
+ * and saved its results.
  */
 final class ResumeFile {
   private final Path path;
   private final List<Path> createdFolders = new ArrayList<>();
   private final ResultLog log;
   private final OutputOptions output;
+
+  /** Whether an earlier attempt has written to it. */
+  private final boolean hasRuns;
 
   /**
    * Opens the file of a command.
@@ -39,7 +43,7 @@ final class ResumeFile {
       createdFolders.add(up);
     }
     Files.createDirectories(folder);
-    boolean hasRuns = Files.exists(path) && Files.size(path) > 0;
+    this.hasRuns = Files.exists(path) && Files.size(path) > 0;
     this.log = ResultLog.open(path, Version.of() + Models.fingerprint(), resume.isGiven);
     if (resume.isGiven && !hasRuns) {
       tell(
@@ -54,21 +58,25 @@ final class ResumeFile {
     return log;
   }
 
-  /**
-   * Closes the file, and removes it unless it has runs of an unfinished command.
-   *
-   * @param isFinished whether the command has done all its runs
-   */
-  void close(boolean isFinished) {
+  /** Says whether the runs of an earlier attempt were used. */
+  void tellReuse() {
     if (log.earlier() > 0 && log.reused() == 0 && log.saved() > 0) {
       tell(
           "No saved run was used: the scenario, its options or Cascade's build have changed, or the runs' folders are missing.");
     } else if (log.reused() > 0 && !output.quiet) {
       tell("Took %s from the earlier attempt.".formatted(Figures.count(log.reused(), "run")));
     }
+  }
+
+  /**
+   * Closes the file, and removes it unless it has runs of an unfinished command.
+   *
+   * @param isFinished whether the command has done all its runs and saved its results
+   */
+  void close(boolean isFinished) {
     try {
       log.close();
-      if (isFinished || Files.size(path) == 0) {
+      if (isFinished || (!hasRuns && log.saved() == 0)) {
         Files.delete(path);
         for (Path folder : createdFolders) {
           Files.delete(folder);

@@ -11,11 +11,12 @@ import dev.cascade.cli.report.ComparePage;
 import dev.cascade.cli.text.ComparisonText;
 import dev.cascade.cli.text.RankingText;
 import dev.cascade.run.RunResult;
+import dev.cascade.run.WholeFiles;
+import dev.cascade.run.WriteException;
 import dev.cascade.run.batch.Evaluation;
 import dev.cascade.run.batch.Finished;
 import dev.cascade.run.batch.Variant;
 import dev.cascade.run.folder.RunFolder;
-import dev.cascade.run.folder.RunFolderException;
 import dev.cascade.run.result.Answer;
 import dev.cascade.run.result.RemedyResult;
 import dev.cascade.run.result.RunJson;
@@ -23,7 +24,6 @@ import dev.cascade.scenario.Scenario;
 import dev.cascade.study.cause.Ablation;
 import dev.cascade.study.compare.Comparison;
 import dev.cascade.study.compare.VariantResult;
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,6 +35,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Variants that are run with the same seeds, each run saved in its folder as it ends. */
@@ -43,9 +44,10 @@ final class SavedBatch {
   private final BatchOptions batch;
   private final OutputOptions output;
   private final Map<String, List<Saved>> saved = new LinkedHashMap<>();
-  private volatile @Nullable RunFolderException problem;
+  private volatile @Nullable WriteException problem;
 
   private Comparison comparison = new Comparison(List.of(), 0);
+  private @Nullable CommandRunner runner;
   private List<Long> seeds = List.of();
   private ExitCode code = ExitCode.AS_EXPECTED;
 
@@ -98,6 +100,7 @@ final class SavedBatch {
                     save(variant, result, repeat.apply(variant, result.scenario()), page))
             .reusableIf(run -> batch.noRunFolders || run.hasFolder());
     try (CommandRunner runs = new CommandRunner(how.pool(output), output)) {
+      runner = runs;
       Path folder = how.runs.folder(scenario);
       if (batch.noRunFolders) {
         runs.saveIfPossibleIn(folder, command, batch.resume);
@@ -121,7 +124,7 @@ final class SavedBatch {
             SavedRun.of(how.begin(result.scenario(), start), result, answer, command, page);
         folder = run.folder();
         run.requireSaved();
-      } catch (RunFolderException unwritten) {
+      } catch (WriteException unwritten) {
         problem = unwritten;
       }
     }
@@ -214,16 +217,35 @@ final class SavedBatch {
     // Named after the first run, whose folder name is unique.
     Path folder = shown.get(0).folder().path();
     Path page = folder.resolveSibling(folder.getFileName() + "-" + suffix);
-    try {
-      ComparePage.write(findings, shown, page);
-    } catch (IOException failed) {
-      throw new UsageException("The page (%s) cannot be written.".formatted(page));
-    }
+    new WholeFiles(WholeFiles.OTHER_OUT).add(page, ComparePage.of(findings, shown, page)).write();
     return page;
   }
 
-  /** Prints where the folders and the page are. */
-  void printPlaces(@Nullable Path page, PrintWriter out) {
+  /**
+   * Prints the result, then writes the page, and says where the files are.
+   *
+   * @param page writes the page, and returns its path or null
+   * @throws WriteException if the page or the folder of a run could not be written
+   */
+  void conclude(Runnable print, Supplier<@Nullable Path> page) {
+    Objects.requireNonNull(runner)
+        .conclude(
+            () -> {
+              print.run();
+              output.screen().out().flush();
+              Path written = null;
+              try {
+                written = page.get();
+              } finally {
+                if (output.isText()) {
+                  printPlaces(written, output.screen().out());
+                }
+              }
+              requireSaved();
+            });
+  }
+
+  private void printPlaces(@Nullable Path page, PrintWriter out) {
     saved.values().stream()
         .flatMap(List::stream)
         .map(Saved::folder)
@@ -238,9 +260,8 @@ final class SavedBatch {
     out.flush();
   }
 
-  /** Throws an error of writing a folder; call it after printing all results. */
-  void requireSaved() {
-    RunFolderException unwritten = problem;
+  private void requireSaved() {
+    WriteException unwritten = problem;
     if (unwritten != null) {
       throw unwritten;
     }

@@ -12,8 +12,9 @@ import dev.cascade.run.RunListener;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.Slowdown;
 import dev.cascade.run.Snapshot;
+import dev.cascade.run.WholeFiles;
+import dev.cascade.run.WriteException;
 import dev.cascade.run.folder.RunFolder;
-import dev.cascade.run.folder.RunFolderException;
 import dev.cascade.run.folder.RunFolderWriter;
 import dev.cascade.run.folder.SideBySide;
 import dev.cascade.run.result.Answer;
@@ -35,10 +36,7 @@ import org.jspecify.annotations.Nullable;
  * @param problem the write error; null if there was none
  */
 public record SavedRun(
-    RunResult result,
-    Answer answer,
-    @Nullable String folder,
-    @Nullable RunFolderException problem) {
+    RunResult result, Answer answer, @Nullable String folder, @Nullable WriteException problem) {
   /** Type of report page. */
   public enum Page {
     NONE,
@@ -72,11 +70,14 @@ public record SavedRun(
       RunFolderWriter.More more =
           folder -> {
             SideBySide beside = new SideBySide();
-            beside.begin(TraceFile.begin(folder, seen.requests()));
+            TraceFile.begin(folder, seen.requests(), beside);
             try {
               if (page != Page.NONE) {
                 repetition.await();
-                RunPage.write(folder, series, folder.path().resolve(RunPage.FILE), whys);
+                Path file = folder.path().resolve(RunPage.FILE);
+                new WholeFiles(WholeFiles.OTHER_OUT)
+                    .add(file, RunPage.of(folder, series, file, whys, null))
+                    .write();
               }
             } finally {
               beside.end();
@@ -85,7 +86,7 @@ public record SavedRun(
           };
       RunFolder folder = begun.finish(result, answer, command, more);
       return new SavedRun(result, answer, folder.path().toString(), null);
-    } catch (RunFolderException full) {
+    } catch (WriteException full) {
       return new SavedRun(result, answer, null, full);
     } finally {
       repetition.end();
@@ -114,7 +115,7 @@ public record SavedRun(
       public void onSnapshot(Snapshot snapshot) {
         try {
           begun.keep(snapshot, command);
-        } catch (RunFolderException full) {
+        } catch (WriteException full) {
           // Let the run finish: the folder is written again then, and any error reported.
         }
       }

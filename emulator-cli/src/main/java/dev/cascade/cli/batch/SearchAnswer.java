@@ -28,9 +28,6 @@ import org.jspecify.annotations.Nullable;
  * @param end how it ended
  * @param wall how long it took
  * @param command command that repeats the first deviating run; empty if none deviated
- * @param first that run; null if none did
- * @param shrunk the shrunk scenario; null if not requested
- * @param messages path of the message diagram; null if none was drawn
  */
 public record SearchAnswer(
     Scenario scenario,
@@ -38,20 +35,20 @@ public record SearchAnswer(
     Tally tally,
     Search.End end,
     Duration wall,
-    String command,
-    @Nullable SavedRun first,
-    @Nullable ShrunkFile shrunk,
-    @Nullable Path messages) {
+    String command) {
 
-  public void tell(SearchOptions asked, OutputOptions output) {
-    if (output.isText()) {
-      print(asked, output);
-    } else {
-      output.print(json(asked));
-    }
-  }
-
-  private ObjectNode json(SearchOptions asked) {
+  /**
+   * The answer and its files.
+   *
+   * @param first the first deviating run; null if none was saved
+   * @param shrunk the shrunk scenario; null if there is none
+   * @param messages path of the message diagram; null if none was drawn
+   */
+  public ObjectNode json(
+      SearchOptions asked,
+      @Nullable SavedRun first,
+      @Nullable ShrunkFile shrunk,
+      @Nullable Path messages) {
     ObjectNode json = RunJson.MAPPER.createObjectNode();
     json.put("scenario", scenario.metadata().name());
     json.put("strategy", asked.strategy.word());
@@ -94,7 +91,8 @@ public record SearchAnswer(
     return counts;
   }
 
-  private void print(SearchOptions asked, OutputOptions output) {
+  /** Prints the answer as text, without its files. */
+  public void print(SearchOptions asked, OutputOptions output) {
     PrintWriter out = output.screen().out();
     Paint paint = output.paint();
     ClopperPearson interval = tally.interval();
@@ -138,12 +136,17 @@ public record SearchAnswer(
                   : "All runs had the same schedule: the choices made no difference."));
     }
     Look hit = tally.hits().isEmpty() ? null : tally.hits().get(0);
-    if (hit != null && first != null) {
+    if (hit != null) {
       out.println("    first seed   " + hit.seed());
       out.println("    repeat       " + command);
-      if (shrunk != null) {
-        shrunk.print(output);
-      }
+    }
+    out.flush();
+  }
+
+  /** Prints where the files of the first deviating run are, if it was saved. */
+  public static void printPlaces(
+      @Nullable SavedRun first, @Nullable Path messages, PrintWriter out) {
+    if (first != null && first.folder() != null) {
       out.println("  results  " + first.folder());
       if (messages != null) {
         out.println("  messages " + messages);

@@ -3,56 +3,54 @@ package dev.cascade.cli.batch;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.cascade.cli.Models;
 import dev.cascade.cli.UsageException;
-import dev.cascade.cli.option.JvmsOption;
 import dev.cascade.cli.option.OutputOptions;
 import dev.cascade.cli.option.ResumeOption;
 import dev.cascade.cli.option.ShrinkOptions;
 import dev.cascade.cli.text.Figures;
 import dev.cascade.cli.text.SlowProgress;
 import dev.cascade.random.DurationText;
-import dev.cascade.run.RunOptions;
 import dev.cascade.run.Shell;
+import dev.cascade.run.WholeFiles;
+import dev.cascade.run.WriteException;
 import dev.cascade.run.folder.RunFolder;
 import dev.cascade.run.result.PropertyReport;
 import dev.cascade.run.result.RunJson;
 import dev.cascade.scenario.ScenarioSource;
+import dev.cascade.scenario.config.YamlWriter;
 import dev.cascade.study.explore.Shrinking;
-import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.IntConsumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A smaller scenario that was made of a saved run and written to a file.
+ * A smaller scenario that was made of a saved run, and its file.
  *
- * @param file where it is
+ * @param file where it is saved
+ * @param text the content of the file
  * @param shrunk what was removed, and in how many runs
  */
-public record ShrunkFile(Path file, Shrinking.Shrunk shrunk) {
+public record ShrunkFile(Path file, String text, Shrinking.Shrunk shrunk) {
 
   /** Fails before any run if the file exists or an option is invalid. */
   public static void check(Path file, ShrinkOptions how) {
     if (Files.exists(file)) {
-      throw taken(file);
+      throw new UsageException(
+          "The file (%s) already exists and is not overwritten. Maybe choose another name?"
+              .formatted(file));
     }
     how.budget();
     how.limit();
   }
 
-  private static UsageException taken(Path file) {
-    return new UsageException(
-        "The file (%s) already exists and is not overwritten. Maybe choose another name?"
-            .formatted(file));
-  }
-
   /**
-   * Shrinks a saved run and writes the file.
+   * Shrinks a saved run; {@link #printAndSave} writes the file.
    *
    * @param property the property that must stay violated; null for the first that was
    * @param resume null if the command cannot come back to this run
@@ -62,7 +60,7 @@ public record ShrunkFile(Path file, Shrinking.Shrunk shrunk) {
       @Nullable String property,
       Path file,
       ShrinkOptions how,
-      JvmsOption jvms,
+      CommandRunner runs,
       @Nullable ResumeOption resume,
       OutputOptions output) {
     PropertyReport violated = Violations.first(folder, property);
@@ -72,44 +70,49 @@ public record ShrunkFile(Path file, Shrinking.Shrunk shrunk) {
     Shrinking.Budget budget = how.budget();
     SlowProgress progress = new SlowProgress(output);
     IntConsumer onRun =
-        runs -> progress.print(() -> "shrinking: %d of %d runs".formatted(runs, budget.runs()));
-    try (CommandRunner runs = new CommandRunner(jvms.pool(RunOptions.DEFAULT, output), output)) {
-      if (resume != null) {
-        runs.saveIfPossibleIn(folder.path(), "./cascade shrink " + name, resume);
-      }
-      Shrinking.Shrunk shrunk =
-          runs.run(
-              runner ->
-                  new Shrinking(runner.timeLimit(how.limit()), Models.catalog(), name, budget)
-                      .onProgress(onRun)
-                      .shrink(text, violation));
-      ShrunkFile written = new ShrunkFile(file, shrunk);
-      written.write(folder, name);
-      return written;
+        done -> progress.print(() -> "shrinking: %d of %d runs".formatted(done, budget.runs()));
+    if (resume != null) {
+      runs.saveIfPossibleIn(folder.path(), "./cascade shrink " + name, resume);
     }
+    Shrinking.Shrunk shrunk =
+        runs.run(
+            runner ->
+                new Shrinking(runner.timeLimit(how.limit()), Models.catalog(), name, budget)
+                    .onProgress(onRun)
+                    .shrink(text, violation));
+    return new ShrunkFile(file, heading(folder, name, shrunk) + shrunk.text(), shrunk);
   }
 
-  private void write(RunFolder original, String property) {
-    StringBuilder text = new StringBuilder();
-    text.append(
-        "# %s, shrunk: %s is violated at %s.\n"
+  private static String heading(RunFolder original, String property, Shrinking.Shrunk shrunk) {
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        "%s, shrunk: %s is violated at %s."
             .formatted(
                 original.about().scenario(), property, DurationText.format(shrunk.violation())));
-    text.append("# From: %s\n".formatted(original.about().command()));
-    text.append(
-        shrunk.gone().isEmpty() ? "# Nothing could be left out.\n" : "# Removed or reduced:\n");
-    shrunk.gone().forEach(line -> text.append("#   ").append(line).append('\n'));
-    try {
-      Files.writeString(file, text + shrunk.text(), StandardOpenOption.CREATE_NEW);
-    } catch (FileAlreadyExistsException exists) {
-      throw taken(file);
-    } catch (IOException failed) {
-      throw new UsageException(
-          "The file (%s) cannot be written. Maybe choose another place?".formatted(file));
+    lines.add("From: " + original.about().command());
+    lines.add(shrunk.gone().isEmpty() ? "Nothing could be left out." : "Removed or reduced:");
+    shrunk.gone().forEach(line -> lines.add("  " + line));
+    return lines.stream().map(YamlWriter::comment).collect(Collectors.joining());
+  }
+
+  /**
+   * Prints the result, if the output is text, and then writes the file.
+   *
+   * @throws WriteException if it cannot be written, or exists by now
+   */
+  public void printAndSave(OutputOptions output) {
+    if (output.isText()) {
+      print(output);
+    }
+    new WholeFiles("choose another name").neverReplacing().add(file, text).write();
+    if (output.isText()) {
+      PrintWriter out = output.screen().out();
+      out.println("    run          ./cascade run " + Shell.quoted(file.toString()));
+      out.flush();
     }
   }
 
-  public void print(OutputOptions output) {
+  private void print(OutputOptions output) {
     PrintWriter out = output.screen().out();
     out.println(
         "  %s  %s, in %s"
@@ -119,7 +122,6 @@ public record ShrunkFile(Path file, Shrinking.Shrunk shrunk) {
                 Figures.count(shrunk.runs(), "run")));
     shrunk.gone().forEach(line -> out.println("    " + line));
     out.println("    violated     at " + DurationText.format(shrunk.violation()));
-    out.println("    run          ./cascade run " + Shell.quoted(file.toString()));
     out.flush();
   }
 

@@ -20,7 +20,6 @@ import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.ScenarioFile;
 import dev.cascade.study.compare.Comparison;
 import java.io.PrintWriter;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
@@ -67,25 +66,25 @@ public final class VariantRuns {
 
     RankingText ranking =
         variants.size() > 1 ? new RankingText(batch.comparison().ranking()) : null;
-    Path page =
-        ranking == null
-            ? null
-            : batch.page(ComparePage.FILE, null, ranking.sentence(HELPS), command);
-    if (output.isText()) {
-      print(ranking, page);
-    } else {
-      batch.printJson(
-          (run, json) -> {
-            if (ranking != null) {
-              ranking.addTo(json, run.variant());
-            }
-          });
-    }
-    batch.requireSaved();
+    batch.conclude(
+        output.isText() ? () -> print(ranking) : () -> printJson(ranking),
+        () ->
+            ranking == null
+                ? null
+                : batch.page(ComparePage.FILE, null, ranking.sentence(HELPS), command));
     return batch.code();
   }
 
-  private void print(@Nullable RankingText ranking, @Nullable Path page) {
+  private void printJson(@Nullable RankingText ranking) {
+    batch.printJson(
+        (run, json) -> {
+          if (ranking != null) {
+            ranking.addTo(json, run.variant());
+          }
+        });
+  }
+
+  private void print(@Nullable RankingText ranking) {
     PrintWriter out = output.screen().out();
     Paint paint = output.paint();
     if (ranking != null && batch.comparison().finished() > 0) {
@@ -96,7 +95,6 @@ public final class VariantRuns {
     if (how.time == RunningOptions.Time.real) {
       Wrapping.of("  time     " + RealTimeWords.NOTE_OF_MANY, 11, 80).forEach(out::println);
     }
-    batch.printPlaces(page, out);
   }
 
   /** A line for each fault that reached nothing in some run, to follow the verdict. */

@@ -19,6 +19,7 @@ import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Adds to a run's answer which mitigations would have helped. */
 public final class WhatHelpsText {
@@ -30,6 +31,7 @@ public final class WhatHelpsText {
   private final RunningOptions how;
   private final ResumeOption resume;
   private final OutputOptions output;
+  private @Nullable CommandRunner runner;
 
   public WhatHelpsText(RunningOptions how, ResumeOption resume, OutputOptions output) {
     this.how = how;
@@ -60,6 +62,7 @@ public final class WhatHelpsText {
     int whole;
     RunPool pool = how.pool(output);
     try (CommandRunner runs = new CommandRunner(pool, output)) {
+      runner = runs;
       runs.saveIfPossibleIn(how.runs.folder(scenario), command + " --what-helps", resume);
       printEstimate(question.planned(), pool.size(), result);
       runs.reportFailures(
@@ -81,6 +84,15 @@ public final class WhatHelpsText {
         trials.stream().map(trial -> sentence(trial, file)).collect(Collectors.joining(" "))
             + missing,
         trials.stream().flatMap(trial -> trial.remedies().stream()).toList());
+  }
+
+  /** Prints and saves the run, and only then removes the trials that were saved for it. */
+  public void conclude(Runnable printAndSave) {
+    if (runner == null) {
+      printAndSave.run();
+    } else {
+      runner.conclude(printAndSave);
+    }
   }
 
   private static List<String> added(Scenario with, Scenario without) {

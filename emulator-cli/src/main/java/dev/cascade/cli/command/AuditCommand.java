@@ -13,9 +13,10 @@ import dev.cascade.cli.option.StudyOptions;
 import dev.cascade.cli.text.Wrapping;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.Shell;
-import dev.cascade.run.folder.RunFolderWriter;
+import dev.cascade.run.folder.StudyFolder;
 import dev.cascade.run.result.RunJson;
 import dev.cascade.scenario.Overrides;
+import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.ScenarioException;
 import dev.cascade.scenario.ScenarioReader;
 import dev.cascade.scenario.ScenarioSource;
@@ -116,21 +117,28 @@ public final class AuditCommand implements Callable<Integer> {
       runs.reportFailures(run -> "./cascade audit " + which.typed() + " -v");
       report = runs.run(audit::run);
     }
-    AuditFolder folder =
-        new AuditFolder(
-            RunFolderWriter.beside(how.runs.folder(), system.scenario(), "audit"), report);
-    folder.write();
-    if (output.isText()) {
-      output.screen().out().print(AuditText.of(folder, output.paint(), output.verbose));
-      output.screen().out().flush();
-    } else {
-      output.print(folder.json());
-    }
+    runs.conclude(() -> printAndSave(system.scenario(), report));
     ExitCode verdict =
         !report.regressions().isEmpty()
             ? ExitCode.DEVIATED
             : report.inconclusive() != null ? ExitCode.INCONCLUSIVE : ExitCode.AS_EXPECTED;
     return runs.gravest().or(verdict).code;
+  }
+
+  private void printAndSave(Scenario scenario, AuditReport report) {
+    StudyFolder place = StudyFolder.reserve(how.runs.folder(), scenario, "audit");
+    AuditFolder folder = new AuditFolder(place.path(), report);
+    if (output.isText()) {
+      output.screen().out().print(AuditText.of(report, output.paint(), output.verbose));
+      output.screen().out().flush();
+    } else {
+      output.print(folder.json());
+    }
+    place.write(folder.files());
+    if (output.isText()) {
+      output.screen().out().print(AuditText.places(folder));
+      output.screen().out().flush();
+    }
   }
 
   /**

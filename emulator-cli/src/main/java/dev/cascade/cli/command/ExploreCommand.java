@@ -3,7 +3,6 @@ package dev.cascade.cli.command;
 import dev.cascade.analysis.AnswerSearch;
 import dev.cascade.cli.ExitCode;
 import dev.cascade.cli.Models;
-import dev.cascade.cli.UsageException;
 import dev.cascade.cli.batch.CommandRunner;
 import dev.cascade.cli.batch.SavedRun;
 import dev.cascade.cli.batch.SearchAnswer;
@@ -33,10 +32,10 @@ import dev.cascade.schedule.Strategy;
 import dev.cascade.study.explore.Look;
 import dev.cascade.study.explore.Search;
 import dev.cascade.study.explore.Tally;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -89,7 +88,8 @@ public final class ExploreCommand implements Callable<Integer> {
     Duration limit = asked.limit();
     Search search = asked.search(scenario);
     Schedule schedule = search.schedule();
-    Search.Outcome outcome = run(search, limit, began);
+    CommandRunner batch = new CommandRunner(jvms.pool(RunOptions.DEFAULT, output), output);
+    Search.Outcome outcome = run(batch, search, limit, began);
     Tally tally = outcome.tally();
     Search.End end = outcome.end();
     Duration wall = Duration.ofNanos(System.nanoTime() - began);
@@ -98,20 +98,45 @@ public final class ExploreCommand implements Callable<Integer> {
       tellFailure(failed, schedule);
     }
     Look hit = tally.hits().isEmpty() ? null : tally.hits().get(0);
-    SavedRun first = hit == null ? null : keep(file, search, hit);
     String command = hit == null ? "" : command(schedule, hit);
-    Path messages = messages(tally, first);
-    new SearchAnswer(
-            scenario, schedule, tally, end, wall, command, first, shrunk(tally, first), messages)
-        .tell(asked, output);
-    if (first != null) {
-      first.requireSaved();
-    }
+    SearchAnswer answer = new SearchAnswer(scenario, schedule, tally, end, wall, command);
+    batch.conclude(() -> printAndSave(answer, file, search, hit));
     return code(tally, end).code;
   }
 
-  private Search.Outcome run(Search search, @Nullable Duration limit, long beganNanos) {
-    try (CommandRunner batch = new CommandRunner(jvms.pool(RunOptions.DEFAULT, output), output)) {
+  /** The JSON says which files there are, so it follows the attempt, however that ends. */
+  private void printAndSave(
+      SearchAnswer answer, ScenarioFile file, Search search, @Nullable Look hit) {
+    if (output.isText()) {
+      answer.print(asked, output);
+    }
+    SavedRun first = null;
+    Path messages = null;
+    ShrunkFile shrunk = null;
+    try {
+      if (hit != null) {
+        first = keep(file, search, hit);
+        first.requireSaved();
+        RunFolder folder = RunFolder.at(Path.of(Objects.requireNonNull(first.folder())));
+        String property = hit.hits().get(0);
+        messages = noReport ? null : ReportCommand.draw(folder, property);
+        if (shrink != null) {
+          shrunk = shrunk(folder, property, shrink);
+          shrunk.printAndSave(output);
+        }
+      }
+    } finally {
+      if (output.isText()) {
+        SearchAnswer.printPlaces(first, messages, output.screen().out());
+      } else {
+        output.print(answer.json(asked, first, shrunk, messages));
+      }
+    }
+  }
+
+  private Search.Outcome run(
+      CommandRunner batch, Search search, @Nullable Duration limit, long beganNanos) {
+    try (batch) {
       String question =
           List.of(which.typed(), mitigations.names, search.schedule(), asked.from).toString();
       batch.saveIfPossibleIn(
@@ -137,32 +162,10 @@ public final class ExploreCommand implements Callable<Integer> {
             Figures.of(tally.runs() / ((System.nanoTime() - beganNanos) / 1e9)));
   }
 
-  /**
-   * Draws the messages around the violation; returns null if no run was found or saved, or reports
-   * are off.
-   */
-  private @Nullable Path messages(Tally tally, @Nullable SavedRun first) {
-    String folder = first == null ? null : first.folder();
-    if (folder == null || noReport) {
-      return null;
+  private ShrunkFile shrunk(RunFolder folder, String property, Path file) {
+    try (CommandRunner batch = new CommandRunner(jvms.pool(RunOptions.DEFAULT, output), output)) {
+      return ShrunkFile.of(folder, property, file, shrinking, batch, null, output);
     }
-    try {
-      return ReportCommand.draw(
-          RunFolder.at(Path.of(folder)), tally.hits().get(0).hits().get(0), true);
-    } catch (IOException failed) {
-      throw new UsageException("The folder (%s) cannot be written.".formatted(folder));
-    }
-  }
-
-  private @Nullable ShrunkFile shrunk(Tally tally, @Nullable SavedRun first) {
-    Path file = shrink;
-    String folder = first == null ? null : first.folder();
-    if (file == null || folder == null) {
-      return null;
-    }
-    String property = tally.hits().get(0).hits().get(0);
-    return ShrunkFile.of(
-        RunFolder.at(Path.of(folder)), property, file, shrinking, jvms, null, output);
   }
 
   /** Reruns the first deviating run to its end and saves it. */

@@ -6,6 +6,7 @@ import dev.cascade.cli.Home;
 import dev.cascade.cli.UsageException;
 import dev.cascade.cli.option.OutputOptions;
 import dev.cascade.run.Shell;
+import dev.cascade.run.WholeFiles;
 import dev.cascade.run.result.RunJson;
 import java.io.IOException;
 import java.io.InputStream;
@@ -76,7 +77,9 @@ public final class InitCommand implements Callable<Integer> {
           "The file (%s) already exists. Maybe another name, or --force to overwrite it?"
               .formatted(taken.get(0)));
     }
-    files.forEach(InitCommand::write);
+    WholeFiles together = new WholeFiles("choose another folder with --dir").makingFolders();
+    files.forEach(together::add);
+    together.write();
     tell(List.copyOf(files.keySet()));
     return ExitCode.AS_EXPECTED.code;
   }
@@ -160,15 +163,6 @@ public final class InitCommand implements Callable<Integer> {
       throw new IllegalStateException("The resource (" + name + ") is missing.");
     }
     return in;
-  }
-
-  private static void write(Path file, String text) {
-    try {
-      Files.createDirectories(file.toAbsolutePath().getParent());
-      Files.writeString(file, text);
-    } catch (IOException failed) {
-      throw new UsageException("The file (%s) cannot be written: %s".formatted(file, failed));
-    }
   }
 
   private void tell(List<Path> files) {

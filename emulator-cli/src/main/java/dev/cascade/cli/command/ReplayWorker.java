@@ -8,13 +8,11 @@ import dev.cascade.engine.HandledMessage;
 import dev.cascade.run.Replay;
 import dev.cascade.run.RunListener;
 import dev.cascade.run.RunOptions;
+import dev.cascade.run.WholeFiles;
 import dev.cascade.run.folder.RunFolder;
 import dev.cascade.run.result.RunJson;
 import dev.cascade.scenario.Scenario;
-import java.io.BufferedOutputStream;
 import java.io.DataOutputStream;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +42,7 @@ public final class ReplayWorker implements Callable<Integer> {
   @Mixin OutputOptions output = new OutputOptions();
 
   @Override
-  public Integer call() throws IOException {
+  public Integer call() {
     RunFolder run = RunFolder.at(folder);
     Scenario scenario = ReplayCommand.scenario(run);
     RunOptions options = RunOptions.DEFAULT.shards(shards).checked(true);
@@ -57,12 +55,14 @@ public final class ReplayWorker implements Callable<Integer> {
     if (logFile == null) {
       print(replay.compare(run.checkpoints()));
     } else {
-      try (DataOutputStream out =
-          new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(logFile)))) {
-        for (HandledMessage message : replay.log(from, to)) {
-          HandledLog.write(message, out);
-        }
-      }
+      WholeFiles.Bytes handled =
+          file -> {
+            DataOutputStream out = new DataOutputStream(file);
+            for (HandledMessage message : replay.log(from, to)) {
+              HandledLog.write(message, out);
+            }
+          };
+      new WholeFiles("set another java.io.tmpdir").addBytes(logFile, handled).write();
     }
     return ExitCode.AS_EXPECTED.code;
   }

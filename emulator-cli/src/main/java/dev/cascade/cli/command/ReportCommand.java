@@ -2,7 +2,6 @@ package dev.cascade.cli.command;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.cascade.cli.ExitCode;
-import dev.cascade.cli.UsageException;
 import dev.cascade.cli.batch.SavedRun;
 import dev.cascade.cli.batch.Violations;
 import dev.cascade.cli.option.OutputOptions;
@@ -12,6 +11,7 @@ import dev.cascade.cli.report.RunPage;
 import dev.cascade.cli.text.WhyText;
 import dev.cascade.metrics.SeriesFile;
 import dev.cascade.node.MetricInfo;
+import dev.cascade.run.WholeFiles;
 import dev.cascade.run.folder.HistoryCheck;
 import dev.cascade.run.folder.OtherHistoryException;
 import dev.cascade.run.folder.RunFolder;
@@ -21,8 +21,6 @@ import dev.cascade.run.result.Results;
 import dev.cascade.run.result.RunJson;
 import dev.cascade.run.why.SpaceTime;
 import dev.cascade.scenario.Scenario;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -97,22 +95,18 @@ public final class ReportCommand implements Callable<Integer> {
     RunFolder folder = RunFolders.find(runs, run);
     Path svg = null;
     Path page = file == null ? folder.path().resolve(RunPage.FILE) : file;
-    try {
-      SeriesFile.Content series = folder.series();
-      SpaceTime around = messages ? around(folder, property) : null;
-      if (around != null) {
-        svg = folder.path().resolve(MessagesSvg.FILE);
-        Files.writeString(svg, MessagesSvg.file(around));
-      }
-      RunPage.write(folder, series, page, whys(folder), around);
-      if (dashboard != null) {
-        Files.writeString(dashboard, RunJson.text(dashboard(folder, series)));
-      }
-    } catch (IOException failed) {
-      throw new UsageException(
-          "The page (%s) cannot be written. Maybe choose another place with --out?"
-              .formatted(page));
+    SeriesFile.Content series = folder.series();
+    SpaceTime around = messages ? around(folder, property) : null;
+    WholeFiles files = new WholeFiles(wayOut());
+    if (around != null) {
+      svg = folder.path().resolve(MessagesSvg.FILE);
+      files.add(svg, MessagesSvg.file(around));
     }
+    files.add(page, RunPage.of(folder, series, page, whys(folder), around));
+    if (dashboard != null) {
+      files.add(dashboard, RunJson.text(dashboard(folder, series)));
+    }
+    files.write();
     if (output.isText()) {
       if (svg != null) {
         output.screen().out().println(svg);
@@ -127,6 +121,12 @@ public final class ReportCommand implements Callable<Integer> {
       output.print(json);
     }
     return ExitCode.AS_EXPECTED.code;
+  }
+
+  private String wayOut() {
+    return "choose another place with --out"
+        + (dashboard == null ? "" : " and --grafana")
+        + (messages ? ", and leave out --messages" : "");
   }
 
   private Map<String, List<String>> whys(RunFolder folder) {
@@ -162,16 +162,15 @@ public final class ReportCommand implements Callable<Integer> {
         HistoryCheck.of(folder, scenario));
   }
 
-  /**
-   * Writes the message diagram to the run folder and, optionally, its page; returns the SVG's path.
-   */
-  static Path draw(RunFolder folder, String property, boolean page) throws IOException {
+  /** Writes the message diagram and the page to the run folder; returns the diagram's path. */
+  static Path draw(RunFolder folder, String property) {
     SpaceTime around = around(folder, property);
     Path svg = folder.path().resolve(MessagesSvg.FILE);
-    Files.writeString(svg, MessagesSvg.file(around));
-    if (page) {
-      RunPage.write(folder, folder.series(), folder.path().resolve(RunPage.FILE), Map.of(), around);
-    }
+    Path page = folder.path().resolve(RunPage.FILE);
+    new WholeFiles(WholeFiles.OTHER_OUT)
+        .add(svg, MessagesSvg.file(around))
+        .add(page, RunPage.of(folder, folder.series(), page, Map.of(), around))
+        .write();
     return svg;
   }
 

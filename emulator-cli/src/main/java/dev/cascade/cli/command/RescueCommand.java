@@ -23,6 +23,8 @@ import dev.cascade.metrics.SeriesFile;
 import dev.cascade.property.Result;
 import dev.cascade.run.JournalEntry;
 import dev.cascade.run.RunOptions;
+import dev.cascade.run.WholeFiles;
+import dev.cascade.run.WriteException;
 import dev.cascade.run.folder.HistoryCheck;
 import dev.cascade.run.folder.RunFolder;
 import dev.cascade.run.result.PropertyReport;
@@ -38,9 +40,7 @@ import dev.cascade.study.rescue.Moments;
 import dev.cascade.study.rescue.RecoveryCheck;
 import dev.cascade.study.rescue.Rescue;
 import dev.cascade.study.rescue.RescuePlan;
-import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -119,12 +119,12 @@ public final class RescueCommand implements Callable<Integer> {
       rescue = runs.run(runner -> Rescue.of(runner, plan, seeds.all()));
     }
 
-    ObjectNode json = json(run, plan, rescue);
-    Path kept = keep(run, plan, rescue, json);
-    if (output.isText()) {
-      print(plan, rescue, kept);
-    } else {
-      output.print(json);
+    try {
+      runs.conclude(() -> printAndSave(run, plan, rescue));
+    } catch (WriteException unsaved) {
+      // The exit code stays that of the answer: the run may be somebody else's, and read-only.
+      output.screen().err().println("cascade: " + unsaved.getMessage());
+      output.screen().err().flush();
     }
     boolean isAnswered = rescue.tried().stream().anyMatch(one -> !one.moments().tried().isEmpty());
     return runs.gravest().or(isAnswered ? ExitCode.AS_EXPECTED : ExitCode.INCONCLUSIVE).code;
@@ -168,7 +168,21 @@ public final class RescueCommand implements Callable<Integer> {
         .orElse(scenario.timing().warmup());
   }
 
-  private void print(RescuePlan plan, Rescue rescue, @Nullable Path kept) {
+  private void printAndSave(RunFolder run, RescuePlan plan, Rescue rescue) {
+    ObjectNode json = json(run, plan, rescue);
+    if (output.isText()) {
+      print(plan, rescue);
+    } else {
+      output.print(json);
+    }
+    Path kept = keep(run, plan, rescue, json);
+    if (output.isText()) {
+      output.screen().out().println("  results  " + kept);
+      output.screen().out().flush();
+    }
+  }
+
+  private void print(RescuePlan plan, Rescue rescue) {
     PrintWriter out = output.screen().out();
     Paint paint = output.paint();
     out.println(
@@ -208,9 +222,6 @@ public final class RescueCommand implements Callable<Integer> {
         wrapped(
             "    %s: %s".formatted(remedy.name(), String.join("; ", remedy.obstacles())), 6, out);
       }
-    }
-    if (kept != null) {
-      out.println("  results  " + kept);
     }
     out.flush();
   }
@@ -263,25 +274,18 @@ public final class RescueCommand implements Callable<Integer> {
    * Writes the results to the run folder, plus a scenario per mitigation that applies it at the
    * last time that works.
    */
-  private @Nullable Path keep(RunFolder run, RescuePlan plan, Rescue rescue, ObjectNode json) {
-    try {
-      for (Rescue.Tried one : rescue.tried()) {
-        Duration last = one.moments().lastThatWorks();
-        if (last != null && one.isMitigation()) {
-          String name = one.remedy().name().replaceAll("[^\\p{L}\\p{N}._-]+", "-");
-          Scenario future = plan.applied(one.remedy(), last).seed(seeds.all().get(0));
-          Files.writeString(run.path().resolve("rescue-" + name + ".yaml"), future.merged());
-        }
+  private Path keep(RunFolder run, RescuePlan plan, Rescue rescue, ObjectNode json) {
+    WholeFiles files = new WholeFiles(WholeFiles.COPY_RUN);
+    for (Rescue.Tried one : rescue.tried()) {
+      Duration last = one.moments().lastThatWorks();
+      if (last != null && one.isMitigation()) {
+        String name = one.remedy().name().replaceAll("[^\\p{L}\\p{N}._-]+", "-");
+        Scenario future = plan.applied(one.remedy(), last).seed(seeds.all().get(0));
+        files.add(run.path().resolve("rescue-" + name + ".yaml"), future.merged());
       }
-      Path file = run.path().resolve(FILE);
-      Files.writeString(file, json.toPrettyString() + "\n");
-      return file;
-    } catch (IOException failed) {
-      output
-          .screen()
-          .err()
-          .println("cascade: The results cannot be saved in %s.".formatted(run.path()));
-      return null;
     }
+    Path file = run.path().resolve(FILE);
+    files.add(file, json.toPrettyString() + "\n").write();
+    return file;
   }
 }

@@ -108,7 +108,7 @@ public final class RunCommand implements Callable<Integer> {
     ProgressView view =
         new ProgressView(output, scenario.metadata().name() + "  seed " + scenario.timing().seed());
     RunListener listener = output.quiet ? view.warningsOnly() : view;
-    SavedRun kept;
+    WhatHelpsText helps = new WhatHelpsText(how, many.resume, output);
     try (Jvms jvms = how.jvms(output)) {
       Interrupts interrupts = Interrupts.onFirst(emulation::stop);
       try {
@@ -116,20 +116,38 @@ public final class RunCommand implements Callable<Integer> {
         emulation.jvms(jvms).listener(SavedRun.keeping(begun, command, listener));
         RunResult result = SavedRun.orDiscard(begun, () -> run(emulation));
         view.done();
-        Answer answer = answer(file, result, command, budget);
-        tell(result, answer, command); // before the files: writing them takes a while
-        kept = SavedRun.of(begun, result, answer, command, page);
+        Answer causes = CauseRuns.answer(result, budget, output);
+        Answer answer =
+            whatHelps && result.end().ending().isWhole()
+                ? helps.addTo(causes, file, result, command)
+                : causes;
+        helps.conclude(
+            () -> {
+              tell(result, answer, command);
+              save(begun, result, answer, command, page);
+            });
+        return ExitCode.of(result);
       } finally {
         interrupts.close();
       }
     }
+  }
+
+  /** The JSON says whether there is a folder, so it follows the attempt, however that ends. */
+  private void save(
+      RunFolderWriter begun, RunResult result, Answer answer, String command, SavedRun.Page page) {
+    SavedRun kept = null;
+    try {
+      kept = SavedRun.of(begun, result, answer, command, page);
+    } finally {
+      if (!output.isText()) {
+        output.print(SavedRun.json(result, answer, kept == null ? null : kept.folder()));
+      }
+    }
     if (output.isText()) {
       Summary.printPlaces(kept, output.screen().out());
-    } else {
-      output.print(SavedRun.json(kept.result(), kept.answer(), kept.folder()));
     }
     kept.requireSaved();
-    return ExitCode.of(kept.result());
   }
 
   private RunResult run(Emulation emulation) {
@@ -137,13 +155,6 @@ public final class RunCommand implements Callable<Integer> {
     emulation.start();
     expose.announce(emulation, output.screen().err());
     return emulation.runToEnd();
-  }
-
-  private Answer answer(ScenarioFile file, RunResult result, String command, long budget) {
-    Answer answer = CauseRuns.answer(result, budget, output);
-    return whatHelps && result.end().ending().isWhole()
-        ? new WhatHelpsText(how, many.resume, output).addTo(answer, file, result, command)
-        : answer;
   }
 
   private void tell(RunResult result, Answer answer, String command) {

@@ -15,15 +15,14 @@ import dev.cascade.cli.text.Figures;
 import dev.cascade.cli.text.Table;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.Shell;
-import dev.cascade.run.folder.RunFolderWriter;
+import dev.cascade.run.WholeFiles;
+import dev.cascade.run.folder.StudyFolder;
 import dev.cascade.run.result.RunJson;
 import dev.cascade.scenario.GuessedValue;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.study.sensitivity.Effect;
 import dev.cascade.study.sensitivity.Sensitivity;
-import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -83,12 +82,7 @@ public final class SensitivityCommand implements Callable<Integer> {
       found = runs.run(runner -> Sensitivity.of(runner, base, values, how.seeds.all()));
     }
 
-    Path folder = save(scenario, found);
-    if (output.isText()) {
-      print(found, runs, tally(scenario.guesses(), own, found), folder);
-    } else {
-      output.print(json(scenario, found, folder));
-    }
+    runs.conclude(() -> printAndSave(scenario, own, found, runs));
     return runs.gravest().code;
   }
 
@@ -127,19 +121,27 @@ public final class SensitivityCommand implements Callable<Integer> {
                 own.size() == 1 ? "1 value of your own" : own.size() + " values of your own");
   }
 
-  /** Writes the results to a folder; returns null if there are none. */
-  private @Nullable Path save(Scenario scenario, Sensitivity found) {
-    if (found.effects().isEmpty()) {
-      return null;
+  /** Without results there is no folder. */
+  private void printAndSave(
+      Scenario scenario, List<GuessedValue> own, Sensitivity found, CommandRunner runs) {
+    StudyFolder folder =
+        found.effects().isEmpty()
+            ? null
+            : StudyFolder.reserve(how.runs.folder(), scenario, "sensitivity");
+    ObjectNode json = json(scenario, found, folder == null ? null : folder.path());
+    if (output.isText()) {
+      print(found, runs, tally(scenario.guesses(), own, found));
+    } else {
+      output.print(json);
     }
-    Path folder = RunFolderWriter.beside(how.runs.folder(), scenario, "sensitivity");
-    try {
-      Files.writeString(
-          folder.resolve("sensitivity.json"), RunJson.text(json(scenario, found, folder)));
-    } catch (IOException failed) {
-      throw new UsageException("The folder (%s) cannot be written.".formatted(folder));
+    if (folder != null) {
+      Path file = folder.path().resolve("sensitivity.json");
+      folder.write(new WholeFiles(WholeFiles.OTHER_OUT).add(file, RunJson.text(json)));
+      if (output.isText()) {
+        output.screen().out().println("  results  " + folder.path());
+        output.screen().out().flush();
+      }
     }
-    return folder;
   }
 
   private ObjectNode json(Scenario scenario, Sensitivity found, @Nullable Path folder) {
@@ -183,7 +185,7 @@ public final class SensitivityCommand implements Callable<Integer> {
     return json;
   }
 
-  private void print(Sensitivity found, CommandRunner runs, String tally, @Nullable Path folder) {
+  private void print(Sensitivity found, CommandRunner runs, String tally) {
     PrintWriter out = output.screen().out();
     List<Effect> effects = found.effects();
     String extent =
@@ -221,9 +223,6 @@ public final class SensitivityCommand implements Callable<Integer> {
     }
     if (!runs.cutShort().isEmpty()) {
       out.println("  left out " + runs.cutShort());
-    }
-    if (folder != null) {
-      out.println("  results  " + folder);
     }
     out.flush();
   }

@@ -1,6 +1,7 @@
 package dev.cascade.cli.command;
 
 import dev.cascade.cli.ExitCode;
+import dev.cascade.cli.batch.CommandRunner;
 import dev.cascade.cli.batch.ShrunkFile;
 import dev.cascade.cli.batch.Violations;
 import dev.cascade.cli.option.JvmsOption;
@@ -8,6 +9,7 @@ import dev.cascade.cli.option.OutputOptions;
 import dev.cascade.cli.option.ResumeOption;
 import dev.cascade.cli.option.RunArgument;
 import dev.cascade.cli.option.ShrinkOptions;
+import dev.cascade.run.RunOptions;
 import dev.cascade.run.folder.HistoryCheck;
 import dev.cascade.run.folder.RunFolder;
 import java.nio.file.Path;
@@ -55,12 +57,18 @@ public final class ShrinkCommand implements Callable<Integer> {
     folder.requireEmulatedClients();
     Violations.first(folder, property);
     HistoryCheck.require(folder, ReplayCommand.scenario(folder));
-    ShrunkFile shrunk = ShrunkFile.of(folder, property, file, how, jvms, resume, output);
-    if (output.isText()) {
-      shrunk.print(output);
-    } else {
-      output.print(shrunk.json());
+    ShrunkFile shrunk;
+    CommandRunner runs = new CommandRunner(jvms.pool(RunOptions.DEFAULT, output), output);
+    try (runs) {
+      shrunk = ShrunkFile.of(folder, property, file, how, runs, resume, output);
     }
+    runs.conclude(
+        () -> {
+          if (!output.isText()) {
+            output.print(shrunk.json());
+          }
+          shrunk.printAndSave(output);
+        });
     return ExitCode.AS_EXPECTED.code;
   }
 }

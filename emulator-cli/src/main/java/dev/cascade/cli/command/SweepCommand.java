@@ -100,12 +100,7 @@ public final class SweepCommand implements Callable<Integer> {
       sweep = runs.run(sweeper::run);
     }
 
-    Path page = folder.finish(sweep, !noReport);
-    if (output.isText()) {
-      print(sweep, folder.path(), page, runs);
-    } else {
-      output.print(SweepFiles.json(sweep, Objects.toString(folder.path(), null)));
-    }
+    runs.conclude(() -> printAndSave(sweep, folder, runs));
     return runs.gravest().or(sweep.hasAnswer() ? ExitCode.AS_EXPECTED : ExitCode.INCONCLUSIVE).code;
   }
 
@@ -130,7 +125,19 @@ public final class SweepCommand implements Callable<Integer> {
     return text.append(how.typed()).toString();
   }
 
-  private void print(Sweep sweep, @Nullable Path folder, @Nullable Path page, CommandRunner runs) {
+  private void printAndSave(Sweep sweep, SweepFolder folder, CommandRunner runs) {
+    if (output.isText()) {
+      print(sweep, runs);
+    } else {
+      output.print(SweepFiles.json(sweep, Objects.toString(folder.path(), null)));
+    }
+    Path page = folder.finish(sweep, !noReport);
+    if (output.isText()) {
+      printPlaces(folder.path(), page);
+    }
+  }
+
+  private void print(Sweep sweep, CommandRunner runs) {
     Screen screen = output.screen();
     int columns = screen.outIsTerminal() ? screen.errColumns() : 80;
     new SweepText(sweep, output.paint(), columns, screen.out()).print();
@@ -142,6 +149,11 @@ public final class SweepCommand implements Callable<Integer> {
     if (!runs.cutShort().isEmpty()) {
       screen.out().println("  left out " + runs.cutShort());
     }
+    screen.out().flush();
+  }
+
+  private void printPlaces(@Nullable Path folder, @Nullable Path page) {
+    Screen screen = output.screen();
     if (folder != null) {
       screen.out().println("  results  " + folder);
     }

@@ -13,6 +13,7 @@ import dev.cascade.cli.importer.fit.Fitting;
 import dev.cascade.cli.importer.manifest.Manifests;
 import dev.cascade.cli.importer.trace.TraceFiles;
 import dev.cascade.cli.importer.trace.Traces;
+import dev.cascade.run.WholeFiles;
 import dev.cascade.scenario.GuessedValue;
 import dev.cascade.scenario.Overrides;
 import dev.cascade.scenario.ScenarioException;
@@ -23,7 +24,6 @@ import dev.cascade.scenario.ScenarioSource;
 import dev.cascade.scenario.TopologyEntry;
 import dev.cascade.scenario.patch.ScenarioPatch;
 import java.io.File;
-import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -185,10 +185,11 @@ public final class Importer {
       failed = trial.failed(null);
     }
     Path values = out.resolve(ValuesFile.NAME);
+    WholeFiles files = new WholeFiles(WholeFiles.OTHER_OUT).makingFolders();
     if (!Files.exists(values)) {
-      write(values, ValuesFile.template(draft, placement, loads));
+      files.add(values, ValuesFile.template(draft, placement, loads));
     }
-    write(scenarioFile(), scenario);
+    files.add(scenarioFile(), scenario).write();
 
     List<Accuracy> accuracy = List.of();
     List<ScenarioProblem> problems = List.of();
@@ -338,17 +339,5 @@ public final class Importer {
       }
     }
     return accuracy;
-  }
-
-  private static void write(Path file, String text) {
-    try {
-      Files.createDirectories(file.toAbsolutePath().getParent());
-      Files.writeString(file, text);
-    } catch (IOException failed) {
-      throw new ImportException(
-          file.toString(),
-          "It cannot be written (%s). Maybe another --out?",
-          Shown.name(failed.getClass().getSimpleName()));
-    }
   }
 }

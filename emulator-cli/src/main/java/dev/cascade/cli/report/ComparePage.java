@@ -15,8 +15,6 @@ import dev.cascade.run.result.PropertyReport;
 import dev.cascade.run.result.Results;
 import dev.cascade.run.result.RunJson;
 import dev.cascade.study.compare.Ranking;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -138,12 +136,13 @@ public final class ComparePage {
   }
 
   /**
-   * Writes the page.
+   * Returns the page.
    *
    * @param shown the run of each variant, the base first; at least one
+   * @param file where it will be saved, for its links
    */
-  public static void write(Findings findings, List<Shown> shown, Path file) throws IOException {
-    Files.writeString(file, new ComparePage(findings, List.copyOf(shown), file).text());
+  public static String of(Findings findings, List<Shown> shown, Path file) {
+    return new ComparePage(findings, List.copyOf(shown), file).text();
   }
 
   private String text() {

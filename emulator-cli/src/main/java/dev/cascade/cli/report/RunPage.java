@@ -8,9 +8,7 @@ import dev.cascade.run.result.RunJson;
 import dev.cascade.run.why.SpaceTime;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.graph.SystemGraph;
-import java.io.IOException;
 import java.math.BigDecimal;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -40,13 +38,12 @@ public final class RunPage {
       SeriesFile.Content series,
       Path file,
       Map<String, List<String>> whys,
-      @Nullable SpaceTime around)
-      throws IOException {
+      @Nullable SpaceTime around) {
     this.whys = whys;
     this.around = around;
     this.run = FinishedRun.of(folder, series);
     this.map = map(run, folder);
-    this.files = filesOf(folder.path());
+    this.files = filesOf(folder, around != null);
     this.prefix = prefix(file, folder.path());
   }
 
@@ -90,50 +87,30 @@ public final class RunPage {
     return (sameRoot ? from.relativize(to) : to).toString().replace('\\', '/') + "/";
   }
 
-  private static List<String> filesOf(Path folder) throws IOException {
-    try (Stream<Path> all = Files.list(folder)) {
-      return all.map(file -> file.getFileName().toString())
-          .filter(name -> !name.equals(FILE))
-          .sorted()
-          .toList();
-    }
-  }
-
-  /** Writes the page into the folder of a run whose series are at hand. */
-  public static void write(RunFolder folder, SeriesFile.Content series) throws IOException {
-    write(folder, series, folder.path().resolve(FILE));
-  }
-
-  /** Writes the page of a run to a file. */
-  public static void write(RunFolder folder, SeriesFile.Content series, Path file)
-      throws IOException {
-    write(folder, series, file, Map.of());
+  /** The folder's files; a diagram counts already, as it is saved together with the page. */
+  private static List<String> filesOf(RunFolder folder, boolean hasDiagram) {
+    return Stream.concat(
+            folder.fileNames().stream(), hasDiagram ? Stream.of(MessagesSvg.FILE) : Stream.empty())
+        .filter(name -> !name.equals(FILE))
+        .distinct()
+        .sorted()
+        .toList();
   }
 
   /**
-   * Writes the page with explanations of violations.
+   * Returns the page of a run.
    *
+   * @param file where it will be saved, for its links
    * @param whys explanation lines by violated property
-   */
-  public static void write(
-      RunFolder folder, SeriesFile.Content series, Path file, Map<String, List<String>> whys)
-      throws IOException {
-    write(folder, series, file, whys, null);
-  }
-
-  /**
-   * Writes the page with explanations and a message diagram.
-   *
    * @param around the messages around a violation; null for none
    */
-  public static void write(
+  public static String of(
       RunFolder folder,
       SeriesFile.Content series,
       Path file,
       Map<String, List<String>> whys,
-      @Nullable SpaceTime around)
-      throws IOException {
-    Files.writeString(file, new RunPage(folder, series, file, whys, around).text());
+      @Nullable SpaceTime around) {
+    return new RunPage(folder, series, file, whys, around).text();
   }
 
   private String text() {

@@ -14,9 +14,6 @@ import dev.cascade.study.sweep.Point;
 import dev.cascade.study.sweep.Sweep;
 import dev.cascade.study.sweep.SweptValue;
 import dev.cascade.study.sweep.Votes;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -43,9 +40,9 @@ public final class SweepPage {
     this.sweep = sweep;
   }
 
-  /** Writes the page of a sweep with at least one point. */
-  public static void write(Sweep sweep, Path file) throws IOException {
-    Files.writeString(file, new SweepPage(sweep).text());
+  /** Returns the page of a sweep with at least one point. */
+  public static String of(Sweep sweep) {
+    return new SweepPage(sweep).text();
   }
 
   private String text() {

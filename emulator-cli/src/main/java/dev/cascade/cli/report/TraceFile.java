@@ -5,15 +5,15 @@ import dev.cascade.engine.RequestSpan;
 import dev.cascade.property.Stretch;
 import dev.cascade.run.JournalEntry;
 import dev.cascade.run.RunResult;
+import dev.cascade.run.WholeFiles;
 import dev.cascade.run.folder.RunFolder;
 import dev.cascade.run.folder.SideBySide;
 import dev.cascade.run.result.PropertyReport;
 import dev.cascade.run.result.Results;
 import dev.cascade.run.result.RunJson;
-import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -41,21 +41,17 @@ public final class TraceFile {
     this.json = json;
   }
 
-  /**
-   * Creates the file immediately, so that it appears in the run folder's listing.
-   *
-   * @return the task that writes its content
-   */
-  public static SideBySide.Writing begin(RunFolder folder, RunResult.Requests requests)
-      throws IOException {
-    OutputStream file = Files.newOutputStream(folder.path().resolve(FILE));
-    return () -> {
-      try (file;
-          OutputStream out = new GZIPOutputStream(new BufferedOutputStream(file));
-          JsonGenerator json = RunJson.MAPPER.getFactory().createGenerator(out)) {
-        new TraceFile(json).write(folder.journal(), folder.results(), requests);
-      }
-    };
+  /** Starts writing the file of an unfinished folder, in the background. */
+  public static void begin(RunFolder folder, RunResult.Requests requests, SideBySide background) {
+    WholeFiles.Bytes content =
+        file -> {
+          try (OutputStream out = new GZIPOutputStream(file);
+              JsonGenerator json = RunJson.MAPPER.getFactory().createGenerator(out)) {
+            new TraceFile(json).write(folder.journal(), folder.results(), requests);
+          }
+        };
+    Path path = folder.path().resolve(FILE);
+    background.begin(path, new WholeFiles(WholeFiles.OTHER_OUT).addBytes(path, content));
   }
 
   private void write(List<JournalEntry> journal, Results results, RunResult.Requests requests)

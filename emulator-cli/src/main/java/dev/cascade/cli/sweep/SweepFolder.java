@@ -1,15 +1,14 @@
 package dev.cascade.cli.sweep;
 
-import dev.cascade.cli.UsageException;
 import dev.cascade.cli.report.SweepPage;
-import dev.cascade.run.folder.RunFolderWriter;
+import dev.cascade.run.WholeFiles;
+import dev.cascade.run.WriteException;
+import dev.cascade.run.folder.StudyFolder;
 import dev.cascade.run.result.RunJson;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.study.sweep.Sweep;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import org.jspecify.annotations.Nullable;
 
 /** The folder of a sweep. It is created with the first run, and its CSV file grows run by run. */
@@ -18,7 +17,8 @@ public final class SweepFolder {
 
   private final Path runs;
   private final Scenario scenario;
-  private @Nullable Path path;
+  private @Nullable StudyFolder folder;
+  private boolean isGrowing = true;
 
   public SweepFolder(Path runs, Scenario scenario) {
     this.runs = runs;
@@ -27,44 +27,47 @@ public final class SweepFolder {
 
   /** The folder; null if no run has finished. */
   public @Nullable Path path() {
-    return path;
+    return folder == null ? null : folder.path();
   }
 
-  /** Appends the lines of a sweep of one run. */
+  /** Appends the lines of a sweep of one run, until a write fails. */
   public void append(Sweep run) {
     try {
-      if (path == null) {
-        path = RunFolderWriter.beside(runs, scenario, "sweep");
-        Files.writeString(path.resolve("scenario.yaml"), scenario.merged());
-        Files.writeString(path.resolve(CSV), SweepFiles.csvHeading(run));
+      if (folder == null) {
+        folder = StudyFolder.reserve(runs, scenario, "sweep");
+        folder.write(scenarioAndCsv(folder.path(), run));
+      } else if (isGrowing) {
+        WholeFiles.append(folder.path().resolve(CSV), SweepFiles.csvLines(run));
       }
-      Files.writeString(path.resolve(CSV), SweepFiles.csvLines(run), StandardOpenOption.APPEND);
-    } catch (IOException failed) {
-      throw unwritable();
+    } catch (IOException | WriteException failed) {
+      isGrowing = false; // the sweep goes on: finish writes all files again, and reports errors
     }
   }
 
-  /** Writes the whole sweep, its CSV sorted by level; returns its page, or null if it has none. */
+  /**
+   * Writes the whole sweep, its CSV sorted by level.
+   *
+   * @return its page; null if it has none
+   * @throws WriteException if the files cannot be written
+   */
   public @Nullable Path finish(Sweep sweep, boolean withPage) {
-    if (path == null) {
+    if (folder == null) {
       return null;
     }
-    try {
-      Files.writeString(
-          path.resolve("sweep.json"), RunJson.text(SweepFiles.json(sweep, path.toString())));
-      Files.writeString(
-          path.resolve(CSV), SweepFiles.csvHeading(sweep) + SweepFiles.csvLines(sweep));
-      Path page = withPage ? path.resolve(SweepPage.FILE) : null;
-      if (page != null) {
-        SweepPage.write(sweep, page);
-      }
-      return page;
-    } catch (IOException failed) {
-      throw unwritable();
+    Path path = folder.path();
+    WholeFiles files = scenarioAndCsv(path, sweep);
+    files.add(path.resolve("sweep.json"), RunJson.text(SweepFiles.json(sweep, path.toString())));
+    Path page = withPage ? path.resolve(SweepPage.FILE) : null;
+    if (page != null) {
+      files.add(page, SweepPage.of(sweep));
     }
+    folder.write(files);
+    return page;
   }
 
-  private UsageException unwritable() {
-    return new UsageException("The folder (%s) cannot be written.".formatted(path));
+  private WholeFiles scenarioAndCsv(Path path, Sweep sweep) {
+    return new WholeFiles(WholeFiles.OTHER_OUT)
+        .add(path.resolve("scenario.yaml"), scenario.merged())
+        .add(path.resolve(CSV), SweepFiles.csvHeading(sweep) + SweepFiles.csvLines(sweep));
   }
 }

@@ -6,7 +6,6 @@ import static dev.cascade.cli.audit.SampleAudits.crash;
 import static dev.cascade.cli.audit.SampleAudits.finding;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.cascade.cli.text.Paint;
 import dev.cascade.study.audit.AuditReport.Row;
 import dev.cascade.study.audit.Harm;
 import dev.cascade.study.audit.Kind;
@@ -38,7 +37,7 @@ class AuditFolderTest {
   }
 
   private String written(String file) throws IOException {
-    folder().write();
+    folder().files().write();
     return Files.readString(path.resolve(file));
   }
 
@@ -48,7 +47,7 @@ class AuditFolderTest {
 
   /** Each test case as its name and the name of its result's element. */
   private List<String> testCases() throws Exception {
-    folder().write();
+    folder().files().write();
     NodeList cases =
         DocumentBuilderFactory.newInstance()
             .newDocumentBuilder()
@@ -73,19 +72,33 @@ class AuditFolderTest {
 
   @Test
   void jsonAndTerminalNameTheFiles() {
-    folder().write();
+    folder().files().write();
 
     for (String key : List.of("page", "markdown", "junit")) {
       assertThat(Path.of(folder().json().path(key).asText())).isNotEmptyFile();
     }
-    assertThat(AuditText.of(folder(), new Paint(false), false))
+    assertThat(AuditText.places(folder()))
         .endsWith("  report     " + path.resolve("audit.html") + "\n");
   }
 
   @Test
   void pageLinksOnlyFilesThatExist() throws IOException {
     compareWithBaseline();
-    Files.writeString(path.resolve("finding-2.chaos.yaml"), "");
+    audit.systemText =
+        """
+        apiVersion: cascade/v1alpha1
+        kind: Scenario
+        metadata:
+          name: shop
+          workloads: {cart: {object: deployment/cart, selector: app=cart, container: cart}}
+        spec:
+          duration: 1m
+          configuration: {any: {threads: 1, queue: {capacity: 1}, endpoints: [{path: /}]}}
+          topology:
+            - {name: db, model: service, config: $(any)}
+            - {name: cart, model: service, config: $(any)}
+            - {name: ads, model: service, config: $(any)}
+        """;
 
     assertThat(matches(written("audit.html"), "<a href=\"([^#\"]+)\""))
         .contains("finding-1.yaml", "remedy-3.yaml", "finding-2.chaos.yaml", "audit.md")

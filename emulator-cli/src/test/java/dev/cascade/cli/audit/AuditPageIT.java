@@ -40,7 +40,7 @@ class AuditPageIT {
 
   private static URI open(SampleAudits audit, int width) throws IOException {
     Path path = Files.createTempDirectory(folder, "audit");
-    new AuditFolder(path, audit.report()).write();
+    new AuditFolder(path, audit.report()).files().write();
     URI page = path.resolve(AuditFolder.PAGE).toUri();
     browser.size(width, 800);
     browser.open(page);

@@ -248,7 +248,7 @@ class ChaosMeshTest {
             new Row("", List.of(trigger("crash", "db", null)), Kind.SPREADS, List.of(), 1));
     AuditFolder folder = new AuditFolder(path, audit.report());
 
-    folder.write();
+    folder.files().write();
 
     JsonNode findings = folder.json().get("findings");
     assertThat(Files.readString(Path.of(findings.at("/0/chaosMesh").asText())))

@@ -1,11 +1,12 @@
 package dev.cascade.run.folder;
 
-import static dev.cascade.run.folder.RunFolderException.reason;
-
 import dev.cascade.metrics.SeriesFile;
 import dev.cascade.random.Hash64;
 import dev.cascade.run.Checkpoints;
+import dev.cascade.run.IoReason;
 import dev.cascade.run.JournalEntry;
+import dev.cascade.run.WholeFiles;
+import dev.cascade.run.WriteException;
 import dev.cascade.run.result.PropertyReport;
 import dev.cascade.run.result.ResultMapper;
 import dev.cascade.run.result.Results;
@@ -66,6 +67,14 @@ public final class RunFolder {
       whole = whole.resolveSibling(name.substring(0, name.length() - PARTIAL.length()));
     }
     return (whole.startsWith(here) ? here.relativize(whole) : whole).toString();
+  }
+
+  /** The names of its files, without hidden ones such as those that are being written. */
+  public List<String> fileNames() {
+    return RunFolders.content(path).stream()
+        .map(file -> String.valueOf(file.getFileName()))
+        .filter(name -> !name.startsWith("."))
+        .toList();
   }
 
   /** The content of {@code run.json}. */
@@ -203,7 +212,8 @@ public final class RunFolder {
    * Writes metrics.csv and metrics.om anew, as the run did or would have done.
    *
    * @return the paths of the files
-   * @throws RunFolderException if the series cannot be read or the files not be written
+   * @throws RunFolderException if the series cannot be read
+   * @throws WriteException if the files cannot be written; the earlier ones stay
    */
   public List<Path> export() {
     return export(MetricFile.START);
@@ -228,19 +238,14 @@ public final class RunFolder {
    */
   public List<Path> export(Instant start) {
     SeriesFile.Content series = series();
+    WholeFiles tables = new WholeFiles(WholeFiles.COPY_RUN);
     List<Path> files = new ArrayList<>();
     for (MetricFile table : MetricFile.values()) {
       Path file = path.resolve(table.fileName);
-      try {
-        table.replace(file, series, start);
-      } catch (IOException failed) {
-        throw new RunFolderException(
-            "The file (%s) cannot be written: %s. Maybe copy the run's folder to another place?"
-                .formatted(file, reason(failed)),
-            failed);
-      }
+      tables.addText(file, out -> table.write(series, start, out));
       files.add(file);
     }
+    tables.write();
     return files;
   }
 
@@ -259,7 +264,7 @@ public final class RunFolder {
     } catch (IOException | RuntimeException broken) {
       throw new RunFolderException(
           "The file (%s) cannot be read: %s. It may have been cut off.%s"
-              .formatted(file, reason(broken), repeat(name)),
+              .formatted(file, IoReason.of(broken), repeat(name)),
           broken);
     }
   }

@@ -1,7 +1,5 @@
 package dev.cascade.run.folder;
 
-import static dev.cascade.run.folder.RunFolderException.unwritable;
-
 import dev.cascade.metrics.LatencyLog;
 import dev.cascade.metrics.SeriesFile;
 import dev.cascade.node.RealClients.Arrival;
@@ -9,22 +7,20 @@ import dev.cascade.run.JournalEntry;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.Snapshot;
 import dev.cascade.run.WallClock;
+import dev.cascade.run.WholeFiles;
+import dev.cascade.run.WriteException;
 import dev.cascade.run.result.Answer;
 import dev.cascade.run.result.ResultMapper;
 import dev.cascade.run.result.Results;
 import dev.cascade.run.result.RunInfo;
 import dev.cascade.run.result.RunJson;
 import dev.cascade.scenario.Scenario;
-import java.io.BufferedOutputStream;
-import java.io.BufferedWriter;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -44,7 +40,7 @@ public final class RunFolderWriter {
    */
   private static final int SNAPSHOT_SPACING = 30;
 
-  private static final DateTimeFormatter TIME =
+  static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss").withZone(ZoneOffset.UTC);
 
   /** Adds files to a run folder after the standard ones. */
@@ -82,7 +78,7 @@ public final class RunFolderWriter {
    *
    * @param runs the folder of all runs
    * @param start wall-clock start time
-   * @throws RunFolderException if no folder can be made there
+   * @throws WriteException if no folder can be made there
    */
   public static RunFolderWriter begin(Path runs, Scenario scenario, Instant start) {
     String name = TIME.format(start) + "-s" + scenario.timing().seed();
@@ -97,9 +93,9 @@ public final class RunFolderWriter {
       Path whole = parent.resolve(taken.substring(0, taken.length() - RunFolder.PARTIAL.length()));
       RunFolderWriter begun = new RunFolderWriter(scenario, start, partial, whole);
       try {
-        Files.writeString(partial.resolve("scenario.yaml"), scenario.merged());
+        files().add(partial.resolve("scenario.yaml"), scenario.merged()).write();
         link(partial, "current");
-      } catch (IOException full) {
+      } catch (WriteException full) {
         begun.discard();
         throw full;
       }
@@ -126,31 +122,6 @@ public final class RunFolderWriter {
   }
 
   /**
-   * Creates a folder next to a scenario's runs for results that span many runs: {@code
-   * <scenario>/<time>-<kind>}.
-   *
-   * @param runs the folder of all runs
-   * @param kind the kind of analysis, such as {@code sweep}
-   * @throws RunFolderException if no folder can be made there
-   */
-  public static Path beside(Path runs, Scenario scenario, String kind) {
-    String name = TIME.format(WallClock.date()) + "-" + kind;
-    Path parent = runs.resolve(scenario.metadata().name());
-    try {
-      Files.createDirectories(parent);
-      for (int number = 1; ; number++) {
-        try {
-          return Files.createDirectory(parent.resolve(number == 1 ? name : name + "." + number));
-        } catch (FileAlreadyExistsException taken) {
-          // name taken within the same second: try the next number
-        }
-      }
-    } catch (IOException failed) {
-      throw unwritable(parent, failed);
-    }
-  }
-
-  /**
    * Says whether to write metrics.csv and metrics.om, which {@link RunFolder#export} can make
    * later.
    */
@@ -169,7 +140,7 @@ public final class RunFolderWriter {
    * writing would exceed its share of the run's time.
    *
    * @param command the command that reproduces the run
-   * @throws RunFolderException if it cannot be written
+   * @throws WriteException if it cannot be written
    */
   public void keep(Snapshot snapshot, String command) {
     Duration begun = clock.elapsed();
@@ -188,7 +159,7 @@ public final class RunFolderWriter {
    * Writes the run's files and renames the folder to its final name.
    *
    * @param command the command that reproduces the run
-   * @throws RunFolderException if it cannot be written; the partial folder is then deleted
+   * @throws WriteException if it cannot be written; the partial folder is then deleted
    */
   public RunFolder finish(RunResult result, Answer answer, String command) {
     return finish(result, answer, command, More.NONE);
@@ -204,12 +175,15 @@ public final class RunFolderWriter {
       write(result, answer, command);
       RuntimeException defect = defectOf(more);
       others.await();
-      Files.move(partial, whole, StandardCopyOption.ATOMIC_MOVE);
+      WholeFiles.renameFolder(partial, whole);
       link(whole, "latest");
       link(whole, "current");
       if (defect != null) {
         throw defect;
       }
+    } catch (WriteException failed) {
+      discard();
+      throw failed;
     } catch (UncheckedIOException failed) {
       discard();
       throw unwritable(whole, Objects.requireNonNull(failed.getCause()));
@@ -230,12 +204,14 @@ public final class RunFolderWriter {
       return null;
     } catch (UncheckedIOException unwritten) {
       throw unwritten.getCause();
+    } catch (WriteException unwritten) {
+      throw unwritten;
     } catch (RuntimeException defect) {
       return defect;
     }
   }
 
-  /** Removes the folder: there is no run to be kept. */
+  /** Removes the folder, as far as it can: there is no run to be kept. */
   public void discard() {
     others.end();
     try {
@@ -246,78 +222,67 @@ public final class RunFolderWriter {
       Path current = partial.resolveSibling("current");
       if (Files.isSymbolicLink(current) && !Files.exists(current)) {
         Files.delete(current);
+        Path latest = partial.resolveSibling("latest");
+        if (Files.isSymbolicLink(latest)) {
+          link(latest.resolveSibling(Files.readSymbolicLink(latest)), "current");
+        }
       }
       Path parent = partial.resolve("..").normalize();
       if (RunFolders.content(parent).isEmpty()) {
         Files.deleteIfExists(parent);
       }
-    } catch (IOException failed) {
-      throw unwritable(partial, failed);
+    } catch (IOException | WriteException | RunFolderException left) {
+      // The failure that led here is the one to report, and the name says that it is partial.
     }
   }
 
-  private void write(RunResult result, Answer answer, String command) throws IOException {
+  private void write(RunResult result, Answer answer, String command) {
     RunResult.Recording recording = result.recording();
     if (withTables) {
       SeriesFile.Content series = new SeriesFile.Content(recording.series(), recording.metrics());
       for (MetricFile table : MetricFile.values()) {
-        BufferedWriter out = writer(table.fileName);
+        Path file = partial.resolve(table.fileName);
         others.begin(
-            () -> {
-              try (out) {
-                table.write(series, MetricFile.START, out);
-              }
-            });
+            file, files().addText(file, out -> table.write(series, MetricFile.START, out)));
       }
     }
-    OutputStream latencies = stream("latency.hlog");
+    Path latencies = partial.resolve("latency.hlog");
     others.begin(
-        () -> {
-          try (latencies) {
-            LatencyLog.write(recording.series(), latencies);
+        latencies, files().addBytes(latencies, out -> LatencyLog.write(recording.series(), out)));
+    WholeFiles files = files();
+    files.add(
+        partial.resolve("results.json"),
+        RunJson.text(ResultMapper.tree(Results.of(result, answer))));
+    files.addText(
+        partial.resolve("journal.jsonl"),
+        out -> {
+          for (JournalEntry entry : recording.journal()) {
+            out.write(RunJson.line(RunJson.journal(entry)));
           }
         });
-    text("results.json", RunJson.text(ResultMapper.tree(Results.of(result, answer))));
-    try (BufferedWriter out = writer("journal.jsonl")) {
-      for (JournalEntry entry : recording.journal()) {
-        out.write(RunJson.line(RunJson.journal(entry)));
-      }
-    }
-    try (OutputStream out = stream("series.bin")) {
-      SeriesFile.write(recording.series(), recording.metrics(), out);
-    }
-    try (OutputStream out = stream("histories.bin")) {
-      recording.checkpoints().write(out);
-    }
+    files.addBytes(
+        partial.resolve("series.bin"),
+        out -> SeriesFile.write(recording.series(), recording.metrics(), out));
+    files.addBytes(partial.resolve("histories.bin"), recording.checkpoints()::write);
     List<Arrival> arrivals = result.scenario().arrivals();
     if (arrivals != null) {
-      try (BufferedWriter out = writer(ArrivalsFile.NAME)) {
-        ArrivalsFile.write(arrivals, out);
-      }
+      files.addText(partial.resolve(ArrivalsFile.NAME), out -> ArrivalsFile.write(arrivals, out));
     }
-    text("cascade.log", RunLog.of(result));
-    text(JunitXml.FILE, JunitXml.of(result));
-    text(
-        "run.json",
-        RunJson.text(
-            ResultMapper.tree(
-                RunInfo.of(
-                    result,
-                    RunFolder.hash(scenario.merged().getBytes(StandardCharsets.UTF_8)),
-                    start,
-                    command))));
+    files.add(partial.resolve("cascade.log"), RunLog.of(result));
+    files.add(partial.resolve(JunitXml.FILE), JunitXml.of(result));
+    String hash = RunFolder.hash(scenario.merged().getBytes(StandardCharsets.UTF_8));
+    files.add(
+        partial.resolve("run.json"),
+        RunJson.text(ResultMapper.tree(RunInfo.of(result, hash, start, command))));
+    files.write();
   }
 
-  private void text(String name, String text) throws IOException {
-    Files.writeString(partial.resolve(name), text);
+  private static WholeFiles files() {
+    return new WholeFiles(WholeFiles.OTHER_OUT);
   }
 
-  private BufferedWriter writer(String name) throws IOException {
-    return Files.newBufferedWriter(partial.resolve(name), StandardCharsets.UTF_8);
-  }
-
-  private OutputStream stream(String name) throws IOException {
-    return new BufferedOutputStream(Files.newOutputStream(partial.resolve(name)));
+  private static WriteException unwritable(Path folder, IOException failed) {
+    return new WriteException("folder", folder, failed, WholeFiles.OTHER_OUT);
   }
 
   private static Path unused(Path parent, String name) throws IOException {
@@ -336,16 +301,7 @@ public final class RunFolderWriter {
     }
   }
 
-  /** Points a sibling symlink at the folder; does nothing if symlinks are unsupported. */
-  private static void link(Path folder, String name) throws IOException {
-    Path link = folder.resolveSibling(name);
-    Path fresh = folder.resolveSibling("." + name + "-" + folder.getFileName());
-    try {
-      Files.deleteIfExists(fresh);
-      Files.createSymbolicLink(fresh, folder.getFileName());
-      Files.move(fresh, link, StandardCopyOption.ATOMIC_MOVE);
-    } catch (UnsupportedOperationException noLinks) {
-      // the timestamp in the folder's name still identifies the latest run
-    }
+  private static void link(Path folder, String name) {
+    WholeFiles.link(folder.resolveSibling(name), folder, WholeFiles.OTHER_OUT);
   }
 }

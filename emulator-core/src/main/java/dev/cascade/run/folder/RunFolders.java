@@ -1,7 +1,6 @@
 package dev.cascade.run.folder;
 
-import static dev.cascade.run.folder.RunFolderException.reason;
-
+import dev.cascade.run.IoReason;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -28,7 +27,8 @@ public final class RunFolders {
             return RunFolder.at(folder.toRealPath());
           } catch (IOException failed) {
             throw new RunFolderException(
-                "The folder (%s) cannot be read: %s.".formatted(folder, reason(failed)), failed);
+                "The folder (%s) cannot be read: %s.".formatted(folder, IoReason.of(failed)),
+                failed);
           }
         }
       }
@@ -65,7 +65,7 @@ public final class RunFolders {
       return List.of();
     } catch (IOException failed) {
       throw new RunFolderException(
-          "The folder (%s) cannot be read: %s.".formatted(folder, reason(failed)), failed);
+          "The folder (%s) cannot be read: %s.".formatted(folder, IoReason.of(failed)), failed);
     }
   }
 }

@@ -1,7 +1,9 @@
 package dev.cascade.run.folder;
 
+import dev.cascade.run.WholeFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -28,6 +30,15 @@ public final class SideBySide {
                 throw new UncheckedIOException(failed);
               }
             }));
+  }
+
+  /**
+   * Starts writing a file of an unfinished folder. It is there at once, empty, for the page that
+   * lists the folder.
+   */
+  public void begin(Path file, WholeFiles content) {
+    new WholeFiles(WholeFiles.OTHER_OUT).add(file, "").write();
+    begin(content::write);
   }
 
   /** Waits for the writes in order and rethrows the first failure. */

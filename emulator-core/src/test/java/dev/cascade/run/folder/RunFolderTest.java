@@ -9,6 +9,7 @@ import dev.cascade.run.Emulation;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.Stage;
 import dev.cascade.run.Verdict;
+import dev.cascade.run.WriteException;
 import dev.cascade.run.result.ResultMapper;
 import dev.cascade.run.result.RunJson;
 import dev.cascade.scenario.Scenario;
@@ -214,7 +215,7 @@ class RunFolderTest {
                         throw new UncheckedIOException(full);
                       }
                     }))
-        .isInstanceOf(RunFolderException.class)
+        .isInstanceOf(WriteException.class)
         .hasMessageContaining(begun.path().toString())
         .hasMessageContaining("No space left on device");
     assertThat(runs).isEmptyDirectory();
@@ -227,6 +228,30 @@ class RunFolderTest {
     try (var files = Files.list(runs)) {
       assertThat(files).isEmpty();
     }
+  }
+
+  @Test
+  void discardedRunLeavesTheLinksToTheRunBefore() throws IOException {
+    Path before = keep(Stage.run(FILE)).path().toRealPath();
+
+    RunFolderWriter.begin(runs, FILE.scenario(), START).discard();
+
+    assertThat(before.resolveSibling("current").toRealPath()).isEqualTo(before);
+    assertThat(before.resolveSibling("latest").toRealPath()).isEqualTo(before);
+  }
+
+  /** Tools that copy folders, such as those for a build's artifacts, turn links into folders. */
+  @Test
+  void linkThatCannotBeReplacedIsNamedAndTheRunStays() throws IOException {
+    Path latest = Files.createDirectories(runs.resolve("stage/latest"));
+    Files.writeString(latest.resolve("notes"), "");
+
+    assertThatThrownBy(() -> keep(Stage.run(FILE)))
+        .isInstanceOf(WriteException.class)
+        .hasMessageContaining("The link (%s)", latest);
+    assertThat(RunFolders.content(runs.resolve("stage")))
+        .extracting(path -> path.getFileName().toString())
+        .containsExactly("20250102T030405-s3", "latest");
   }
 
   @Test
@@ -257,7 +282,7 @@ class RunFolderTest {
     Path file = Files.writeString(runs.resolve("file"), "");
 
     assertThatThrownBy(() -> RunFolderWriter.begin(file, FILE.scenario(), START))
-        .isInstanceOf(RunFolderException.class)
+        .isInstanceOf(WriteException.class)
         .hasMessageContaining(file.toString())
         .hasMessageContaining("Maybe choose another with --out");
   }
