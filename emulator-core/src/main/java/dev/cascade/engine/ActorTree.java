@@ -28,6 +28,8 @@ final class ActorTree {
           .withFallback(ConfigFactory.defaultReference())
           .resolve();
 
+  private static final PekkoClassLoader LOADER = new PekkoClassLoader();
+
   private final Shard shard;
   private final ActorSystem<GuardianCommand> system;
   private final Map<String, ActorRef<HostCommand>> hosts = new LinkedHashMap<>();
@@ -38,7 +40,9 @@ final class ActorTree {
         ActorSystem.create(
             Behaviors.setup(context -> new Guardian(context)),
             "cascade",
-            ActorSystemSetup.create(BootstrapSetup.create(CONFIG), new ShardSetup(shard)));
+            ActorSystemSetup.create(
+                BootstrapSetup.create(CONFIG).withClassloader(LOADER), new ShardSetup(shard)));
+    LOADER.hideManifests();
     Receptionist.get(system); // create it now, or the first actor to use it would go unnoticed
     PekkoReports.listen(shard, Adapter.toClassic(system));
   }

@@ -114,7 +114,7 @@ final class ExpressionCompiler {
   }
 
   private CelExpr parse() {
-    CelValidationResult result = Language.INSTANCE.cel().compile(Percentages.asNumbers(text));
+    CelValidationResult result = Language.INSTANCE.compile(Percentages.asNumbers(text));
     try {
       tree = result.getAst();
       return tree.getExpr();

@@ -2,6 +2,7 @@ package dev.cascade.property.language;
 
 import dev.cel.common.CelFunctionDecl;
 import dev.cel.common.CelOverloadDecl;
+import dev.cel.common.CelValidationResult;
 import dev.cel.common.types.CelType;
 import dev.cel.common.types.SimpleType;
 import dev.cel.compiler.CelCompiler;
@@ -23,11 +24,20 @@ public final class Language {
   private static final CelType DOUBLE = SimpleType.DOUBLE;
   private static final CelType INT = SimpleType.INT;
 
+  /** Compiled texts that are kept: more than a large scenario has, at a few kB each. */
+  private static final int KEPT_MAX = 500;
+
+  /** Longer texts are rare and their trees large, so they are not kept. */
+  private static final int KEPT_LENGTH_MAX = 500;
+
   private final Map<String, List<CelOverloadDecl>> functions = new LinkedHashMap<>();
 
   public static final Language INSTANCE = new Language();
 
   private final CelCompiler compiler;
+
+  /** Results by text, the least recently used first. */
+  private final Map<String, CelValidationResult> compiled = new LinkedHashMap<>(16, 0.75f, true);
 
   private Language() {
     for (String operator : List.of("_+_", "_-_", "_*_", "_/_", "min", "max", "orElse")) {
@@ -101,9 +111,21 @@ public final class Language {
         .build();
   }
 
-  /** Parses and checks types. */
-  public CelCompiler cel() {
-    return compiler;
+  /**
+   * Parses a text and checks its types. The result depends on the text alone, and every variant and
+   * run of a scenario asks for it again, so the latest results are kept.
+   */
+  public CelValidationResult compile(String text) {
+    if (text.length() > KEPT_LENGTH_MAX) {
+      return compiler.compile(text);
+    }
+    synchronized (compiled) {
+      CelValidationResult result = compiled.computeIfAbsent(text, compiler::compile);
+      if (compiled.size() > KEPT_MAX) {
+        compiled.remove(compiled.keySet().iterator().next());
+      }
+      return result;
+    }
   }
 
   /** The names of the functions, and of operators as CEL calls them. */
