@@ -1,5 +1,7 @@
 package dev.cascade.architecture;
 
+import java.util.IdentityHashMap;
+import java.util.Map;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -39,7 +41,9 @@ record Ban(String what, String wayOut, Predicate<JavaAccess<?>> uses) {
   }
 
   static Predicate<JavaAccess<?>> on(Class<?> owner) {
-    return access -> access.getTargetOwner().isAssignableTo(owner);
+    Map<JavaClass, Boolean> known = new IdentityHashMap<>(); // each answer walks a hierarchy
+    return access ->
+        known.computeIfAbsent(access.getTargetOwner(), type -> type.isAssignableTo(owner));
   }
 
   /** The types that a called method or constructor takes. */

@@ -65,11 +65,14 @@ final class SequentialTest {
 
   Side side() {
     double needed = -Math.log(error);
-    BetaDistribution likely = BetaDistribution.of(hits + 1.0, misses + 1.0);
     double all =
         LogBeta.value(hits + 1.0, misses + 1.0)
             - hits * Math.log(rate)
             - misses * Math.log1p(-rate);
+    if (all - Math.min(Math.log1p(-rate), Math.log(rate)) < needed) {
+      return Side.UNDECIDED; // no probability exceeds 1, and those below are costly
+    }
+    BetaDistribution likely = BetaDistribution.of(hits + 1.0, misses + 1.0);
     if (all + Math.log(likely.survivalProbability(rate)) - Math.log1p(-rate) >= needed) {
       return Side.AT_LEAST;
     }

@@ -1,5 +1,7 @@
 package dev.cascade.engine;
 
+import java.util.LinkedHashSet;
+import java.util.Set;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import dev.cascade.models.cache.CacheConfig;
 import dev.cascade.models.cache.CacheModel;
@@ -201,25 +203,27 @@ final class Samples {
     if (columns.stream().anyMatch(List::isEmpty)) {
       return;
     }
+    Set<Object> distinct = new LinkedHashSet<>();
     for (int round = 0; round < ROUNDS; round++) {
       for (int row = 0; row < rows; row++) {
         @Nullable Object[] values = new Object[columns.size()];
         for (int i = 0; i < values.length; i++) {
           values[i] = columns.get(i).get((row + round * i) % columns.get(i).size());
         }
-        addRecord(found, type, values);
+        addRecord(distinct, type, values);
       }
     }
     Random random = new Random(1);
-    for (int attempt = 0; attempt < ATTEMPTS && found.isEmpty(); attempt++) {
+    for (int attempt = 0; attempt < ATTEMPTS && distinct.isEmpty(); attempt++) {
       addRecord(
-          found,
+          distinct,
           type,
           columns.stream().map(column -> column.get(random.nextInt(column.size()))).toArray());
     }
+    found.addAll(distinct);
   }
 
-  private static void addRecord(List<Object> found, Class<?> type, @Nullable Object[] values) {
+  private static void addRecord(Set<Object> found, Class<?> type, @Nullable Object[] values) {
     Class<?>[] types =
         Arrays.stream(type.getRecordComponents())
             .map(RecordComponent::getType)
@@ -227,10 +231,7 @@ final class Samples {
     try {
       Constructor<?> constructor = type.getDeclaredConstructor(types);
       constructor.setAccessible(true);
-      Object made = call(() -> constructor.newInstance(values));
-      if (!found.contains(made)) {
-        found.add(made);
-      }
+      found.add(call(() -> constructor.newInstance(values)));
     } catch (IllegalArgumentException rejected) {
       // the record checks its components, and these do not fit
     } catch (NoSuchMethodException impossible) {

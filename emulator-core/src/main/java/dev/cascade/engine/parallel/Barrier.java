@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Synchronizes the threads of a run. Windows may be microseconds long, so a thread first spins,
  * then yields; if the others are still missing because another program has their core, it parks
- * until the last one wakes it.
+ * until the last one wakes it. A yield to such a program loses a whole time slice, so after a slow
+ * one the threads do without for a while.
  */
 final class Barrier {
   private static final int SPINS =
@@ -17,11 +18,18 @@ final class Barrier {
 
   private static final int YIELDS = 50; // enough for nine threads on two cores to meet in 20 µs
 
+  /** Linux gives a busy program at least 0.75 ms at a time (kernel/sched/fair.c, 6.6). */
+  private static final long SLOW_YIELD_NANOS = 500_000;
+
+  /** Spreads a lost time slice over so many rounds that it costs each less than a wake-up. */
+  private static final int ROUNDS_WITHOUT_YIELDS = 500;
+
   private final int parties;
   private final int spins;
   private final AtomicInteger arrived = new AtomicInteger();
   private final Queue<Thread> sleepers = new ConcurrentLinkedQueue<>();
   private volatile int generation;
+  private volatile int yieldsFrom; // a generation
   private volatile @Nullable Throwable abandoned;
 
   Barrier(int parties) {
@@ -47,8 +55,12 @@ final class Barrier {
     for (int i = 0; i < spins && generation == mine; i++) {
       Thread.onSpinWait();
     }
-    for (int i = 0; i < YIELDS && generation == mine; i++) {
+    for (int i = 0; i < YIELDS && generation == mine && mine - yieldsFrom >= 0; i++) {
+      long before = System.nanoTime();
       Thread.yield();
+      if (System.nanoTime() - before > SLOW_YIELD_NANOS) {
+        yieldsFrom = mine + ROUNDS_WITHOUT_YIELDS;
+      }
     }
     while (generation == mine) {
       // Check before each park: the thread waking the previous round may dequeue this one too.
