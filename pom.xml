@@ -29,8 +29,10 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
-    <!-- Tiers of tests: profile incidents adds those tagged incident, profile full also those tagged long. -->
+    <!-- Tiers of tests: profile incidents adds those tagged incident and the integration tests, profile full also
+         those tagged long. -->
     <excludedGroups>incident,long</excludedGroups>
+    <skipITs>true</skipITs>
     <!-- Whether tests use their full sizes, and all scenarios and mitigations instead of a sample. -->
     <cascade.full>false</cascade.full>
     <!-- Seeds for each claim that depends on chance. -->
@@ -39,7 +41,13 @@
     <!-- Options of the JVMs that run tests: the launcher's collector, as emulations are slower with G1.
          Tests of the first tier end before the optimizing compiler pays, and both cores are busy. -->
     <test.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.jit>
-    <test.jvm>-XX:+UseParallelGC ${test.jit}</test.jvm>
+    <!-- In the later tiers it pays. Each model undoes the engine's compiled code, so it inlines less and starts later
+         than usual, as in the launcher: a third less CPU time for short scenarios. -->
+    <test.jit.optimizing>-XX:MaxInlineLevel=7 -XX:FreqInlineSize=120 -XX:InlineSmallCode=800 -XX:Tier4InvocationThreshold=30000 -XX:Tier4MinInvocationThreshold=3600 -XX:Tier4CompileThreshold=90000 -XX:Tier4BackEdgeThreshold=240000</test.jit.optimizing>
+    <test.pages></test.pages>
+    <test.jvm>-XX:+UseParallelGC ${test.pages} ${test.jit}</test.jvm>
+    <!-- Options of the JVMs that these tests start, which live for seconds. -->
+    <test.child.jvm>-XX:TieredStopAtLevel=1</test.child.jvm>
     <!-- Two JVMs, each with the next class: most tests keep one core busy. -->
     <test.forks>2</test.forks>
 
@@ -89,14 +97,16 @@
     <!-- Lint: categories that this JDK's javac knows beside those that all have; see profile jdk-21-and-later. -->
     <lint.more></lint.more>
 
-    <!-- Error Prone and NullAway: two thirds of the time that compiling takes; profile unchecked leaves them out. -->
-    <checks>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:TreatGeneratedAsUnannotated=true -XepExcludedPaths:.*/generated-sources/.*</checks>
-    <!-- The same for tests; profile incidents sets it, so that it costs mvn verify no time. -->
+    <!-- Error Prone and NullAway triple the time that compiling takes; the profiles incidents and full switch them on. -->
+    <error-prone.main>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:TreatGeneratedAsUnannotated=true -XepExcludedPaths:.*/generated-sources/.*</error-prone.main>
+    <error-prone.tests>-Xplugin:ErrorProne -XepDisableAllWarnings -XepCompilingTestOnlyCode</error-prone.tests>
+    <checks>-XDchecks=none</checks>
     <test.checks>-XDchecks=none</test.checks>
 
     <!-- The build formats for you; profile ci checks instead, profile quickly does neither. -->
     <spotless.apply.skip>false</spotless.apply.skip>
     <spotless.check.skip>true</spotless.check.skip>
+    <format.since>NONE</format.since>
 
     <!-- The zip is for those who package; the launcher, which builds with profile quickly, needs none. -->
     <distribution.skip>false</distribution.skip>
@@ -432,7 +442,12 @@
           <version>3.6.1</version>
           <configuration>
             <forkCount>${test.forks}</forkCount>
+            <!-- The same order everywhere. The longest classes sort early, so that both JVMs end together. -->
+            <runOrder>alphabetical</runOrder>
             <argLine>${test.jvm}</argLine>
+            <environmentVariables>
+              <CASCADE_JAVA_OPTS>${test.child.jvm}</CASCADE_JAVA_OPTS>
+            </environmentVariables>
             <systemPropertyVariables>
               <cascade.full>${cascade.full}</cascade.full>
               <cascade.seeds>${cascade.seeds}</cascade.seeds>
@@ -445,6 +460,9 @@
           <version>3.6.1</version>
           <configuration>
             <argLine>${test.jvm}</argLine>
+            <environmentVariables>
+              <CASCADE_JAVA_OPTS>${test.child.jvm}</CASCADE_JAVA_OPTS>
+            </environmentVariables>
             <systemPropertyVariables>
               <cascade.full>${cascade.full}</cascade.full>
               <cascade.seeds>${cascade.seeds}</cascade.seeds>
@@ -465,6 +483,7 @@
           <artifactId>spotless-maven-plugin</artifactId>
           <version>3.11.0</version>
           <configuration>
+            <ratchetFrom>${format.since}</ratchetFrom>
             <java>
               <includes>
                 <include>src/*/java/**/*.java</include>
@@ -544,6 +563,19 @@
   </build>
 
   <profiles>
+    <!-- In a clone, only files that differ from its origin are formatted: CI has checked the others. -->
+    <profile>
+      <id>clone</id>
+      <activation>
+        <file>
+          <exists>${maven.multiModuleProjectDirectory}/.git/refs/remotes/origin/HEAD</exists>
+        </file>
+      </activation>
+      <properties>
+        <format.since>origin/HEAD</format.since>
+      </properties>
+    </profile>
+
     <!-- Where the sources are somebody else's to judge: check the format, change nothing. -->
     <profile>
       <id>ci</id>
@@ -555,16 +587,32 @@
       <properties>
         <spotless.apply.skip>true</spotless.apply.skip>
         <spotless.check.skip>false</spotless.check.skip>
+        <format.since>NONE</format.since>
       </properties>
     </profile>
 
-    <!-- The tier of .ci/run: adds whole scenarios and incidents, large samples, and clusters of JVMs. -->
+    <!-- mvn test -Dtest=…: a test that is named runs even if it belongs to the tier of .ci/run. -->
+    <profile>
+      <id>named-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <excludedGroups>long</excludedGroups>
+      </properties>
+    </profile>
+
+    <!-- The tier of .ci/run: adds Error Prone, whole scenarios and incidents, large samples, and integration tests. -->
     <profile>
       <id>incidents</id>
       <properties>
         <excludedGroups>long</excludedGroups>
-        <test.jit></test.jit>
-        <test.checks>-Xplugin:ErrorProne -XepDisableAllWarnings -XepCompilingTestOnlyCode</test.checks>
+        <test.jit>${test.jit.optimizing}</test.jit>
+        <skipITs>false</skipITs>
+        <checks>${error-prone.main}</checks>
+        <test.checks>${error-prone.tests}</test.checks>
       </properties>
     </profile>
 
@@ -573,9 +621,24 @@
       <id>full</id>
       <properties>
         <excludedGroups></excludedGroups>
-        <test.jit></test.jit>
+        <test.jit>${test.jit.optimizing}</test.jit>
+        <skipITs>false</skipITs>
+        <checks>${error-prone.main}</checks>
         <cascade.full>true</cascade.full>
         <cascade.seeds>5</cascade.seeds>
+      </properties>
+    </profile>
+
+    <!-- Huge pages, as in the launcher: fewer page faults while a test's heap grows. -->
+    <profile>
+      <id>huge-pages</id>
+      <activation>
+        <file>
+          <exists>/sys/kernel/mm/transparent_hugepage/enabled</exists>
+        </file>
+      </activation>
+      <properties>
+        <test.pages>-XX:+UseTransparentHugePages</test.pages>
       </properties>
     </profile>
 

@@ -7,6 +7,7 @@ import dev.cascade.cli.option.OutputOptions;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,6 +43,7 @@ class AuditTest {
             .toArray(String[]::new));
   }
 
+  @Tag("incident")
   @Test
   void earlierAuditServesAsABaselineThatOnlyANewFindingFails() {
     Cli.Said first = audit(SYSTEM, "-o", "json");

@@ -12,12 +12,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Batches in a JVM of their own: with a small heap, terminated, killed and resumed. */
-@Tag("incident")
 class BatchIT {
   /** Many hosts with little to do: sixty runs do not fit into the heap at once. */
   private static final String WIDE =

@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -66,6 +67,7 @@ class CommandsTest {
     assertThat(Path.of(said.out().strip())).hasBinaryContent(written);
   }
 
+  @Tag("incident")
   @ParameterizedTest
   @ValueSource(strings = {"--runs", "--out"})
   void commandsThatLookAtARunTakeItsPlaceByEitherName(String option) {
@@ -198,6 +200,7 @@ class CommandsTest {
     assertThat(in).isEqualTo(out).isPositive();
   }
 
+  @Tag("incident")
   @ParameterizedTest
   @CsvSource({"1", "2", "3"})
   void resultsDoNotDependOnShards(int shards) throws IOException {

@@ -18,12 +18,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The zip that mvn package makes works wherever it is unpacked. */
-@Tag("incident")
 class DistributionIT {
   private static final Path TARGET = Path.of("target").toAbsolutePath();
 

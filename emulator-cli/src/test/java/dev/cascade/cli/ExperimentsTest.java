@@ -7,6 +7,7 @@ import dev.cascade.run.result.RunJson;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -51,6 +52,7 @@ class ExperimentsTest {
     assertThat(Path.of(page)).content().contains("power-cut", "ordinary day", "<h1>A queue</h1>");
   }
 
+  @Tag("incident")
   @Test
   void whatDeviatesIsOneWithItsReasonAndTheCommandThatRepeatsIt() {
     String other = cli.file("other.yaml", QUESTIONS.replace("quick: violated", "quick: holds"));
@@ -65,6 +67,7 @@ class ExperimentsTest {
         .contains("verdict  not as expected");
   }
 
+  @Tag("incident")
   @Test
   void oneOfThemIsARunLikeAnyOther() {
     Cli.Said said = cli.keeping("run", file, "--experiment", "power-cut", "-q");

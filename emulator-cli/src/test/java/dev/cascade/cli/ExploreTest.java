@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -183,6 +184,7 @@ class ExploreTest {
     assertThat(said.out()).contains("There was nothing to choose");
   }
 
+  @Tag("incident")
   @Test
   void raceShrinksToTheTwoThatRace() throws IOException {
     Path small = folder.resolve("small.yaml");

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -76,6 +77,7 @@ class HandlingTest {
 
   // ---- init
 
+  @Tag("incident")
   @Test
   void initWritesAScenarioThatRunsAsItExpects() {
     Cli.Said said = cli.call("init", "my-shop", "--dir", folder.toString());
@@ -178,6 +180,7 @@ class HandlingTest {
 
   // ---- forms of results
 
+  @Tag("incident")
   @ParameterizedTest
   @ValueSource(
       strings = {

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -143,6 +144,7 @@ class ImportTest {
         .toList();
   }
 
+  @Tag("incident")
   @Test
   void manifestsGiveAHealthyScenarioWithoutSecretsAlsoIfServicesCallEachOther() throws IOException {
     Cli.Said said = importing(file("shop.yaml", MANIFESTS), "-o", "json");
@@ -164,6 +166,7 @@ class ImportTest {
     assertThat(Emulation.of(read(), List.of(), 7).run().verdict()).isEqualTo(Verdict.PASS);
   }
 
+  @Tag("incident")
   @Test
   void tracesMergeWithManifestsUnderOtherNamesAndAreCompared() {
     Cli.Said said = importing(file("shop.yaml", MANIFESTS), traces(300), "-o", "json");

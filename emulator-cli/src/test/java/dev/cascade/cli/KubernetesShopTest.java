@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +24,7 @@ class KubernetesShopTest {
 
   @TempDir private Path folder;
 
+  @Tag("incident")
   @ParameterizedTest(name = "{index}")
   @MethodSource("transcripts")
   void commandPrintsWhatThePageShows(String transcript) {

@@ -13,12 +13,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two JVMs that share many runs print what one prints, even if the other is killed meanwhile. */
-@Tag("incident")
 class ManyRunsIT {
   @TempDir private Path folder;
   private Cli cli;

@@ -7,6 +7,7 @@ import dev.cascade.run.result.RunJson;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,6 +27,7 @@ class OptionsTest {
     return RunJson.MAPPER.readTree(said.out());
   }
 
+  @Tag("incident")
   @Test
   void valuesAreMergedAndSetComesAfterThem() throws IOException {
     String values =
@@ -119,6 +121,7 @@ class OptionsTest {
         .contains("verdict  fail");
   }
 
+  @Tag("incident")
   @Test
   void compareJudgesRatesOverItsSeeds() {
     String rate = "base: {quick: {violatedIn: [%s], confidence: 0.9}}";

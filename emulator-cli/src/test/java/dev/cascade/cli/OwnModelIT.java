@@ -10,12 +10,10 @@ import java.util.List;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The example of docs/extending.md, compiled as a user would, works like a built-in model. */
-@Tag("incident")
 class OwnModelIT {
   private static final Path EXAMPLE =
       Path.of("").toAbsolutePath().getParent().resolve("examples/own-model");

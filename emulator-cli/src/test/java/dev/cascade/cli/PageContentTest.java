@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -75,6 +76,7 @@ class PageContentTest {
     assertThat(links).allSatisfy(id -> assertThat(page).contains("id=\"" + id + "\""));
   }
 
+  @Tag("incident")
   @Test
   void comparisonBeginsWithRankedBarsAndCurves() throws IOException {
     Cli cli = new Cli(folder);

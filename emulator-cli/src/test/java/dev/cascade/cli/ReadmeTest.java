@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,6 +24,7 @@ class ReadmeTest {
 
   @TempDir private Path folder;
 
+  @Tag("incident")
   @Test
   void outputOfTheFirstCommandIsReal() throws IOException {
     Matcher block = BLOCK.matcher(readme());

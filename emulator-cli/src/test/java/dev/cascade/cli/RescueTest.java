@@ -7,10 +7,12 @@ import dev.cascade.run.result.RunJson;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the output of {@code rescue} for a failed run, and the input that it rejects. */
+@Tag("incident")
 class RescueTest {
   /** A server that is too slow from the first second on, and what would make it faster. */
   private static final String SLOW =

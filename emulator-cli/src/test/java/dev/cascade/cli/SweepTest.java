@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -117,6 +118,7 @@ class SweepTest {
             .replaceFirst("(?s)  mitigations:.*", ""));
   }
 
+  @Tag("incident")
   @Test
   void searchFindsTheCapacityInFewRuns() throws IOException {
     JsonNode sweep =
@@ -209,6 +211,7 @@ class SweepTest {
    * RetryStormScenarioTest derives it: the bad state feeds itself where five times the load is more
    * than 10/s.
    */
+  @Tag("incident")
   @Test
   void retryStormRecoversUpToTwoPerSecond() throws IOException {
     JsonNode sweep =
@@ -231,6 +234,7 @@ class SweepTest {
   /**
    * Without a trigger it stays good at 5/s for hours, tips over at 9.5/s, and is back at 1/s only.
    */
+  @Tag("incident")
   @Test
   void retryStormFallsAtAHigherLoadThanItComesBackAt() throws IOException {
     JsonNode sweep =
@@ -263,6 +267,7 @@ class SweepTest {
     return point.path("measurements").path("attempts_per_second").path("mean").asDouble();
   }
 
+  @Tag("incident")
   @Test
   void timeLimitIsFourAndRunsThatMetItCountForNothing() {
     Cli.Said said =
@@ -336,6 +341,7 @@ class SweepTest {
         .contains("change a verdict", "sensitivity");
   }
 
+  @Tag("incident")
   @Test
   void sensitivityNamesTheVariedValuesInItsCommand() {
     Cli.Said said =

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -114,6 +115,7 @@ class SystemMapTest {
     assertThat(box(page, "web")).contains("a 20● b 20○");
   }
 
+  @Tag("incident")
   @Test
   void arrowsFollowTheTrafficToWhereAnAddressWasMoved() throws IOException {
     Cli cli = new Cli(folder);

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -42,6 +43,7 @@ class TerminalTest {
         arguments.toArray(String[]::new));
   }
 
+  @Tag("incident")
   @Test
   void blockIsDrawnInItsPlaceAndTakenAway() {
     assertThat(run("--speed", "60x")).isZero(); // a minute in a second: drawn a few times
@@ -60,6 +62,7 @@ class TerminalTest {
     assertThat(terminal.screen()).as("nothing is left of it").isBlank();
   }
 
+  @Tag("incident")
   @Test
   void journalStaysAboveTheBlock() {
     assertThat(run("--speed", "60x", "-v")).isZero();

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,7 +18,6 @@ import org.junit.jupiter.api.io.TempDir;
  * The tutorial's JUnit test is a Maven project, which continuous integration builds from the same
  * page.
  */
-@Tag("incident")
 class TutorialIT {
   private static final Path DOCS = Path.of("").toAbsolutePath().getParent().resolve("docs");
   private static final Pattern BLOCK =

@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -53,6 +54,7 @@ class WhyTest {
   }
 
   /** Successful requests need no explanation, even though they change most. */
+  @Tag("incident")
   @Test
   void whyStartsFromRequestsThatFailed() {
     cli.call("init", "shop", "--dir", folder.toString());
@@ -67,6 +69,7 @@ class WhyTest {
   }
 
   /** A crash is not a message, but the health check that detects it is, and leads to the event. */
+  @Tag("incident")
   @Test
   void whyLeadsToAnEventToo() {
     String scenario =
@@ -114,6 +117,7 @@ class WhyTest {
   }
 
   /** The command must name this exact run, not the scenario or its latest run. */
+  @Tag("incident")
   @Test
   void thePageNamesTheCommandThatExplainsItsOwnRun() throws IOException {
     cli.keeping("run", cli.queue(), "-q", "--no-why");
@@ -159,6 +163,7 @@ class WhyTest {
         .contains("--why adds to the report, so it cannot be used with --no-report.");
   }
 
+  @Tag("incident")
   @Test
   void whatWasNotViolatedHasNoWhy() {
     Cli.Said said = cli.keeping("why", "queue", "no-such-property");

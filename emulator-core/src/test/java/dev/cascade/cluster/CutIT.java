@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,7 +20,6 @@ import org.junit.jupiter.api.io.TempDir;
  * Machines that a cable connects, as network namespaces of this test. Needs root and {@code ip}; it
  * is skipped elsewhere.
  */
-@Tag("incident")
 class CutIT {
   private static final Duration START = Duration.ofSeconds(60);
 

@@ -9,6 +9,7 @@ import dev.cascade.node.ProcessSpec;
 import java.time.Duration;
 import java.util.Map;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -52,6 +53,7 @@ class BoundsScenarioTest {
                 }));
   }
 
+  @Tag("incident")
   @Test
   void aProcessHasAsManyConnectionsAsFileDescriptors() {
     World world =

@@ -22,6 +22,7 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -718,6 +719,7 @@ class CrashScenarioTest {
 
   // ---- several failures
 
+  @Tag("incident")
   @Test
   void ofFailuresInOneInstantTheFirstInTheOrderOfEventsIsReported() {
     TreeSet<String> reported = new TreeSet<>();

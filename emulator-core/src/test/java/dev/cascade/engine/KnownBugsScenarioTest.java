@@ -65,6 +65,7 @@ class KnownBugsScenarioTest {
         .isBetween(interval.low(), interval.high());
   }
 
+  @Tag("incident")
   @Test
   void plantedRaceIsFoundByEveryStrategy() {
     Program race = Programs.lostUpdate(2);
@@ -83,6 +84,7 @@ class KnownBugsScenarioTest {
     }
   }
 
+  @Tag("incident")
   @Test
   void whoeverLooksOnChangesNothing() {
     Program program = Programs.diningPhilosophers(3);

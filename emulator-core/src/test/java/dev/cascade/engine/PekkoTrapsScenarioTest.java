@@ -26,6 +26,7 @@ import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.Terminated;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Routers;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -287,6 +288,7 @@ class PekkoTrapsScenarioTest {
   }
 
   /** 12,000 users begin at once, or 12,000 workers report at once: none of them causes another. */
+  @Tag("incident")
   @ParameterizedTest
   @ValueSource(strings = {"timers", "messages", "messages with an echo"})
   void anyNumberOfIndependentTurnsInOneInstantIsFine(String how) {

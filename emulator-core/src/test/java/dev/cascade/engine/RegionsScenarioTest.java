@@ -26,6 +26,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -133,6 +134,7 @@ class RegionsScenarioTest {
     }
   }
 
+  @Tag("incident")
   @ParameterizedTest
   @CsvSource({"NONE", "NEW_HOST", "NO_HOST"})
   void whereHostsAreDoesNotMatter(Surprise surprise) {

@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Under any faults, every message is accounted for at every step, and the history is the same for
  * any number of shards.
  */
+@Tag("incident")
 class TurmoilScenarioTest {
   private static final Duration LONG = Duration.ofSeconds(1);
 
@@ -64,7 +65,6 @@ class TurmoilScenarioTest {
   }
 
   /** Threads stand in for the other JVMs, but all traffic between them is serialized. */
-  @Tag("incident")
   @ParameterizedTest
   @MethodSource("seeds")
   void membersDoNotMatter(long seed) {
@@ -74,7 +74,6 @@ class TurmoilScenarioTest {
   }
 
   /** One of three JVMs is lost at the start, or during a window or an action; then a second one. */
-  @Tag("incident")
   @ParameterizedTest
   @MethodSource("seeds")
   void lossesDoNotMatter(long seed) {

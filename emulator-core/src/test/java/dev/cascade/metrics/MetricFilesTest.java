@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.HistogramLogProcessor;
 import org.HdrHistogram.HistogramLogReader;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -219,6 +220,7 @@ class MetricFilesTest {
   }
 
   /** The library's own processor makes a plot of each series: it must see all of its values. */
+  @Tag("incident")
   @Test
   void hdrHistogramsProcessorSeesEveryDuration(@TempDir Path folder) throws Exception {
     RandomRun run = new RandomRun(5, 700, 1);

@@ -11,6 +11,7 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -157,6 +158,7 @@ class HostileScenarioTest {
   }
 
   /** Cuts, swaps and insertions in a good file lead to a scenario or to problems, nothing else. */
+  @Tag("incident")
   @Test
   void mutilatedFilesNeverCrashTheReader() {
     Random random = new Random(1);

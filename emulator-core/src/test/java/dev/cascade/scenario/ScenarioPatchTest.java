@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -189,6 +190,7 @@ class ScenarioPatchTest {
     }
   }
 
+  @Tag("incident")
   @Test
   void anyPatchGivesAScenarioOrAScenarioException() {
     List<String> starts =

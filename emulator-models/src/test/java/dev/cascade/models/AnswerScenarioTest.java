@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.cascade.analysis.AnswerSearch;
 import dev.cascade.metrics.Readings;
+import dev.cascade.models.world.Slow;
 import dev.cascade.property.Expression;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.MetricVocabulary;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
  * Compares a run's opening summary with numbers measured by expressions. The expressions read
  * different counters than the summary: load failures, not load outcomes.
  */
+@Slow
 class AnswerScenarioTest {
   private static final String FAILED = "http_client_requests_failed";
   private static final String ENDED = "http_client_requests_total";

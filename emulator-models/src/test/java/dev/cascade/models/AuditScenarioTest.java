@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
+import dev.cascade.models.world.Slow;
 import dev.cascade.property.PropertySpec;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.Verdict;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.opentest4j.TestAbortedException;
 
 /** Audits of systems whose weak spots are known. */
+@Slow
 class AuditScenarioTest {
   /** Ten requests a second hold 4 threads as soon as stock takes 0.4 s. */
   private static final String SHOP =

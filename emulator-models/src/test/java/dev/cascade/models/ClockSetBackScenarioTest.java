@@ -2,6 +2,7 @@ package dev.cascade.models;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.cascade.models.world.Slow;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.Ending;
 import dev.cascade.run.RunResult;
@@ -36,6 +37,7 @@ class ClockSetBackScenarioTest {
     assertThat(result.findings().measurements().get("written")).isBetween(1.5, 3.5);
   }
 
+  @Slow
   @ParameterizedTest
   @ValueSource(
       strings = {

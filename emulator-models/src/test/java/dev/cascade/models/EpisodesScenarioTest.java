@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.cascade.analysis.AnswerSearch;
+import dev.cascade.models.world.Slow;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.batch.Runner;
 import dev.cascade.run.result.Answer;
@@ -26,6 +27,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The answer for small systems whose episodes, causes and bottlenecks follow from arithmetic. */
+@Slow
 class EpisodesScenarioTest {
   /** A database that serves 50 requests a second, at 20; nobody calls the wiki. */
   private static final String SHOP =

@@ -2,6 +2,7 @@ package dev.cascade.models;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.cascade.models.world.Slow;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.Jvms;
 import dev.cascade.run.RunListener;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The scenario that gains from cores and JVMs, with fewer agents. */
+@Slow
 class FourDataCentersScenarioTest {
   /** The fastest link across the ocean, less its jitter. */
   private static final Duration WINDOW = Duration.ofMillis(34);

@@ -2,6 +2,7 @@ package dev.cascade.models;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.cascade.models.world.Slow;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.MetricVocabulary;
 import dev.cascade.scenario.ModelCatalog;
@@ -44,6 +45,7 @@ class HandMadeStepScenarioTest {
         Map.of("name", "by-hand", "at", seconds + "s", "action", "restart", "target", target));
   }
 
+  @Slow
   @ParameterizedTest
   @CsvSource({
     "three-services, database, 130, 130",

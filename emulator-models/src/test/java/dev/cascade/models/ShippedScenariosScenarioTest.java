@@ -2,6 +2,7 @@ package dev.cascade.models;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.cascade.models.world.Slow;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.MetricVocabulary;
 import dev.cascade.run.RunOptions;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Every scenario that comes with Cascade, shortened, in each of its variants. */
+@Slow
 class ShippedScenariosScenarioTest {
   static final Path FOLDER = Path.of("..", "config", "scenarios");
 

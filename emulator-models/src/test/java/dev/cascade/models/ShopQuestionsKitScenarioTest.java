@@ -2,6 +2,7 @@ package dev.cascade.models;
 
 import static dev.cascade.testkit.EmulationAssertions.assertThat;
 
+import dev.cascade.models.world.Slow;
 import dev.cascade.run.Emulation;
 import dev.cascade.testkit.EmulationTest;
 import org.junit.jupiter.api.Test;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.Test;
     value = "../config/scenarios/shop-questions.yaml",
     experiment = "cache-restarts",
     set = "duration=4m")
+@Slow
 class ShopQuestionsKitScenarioTest {
   @Test
   void cacheFillsAgainAndNobodyNotices(Emulation emulation) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.cascade.models.world.Slow;
 import dev.cascade.run.result.Answer;
 import dev.cascade.run.result.Episode;
 import dev.cascade.run.result.Episode.End;
@@ -17,6 +18,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 /** The answer where requests hang, and where the system itself prolongs or ends the harm. */
+@Slow
 class StallsAndEndsScenarioTest {
   private static final String OPEN = "executor: constant-arrival-rate, rate: 20/s";
   private static final String CLOSED = "executor: constant-vus, vus: 20, thinkTime: 1s";

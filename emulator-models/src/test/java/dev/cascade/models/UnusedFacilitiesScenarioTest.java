@@ -7,6 +7,7 @@ import dev.cascade.fault.Direction;
 import dev.cascade.fault.Fault;
 import dev.cascade.fault.Target;
 import dev.cascade.metrics.MetricsCsv;
+import dev.cascade.models.world.Slow;
 import dev.cascade.node.Ratio;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.Ending;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
 /** The faults that models declare to be without effect change nothing when they are tried. */
+@Slow
 class UnusedFacilitiesScenarioTest {
 
   /** Between them they have every model. */

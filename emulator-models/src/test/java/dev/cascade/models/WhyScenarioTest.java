@@ -3,6 +3,7 @@ package dev.cascade.models;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.cascade.engine.CauseLog.What;
+import dev.cascade.models.world.Slow;
 import dev.cascade.node.Purpose;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.MetricVocabulary;
@@ -22,6 +23,7 @@ import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
 /** The causes carried by messages explain each shipped incident. */
+@Slow
 class WhyScenarioTest {
   private static Scenario scenario(String name, String duration) {
     ModelCatalog models =

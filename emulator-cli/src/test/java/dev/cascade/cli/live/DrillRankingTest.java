@@ -10,9 +10,11 @@ import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The player can do what the comparison does, and cannot win by keeping users out. */
+@Tag("incident")
 class DrillRankingTest {
   private final Drill drill = new Drill(ServeCommand::ranked);
 

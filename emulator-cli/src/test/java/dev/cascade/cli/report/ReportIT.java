@@ -14,7 +14,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,7 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
  * The pages in a real browser. Without one the tests are skipped, unless {@value #REQUIRED} is set:
  * then that is a failure.
  */
-@Tag("incident")
 class ReportIT {
   private static final String REQUIRED = "CASCADE_BROWSER_REQUIRED";
 

@@ -9,6 +9,7 @@ import dev.cascade.time.Event;
 import dev.cascade.time.EventQueue;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -321,6 +322,7 @@ class CpuTest {
     }
   }
 
+  @Tag("incident")
   @Test
   void aBusyYearLosesNoNanosecond() {
     // Never idle: the clock of service grows to 3e16, where doubles are 4 apart, and starts anew.

@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -48,6 +49,7 @@ class RunnerTest {
         .toList();
   }
 
+  @Tag("incident")
   @ParameterizedTest
   @ValueSource(ints = {0, 1, 4})
   void runsGoSeedBySeedAcrossTheVariants(int threads) {

@@ -7,6 +7,7 @@ import dev.cascade.study.explore.Shrinker.Failing;
 import java.time.Duration;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The shrinker removes irrelevant parts, keeps those that the failure needs, and terminates. */
@@ -153,6 +154,7 @@ class ShrinkerTest {
     assertThat(trial.tried).isEqualTo(5);
   }
 
+  @Tag("incident")
   @Test
   void whatCannotShrinkStays() {
     ReducibleScenario small = shrunk(new Counted(1_000, candidate -> false));

@@ -9,9 +9,11 @@ import dev.cascade.models.world.TestWorld;
 import dev.cascade.node.Purpose;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Monitored hosts, one of which stops answering for a while. */
+@Tag("incident")
 class MonitorScenarioTest {
   private static final Duration SECOND = Duration.ofSeconds(1);
 

@@ -16,6 +16,7 @@ import dev.cascade.models.load.Stage;
 import dev.cascade.models.service.Endpoint;
 import dev.cascade.models.service.ServiceConfig;
 import dev.cascade.models.service.ServiceModel;
+import dev.cascade.models.world.Slow;
 import dev.cascade.models.world.TestWorld;
 import dev.cascade.network.HostSet;
 import dev.cascade.network.LinkFault;
@@ -30,6 +31,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** The replica count follows the load without losing requests. */
+@Slow
 class AutoscalerScenarioTest {
   /** One core, 10 ms of CPU: a replica does 100/s, and is at its target of 50 % with 50/s. */
   private static final ServiceConfig SHOP =

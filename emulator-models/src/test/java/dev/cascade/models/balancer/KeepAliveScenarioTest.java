@@ -13,6 +13,7 @@ import dev.cascade.models.service.Endpoint;
 import dev.cascade.models.service.ServiceConfig;
 import dev.cascade.models.service.ServiceModel;
 import dev.cascade.models.world.Interval;
+import dev.cascade.models.world.Slow;
 import dev.cascade.models.world.TestWorld;
 import dev.cascade.network.LinkProfile;
 import dev.cascade.network.NetworkPlan;
@@ -80,6 +81,7 @@ class KeepAliveScenarioTest {
    * probability w = exp(-r T) (1 - exp(-2 r L)) for Poisson arrivals at the rate r. The request
    * after a failed one has a new connection, and cannot fail: the share p is w (1 - p).
    */
+  @Slow
   @Test
   void aRequestFailsIfItIsSentWithinOneLatencyOfTheServersTimeout() {
     double window = Math.exp(-1) * (1 - Math.exp(-2 * LATENCY));
@@ -97,6 +99,7 @@ class KeepAliveScenarioTest {
   }
 
   /** The same between two services. */
+  @Slow
   @Test
   void aCallFailsIfItIsSentWithinOneLatencyOfTheServersTimeout() {
     double window = Math.exp(-1) * (1 - Math.exp(-2 * LATENCY));

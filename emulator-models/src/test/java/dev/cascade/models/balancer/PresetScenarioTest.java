@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import dev.cascade.analysis.capacity.CapacityPlan;
 import dev.cascade.models.Scenarios;
+import dev.cascade.models.world.Slow;
 import dev.cascade.models.world.Specs;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.result.Resource;
@@ -135,6 +136,7 @@ class PresetScenarioTest {
     }
   }
 
+  @Slow
   @ParameterizedTest
   @CsvSource({"nginx", "haproxy", "envoy"})
   void theAnswerNamesTheLimitOfConnections(String preset) {

@@ -25,6 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Topics under load, and the groups that read them. */
+@Slow
 class BrokerScenarioTest {
   private static final Duration MINUTE = Duration.ofMinutes(1);
 
@@ -85,7 +86,6 @@ class BrokerScenarioTest {
    * load / (1 - load). The way from the broker is 1 ms; a record that finds the reader asleep comes
    * with the answer that waited for it, and one that finds it at work is fetched meanwhile.
    */
-  @Slow
   @ParameterizedTest
   @CsvSource({"true, 0.5", "true, 0.8", "false, 0.7"})
   void aPartitionIsAQueueWithOneServer(boolean constant, double load) {

@@ -193,6 +193,7 @@ class CacheScenarioTest {
     }
   }
 
+  @Slow
   @Test
   void inASingleFlightOneOfEachProcessGoes() {
     try (TestWorld world = stampede(ttl(10).coalescing(Coalescing.SINGLE_FLIGHT), 1)) {
@@ -258,6 +259,7 @@ class CacheScenarioTest {
   }
 
   /** Without one of five servers a fifth of the keys is new to the others, or four fifths are. */
+  @Slow
   @ParameterizedTest
   @CsvSource({"KETAMA, 0.1, 0.3", "MODULA, 0.7, 0.9"})
   void aLostServerCostsItsKeysOrNearlyAll(Distribution distribution, double low, double high) {

@@ -52,6 +52,7 @@ class HitRateTest {
   }
 
   /** All keys are equally likely to be cached: any policy's hit rate is capacity / keys. */
+  @Slow
   @ParameterizedTest
   @CsvSource({"1000, 100", "1000, 700"})
   void uniformKeysAreFoundInProportionToTheRoom(int keys, int items) {

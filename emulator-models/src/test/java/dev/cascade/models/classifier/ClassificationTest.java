@@ -3,9 +3,11 @@ package dev.cascade.models.classifier;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Parsing of complete and partial classifier files. */
+@Tag("incident")
 class ClassificationTest {
   private static final Classification WHOLE = Classifiers.config(9).initial(entry -> List.of());
 

@@ -10,11 +10,13 @@ import dev.cascade.models.world.TestWorld;
 import dev.cascade.node.Address;
 import dev.cascade.random.DurationDistribution;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Readers meet writers: with the lock, without it, and with a rename in its place. */
+@Tag("incident")
 class TornReadScenarioTest {
   private static final Duration MINUTE = Duration.ofMinutes(1);
 

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.common.base.Stopwatch;
+import dev.cascade.models.world.Slow;
 import dev.cascade.run.Emulation;
 import dev.cascade.scenario.patch.ScenarioPatch;
 import dev.cascade.testkit.EmulationAssertions;
@@ -187,6 +188,7 @@ class DetectionScenarioTest {
         .hasMessageContaining("calls Instant.now");
   }
 
+  @Slow
   @Test
   void aFailedRunPassesNoAssertion() {
     Emulation emulation =

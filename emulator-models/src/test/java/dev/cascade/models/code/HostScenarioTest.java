@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.cascade.models.service.ServiceModel;
+import dev.cascade.models.world.Slow;
 import dev.cascade.run.Emulation;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.Settings;
@@ -329,6 +330,7 @@ class HostScenarioTest {
     assertThat(seen).containsExactly("/orders/7 {end-user=jason} -1", "0 429 [3]");
   }
 
+  @Slow
   @Test
   void aUriCanNameAServiceOfACluster() {
     String cluster =

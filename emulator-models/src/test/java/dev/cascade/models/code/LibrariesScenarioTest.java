@@ -7,6 +7,7 @@ import static java.time.Duration.ofSeconds;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.cascade.models.world.Slow;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.RunOptions;
 import dev.cascade.scenario.patch.ScenarioPatch;
@@ -124,6 +125,7 @@ class LibrariesScenarioTest {
     assertThat(lateSuccesses(LibrariesScenarioTest::plain)).isEqualTo(LATE);
   }
 
+  @Slow
   @Test
   void retriesOfEitherLibraryKeepTheOutageAlive() {
     assertThat(lateSuccesses(host -> retried(host, IntervalFunction.of(100), plain(host))))
@@ -132,6 +134,7 @@ class LibrariesScenarioTest {
         .isZero();
   }
 
+  @Slow
   @Test
   void theAnswerNamesThePauseAsTheCauseOfTheHarm() {
     Emulation storm = outage(1, host -> retried(host, IntervalFunction.of(100), plain(host)));
@@ -227,6 +230,7 @@ class LibrariesScenarioTest {
     assertThat(failureOf(outage(1, client))).contains(message);
   }
 
+  @Slow
   @Test
   void hundredsOfCopiesWithJitterRepeatOnAnyNumberOfShards() {
     Emulation emulation =

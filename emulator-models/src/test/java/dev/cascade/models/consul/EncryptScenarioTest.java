@@ -3,6 +3,7 @@ package dev.cascade.models.consul;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.cascade.models.world.Slow;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.MetricVocabulary;
 import dev.cascade.run.RunOptions;
@@ -82,6 +83,7 @@ class EncryptScenarioTest {
     }
   }
 
+  @Slow
   @Test
   void twoShardsHaveTheSameHistoryAsOne() {
     RunResult one = emulation(1).run();

@@ -9,6 +9,7 @@ import dev.cascade.engine.Entry;
 import dev.cascade.models.gossip.GossipConfig;
 import dev.cascade.models.world.Asker;
 import dev.cascade.models.world.Programs;
+import dev.cascade.models.world.Slow;
 import dev.cascade.models.world.TestWorld;
 import dev.cascade.node.Address;
 import dev.cascade.node.Outcome;
@@ -139,6 +140,7 @@ class WatchersScenarioTest {
   /**
    * A follower's time-out is 5 to 10 s, so it may still name the dead leader when the hold ends.
    */
+  @Slow
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3})
   void forwardedCallsDoNotWaitForADeadLeader(int server) {
@@ -153,6 +155,7 @@ class WatchersScenarioTest {
     }
   }
 
+  @Slow
   @Test
   void instancesOnDeadNodesCostAsMuchAsLiveOnes() {
     try (TestWorld world = settled(eager(20, 2))) {

@@ -17,9 +17,11 @@ import dev.cascade.node.Disk;
 import java.time.Duration;
 import java.util.List;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Applications register their addresses in etcd; a dead one drops out when its key expires. */
+@Tag("incident")
 class DiscoveryScenarioTest {
   private static final List<Address> ETCD = Programs.addresses("etcd", 1);
 

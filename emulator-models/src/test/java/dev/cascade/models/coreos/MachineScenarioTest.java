@@ -10,6 +10,7 @@ import dev.cascade.scenario.Overrides;
 import dev.cascade.scenario.ScenarioReader;
 import dev.cascade.scenario.ScenarioSource;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * client killed 200 s later, the daemon dies within 500 s, each give or take a fifth of that time.
  * The container's name is freed only if a process survives to remove it.
  */
+@Tag("incident")
 class MachineScenarioTest {
   private static final String CHATTY = "idleLine: 20s";
   private static final String QUIET = "";

@@ -9,11 +9,13 @@ import dev.cascade.scenario.ScenarioException;
 import dev.cascade.scenario.ScenarioFile;
 import dev.cascade.scenario.ScenarioReader;
 import dev.cascade.scenario.ScenarioSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** References to unknown units, machines and commands are rejected. */
+@Tag("incident")
 class WrongMachineTest {
   private static final String GOOD =
       """

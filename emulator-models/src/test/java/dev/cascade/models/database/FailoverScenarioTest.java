@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Replicas that take over from a dead primary, and reads that miss writes. */
+@Slow
 class FailoverScenarioTest {
   private static final DurationDistribution NOTHING = DurationDistribution.constant(Duration.ZERO);
   private static final double WRITES = 100; // per second
@@ -123,7 +124,6 @@ class FailoverScenarioTest {
    * A replica fetches once in a round trip. A primary that dies at any time in between has on
    * average half a round trip of writes not yet replicated.
    */
-  @Slow
   @Test
   void asynchronousReplicationLosesTheWritesOfTheLatency() {
     Duration latency = Duration.ofMillis(200);
@@ -279,7 +279,6 @@ class FailoverScenarioTest {
    * Poisson writes of one row, each applied for 100 ms one after the other: a read misses one while
    * the replica is busy, which is the share rate × time to apply (M/D/1), whatever its queue.
    */
-  @Slow
   @Test
   void readsAreStaleWhileTheReplicaIsBusy() {
     double perSecond = 4;

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import dev.cascade.analysis.AnswerSearch;
 import dev.cascade.models.Scenarios;
+import dev.cascade.models.world.Slow;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.result.Resource;
 import dev.cascade.scenario.Settings;
@@ -226,6 +227,7 @@ class PatroniScenarioTest {
   }
 
   /** A row that is held for 20 ms takes 50 writes/s. */
+  @Slow
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

@@ -7,6 +7,7 @@ import static dev.cascade.models.world.Specs.warnings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.cascade.models.world.Slow;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.result.Resource;
 import dev.cascade.testkit.EmulationAssertions;
@@ -91,6 +92,7 @@ class SessionsScenarioTest {
     }
   }
 
+  @Slow
   @Test
   void endOfAProcessFreesItsSlots() {
     try (Emulation run = start(BURST, POOL + "minIdle=10", "method.fault.enabled=true")) {
@@ -312,6 +314,7 @@ class SessionsScenarioTest {
   }
 
   /** The load asks for 20/s x 20 ms = 0.4 cores, four times the requests of the four pods. */
+  @Slow
   @Test
   void autoscalerAddsPodsThatFindNoSlot() {
     String[] settings = {

@@ -9,9 +9,11 @@ import dev.cascade.models.world.TestWorld;
 import dev.cascade.node.Address;
 import dev.cascade.scenario.ScenarioException;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Deployments with Consul, Vault and five nodes: their results and failure causes. */
+@Tag("incident")
 class DeployerScenarioTest {
   private static final String TOPOLOGY =
       """

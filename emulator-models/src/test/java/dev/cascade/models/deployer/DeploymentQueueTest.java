@@ -2,9 +2,11 @@ package dev.cascade.models.deployer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Spinnaker's limitConcurrent: a pipeline runs once at a time, and others need not wait for it. */
+@Tag("incident")
 class DeploymentQueueTest {
   @Test
   void aClusterWaitsForItsOwnDeploymentAndLetsOthersPass() {

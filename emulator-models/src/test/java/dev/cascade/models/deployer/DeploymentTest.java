@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.cascade.models.deployer.Deployment.Next;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** When a deployment's calls are made again, and when it gives up. */
+@Tag("incident")
 class DeploymentTest {
   private static final CallConfig CALLS =
       new CallConfig(Duration.ofSeconds(10), 3, Duration.ofSeconds(2));

@@ -127,6 +127,7 @@ class DnsScenarioTest {
     Interval.of(failed).assertHolds((60 + 30) / 2.0);
   }
 
+  @Slow
   @Test
   void clientsThatResolveOnceFailUntilTheyAreRestarted() {
     try (TestWorld world = clients(1, Dns.once())) {

@@ -13,9 +13,11 @@ import java.util.List;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** How images come to a machine. */
+@Tag("incident")
 class PullScenarioTest {
   private static final int LAYERS = 7;
   private static final Duration SENDING = Duration.ofSeconds(1);

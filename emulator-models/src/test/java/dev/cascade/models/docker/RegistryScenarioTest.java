@@ -11,9 +11,11 @@ import dev.cascade.node.Disk;
 import dev.cascade.node.Outcome;
 import dev.cascade.node.Size;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** When a registry serves, and how fast. */
+@Tag("incident")
 class RegistryScenarioTest {
   private static final Address REGISTRY = Programs.address("registry", 1);
   private static final Duration LITTLE = Duration.ofMillis(10); // round trips of 2 ms

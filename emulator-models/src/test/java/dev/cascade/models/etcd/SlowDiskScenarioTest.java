@@ -2,6 +2,7 @@ package dev.cascade.models.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.cascade.models.world.Slow;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.RunResult;
 import dev.cascade.scenario.ModelCatalog;
@@ -30,6 +31,7 @@ class SlowDiskScenarioTest {
     return Emulation.of(file(settings).scenario(mitigations)).run();
   }
 
+  @Slow
   @ParameterizedTest
   @ValueSource(strings = {"base", "longer-election"})
   void eachVariantEndsAsItsScenarioExpects(String variant) {

@@ -10,11 +10,13 @@ import dev.cascade.scenario.Overrides;
 import dev.cascade.scenario.ScenarioReader;
 import dev.cascade.scenario.ScenarioSource;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** An automation that moves addresses away from nodes, with a classifier that nobody changes. */
+@Tag("incident")
 class AutomationScenarioTest {
   private static final String SCENARIO =
       """

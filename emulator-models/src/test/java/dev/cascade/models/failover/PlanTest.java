@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.cascade.node.Address;
 import java.util.List;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Which addresses move, and where to. */
+@Tag("incident")
 class PlanTest {
   private static TreeMap<String, Address> routes(String... vipsAndNodes) {
     TreeMap<String, Address> routes = new TreeMap<>();

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.cascade.node.Address;
 import dev.cascade.node.ReplyTo;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The order in which file locks are granted. */
+@Tag("incident")
 class FileLocksTest {
   private final FileLocks locks = new FileLocks();
 

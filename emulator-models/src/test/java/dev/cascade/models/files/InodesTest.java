@@ -7,9 +7,11 @@ import dev.cascade.node.Disk;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Files, names and open handles. */
+@Tag("incident")
 class InodesTest {
   private static final Address READER = Address.of("h", "reader");
   private static final Address WRITER = Address.of("h", "writer");

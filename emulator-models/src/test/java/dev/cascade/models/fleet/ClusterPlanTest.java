@@ -10,9 +10,11 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Which machine runs what, by fleet's rules. */
+@Tag("incident")
 class ClusterPlanTest {
   private final SortedMap<String, SortedMap<String, String>> machines = new TreeMap<>();
   private final SortedMap<String, FleetKeys.Job> jobs = new TreeMap<>();

@@ -25,9 +25,11 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Machines with a fleetd and a stub init system. */
+@Tag("incident")
 class FleetScenarioTest {
   private static final List<Address> ETCD = Programs.addresses("etcd", 3);
   private static final Address FLEETCTL = Programs.address("fleetctl", 1);

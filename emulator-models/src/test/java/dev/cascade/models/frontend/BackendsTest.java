@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.cascade.node.Address;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Round-robin selection of backends. */
+@Tag("incident")
 class BackendsTest {
   private static Backends backends(String... instances) {
     TreeMap<String, String> keys = new TreeMap<>();

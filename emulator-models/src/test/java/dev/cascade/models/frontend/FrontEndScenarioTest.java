@@ -20,9 +20,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A proxy's responses as backends register in etcd and disappear. */
+@Tag("incident")
 class FrontEndScenarioTest {
   private static final List<Address> ETCD = Programs.addresses("etcd", 1);
   private static final Address PROXY = Address.of("front-1", FrontEnd.PROCESS);

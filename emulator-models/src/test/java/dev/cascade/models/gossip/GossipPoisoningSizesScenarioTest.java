@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The true size of gossip-poisoning has the original's values, and the default derives from it. */
+@Slow
 class GossipPoisoningSizesScenarioTest {
   private static final Path CONFIG = Path.of("..", "config");
   private static final int SCALE = 10;
@@ -114,7 +115,6 @@ class GossipPoisoningSizesScenarioTest {
         .isEqualTo(largeServers.catalog().scanCpu().multipliedBy(SCALE * SCALE));
   }
 
-  @Slow
   @Test
   void eachOfTwoThousandWorkloadsHasAnAgent() {
     try (Emulation run = Emulation.of(trueSize()).start()) {

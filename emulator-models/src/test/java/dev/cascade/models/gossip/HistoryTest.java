@@ -2,6 +2,7 @@ package dev.cascade.models.gossip;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.cascade.models.world.Slow;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -11,6 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Pins every packet, table, deadline and member event of seeded pools. Only a change of the
  * protocol may change the hashes; a faster layout must keep them, however its agents are spread.
  */
+@Slow
 class HistoryTest {
   private static final long SECOND = 1_000_000_000L;
 

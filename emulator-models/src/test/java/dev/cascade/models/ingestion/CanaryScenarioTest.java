@@ -8,9 +8,11 @@ import dev.cascade.node.Ratio;
 import dev.cascade.random.DurationDistribution;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Alarm timing for a canary that reports through the same path that it probes. */
+@Tag("incident")
 class CanaryScenarioTest {
   private static final Duration SECOND = Duration.ofSeconds(1);
   private static final Duration MINUTE = Duration.ofMinutes(1);

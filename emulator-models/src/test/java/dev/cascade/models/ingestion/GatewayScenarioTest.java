@@ -13,9 +13,11 @@ import dev.cascade.node.Outcome;
 import dev.cascade.random.DurationDistribution;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Filtering and forwarding by a load-balancer node. */
+@Tag("incident")
 class GatewayScenarioTest {
   private static final Duration SECOND = Duration.ofSeconds(1);
   private static final Address EDGE = Address.of("edge-1", GatewayModel.PROCESS);

@@ -12,9 +12,11 @@ import dev.cascade.random.DurationDistribution;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Timing of alarms, pages and operator responses. */
+@Tag("incident")
 class MonitoringScenarioTest {
   private static final Duration SECOND = Duration.ofSeconds(1);
   private static final Duration MINUTE = Duration.ofMinutes(1);

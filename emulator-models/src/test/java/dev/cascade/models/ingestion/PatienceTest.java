@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** How long a client waits before it tries again. */
+@Tag("incident")
 class PatienceTest {
   private static Patience waits(Duration first, Duration longest) {
     return new Patience(Duration.ofSeconds(5), first, longest, Duration.ofMinutes(1));

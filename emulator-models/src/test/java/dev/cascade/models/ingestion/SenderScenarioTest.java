@@ -14,9 +14,11 @@ import dev.cascade.node.Size;
 import dev.cascade.random.DurationDistribution;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** How senders deliver measurements and handle failed deliveries. */
+@Tag("incident")
 class SenderScenarioTest {
   private static final Duration SECOND = Duration.ofSeconds(1);
   private static final Duration MINUTE = Duration.ofMinutes(1);

@@ -8,6 +8,7 @@ import dev.cascade.models.logs.LogConfig;
 import dev.cascade.models.logs.WhenFull;
 import dev.cascade.models.logs.Writers;
 import dev.cascade.models.records.Level;
+import dev.cascade.models.world.Slow;
 import dev.cascade.models.world.TestWorld;
 import dev.cascade.node.Address;
 import dev.cascade.node.Size;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Log lines flowing from writers to readers through a rate-limited stream. */
+@Slow
 class StreamScenarioTest {
   private static final Duration MINUTE = Duration.ofMinutes(1);
   private static final int FLOOD_MINUTES = 50;

@@ -5,6 +5,7 @@ import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.cascade.models.world.Slow;
 import dev.cascade.run.Emulation;
 import dev.cascade.testkit.EmulationTest;
 import dev.cascade.testkit.Mitigations;
@@ -44,6 +45,7 @@ class RetryStormKitScenarioTest {
     assertThat(emulation.withMitigation(mitigation).run()).measures("attempts_per_second", 4, 7);
   }
 
+  @Slow
   @Test
   void itIsRepeatable(Emulation emulation) {
     assertThat(emulation).isRepeatable();

@@ -3,6 +3,7 @@ package dev.cascade.models.planted;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.cascade.models.Scenarios;
+import dev.cascade.models.world.Slow;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.batch.Runner;
 import dev.cascade.run.result.Answer;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Test;
  * Scores the default answer of generated systems against their planted truth. The system property
  * {@code cascade.planted} chooses the seeds, as in {@code 5001..5300}.
  */
+@Slow
 class PlantedAnswersScenarioTest {
   private static final String SEEDS = "cascade.planted";
   private static final String SAMPLE = "1..6";

@@ -20,9 +20,11 @@ import java.time.Duration;
 import java.util.List;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** How a provider moves addresses, and the effect on their clients. */
+@Tag("incident")
 class ProviderScenarioTest {
   private static final Address API = Address.of("hoster-1", ProviderApi.PROCESS);
   private static final Duration MOVE = Duration.ofSeconds(50);

@@ -3,6 +3,7 @@ package dev.cascade.models.ring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.cascade.models.world.Slow;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -113,6 +114,7 @@ class RingTest {
   }
 
   /** 12 B a bucket: the 40 billion points of (200 x 1,000)² are never written down. */
+  @Slow
   @ParameterizedTest
   @CsvSource({"200, 2400000", "2000, 24000000"})
   void aRingOfAThousandBucketsEachTakesTwelveBytesABucket(int instances, long bytes) {

@@ -101,6 +101,7 @@ class SharedPoolScenarioTest {
    * A transaction of a query and a payment occupies its connection for both, and Erlang's formula
    * holds for any law of that time.
    */
+  @Slow
   @Test
   void aTransactionHoldsItsConnectionDuringCallsThatDoNotUseIt() {
     ConnectionPool pool = ConnectionPool.withoutPending(CONNECTIONS).named("db");
@@ -121,6 +122,7 @@ class SharedPoolScenarioTest {
     Interval.of(losses).assertHolds(erlangB(20 * (0.05 + 0.15 + 2 * ROUND_TRIP)));
   }
 
+  @Slow
   @Test
   void waitingTransactionsAndCallsGetConnectionsInTurn() {
     ConnectionPool pool = new ConnectionPool(CONNECTIONS, 1000, null).named("db");

@@ -10,6 +10,7 @@ import dev.cascade.models.broker.Topic;
 import dev.cascade.models.service.Endpoint;
 import dev.cascade.models.service.ServiceConfig;
 import dev.cascade.models.service.ServiceModel;
+import dev.cascade.models.world.Slow;
 import dev.cascade.models.world.TestWorld;
 import dev.cascade.network.HostSet;
 import dev.cascade.network.LinkFault;
@@ -143,6 +144,7 @@ class ShipperScenarioTest {
   }
 
   /** A broker of three is gone for good: its partitions have new leaders after 9 s. */
+  @Slow
   @Test
   void logLinesFindTheNewLeadersOfADeadBroker() {
     try (TestWorld world = world(Preset.FILEBEAT, Topic.of("logs", 6).replicas(3, Acks.ALL, 2))) {

@@ -3,9 +3,11 @@ package dev.cascade.models.sparta;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** How each policy handles commits and updates from peers. */
+@Tag("incident")
 class CommitPolicyTest {
   private static final Allocation HELD = new Allocation(7, List.of(1, 1));
 

@@ -5,9 +5,11 @@ import static dev.cascade.models.sparta.Wire.Presence.DISCONNECTED;
 import static dev.cascade.models.sparta.Wire.Presence.GONE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The work on one service: one worker at a time, and a move in stages. */
+@Tag("incident")
 class DutyTest {
   private static final int STAGES = 3;
   private static final Share ALL = new Share(true, STAGES);

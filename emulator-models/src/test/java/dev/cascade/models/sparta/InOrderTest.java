@@ -2,8 +2,10 @@ package dev.cascade.models.sparta;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("incident")
 class InOrderTest {
   @Test
   void whatOvertookWaitsForWhatItOvertook() {

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.cascade.models.sparta.Allocation;
 import dev.cascade.models.sparta.Wire;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A client applies only updates that continue from its version, never older ones. */
+@Tag("incident")
 class AllocationViewTest {
   private static final int OWNED = 1; // as a share is encoded
   private final AllocationView view = new AllocationView(0, 2);

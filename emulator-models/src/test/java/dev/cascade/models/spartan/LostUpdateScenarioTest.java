@@ -13,9 +13,11 @@ import dev.cascade.scenario.ScenarioReader;
 import dev.cascade.scenario.ScenarioSource;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The race of two services that change their sessions, in the scenario for learning. */
+@Tag("incident")
 class LostUpdateScenarioTest {
   private static final Path FILE = Path.of("..", "config", "scenarios", "lost-update.yaml");
 

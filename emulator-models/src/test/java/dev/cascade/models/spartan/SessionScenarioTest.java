@@ -10,9 +10,11 @@ import dev.cascade.models.sparta.SpartaModel;
 import dev.cascade.models.world.TestWorld;
 import dev.cascade.node.Address;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Sessions, and the behavior of services without one. */
+@Tag("incident")
 class SessionScenarioTest {
   private static final Duration UNIT = Duration.ofSeconds(1);
 

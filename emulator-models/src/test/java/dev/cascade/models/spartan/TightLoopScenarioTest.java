@@ -10,12 +10,14 @@ import dev.cascade.models.world.TestWorld;
 import dev.cascade.node.Address;
 import java.time.Duration;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * All instances of a cluster restart empty, so that each knows less than its clients. What its
  * handlers do then is the only thing that differs.
  */
+@Tag("incident")
 class TightLoopScenarioTest {
   private static final Duration UNIT = Duration.ofSeconds(1);
   private static final int CLIENTS = 12;

@@ -14,9 +14,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Connections to a socket that systemd holds for a unit. */
+@Tag("incident")
 class SocketScenarioTest {
   private record Hello(ReplyTo replyTo) implements WireRequest {
     @Override

@@ -3,11 +3,13 @@ package dev.cascade.models.systemd;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Start limits and clean exits. */
+@Tag("incident")
 class StartsTest {
   private static final long SECOND = 1_000_000_000L;
 

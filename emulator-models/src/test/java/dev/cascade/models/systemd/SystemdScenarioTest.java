@@ -8,11 +8,13 @@ import dev.cascade.models.systemd.UnitFile.Step;
 import dev.cascade.models.world.TestWorld;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** When systemd restarts units, and when it leaves them down. */
+@Tag("incident")
 class SystemdScenarioTest {
   private static final StartLimit NO_LIMIT = new StartLimit(0, Duration.ofSeconds(10));
 

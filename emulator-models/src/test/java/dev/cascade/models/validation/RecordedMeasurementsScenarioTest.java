@@ -2,6 +2,7 @@ package dev.cascade.models.validation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.cascade.models.world.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The models against the recorded measurements of real programs. */
+@Slow
 class RecordedMeasurementsScenarioTest {
   private static final Path PAGE = Path.of("..", "docs", "validation.md");
   private static final String BEGIN = "<!-- results -->\n";

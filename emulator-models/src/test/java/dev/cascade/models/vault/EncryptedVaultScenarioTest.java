@@ -10,11 +10,13 @@ import dev.cascade.scenario.ScenarioReader;
 import dev.cascade.scenario.ScenarioSource;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Conditions under which Vault's lock survives giving Consul's servers a gossip key. */
+@Tag("incident")
 class EncryptedVaultScenarioTest {
   private static final String HEAD =
       """

@@ -2,9 +2,11 @@ package dev.cascade.models.vault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Vault's documentation, "Seal/Unseal": shares are added one at a time until there are enough. */
+@Tag("incident")
 class KeySharesTest {
   @Test
   void sharesAddUpToTheThresholdAndThenCountAnew() {

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.cascade.models.Scenarios;
 import dev.cascade.run.Emulation;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Consul takes 10 ms for a lease, and is gone for 3 s after a minute: too short to lose a lock. */
+@Tag("incident")
 class LeaseRestoreScenarioTest {
   private static final String SPEC =
       """

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Vault's documentation of max_parallel: the maximum number of concurrent requests to Consul. */
+@Tag("incident")
 class PermitPoolTest {
   private final List<String> started = new ArrayList<>();
   private final PermitPool pool = new PermitPool(2, 1);

@@ -13,10 +13,12 @@ import dev.cascade.scenario.ScenarioReader;
 import dev.cascade.scenario.ScenarioSource;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The scenario sealed-vault ends as its file says. */
+@Tag("incident")
 class SealedVaultScenarioTest {
   private static final Path FILE = Path.of("..", "config", "scenarios", "sealed-vault.yaml");
 

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.cascade.models.Scenarios;
 import dev.cascade.run.Emulation;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Issue 33: Vault outlives the loss of any one of three Consul servers. */
+@Tag("incident")
 class ServerLossScenarioTest {
   private static final String ERRORS = "orElse(sum(total('vault_storage_errors_total')), 0)";
 

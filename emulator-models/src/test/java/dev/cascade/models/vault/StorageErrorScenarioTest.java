@@ -13,6 +13,7 @@ import dev.cascade.models.world.TestWorld;
 import dev.cascade.node.Address;
 import java.time.Duration;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * One Vault server before a Consul that fails chosen calls: which errors seal it, and which not.
  */
+@Tag("incident")
 class StorageErrorScenarioTest {
   private static final Address VAULT = Address.of("vault-1", VaultModel.PROCESS);
 

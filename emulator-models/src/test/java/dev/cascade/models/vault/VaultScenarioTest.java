@@ -15,9 +15,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Active server election and request handling with three Vault and three Consul servers. */
+@Tag("incident")
 class VaultScenarioTest {
   private static final String TOPOLOGY =
       """

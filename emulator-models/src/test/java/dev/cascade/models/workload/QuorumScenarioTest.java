@@ -4,6 +4,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.cascade.models.Scenarios;
+import dev.cascade.models.world.Slow;
 import dev.cascade.run.Emulation;
 import java.util.List;
 import java.util.stream.Stream;
@@ -12,6 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A symmetric system survives the loss of any one of its three zones (issue 32). */
+@Slow
 class QuorumScenarioTest {
   private static final String SPEC =
       """

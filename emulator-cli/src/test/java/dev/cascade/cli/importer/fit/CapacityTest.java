@@ -22,6 +22,7 @@ import java.util.function.ToDoubleFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -84,6 +85,7 @@ class CapacityTest {
             .toList());
   }
 
+  @Tag("incident")
   @ParameterizedTest
   @ValueSource(doubles = {1, 0.3, 0.05})
   void findsTheThreadsOfACalledServer(double share) {
@@ -116,6 +118,7 @@ class CapacityTest {
         .containsExactly("middle 4 threads");
   }
 
+  @Tag("incident")
   @ParameterizedTest
   @ValueSource(doubles = {1, 0.3, 0.1})
   void predictsTheValidatedChainWhoseCallersBoundEachQueue(double share) {
@@ -137,6 +140,7 @@ class CapacityTest {
     assertThat(traced(1, 0.1, 1000, rate -> List.of(BACK)).limits()).isEmpty();
   }
 
+  @Tag("incident")
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 4})
   void findsCoresWhereOwnTimeGrows(int cores) {
@@ -176,6 +180,7 @@ class CapacityTest {
     }
   }
 
+  @Tag("incident")
   @ParameterizedTest
   @ValueSource(doubles = {1, 0.1, 0.02})
   void takesASlowerNetworkForNoQueue(double share) {

@@ -25,9 +25,11 @@ import java.util.Random;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.DoubleStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A scenario that was fitted to traces of a known program has that program's latency. */
+@Tag("incident")
 class FittingScenarioTest {
   private static double lognormal(Random random, double median, double sigma) {
     return median * Math.exp(sigma * random.nextGaussian());

@@ -11,6 +11,7 @@ import java.util.Random;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -60,6 +61,7 @@ class ManifestsTest {
         .hasMessageContaining("16 MiB");
   }
 
+  @Tag("incident")
   @Test
   void damagedFilesAreReadOrRefused() {
     Random random = new Random(36);

@@ -2,6 +2,7 @@ package dev.cascade.models.planted.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.cascade.models.world.Slow;
 import dev.cascade.run.batch.Runner;
 import dev.cascade.study.audit.Audit;
 import dev.cascade.study.audit.AuditReport;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Harmless changes pass an audit against their baseline, and harmful ones fail it. The system
  * property {@code cascade.changes} chooses among {@code 1..40}.
  */
+@Slow
 class BaselineChangesScenarioTest {
   static LongStream numbers() {
     return Sample.of("cascade.changes", "15,33");
