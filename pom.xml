@@ -601,6 +601,8 @@
       </activation>
       <properties>
         <excludedGroups>long</excludedGroups>
+        <!-- Benchmarks and large samples get the compiler as it is. -->
+        <test.jit.optimizing></test.jit.optimizing>
       </properties>
     </profile>
 
