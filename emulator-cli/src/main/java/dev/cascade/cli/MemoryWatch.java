@@ -1,5 +1,6 @@
 package dev.cascade.cli;
 
+import dev.cascade.cli.process.ExitCode;
 import dev.cascade.engine.RunFailure;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;

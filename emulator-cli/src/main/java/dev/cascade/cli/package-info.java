@@ -1,4 +1,4 @@
-/** The command-line interface: commands, options and their output. */
+/** The entry point of the command line: finds the command, and reports its errors. */
 @NullMarked
 package dev.cascade.cli;
 

@@ -3,6 +3,7 @@ package dev.cascade.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.OperatingSystemMXBean;
+import dev.cascade.cli.process.Models;
 import dev.cascade.random.DurationText;
 import dev.cascade.run.Emulation;
 import dev.cascade.scenario.ScenarioReader;

@@ -3,6 +3,7 @@ package dev.cascade.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.cascade.cli.process.Models;
 import dev.cascade.cli.text.CorrectedDefaults;
 import dev.cascade.cli.text.CorrectedDefaults.Correction;
 import dev.cascade.run.result.RunJson;

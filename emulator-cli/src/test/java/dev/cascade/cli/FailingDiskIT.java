@@ -9,6 +9,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaCodeUnit;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import dev.cascade.cli.process.ExitCode;
 import dev.cascade.cluster.ClusterKey;
 import dev.cascade.run.WholeFiles;
 import dev.cascade.run.result.RunJson;

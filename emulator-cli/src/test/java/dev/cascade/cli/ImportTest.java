@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.cascade.cli.option.OutputOptions;
+import dev.cascade.cli.process.Models;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.Verdict;
 import dev.cascade.scenario.GuessedValue;

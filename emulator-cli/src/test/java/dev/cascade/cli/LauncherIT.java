@@ -3,7 +3,7 @@ package dev.cascade.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.cascade.cli.command.ChildJvm;
+import dev.cascade.cli.process.ChildJvm;
 import dev.cascade.run.result.RunJson;
 import java.io.BufferedReader;
 import java.io.IOException;

@@ -3,6 +3,7 @@ package dev.cascade.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.cascade.cli.process.ExitCode;
 import dev.cascade.run.result.RunJson;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -3,6 +3,8 @@ package dev.cascade.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.cascade.cli.option.OutputOptions;
+import dev.cascade.cli.process.ExitCode;
+import dev.cascade.cli.process.Models;
 import dev.cascade.metrics.Selector;
 import dev.cascade.property.Result;
 import dev.cascade.property.language.Literals;

@@ -3,6 +3,7 @@ package dev.cascade.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import dev.cascade.cli.process.Models;
 import dev.cascade.cli.text.CorrectedDefaults;
 import dev.cascade.property.PropertySpec;
 import dev.cascade.property.Result;

@@ -4,6 +4,7 @@ import static dev.cascade.testkit.EmulationAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import dev.cascade.cli.process.Models;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.folder.RunFolder;

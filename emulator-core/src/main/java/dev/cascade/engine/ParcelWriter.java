@@ -1,6 +1,5 @@
 package dev.cascade.engine;
 
-import dev.cascade.engine.wire.Values;
 import dev.cascade.engine.wire.WireFormat;
 import dev.cascade.mesh.OutBytes;
 import dev.cascade.node.Address;

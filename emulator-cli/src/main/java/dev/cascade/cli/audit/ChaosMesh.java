@@ -1,6 +1,6 @@
 package dev.cascade.cli.audit;
 
-import dev.cascade.cli.Models;
+import dev.cascade.cli.process.Models;
 import dev.cascade.cli.text.Wrapping;
 import dev.cascade.scenario.Overrides;
 import dev.cascade.scenario.Scenario;

@@ -1,9 +1,9 @@
 package dev.cascade.cli.batch;
 
-import dev.cascade.cli.ExitCode;
-import dev.cascade.cli.Interrupts;
 import dev.cascade.cli.option.OutputOptions;
 import dev.cascade.cli.option.ResumeOption;
+import dev.cascade.cli.process.ExitCode;
+import dev.cascade.cli.process.Interrupts;
 import dev.cascade.cli.text.FailureReport;
 import dev.cascade.cli.text.Figures;
 import dev.cascade.cli.text.Wrapping;

@@ -1,12 +1,12 @@
 package dev.cascade.cli.batch;
 
 import dev.cascade.analysis.UserImpact;
-import dev.cascade.cli.ExitCode;
 import dev.cascade.cli.option.BatchOptions;
 import dev.cascade.cli.option.OutputOptions;
 import dev.cascade.cli.option.Repeat;
 import dev.cascade.cli.option.RunningOptions;
 import dev.cascade.cli.option.ScenarioOptions;
+import dev.cascade.cli.process.ExitCode;
 import dev.cascade.cli.report.Marks;
 import dev.cascade.cli.text.Figures;
 import dev.cascade.cli.text.Paint;

@@ -1,8 +1,8 @@
 package dev.cascade.cli.batch;
 
-import dev.cascade.cli.Models;
 import dev.cascade.cli.option.OutputOptions;
 import dev.cascade.cli.option.ResumeOption;
+import dev.cascade.cli.process.Models;
 import dev.cascade.cli.text.Figures;
 import dev.cascade.cli.text.Wrapping;
 import dev.cascade.run.Version;

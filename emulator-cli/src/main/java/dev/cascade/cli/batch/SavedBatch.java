@@ -2,11 +2,12 @@ package dev.cascade.cli.batch;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.cascade.analysis.UserImpact;
-import dev.cascade.cli.ExitCode;
-import dev.cascade.cli.UsageException;
 import dev.cascade.cli.option.BatchOptions;
 import dev.cascade.cli.option.OutputOptions;
+import dev.cascade.cli.option.PageKind;
 import dev.cascade.cli.option.RunningOptions;
+import dev.cascade.cli.process.ExitCode;
+import dev.cascade.cli.process.UsageException;
 import dev.cascade.cli.report.ComparePage;
 import dev.cascade.cli.text.ComparisonText;
 import dev.cascade.cli.text.RankingText;
@@ -91,7 +92,7 @@ final class SavedBatch {
       String command,
       BiFunction<Variant, Scenario, String> repeat) {
     seeds = allSeeds;
-    SavedRun.Page page = how.page();
+    PageKind page = how.page();
     how.causesBudget(false); // refuses contradicting options before any run
     Evaluation<Saved> saving =
         Evaluation.of(
@@ -114,7 +115,7 @@ final class SavedBatch {
     }
   }
 
-  private Saved save(Variant variant, RunResult result, String command, SavedRun.Page page) {
+  private Saved save(Variant variant, RunResult result, String command, PageKind page) {
     Answer answer = Ablation.answer(result, how.causesBudget(false));
     String folder = null;
     if (!batch.noRunFolders) {

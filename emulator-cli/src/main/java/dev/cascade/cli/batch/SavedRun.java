@@ -1,9 +1,11 @@
 package dev.cascade.cli.batch;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.cascade.cli.option.PageKind;
 import dev.cascade.cli.report.RunPage;
 import dev.cascade.cli.report.TraceFile;
 import dev.cascade.cli.text.CorrectedDefaults;
+import dev.cascade.cli.text.Summary;
 import dev.cascade.cli.text.WhyText;
 import dev.cascade.metrics.SeriesFile;
 import dev.cascade.run.JournalEntry;
@@ -19,6 +21,7 @@ import dev.cascade.run.folder.RunFolderWriter;
 import dev.cascade.run.folder.SideBySide;
 import dev.cascade.run.result.Answer;
 import dev.cascade.run.result.RunJson;
+import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -37,31 +40,16 @@ import org.jspecify.annotations.Nullable;
  */
 public record SavedRun(
     RunResult result, Answer answer, @Nullable String folder, @Nullable WriteException problem) {
-  /** Type of report page. */
-  public enum Page {
-    NONE,
-    PLAIN,
-    /** Explains each violation if repeating the run takes a few seconds at most. */
-    FITTING,
-    /** Explains each violation by repeating the run. */
-    EXPLAINED;
-
-    /** Whether the page explains these violations. */
-    public boolean explains(Violations violations) {
-      return this == EXPLAINED || (this == FITTING && violations.areCheap());
-    }
-  }
-
   /**
    * Saves a finished run. Write errors are returned, not thrown, so results are reported even if
    * the disk is full.
    */
   public static SavedRun of(
-      RunFolderWriter begun, RunResult result, Answer answer, String command, Page page) {
+      RunFolderWriter begun, RunResult result, Answer answer, String command, PageKind page) {
     Map<String, List<String>> whys = new TreeMap<>();
     SideBySide repetition = new SideBySide();
     Violations violations = Violations.of(result);
-    if (page.explains(violations)) {
+    if (violations.areExplainedOn(page)) {
       repetition.begin(() -> whys.putAll(WhyText.lines(violations.explain(result.scenario()))));
     }
     try {
@@ -72,7 +60,7 @@ public record SavedRun(
             SideBySide beside = new SideBySide();
             TraceFile.begin(folder, seen.requests(), beside);
             try {
-              if (page != Page.NONE) {
+              if (page != PageKind.NONE) {
                 repetition.await();
                 Path file = folder.path().resolve(RunPage.FILE);
                 new WholeFiles(WholeFiles.OTHER_OUT)
@@ -152,5 +140,18 @@ public record SavedRun(
   /** A run's summary, as {@code -o json} prints it. */
   public static ObjectNode json(RunResult result, Answer answer, @Nullable String folder) {
     return CorrectedDefaults.addTo(RunJson.summary(result, answer, folder), result);
+  }
+
+  /** Prints the last lines: where the run and its page are */
+  public void printPlaces(PrintWriter out) {
+    if (folder != null) {
+      Summary.printSize(RunFolder.at(Path.of(folder)), out);
+      out.println("  results  " + folder);
+    }
+    String report = report();
+    if (report != null) {
+      out.println("  report   " + report);
+    }
+    out.flush();
   }
 }

@@ -1,11 +1,11 @@
 package dev.cascade.cli.batch;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.cascade.cli.Models;
-import dev.cascade.cli.UsageException;
 import dev.cascade.cli.option.OutputOptions;
 import dev.cascade.cli.option.ResumeOption;
 import dev.cascade.cli.option.ShrinkOptions;
+import dev.cascade.cli.process.Models;
+import dev.cascade.cli.process.UsageException;
 import dev.cascade.cli.text.Figures;
 import dev.cascade.cli.text.SlowProgress;
 import dev.cascade.random.DurationText;
@@ -68,7 +68,7 @@ public record ShrunkFile(Path file, String text, Shrinking.Shrunk shrunk) {
     String name = violated.name();
     String text = ScenarioSource.file(folder.scenarioFile()).text();
     Shrinking.Budget budget = how.budget();
-    SlowProgress progress = new SlowProgress(output);
+    SlowProgress progress = new SlowProgress(output.screen(), output.quiet);
     IntConsumer onRun =
         done -> progress.print(() -> "shrinking: %d of %d runs".formatted(done, budget.runs()));
     if (resume != null) {

@@ -1,11 +1,11 @@
 package dev.cascade.cli.batch;
 
-import dev.cascade.cli.ExitCode;
 import dev.cascade.cli.option.BatchOptions;
 import dev.cascade.cli.option.OutputOptions;
 import dev.cascade.cli.option.Repeat;
 import dev.cascade.cli.option.RunningOptions;
 import dev.cascade.cli.option.ScenarioOptions;
+import dev.cascade.cli.process.ExitCode;
 import dev.cascade.cli.report.ComparePage;
 import dev.cascade.cli.report.RealTimeWords;
 import dev.cascade.cli.text.ComparisonText;

@@ -1,6 +1,7 @@
 package dev.cascade.cli.batch;
 
-import dev.cascade.cli.UsageException;
+import dev.cascade.cli.option.PageKind;
+import dev.cascade.cli.process.UsageException;
 import dev.cascade.run.Ending;
 import dev.cascade.run.PropertyVerdict;
 import dev.cascade.run.RunResult;
@@ -59,6 +60,11 @@ public record Violations(
 
   private static double perSecond(double events, double seconds) {
     return seconds <= 0 ? 0 : events / seconds;
+  }
+
+  /** Whether a page of this kind explains these violations. */
+  public boolean areExplainedOn(PageKind page) {
+    return page == PageKind.EXPLAINED || (page == PageKind.FITTING && areCheap());
   }
 
   /**

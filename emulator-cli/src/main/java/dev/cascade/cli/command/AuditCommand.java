@@ -1,15 +1,15 @@
 package dev.cascade.cli.command;
 
-import dev.cascade.cli.ExitCode;
-import dev.cascade.cli.Home;
-import dev.cascade.cli.Models;
-import dev.cascade.cli.UsageException;
 import dev.cascade.cli.audit.AuditFolder;
 import dev.cascade.cli.audit.AuditText;
 import dev.cascade.cli.batch.CommandRunner;
 import dev.cascade.cli.option.OutputOptions;
 import dev.cascade.cli.option.ScenarioOptions;
 import dev.cascade.cli.option.StudyOptions;
+import dev.cascade.cli.process.ExitCode;
+import dev.cascade.cli.process.Home;
+import dev.cascade.cli.process.Models;
+import dev.cascade.cli.process.UsageException;
 import dev.cascade.cli.text.Wrapping;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.Shell;

@@ -1,11 +1,11 @@
 package dev.cascade.cli.command;
 
-import dev.cascade.cli.UsageException;
 import dev.cascade.cli.batch.VariantRuns;
 import dev.cascade.cli.option.BatchOptions;
 import dev.cascade.cli.option.OutputOptions;
 import dev.cascade.cli.option.RunningOptions;
 import dev.cascade.cli.option.ScenarioOptions;
+import dev.cascade.cli.process.UsageException;
 import dev.cascade.scenario.Mitigation;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.ScenarioFile;

@@ -1,6 +1,6 @@
 package dev.cascade.cli.command;
 
-import dev.cascade.cli.ExitCode;
+import dev.cascade.cli.process.ExitCode;
 import java.util.concurrent.Callable;
 import picocli.AutoComplete;
 import picocli.CommandLine;

@@ -2,11 +2,11 @@ package dev.cascade.cli.command;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.sun.management.OperatingSystemMXBean;
-import dev.cascade.cli.ExitCode;
-import dev.cascade.cli.Home;
-import dev.cascade.cli.Models;
 import dev.cascade.cli.option.OutputOptions;
 import dev.cascade.cli.option.RunsOption;
+import dev.cascade.cli.process.ExitCode;
+import dev.cascade.cli.process.Home;
+import dev.cascade.cli.process.Models;
 import dev.cascade.cli.text.Figures;
 import dev.cascade.cli.text.Screen;
 import dev.cascade.cli.text.Wrapping;

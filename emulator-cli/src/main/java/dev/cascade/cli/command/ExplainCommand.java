@@ -2,10 +2,10 @@ package dev.cascade.cli.command;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.cascade.cli.ExitCode;
-import dev.cascade.cli.Models;
-import dev.cascade.cli.UsageException;
 import dev.cascade.cli.option.OutputOptions;
+import dev.cascade.cli.process.ExitCode;
+import dev.cascade.cli.process.Models;
+import dev.cascade.cli.process.UsageException;
 import dev.cascade.cli.text.Paint;
 import dev.cascade.cli.text.Wrapping;
 import dev.cascade.run.result.RunJson;

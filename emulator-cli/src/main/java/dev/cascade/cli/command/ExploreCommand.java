@@ -1,8 +1,6 @@
 package dev.cascade.cli.command;
 
 import dev.cascade.analysis.AnswerSearch;
-import dev.cascade.cli.ExitCode;
-import dev.cascade.cli.Models;
 import dev.cascade.cli.batch.CommandRunner;
 import dev.cascade.cli.batch.SavedRun;
 import dev.cascade.cli.batch.SearchAnswer;
@@ -10,11 +8,14 @@ import dev.cascade.cli.batch.ShrunkFile;
 import dev.cascade.cli.option.JvmsOption;
 import dev.cascade.cli.option.MitigationsOption;
 import dev.cascade.cli.option.OutputOptions;
+import dev.cascade.cli.option.PageKind;
 import dev.cascade.cli.option.ResumeOption;
 import dev.cascade.cli.option.RunsOption;
 import dev.cascade.cli.option.ScenarioOptions;
 import dev.cascade.cli.option.SearchOptions;
 import dev.cascade.cli.option.ShrinkOptions;
+import dev.cascade.cli.process.ExitCode;
+import dev.cascade.cli.process.Models;
 import dev.cascade.cli.text.FailureReport;
 import dev.cascade.cli.text.Figures;
 import dev.cascade.cli.text.SlowProgress;
@@ -141,7 +142,7 @@ public final class ExploreCommand implements Callable<Integer> {
           List.of(which.typed(), mitigations.names, search.schedule(), asked.from).toString();
       batch.saveIfPossibleIn(
           runs.folder(search.scenario()), "./cascade explore " + question, resume);
-      SlowProgress progress = new SlowProgress(output);
+      SlowProgress progress = new SlowProgress(output.screen(), output.quiet);
       return batch.run(
           runner ->
               search.run(
@@ -183,7 +184,7 @@ public final class ExploreCommand implements Callable<Integer> {
           result,
           AnswerSearch.of(result),
           command(schedule, hit),
-          noReport ? SavedRun.Page.NONE : SavedRun.Page.PLAIN);
+          noReport ? PageKind.NONE : PageKind.PLAIN);
     }
   }
 

@@ -1,9 +1,9 @@
 package dev.cascade.cli.command;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.cascade.cli.ExitCode;
 import dev.cascade.cli.option.OutputOptions;
 import dev.cascade.cli.option.RunArgument;
+import dev.cascade.cli.process.ExitCode;
 import dev.cascade.run.folder.RunFolder;
 import dev.cascade.run.result.RunJson;
 import java.nio.file.Path;

@@ -1,13 +1,13 @@
 package dev.cascade.cli.command;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.cascade.cli.ExitCode;
-import dev.cascade.cli.Models;
-import dev.cascade.cli.UsageException;
 import dev.cascade.cli.importer.ImportText;
 import dev.cascade.cli.importer.Imported;
 import dev.cascade.cli.importer.Importer;
 import dev.cascade.cli.option.OutputOptions;
+import dev.cascade.cli.process.ExitCode;
+import dev.cascade.cli.process.Models;
+import dev.cascade.cli.process.UsageException;
 import dev.cascade.cli.text.Screen;
 import dev.cascade.run.result.RunJson;
 import dev.cascade.scenario.ScenarioException;

@@ -1,10 +1,10 @@
 package dev.cascade.cli.command;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.cascade.cli.ExitCode;
-import dev.cascade.cli.Home;
-import dev.cascade.cli.UsageException;
 import dev.cascade.cli.option.OutputOptions;
+import dev.cascade.cli.process.ExitCode;
+import dev.cascade.cli.process.Home;
+import dev.cascade.cli.process.UsageException;
 import dev.cascade.run.Shell;
 import dev.cascade.run.WholeFiles;
 import dev.cascade.run.result.RunJson;

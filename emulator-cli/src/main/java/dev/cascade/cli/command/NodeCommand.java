@@ -1,9 +1,9 @@
 package dev.cascade.cli.command;
 
-import dev.cascade.cli.ExitCode;
-import dev.cascade.cli.Interrupts;
-import dev.cascade.cli.UsageException;
 import dev.cascade.cli.option.NodeAddress;
+import dev.cascade.cli.process.ExitCode;
+import dev.cascade.cli.process.Interrupts;
+import dev.cascade.cli.process.UsageException;
 import dev.cascade.cluster.Cluster;
 import dev.cascade.cluster.ClusterException;
 import dev.cascade.cluster.ClusterKey;

@@ -2,11 +2,11 @@ package dev.cascade.cli.command;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.cascade.cli.ExitCode;
-import dev.cascade.cli.UsageException;
 import dev.cascade.cli.option.OutputOptions;
 import dev.cascade.cli.option.RunArgument;
 import dev.cascade.cli.option.TypedTime;
+import dev.cascade.cli.process.ExitCode;
+import dev.cascade.cli.process.UsageException;
 import dev.cascade.cli.text.Figures;
 import dev.cascade.metrics.Readings;
 import dev.cascade.metrics.SeriesFile;

@@ -2,10 +2,11 @@ package dev.cascade.cli.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.cascade.cli.ExitCode;
-import dev.cascade.cli.Models;
 import dev.cascade.cli.option.OutputOptions;
 import dev.cascade.cli.option.RunArgument;
+import dev.cascade.cli.process.ChildJvm;
+import dev.cascade.cli.process.ExitCode;
+import dev.cascade.cli.process.Models;
 import dev.cascade.cli.text.Figures;
 import dev.cascade.engine.HandledMessage;
 import dev.cascade.random.DurationText;

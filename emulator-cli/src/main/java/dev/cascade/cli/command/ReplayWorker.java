@@ -1,8 +1,8 @@
 package dev.cascade.cli.command;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.cascade.cli.ExitCode;
 import dev.cascade.cli.option.OutputOptions;
+import dev.cascade.cli.process.ExitCode;
 import dev.cascade.cli.text.ProgressView;
 import dev.cascade.engine.HandledMessage;
 import dev.cascade.run.Replay;
@@ -49,7 +49,8 @@ public final class ReplayWorker implements Callable<Integer> {
     RunListener listener =
         output.quiet
             ? RunListener.NONE
-            : new ProgressView(output, "replay of " + scenario.metadata().name());
+            : new ProgressView(
+                output.screen(), output.verbose, "replay of " + scenario.metadata().name());
     Replay replay = new Replay(scenario, options, listener);
     Path logFile = log;
     if (logFile == null) {

@@ -1,10 +1,10 @@
 package dev.cascade.cli.command;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.cascade.cli.ExitCode;
-import dev.cascade.cli.batch.SavedRun;
 import dev.cascade.cli.batch.Violations;
 import dev.cascade.cli.option.OutputOptions;
+import dev.cascade.cli.option.PageKind;
+import dev.cascade.cli.process.ExitCode;
 import dev.cascade.cli.report.GrafanaDashboard;
 import dev.cascade.cli.report.MessagesSvg;
 import dev.cascade.cli.report.RunPage;
@@ -130,10 +130,9 @@ public final class ReportCommand implements Callable<Integer> {
   }
 
   private Map<String, List<String>> whys(RunFolder folder) {
-    SavedRun.Page page =
-        why ? SavedRun.Page.EXPLAINED : noWhy ? SavedRun.Page.PLAIN : SavedRun.Page.FITTING;
+    PageKind page = why ? PageKind.EXPLAINED : noWhy ? PageKind.PLAIN : PageKind.FITTING;
     Violations violations = Violations.of(folder);
-    if (violations.first().isEmpty() || !page.explains(violations)) {
+    if (violations.first().isEmpty() || !violations.areExplainedOn(page)) {
       return Map.of();
     }
     try {

@@ -1,8 +1,5 @@
 package dev.cascade.cli.command;
 
-import dev.cascade.cli.ExitCode;
-import dev.cascade.cli.Interrupts;
-import dev.cascade.cli.UsageException;
 import dev.cascade.cli.batch.CauseRuns;
 import dev.cascade.cli.batch.ExperimentRuns;
 import dev.cascade.cli.batch.SavedRun;
@@ -11,9 +8,13 @@ import dev.cascade.cli.batch.WhatHelpsText;
 import dev.cascade.cli.option.BatchOptions;
 import dev.cascade.cli.option.ExposeOption;
 import dev.cascade.cli.option.OutputOptions;
+import dev.cascade.cli.option.PageKind;
 import dev.cascade.cli.option.Repeat;
 import dev.cascade.cli.option.RunningOptions;
 import dev.cascade.cli.option.ScenarioOptions;
+import dev.cascade.cli.process.ExitCode;
+import dev.cascade.cli.process.Interrupts;
+import dev.cascade.cli.process.UsageException;
 import dev.cascade.cli.text.FailureReport;
 import dev.cascade.cli.text.ProgressView;
 import dev.cascade.cli.text.Summary;
@@ -102,11 +103,14 @@ public final class RunCommand implements Callable<Integer> {
     Scenario scenario = emulation.scenario();
     RunOptions options = how.optionsOfOne();
     emulation.options(options);
-    SavedRun.Page page = how.pageOfOne();
+    PageKind page = how.pageOfOne();
     long budget = how.causesBudget(true);
     String command = Repeat.command(which, how, scenario) + expose.typed();
     ProgressView view =
-        new ProgressView(output, scenario.metadata().name() + "  seed " + scenario.timing().seed());
+        new ProgressView(
+            output.screen(),
+            output.verbose,
+            scenario.metadata().name() + "  seed " + scenario.timing().seed());
     RunListener listener = output.quiet ? view.warningsOnly() : view;
     WhatHelpsText helps = new WhatHelpsText(how, many.resume, output);
     try (Jvms jvms = how.jvms(output)) {
@@ -135,7 +139,7 @@ public final class RunCommand implements Callable<Integer> {
 
   /** The JSON says whether there is a folder, so it follows the attempt, however that ends. */
   private void save(
-      RunFolderWriter begun, RunResult result, Answer answer, String command, SavedRun.Page page) {
+      RunFolderWriter begun, RunResult result, Answer answer, String command, PageKind page) {
     SavedRun kept = null;
     try {
       kept = SavedRun.of(begun, result, answer, command, page);
@@ -145,7 +149,7 @@ public final class RunCommand implements Callable<Integer> {
       }
     }
     if (output.isText()) {
-      Summary.printPlaces(kept, output.screen().out());
+      kept.printPlaces(output.screen().out());
     }
     kept.requireSaved();
   }

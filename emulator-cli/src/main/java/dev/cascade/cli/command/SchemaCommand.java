@@ -1,7 +1,7 @@
 package dev.cascade.cli.command;
 
-import dev.cascade.cli.ExitCode;
-import dev.cascade.cli.Models;
+import dev.cascade.cli.process.ExitCode;
+import dev.cascade.cli.process.Models;
 import dev.cascade.scenario.guide.ScenarioSchema;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

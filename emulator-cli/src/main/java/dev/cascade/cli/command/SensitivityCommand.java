@@ -4,12 +4,12 @@ import static java.util.stream.Collectors.joining;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.cascade.cli.ExitCode;
-import dev.cascade.cli.UsageException;
 import dev.cascade.cli.batch.CommandRunner;
 import dev.cascade.cli.option.ManyRuns;
 import dev.cascade.cli.option.OutputOptions;
 import dev.cascade.cli.option.ScenarioOptions;
+import dev.cascade.cli.process.ExitCode;
+import dev.cascade.cli.process.UsageException;
 import dev.cascade.cli.sweep.SweepFiles;
 import dev.cascade.cli.text.Figures;
 import dev.cascade.cli.text.Table;

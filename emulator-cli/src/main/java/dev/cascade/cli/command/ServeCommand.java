@@ -1,9 +1,5 @@
 package dev.cascade.cli.command;
 
-import dev.cascade.cli.ExitCode;
-import dev.cascade.cli.Interrupts;
-import dev.cascade.cli.Models;
-import dev.cascade.cli.UsageException;
 import dev.cascade.cli.live.Drill;
 import dev.cascade.cli.live.LiveServer;
 import dev.cascade.cli.live.Session;
@@ -11,6 +7,10 @@ import dev.cascade.cli.option.ExposeOption;
 import dev.cascade.cli.option.MitigationsOption;
 import dev.cascade.cli.option.OutputOptions;
 import dev.cascade.cli.option.ScenarioOptions;
+import dev.cascade.cli.process.ExitCode;
+import dev.cascade.cli.process.Interrupts;
+import dev.cascade.cli.process.Models;
+import dev.cascade.cli.process.UsageException;
 import dev.cascade.cli.text.RankingText;
 import dev.cascade.cli.text.StepText;
 import dev.cascade.run.Emulation;

@@ -1,6 +1,5 @@
 package dev.cascade.cli.command;
 
-import dev.cascade.cli.ExitCode;
 import dev.cascade.cli.batch.CommandRunner;
 import dev.cascade.cli.batch.ShrunkFile;
 import dev.cascade.cli.batch.Violations;
@@ -9,6 +8,7 @@ import dev.cascade.cli.option.OutputOptions;
 import dev.cascade.cli.option.ResumeOption;
 import dev.cascade.cli.option.RunArgument;
 import dev.cascade.cli.option.ShrinkOptions;
+import dev.cascade.cli.process.ExitCode;
 import dev.cascade.run.RunOptions;
 import dev.cascade.run.folder.HistoryCheck;
 import dev.cascade.run.folder.RunFolder;

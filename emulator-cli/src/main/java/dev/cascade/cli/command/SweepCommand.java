@@ -1,12 +1,12 @@
 package dev.cascade.cli.command;
 
-import dev.cascade.cli.ExitCode;
-import dev.cascade.cli.UsageException;
 import dev.cascade.cli.batch.CommandRunner;
 import dev.cascade.cli.option.ManyRuns;
 import dev.cascade.cli.option.OutputOptions;
 import dev.cascade.cli.option.ScenarioOptions;
 import dev.cascade.cli.option.TypedTime;
+import dev.cascade.cli.process.ExitCode;
+import dev.cascade.cli.process.UsageException;
 import dev.cascade.cli.sweep.SweepFiles;
 import dev.cascade.cli.sweep.SweepFolder;
 import dev.cascade.cli.sweep.SweepText;

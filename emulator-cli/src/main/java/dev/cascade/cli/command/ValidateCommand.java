@@ -1,12 +1,12 @@
 package dev.cascade.cli.command;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import dev.cascade.cli.ExitCode;
-import dev.cascade.cli.Home;
-import dev.cascade.cli.Models;
-import dev.cascade.cli.UsageException;
 import dev.cascade.cli.option.OutputOptions;
 import dev.cascade.cli.option.ScenarioNames;
+import dev.cascade.cli.process.ExitCode;
+import dev.cascade.cli.process.Home;
+import dev.cascade.cli.process.Models;
+import dev.cascade.cli.process.UsageException;
 import dev.cascade.cli.text.PrintableWriter;
 import dev.cascade.run.DryRun;
 import dev.cascade.run.UnsupportedScenarioException;

@@ -1,8 +1,8 @@
 package dev.cascade.cli.command;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.cascade.cli.ExitCode;
 import dev.cascade.cli.option.OutputOptions;
+import dev.cascade.cli.process.ExitCode;
 import dev.cascade.run.Version;
 import dev.cascade.run.result.RunJson;
 import java.util.concurrent.Callable;

@@ -1,9 +1,9 @@
 package dev.cascade.cli.command;
 
-import dev.cascade.cli.ExitCode;
-import dev.cascade.cli.UsageException;
 import dev.cascade.cli.option.OutputOptions;
 import dev.cascade.cli.option.RunArgument;
+import dev.cascade.cli.process.ExitCode;
+import dev.cascade.cli.process.UsageException;
 import dev.cascade.cli.text.WhyText;
 import dev.cascade.run.folder.HistoryCheck;
 import dev.cascade.run.folder.RunFolder;

@@ -1,6 +1,6 @@
 package dev.cascade.cli.option;
 
-import dev.cascade.cli.Home;
+import dev.cascade.cli.process.Home;
 import dev.cascade.scenario.ScenarioReader;
 import java.util.Iterator;
 

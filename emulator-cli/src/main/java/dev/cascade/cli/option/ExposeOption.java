@@ -1,6 +1,6 @@
 package dev.cascade.cli.option;
 
-import dev.cascade.cli.UsageException;
+import dev.cascade.cli.process.UsageException;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.Shell;
 import dev.cascade.scenario.Exposed;

@@ -1,9 +1,7 @@
 package dev.cascade.cli.option;
 
-import dev.cascade.cli.CascadeMain;
-import dev.cascade.cli.Models;
-import dev.cascade.cli.UsageException;
-import dev.cascade.cli.command.WorkerCommand;
+import dev.cascade.cli.process.ChildJvm;
+import dev.cascade.cli.process.UsageException;
 import dev.cascade.cli.text.Figures;
 import dev.cascade.cluster.ClusterException;
 import dev.cascade.cluster.ClusterSettings;
@@ -12,8 +10,6 @@ import dev.cascade.run.RunOptions;
 import dev.cascade.run.remote.RunPool;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -81,7 +77,7 @@ public final class JvmsOption {
         if (jvms < 1 || jvms > JVMS_MAX) {
           throw new UsageException("--jvms (%d) must be 1 to %d.".formatted(jvms, JVMS_MAX));
         }
-        return Jvms.start(jvms, workerCommand(), line -> warn(line, output));
+        return Jvms.start(jvms, ChildJvm.workerCommand(), line -> warn(line, output));
       }
       if (cluster != null && awaitNodes > 1) {
         tell("Waiting up to a minute for %s.".formatted(Figures.count(awaitNodes, "node")), output);
@@ -132,13 +128,5 @@ public final class JvmsOption {
   private static void warn(String line, OutputOptions output) {
     output.screen().err().println(line);
     output.screen().err().flush();
-  }
-
-  /** Returns the command line of a worker with the same JVM options and models. */
-  private static List<String> workerCommand() {
-    List<String> command = new ArrayList<>(Jvms.command(CascadeMain.class.getName()));
-    command.addAll(Models.arguments());
-    command.add(WorkerCommand.NAME);
-    return command;
   }
 }

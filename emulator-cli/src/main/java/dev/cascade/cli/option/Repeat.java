@@ -1,6 +1,6 @@
 package dev.cascade.cli.option;
 
-import dev.cascade.cli.Models;
+import dev.cascade.cli.process.Models;
 import dev.cascade.run.Shell;
 import dev.cascade.scenario.Scenario;
 import java.util.List;

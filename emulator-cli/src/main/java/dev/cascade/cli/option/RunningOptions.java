@@ -1,7 +1,6 @@
 package dev.cascade.cli.option;
 
-import dev.cascade.cli.UsageException;
-import dev.cascade.cli.batch.SavedRun;
+import dev.cascade.cli.process.UsageException;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.Jvms;
 import dev.cascade.run.Pace;
@@ -141,7 +140,7 @@ public final class RunningOptions {
   }
 
   /** Which page each run gets. */
-  public SavedRun.Page page() {
+  public PageKind page() {
     if (noReport && why) {
       throw new UsageException("--why adds to the report, so it cannot be used with --no-report.");
     }
@@ -150,19 +149,19 @@ public final class RunningOptions {
           "--why repeats the run, and a run in real time cannot be repeated exactly. Maybe leave"
               + " out --time real?");
     }
-    return noReport ? SavedRun.Page.NONE : why ? SavedRun.Page.EXPLAINED : SavedRun.Page.PLAIN;
+    return noReport ? PageKind.NONE : why ? PageKind.EXPLAINED : PageKind.PLAIN;
   }
 
   /**
    * Returns the page type for a single run: it explains violations unless that is expensive or
    * disabled.
    */
-  public SavedRun.Page pageOfOne() {
+  public PageKind pageOfOne() {
     if (why && noWhy) {
       throw new UsageException("Either --why or --no-why, not both.");
     }
-    SavedRun.Page page = page();
-    return page == SavedRun.Page.PLAIN && !noWhy ? SavedRun.Page.FITTING : page;
+    PageKind page = page();
+    return page == PageKind.PLAIN && !noWhy ? PageKind.FITTING : page;
   }
 
   /** The events that may be spent on proving the causes of a run. */

@@ -1,6 +1,6 @@
 package dev.cascade.cli.option;
 
-import dev.cascade.cli.UsageException;
+import dev.cascade.cli.process.UsageException;
 import dev.cascade.scenario.Scenario;
 import java.nio.file.Path;
 import picocli.CommandLine.Option;

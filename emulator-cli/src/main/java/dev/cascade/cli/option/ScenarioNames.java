@@ -1,6 +1,6 @@
 package dev.cascade.cli.option;
 
-import dev.cascade.cli.Home;
+import dev.cascade.cli.process.Home;
 import java.util.Iterator;
 
 /** The names of the scenarios that come with Cascade, for shells that complete them. */

@@ -1,7 +1,7 @@
 package dev.cascade.cli.option;
 
-import dev.cascade.cli.Home;
-import dev.cascade.cli.Models;
+import dev.cascade.cli.process.Home;
+import dev.cascade.cli.process.Models;
 import dev.cascade.cli.text.Wrapping;
 import dev.cascade.run.Shell;
 import dev.cascade.scenario.Overrides;

@@ -1,6 +1,6 @@
 package dev.cascade.cli.option;
 
-import dev.cascade.cli.UsageException;
+import dev.cascade.cli.process.UsageException;
 import dev.cascade.node.Suggestion;
 import dev.cascade.property.PropertySpec;
 import dev.cascade.scenario.Scenario;

@@ -1,6 +1,6 @@
 package dev.cascade.cli.option;
 
-import dev.cascade.cli.UsageException;
+import dev.cascade.cli.process.UsageException;
 import dev.cascade.study.explore.Shrinking;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;

@@ -3,9 +3,6 @@ package dev.cascade.cli.report;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.cascade.cli.report.Chart.Line;
-import dev.cascade.cli.sweep.Answers;
-import dev.cascade.cli.sweep.BestSentences;
-import dev.cascade.cli.sweep.TextMap;
 import dev.cascade.property.MeanInterval;
 import dev.cascade.run.result.RunJson;
 import dev.cascade.study.sweep.Edge;
@@ -33,16 +30,22 @@ public final class SweepPage {
   private static final String FAILED = "failed requests";
 
   private final Sweep sweep;
+  private final List<String> best;
   private final Html html = new Html();
   private final ObjectNode numbers = RunJson.MAPPER.createObjectNode();
 
-  private SweepPage(Sweep sweep) {
+  private SweepPage(Sweep sweep, List<String> best) {
     this.sweep = sweep;
+    this.best = best;
   }
 
-  /** Returns the page of a sweep with at least one point. */
-  public static String of(Sweep sweep) {
-    return new SweepPage(sweep).text();
+  /**
+   * Returns the page of a sweep with at least one point.
+   *
+   * @param best sentences that name the best setting; may be empty
+   */
+  public static String of(Sweep sweep, List<String> best) {
+    return new SweepPage(sweep, best).text();
   }
 
   private String text() {
@@ -76,7 +79,6 @@ public final class SweepPage {
         "class",
         "reason");
     html.close("p").element("h1", sweep.asked().title());
-    List<String> best = BestSentences.of(sweep);
     if (!best.isEmpty()) {
       html.open("p", "class", "answer");
       best.forEach(sentence -> html.element("span", sentence).text(" "));
@@ -370,7 +372,7 @@ public final class SweepPage {
       for (SweptValue column : across) {
         double number = sweep.at(column, row).map(value::applyAsDouble).orElse(Double.NaN);
         double share = high > low ? (number - low) / (high - low) : 0;
-        int heat = Double.isNaN(number) ? 0 : TextMap.shade(share);
+        int heat = Double.isNaN(number) ? 0 : Heat.level(share);
         html.element(
             "td", Double.isNaN(number) ? "–" : words.apply(number), "class", "heat-" + heat);
       }

@@ -59,7 +59,7 @@ public final class SweepFolder {
     files.add(path.resolve("sweep.json"), RunJson.text(SweepFiles.json(sweep, path.toString())));
     Path page = withPage ? path.resolve(SweepPage.FILE) : null;
     if (page != null) {
-      files.add(page, SweepPage.of(sweep));
+      files.add(page, SweepPage.of(sweep, BestSentences.of(sweep)));
     }
     folder.write(files);
     return page;

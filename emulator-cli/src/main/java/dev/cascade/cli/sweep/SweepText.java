@@ -1,5 +1,6 @@
 package dev.cascade.cli.sweep;
 
+import dev.cascade.cli.report.Answers;
 import dev.cascade.cli.sweep.TextChart.Curve;
 import dev.cascade.cli.text.Figures;
 import dev.cascade.cli.text.Paint;

@@ -1,5 +1,6 @@
 package dev.cascade.cli.sweep;
 
+import dev.cascade.cli.report.Heat;
 import dev.cascade.study.sweep.SweptValue;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,16 +11,6 @@ public final class TextMap {
   private static final char[] SHADES = {'·', '░', '▒', '▓', '█'};
 
   private TextMap() {}
-
-  /** How dark a share, 0 to 1, is. */
-  public static int shade(double share) {
-    if (share <= 0) {
-      return 0;
-    }
-    return share >= 1
-        ? SHADES.length - 1
-        : Math.max(1, Math.min(SHADES.length - 2, (int) (share * SHADES.length)));
-  }
 
   /**
    * The lines of a map.
@@ -43,7 +34,7 @@ public final class TextMap {
       StringBuilder line = new StringBuilder(" ".repeat(margin - label.length()) + label + " ┤");
       for (int column = 0; column < across.size(); column++) {
         Double share = shares.get(row).get(column);
-        char shade = share == null ? '?' : SHADES[shade(share)];
+        char shade = share == null ? '?' : SHADES[Heat.level(share)];
         line.append(String.valueOf(shade).repeat(cell));
       }
       lines.add(line.toString());

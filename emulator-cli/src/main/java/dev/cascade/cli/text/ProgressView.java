@@ -1,6 +1,5 @@
 package dev.cascade.cli.text;
 
-import dev.cascade.cli.option.OutputOptions;
 import dev.cascade.property.MonitorState;
 import dev.cascade.random.DurationText;
 import dev.cascade.run.JournalEntry;
@@ -38,8 +37,8 @@ public final class ProgressView implements RunListener {
   private int linesDrawn;
   private @Nullable JournalEntry lastStep;
 
-  public ProgressView(OutputOptions output, String title) {
-    this(output.screen(), output.verbose, title, System::nanoTime);
+  public ProgressView(Screen screen, boolean verbose, String title) {
+    this(screen, verbose, title, System::nanoTime);
   }
 
   /**

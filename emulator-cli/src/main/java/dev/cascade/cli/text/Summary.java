@@ -1,6 +1,5 @@
 package dev.cascade.cli.text;
 
-import dev.cascade.cli.batch.SavedRun;
 import dev.cascade.cli.report.Marks;
 import dev.cascade.cli.report.RealTimeWords;
 import dev.cascade.cli.report.Reasons;
@@ -29,7 +28,6 @@ import dev.cascade.run.Verdict;
 import dev.cascade.run.folder.RunFolder;
 import dev.cascade.run.result.Answer;
 import java.io.PrintWriter;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -82,19 +80,6 @@ public final class Summary {
     summary.corrections();
     summary.verdict(answer);
     summary.noteCorrections();
-    out.flush();
-  }
-
-  /** Prints the last lines: where the run and its page are kept. */
-  public static void printPlaces(SavedRun kept, PrintWriter out) {
-    if (kept.folder() != null) {
-      printSize(RunFolder.at(Path.of(kept.folder())), out);
-      out.println("  results  " + kept.folder());
-    }
-    String report = kept.report();
-    if (report != null) {
-      out.println("  report   " + report);
-    }
     out.flush();
   }
 

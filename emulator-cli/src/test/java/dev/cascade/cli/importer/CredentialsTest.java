@@ -3,12 +3,12 @@ package dev.cascade.cli.importer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.cascade.cli.Models;
 import dev.cascade.cli.importer.draft.Draft;
 import dev.cascade.cli.importer.draft.ImportException;
 import dev.cascade.cli.importer.draft.Keys;
 import dev.cascade.cli.importer.draft.Origin;
 import dev.cascade.cli.importer.draft.Words;
+import dev.cascade.cli.process.Models;
 import dev.cascade.scenario.ScenarioReader;
 import java.io.IOException;
 import java.io.InputStream;

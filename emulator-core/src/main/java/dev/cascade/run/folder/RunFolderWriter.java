@@ -147,12 +147,15 @@ public final class RunFolderWriter {
     if (begun.compareTo(nextSnapshot) < 0) {
       return;
     }
-    try {
-      snapshot.write(partial, scenario, command);
-      nextSnapshot = begun.plus(clock.elapsed().minus(begun).multipliedBy(SNAPSHOT_SPACING));
-    } catch (IOException failed) {
-      throw unwritable(partial, failed);
-    }
+    RunInfo about = RunInfo.unfinished(scenario, Duration.ofNanos(snapshot.timeNanos()), command);
+    files()
+        .addBytes(
+            partial.resolve("series.bin"),
+            out -> SeriesFile.write(snapshot.series(), snapshot.metrics(), out))
+        .addText(partial.resolve("journal.jsonl"), lines(snapshot.journal()))
+        .add(partial.resolve("run.json"), RunJson.text(ResultMapper.tree(about)))
+        .write();
+    nextSnapshot = begun.plus(clock.elapsed().minus(begun).multipliedBy(SNAPSHOT_SPACING));
   }
 
   /**
@@ -253,13 +256,7 @@ public final class RunFolderWriter {
     files.add(
         partial.resolve("results.json"),
         RunJson.text(ResultMapper.tree(Results.of(result, answer))));
-    files.addText(
-        partial.resolve("journal.jsonl"),
-        out -> {
-          for (JournalEntry entry : recording.journal()) {
-            out.write(RunJson.line(RunJson.journal(entry)));
-          }
-        });
+    files.addText(partial.resolve("journal.jsonl"), lines(recording.journal()));
     files.addBytes(
         partial.resolve("series.bin"),
         out -> SeriesFile.write(recording.series(), recording.metrics(), out));
@@ -275,6 +272,14 @@ public final class RunFolderWriter {
         partial.resolve("run.json"),
         RunJson.text(ResultMapper.tree(RunInfo.of(result, hash, start, command))));
     files.write();
+  }
+
+  private static WholeFiles.Text lines(List<JournalEntry> journal) {
+    return out -> {
+      for (JournalEntry entry : journal) {
+        out.write(RunJson.line(RunJson.journal(entry)));
+      }
+    };
   }
 
   private static WholeFiles files() {

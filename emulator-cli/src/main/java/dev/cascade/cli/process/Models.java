@@ -1,4 +1,4 @@
-package dev.cascade.cli;
+package dev.cascade.cli.process;
 
 import dev.cascade.run.MetricVocabulary;
 import dev.cascade.scenario.ModelCatalog;
@@ -39,7 +39,7 @@ public final class Models {
    * @param jars files, folders of classes, or folders of jars
    * @return an action that restores the previous class loader
    */
-  static Runnable with(List<Path> jars) {
+  public static Runnable with(List<Path> jars) {
     Thread thread = Thread.currentThread();
     ClassLoader before = thread.getContextClassLoader();
     JARS.clear();

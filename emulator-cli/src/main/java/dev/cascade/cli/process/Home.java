@@ -1,4 +1,4 @@
-package dev.cascade.cli;
+package dev.cascade.cli.process;
 
 import dev.cascade.node.Suggestion;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package dev.cascade.cli;
+package dev.cascade.cli.process;
 
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;

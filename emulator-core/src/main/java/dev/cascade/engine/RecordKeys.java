@@ -1,4 +1,4 @@
-package dev.cascade.engine.wire;
+package dev.cascade.engine;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.DeserializationContext;

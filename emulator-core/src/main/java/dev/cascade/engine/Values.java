@@ -1,4 +1,4 @@
-package dev.cascade.engine.wire;
+package dev.cascade.engine;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.core.JsonGenerator;
@@ -16,6 +16,7 @@ import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.std.StdSerializer;
 import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import dev.cascade.engine.wire.WireFormat;
 import dev.cascade.mesh.RemoteException;
 import dev.cascade.node.WireMessage;
 import java.io.IOException;

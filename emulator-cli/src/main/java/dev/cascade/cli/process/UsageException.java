@@ -1,4 +1,4 @@
-package dev.cascade.cli;
+package dev.cascade.cli.process;
 
 /** A usage error; exit code 2. */
 public final class UsageException extends RuntimeException {

@@ -1,4 +1,4 @@
-package dev.cascade.cli.sweep;
+package dev.cascade.cli.report;
 
 import dev.cascade.property.Result;
 import dev.cascade.study.sweep.Edge;

@@ -1,7 +1,6 @@
-package dev.cascade.cli.command;
+package dev.cascade.cli.process;
 
-import dev.cascade.cli.CascadeMain;
-import dev.cascade.cli.Models;
+import dev.cascade.run.Jvms;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -12,14 +11,28 @@ import java.util.List;
 /** Starts Cascade in a child JVM. */
 public final class ChildJvm {
   /** JVM options that change identity hashes, so a run that depends on their order diverges. */
-  static final List<String> OTHER_IDENTITY_HASHES =
+  public static final List<String> OTHER_IDENTITY_HASHES =
       List.of(
           "-XX:+IgnoreUnrecognizedVMOptions", "-XX:+UnlockExperimentalVMOptions", "-XX:hashCode=0");
 
+  /** The hidden command that a JVM of {@code --jvms} runs. */
+  public static final String WORKER = "worker";
+
+  /** The entry point, by name as in the launcher: it depends on every package of the commands. */
+  private static final String MAIN_CLASS = "dev.cascade.cli.CascadeMain";
+
   private ChildJvm() {}
 
+  /** Returns the command line of a worker with the same JVM options and models. */
+  public static List<String> workerCommand() {
+    List<String> command = new ArrayList<>(Jvms.command(MAIN_CLASS));
+    command.addAll(Models.arguments());
+    command.add(WORKER);
+    return command;
+  }
+
   /** Runs a child JVM and returns its standard output; throws on a non-zero exit code. */
-  static String run(List<String> jvmOptions, List<String> arguments)
+  public static String run(List<String> jvmOptions, List<String> arguments)
       throws IOException, InterruptedException {
     Process process = start(jvmOptions, arguments);
     String text;
@@ -50,7 +63,7 @@ public final class ChildJvm {
     command.add(
         "-Dcascade.stderr.terminal=" + System.getProperty("cascade.stderr.terminal", "false"));
     command.addAll(List.of("-cp", System.getProperty("java.class.path")));
-    command.add(CascadeMain.class.getName());
+    command.add(MAIN_CLASS);
     command.addAll(Models.arguments());
     command.addAll(arguments);
     return new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
