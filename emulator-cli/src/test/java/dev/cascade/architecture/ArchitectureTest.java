@@ -7,7 +7,6 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.EvaluationResult;
 import com.tngtech.archunit.lang.syntax.ArchRuleDefinition;
@@ -23,10 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Checks the dependency rules across all modules, and that each rule can fail. */
 class ArchitectureTest {
-  private static final JavaClasses PRODUCTION =
-      new ClassFileImporter()
-          .withImportOption(new ImportOption.DoNotIncludeTests())
-          .importPackages("dev.cascade");
+  private static final JavaClasses PRODUCTION = MainClasses.ALL;
 
   /** Classes in the test tree that break each rule on purpose. */
   private static final JavaClasses TRESPASSERS =

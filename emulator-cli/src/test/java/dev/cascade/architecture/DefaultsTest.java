@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import dev.cascade.models.broker.Topic;
 import dev.cascade.models.kubernetes.RollingUpdate;
 import dev.cascade.models.load.LoadConfig;
@@ -25,12 +23,10 @@ import org.junit.jupiter.api.Test;
 /** Java code gets the defaults that scenario files get. */
 class DefaultsTest {
   private static final List<JavaClass> RECORDS =
-      new ClassFileImporter()
-              .withImportOption(new ImportOption.DoNotIncludeTests())
-              .importPackages("dev.cascade.models")
-              .stream()
-              .filter(JavaClass::isRecord)
-              .toList();
+      MainClasses.ALL.stream()
+          .filter(type -> type.getPackageName().startsWith("dev.cascade.models"))
+          .filter(JavaClass::isRecord)
+          .toList();
 
   /** The values are those of systemd's system.conf, and of a Kubernetes Deployment's strategy. */
   @Test

@@ -332,6 +332,8 @@ final class Rules {
             .because(
                 "a package can then be read after those below it; maybe the lower one should own an"
                     + " interface, or a class sits in the wrong one of the two"));
+    ALL.put("sub-packages form no cycle", Boundaries.noCircleBut(Boundaries.CIRCLES));
+    ALL.put("only closed packages use closed ones", Boundaries.closedPackagesStayClosed());
     ALL.put(
         "a run is a function of scenario, seed and version",
         classes()
