@@ -35,6 +35,9 @@ class ChangelogTest {
           "without harm to users, the episode",
           "for a metric with more than 200 series",
           // other commands, and the test kit
+          "`import` could copy credentials",
+          "`import` writes placeholders",
+          "a traced host's labels",
           "remedies rank by properties",
           "`rescue` and the drill",
           "`rescue` no longer delays",

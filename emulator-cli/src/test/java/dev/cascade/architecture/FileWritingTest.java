@@ -11,18 +11,14 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
-import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.lang.syntax.ArchRuleDefinition;
 import java.io.File;
 import java.io.FileOutputStream;
 import java.io.FileWriter;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.RandomAccessFile;
-import java.io.UncheckedIOException;
 import java.nio.channels.AsynchronousFileChannel;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
@@ -32,7 +28,6 @@ import java.util.Formatter;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Files are written by {@code WholeFiles}, so that each appears whole or not at all. */
@@ -79,12 +74,7 @@ class FileWritingTest {
               named("write.*|createGenerator|redirect(Output|Error)|to|appendTo")
                   .and(access -> parameters(access).contains(File.class.getName()))));
 
-  /** Importing only the classes that could write takes a fraction of the time. */
-  private static final JavaClasses PRODUCTION =
-      new ClassFileImporter()
-          .withImportOption(new ImportOption.DoNotIncludeTests())
-          .withImportOption(FileWritingTest::mentionsFiles)
-          .importPackages("dev.cascade");
+  private static final JavaClasses PRODUCTION = MainClasses.ALL;
 
   private static Predicate<JavaAccess<?>> named(String pattern) {
     return access -> access.getName().matches(pattern);
@@ -99,20 +89,6 @@ class FileWritingTest {
         on(type)
             .and(named("<init>"))
             .and(access -> parameters(access).stream().limit(1).anyMatch(files::contains)));
-  }
-
-  private static boolean mentionsFiles(Location location) {
-    if (!location.contains(".class")) {
-      return true;
-    }
-    try (InputStream in = location.asURI().toURL().openStream()) {
-      String constants = new String(in.readAllBytes(), StandardCharsets.ISO_8859_1);
-      return Stream.of("java/io/File", "java/io/Print", "RandomAccessFile", "java/nio/file/")
-              .anyMatch(constants::contains)
-          || constants.contains("java/util/Formatter");
-    } catch (IOException unreadable) {
-      throw new UncheckedIOException(unreadable);
-    }
   }
 
   private static boolean breaks(JavaClasses classes, List<Ban> bans) {

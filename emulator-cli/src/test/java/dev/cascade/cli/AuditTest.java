@@ -76,6 +76,7 @@ class AuditTest {
         .allMatch(line -> line.length() <= 80);
   }
 
+  @Tag("incident")
   @ParameterizedTest
   @ValueSource(strings = {"missing", "invalid", "other"})
   void baselineThatCannotBeComparedIsInconclusive(String kind) {

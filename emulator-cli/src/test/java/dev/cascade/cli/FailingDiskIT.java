@@ -31,7 +31,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -41,7 +40,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine.Command;
 
 /** Each command that writes files, on a disk that fails (issue 46). One JVM runs them all. */
-@Tag("incident")
 @Execution(ExecutionMode.SAME_THREAD)
 class FailingDiskIT {
   /** Room for the saved runs of a batch and for small files, but not for a page. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.cascade.engine.wire.WireFormat;
 import dev.cascade.models.http.HttpRequest;
 import dev.cascade.models.http.KeptConnections;
+import dev.cascade.models.world.Slow;
 import dev.cascade.node.Outcome;
 import dev.cascade.node.WireMessage;
 import java.lang.reflect.RecordComponent;
@@ -53,6 +54,7 @@ class WireMessagesTest {
     assertThat(typesThatCross()).hasSizeGreaterThan(100);
   }
 
+  @Slow
   @ParameterizedTest
   @MethodSource("typesThatCross")
   void isTheSameInAnotherJvm(Class<?> type) {

@@ -2,6 +2,7 @@ package dev.cascade.models;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.cascade.models.world.Slow;
 import dev.cascade.run.Emulation;
 import dev.cascade.scenario.ModelCatalog;
 import dev.cascade.scenario.Overrides;
@@ -37,6 +38,7 @@ class CacheCallsAndStepsScenarioTest {
         slowest: quantile(1.0, 'http_client_request_duration_seconds')
       """;
 
+  @Slow
   @Test
   void cacheAnswersHitsAndMissesAndKeepsWhatIsSetUntilItRestarts() {
     Map<String, @Nullable Double> measured = measure(CACHE);

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.within;
 import dev.cascade.analysis.AnswerSearch;
 import dev.cascade.fault.Fault;
 import dev.cascade.fault.Target;
+import dev.cascade.models.world.Slow;
 import dev.cascade.node.Ratio;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.JournalEntry;
@@ -307,6 +308,7 @@ class PodFaultsScenarioTest {
     }
   }
 
+  @Slow
   @Test
   void givesOneHistoryOnShardsAndJvms() {
     Scenario scenario;

@@ -4,6 +4,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.cascade.models.world.Slow;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.JournalEntry;
 import org.junit.jupiter.api.Test;
@@ -42,6 +43,7 @@ class RequestFaultsScenarioTest {
         - {name: hit, at: 12s, duration: 5s, action: error, %s}
       """;
 
+  @Slow
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

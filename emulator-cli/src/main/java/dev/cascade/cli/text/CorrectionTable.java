@@ -25,6 +25,7 @@ public final class CorrectionTable {
 
   private static final String FIRST = "0.1";
   private static final String SECOND = "86c48bbb";
+  private static final String THIRD = "24de5bf0";
 
   /** Values for limits that a release did not have. */
   private static final String NO_LIMIT = "1000000";
@@ -510,7 +511,17 @@ public final class CorrectionTable {
               SECOND,
               "etcd",
               "etcd with checkQuorum counts its waits in ticks, so one election in ten needs a second term.",
-              run -> run.settings().where("checkQuorum", "true").noSetting()));
+              run -> run.settings().where("checkQuorum", "true").noSetting()),
+          // ---- after 24de5bf0
+          new Row(
+              THIRD,
+              "a threshold's tag",
+              "A backslash in the tag of a threshold counts as written.",
+              run ->
+                  run.spec()
+                      .having("thresholds")
+                      .onlyIf(run.mentions("\\{[^}\\n]*:[^}\\n]*\\\\"))
+                      .noSetting()));
 
   private CorrectionTable() {}
 

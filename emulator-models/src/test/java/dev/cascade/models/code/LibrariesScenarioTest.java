@@ -142,6 +142,7 @@ class LibrariesScenarioTest {
     EmulationAssertions.assertThat(storm.run()).isCausedBy("stop");
   }
 
+  @Slow
   @Test
   void aBreakerThatIsGivenTheClockEndsIt() {
     assertThat(lateSuccesses(host -> guarded(host, breaker(host.clock())))).isEqualTo(LATE);

@@ -2,6 +2,7 @@ package dev.cascade.models.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.cascade.models.world.Slow;
 import dev.cascade.property.Result;
 import dev.cascade.run.RunOptions;
 import dev.cascade.run.RunResult;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Public outages emerge from their reported triggers, and their reported fixes remove them. */
 class PublicOutagesScenarioTest {
+  @Slow
   @ParameterizedTest
   @CsvSource({
     "slow-replay, comes-back",
