@@ -73,6 +73,8 @@ class DistributionIT {
     ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile());
     builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
     builder.environment().put("HOME", folder.toString());
+    // An option of the user's must not switch the archive off.
+    builder.environment().put("CASCADE_JAVA_OPTS", "-Xmx1g -XX:TieredStopAtLevel=1");
     builder.environment().remove("XDG_CACHE_HOME");
     Process process = builder.redirectError(ProcessBuilder.Redirect.INHERIT).start();
     String out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
