@@ -96,6 +96,7 @@
 
     <!-- Lint: categories that this JDK's javac knows beside those that all have; see profile jdk-21-and-later. -->
     <lint.more></lint.more>
+    <lint.errors>-Werror</lint.errors>
 
     <!-- Error Prone and NullAway triple the time that compiling takes; the profiles incidents and full switch them on. -->
     <error-prone.main>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:TreatGeneratedAsUnannotated=true -XepExcludedPaths:.*/generated-sources/.*</error-prone.main>
@@ -377,7 +378,7 @@
               <!-- -processing: complains about every annotation that no processor claims, JUnit's among them.
                    -serial: asks for serialVersionUID in every exception; nothing here is Java-serialized. -->
               <arg>-Xlint:all,-processing,-serial${lint.more}</arg>
-              <arg>-Werror</arg>
+              <arg>${lint.errors}</arg>
               <!-- Texts are put together by plain code: what javac makes by default is linked at run time, place by
                    place, which a command that takes two seconds pays for each time. -->
               <arg>-XDstringConcat=inline</arg>
@@ -679,6 +680,8 @@
       <properties>
         <checks>-XDchecks=none</checks>
         <test.checks>-XDchecks=none</test.checks>
+        <!-- A few changed files may need no annotation processor, and then javac warns of its options. -->
+        <lint.errors>-XDwerror=none</lint.errors>
         <!-- Despite its name: compiles the changed files, not their whole module. -->
         <maven.compiler.useIncrementalCompilation>false</maven.compiler.useIncrementalCompilation>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>

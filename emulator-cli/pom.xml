@@ -165,11 +165,13 @@
                 <mkdir dir="${project.build.directory}/completions"/>
                 <java jar="${project.build.directory}/lib/emulator-cli.jar" fork="true" failonerror="true"
                       output="${project.build.directory}/completions/cascade.bash">
+                  <jvmarg line="-XX:+UseSerialGC -XX:TieredStopAtLevel=1"/>
                   <sysproperty key="cascade.home" file="${project.basedir}/.."/>
                   <arg line="completion bash"/>
                 </java>
                 <java jar="${project.build.directory}/lib/emulator-cli.jar" fork="true" failonerror="true"
                       output="${project.build.directory}/completions/cascade.fish">
+                  <jvmarg line="-XX:+UseSerialGC -XX:TieredStopAtLevel=1"/>
                   <sysproperty key="cascade.home" file="${project.basedir}/.."/>
                   <arg line="completion fish"/>
                 </java>
