@@ -151,6 +151,7 @@ class FailingDiskIT {
         new Case("export kept --dated", A_LINE, "", "metrics.csv", Saved.NOTHING),
         new Case("init old --force", A_LINE, "", "old.yaml", Saved.NOTHING),
         new Case("init project --junit", A_LINE, "", "project.yaml", Saved.NOTHING),
+        new Case("import /dev/zero --out piped", A_LINE, "", "cascade-import\\S+", Saved.NOTHING),
         new Case("import compose.yaml --out old --force", 1000, "", "scenario.yaml", Saved.NOTHING),
         new Case(
             "replay-worker kept --from=0 --to=9000000000 --log=old.log",
@@ -233,6 +234,8 @@ class FailingDiskIT {
       if (format.equals("json") && !one.result().isEmpty()) {
         assertThat(RunJson.MAPPER.readTree(said.out())).isNotEmpty();
       }
+      assertThat(said.err().contains("Runs whose folders could not be written are lost"))
+          .isEqualTo(one.saved() == Saved.RUNS_WITHOUT_FOLDERS);
       assertThat(logs()).hasSize(one.saved() == Saved.NOTHING ? 0 : 1);
     }
 

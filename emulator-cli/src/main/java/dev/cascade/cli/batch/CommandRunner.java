@@ -178,6 +178,13 @@ public final class CommandRunner implements Runner.Listener, AutoCloseable {
     }
   }
 
+  /** Notes that the folders of some runs could not be written. */
+  void noteMissingFolders() {
+    if (resumeFile != null) {
+      resumeFile.noteMissingFolders();
+    }
+  }
+
   /**
    * Ends the command, after {@link #close}. The saved runs are removed only if printing and saving
    * its result succeeds, so that {@code --resume} has them otherwise.

@@ -28,6 +28,8 @@ final class ResumeFile {
   /** Whether an earlier attempt has written to it. */
   private final boolean hasRuns;
 
+  private boolean lacksFolders;
+
   /**
    * Opens the file of a command.
    *
@@ -58,6 +60,11 @@ final class ResumeFile {
     return log;
   }
 
+  /** Notes that some saved runs have no folder, so that {@code --resume} will repeat them. */
+  void noteMissingFolders() {
+    lacksFolders = true;
+  }
+
   /** Says whether the runs of an earlier attempt were used. */
   void tellReuse() {
     if (log.earlier() > 0 && log.reused() == 0 && log.saved() > 0) {
@@ -81,6 +88,9 @@ final class ResumeFile {
         for (Path folder : createdFolders) {
           Files.delete(folder);
         }
+      } else if (lacksFolders) {
+        tell(
+            "Runs whose folders could not be written are lost. Add --resume to the same command to skip the others, if any.");
       } else {
         IOException problem = log.problem();
         tell(

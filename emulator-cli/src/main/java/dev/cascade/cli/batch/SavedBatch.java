@@ -229,21 +229,24 @@ final class SavedBatch {
    * @throws WriteException if the page or the folder of a run could not be written
    */
   void conclude(Runnable print, Supplier<@Nullable Path> page) {
-    Objects.requireNonNull(runner)
-        .conclude(
-            () -> {
-              print.run();
-              output.screen().out().flush();
-              Path written = null;
-              try {
-                written = page.get();
-              } finally {
-                if (output.isText()) {
-                  printPlaces(written, output.screen().out());
-                }
-              }
-              requireSaved();
-            });
+    CommandRunner finished = Objects.requireNonNull(runner);
+    if (problem != null) {
+      finished.noteMissingFolders();
+    }
+    finished.conclude(
+        () -> {
+          print.run();
+          output.screen().out().flush();
+          Path written = null;
+          try {
+            written = page.get();
+          } finally {
+            if (output.isText()) {
+              printPlaces(written, output.screen().out());
+            }
+          }
+          requireSaved();
+        });
   }
 
   private void printPlaces(@Nullable Path page, PrintWriter out) {

@@ -14,6 +14,7 @@ import dev.cascade.cli.importer.manifest.Manifests;
 import dev.cascade.cli.importer.trace.TraceFiles;
 import dev.cascade.cli.importer.trace.Traces;
 import dev.cascade.run.WholeFiles;
+import dev.cascade.run.WriteException;
 import dev.cascade.scenario.GuessedValue;
 import dev.cascade.scenario.Overrides;
 import dev.cascade.scenario.ScenarioException;
@@ -82,7 +83,7 @@ public final class Importer {
   Plan plan(List<Path> sources, InputStream standardInput) {
     try {
       return read(sources, standardInput);
-    } catch (ImportException refused) {
+    } catch (ImportException | WriteException refused) {
       throw refused;
     } catch (RuntimeException defect) {
       RuntimeException unquoted =

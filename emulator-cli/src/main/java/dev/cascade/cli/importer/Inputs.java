@@ -6,6 +6,7 @@ import dev.cascade.cli.importer.draft.Input;
 import dev.cascade.cli.importer.draft.Shown;
 import dev.cascade.cli.importer.manifest.Manifests;
 import dev.cascade.cli.importer.trace.TraceFiles;
+import dev.cascade.run.WriteException;
 import dev.cascade.scenario.config.FileText;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -28,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 /** The files that the user named, sorted by what they contain. */
 final class Inputs implements AutoCloseable {
   private static final String STANDARD_INPUT = "-";
+  private static final String COPY = "cascade-import";
   private static final int HEAD_BYTES = 64 << 10;
   private static final int MAX_FILES = 200_000;
   private static final Pattern DATA_FILE =
@@ -112,14 +114,30 @@ final class Inputs implements AutoCloseable {
   }
 
   /** Keeps a stream in a file that only the user can read, since readers open an input twice. */
-  private Input copy(String name, InputStream stream) throws IOException {
-    Path copy = Files.createTempFile("cascade-import", null);
-    copies.add(copy);
-    copy.toFile().deleteOnExit();
-    try (OutputStream out = Files.newOutputStream(copy)) {
-      stream.transferTo(out);
+  private Input copy(String name, InputStream stream) {
+    Path copy = Path.of(System.getProperty("java.io.tmpdir"), COPY);
+    try {
+      copy = Files.createTempFile(COPY, null);
+      copies.add(copy);
+      copy.toFile().deleteOnExit();
+      try (OutputStream out = Files.newOutputStream(copy)) {
+        for (byte[] part = next(stream); part.length > 0; part = next(stream)) {
+          out.write(part);
+        }
+      }
+    } catch (IOException failed) {
+      throw new WriteException("file", copy, failed, "save the input as a file and import that");
     }
     return new FileInput(name, copy, false);
+  }
+
+  /** Fails unchecked, so that a failed read is not taken for a failed write. */
+  private static byte[] next(InputStream stream) {
+    try {
+      return stream.readNBytes(1 << 16);
+    } catch (IOException failed) {
+      throw new UncheckedIOException(failed);
+    }
   }
 
   private void folder(Path folder, Path output) throws IOException {

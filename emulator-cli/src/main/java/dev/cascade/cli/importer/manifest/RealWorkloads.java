@@ -121,7 +121,9 @@ final class RealWorkloads {
         Optional<String> telling =
             Stream.concat(own.keySet().stream(), other.labels().keySet().stream())
                 .filter(key -> differ(key, own, other))
-                .min(Comparator.comparing(key -> !mayPass.test(key)));
+                .min(
+                    Comparator.comparing(mayPass.negate()::test)
+                        .thenComparing(key -> !selects(other.item(), key)));
         if (telling.isEmpty()) {
           return "";
         }
@@ -138,6 +140,11 @@ final class RealWorkloads {
     return keys.stream()
         .map(key -> own.containsKey(key) ? key + "=" + own.get(key) : "!" + key)
         .collect(Collectors.joining(","));
+  }
+
+  /** A label that selects pods is there to tell them apart; any other may hold anything. */
+  private static boolean selects(Item workload, String key) {
+    return workload.spec("selector", "matchLabels", key).exists();
   }
 
   private static boolean isName(String value, Item item) {

@@ -62,6 +62,19 @@ class RealWorkloadsTest {
   }
 
   @Test
+  void prefersALabelThatTheOtherWorkloadSelectsBy() {
+    String other =
+        object(
+            "Deployment",
+            "other",
+            "spec: {selector: {matchLabels: {app: web, tier: back}}, %s}"
+                .formatted(template("app: web, pin: b2, tier: back", "")));
+
+    assertThat(valueOf("selector", web("").replace("tier:", "pin: a1, tier:") + other))
+        .isEqualTo("app=web,tier=front");
+  }
+
+  @Test
   void podsAloneGiveASelectorThatOutlastsARollout() {
     String pod =
         object(
