@@ -67,7 +67,7 @@ class ChildrenIT {
   void aChildThatFailsSaysWhy() {
     try (Cluster cluster = Cluster.join(ClusterSettings.local(), Peer.identity("1"), null)) {
       List<String> command = new ArrayList<>(TestJvm.command(Child.class));
-      command.add(3, "-Xmx1k");
+      command.add(command.indexOf("-cp"), "-Xmx1k"); // the last limit counts
       assertThatThrownBy(() -> Children.start(cluster, 1, command, line -> {}))
           .isInstanceOf(ClusterException.class)
           .hasMessageContaining("exit code 1")
