@@ -299,6 +299,7 @@ final class Merge {
         service.product = given.product;
         service.isExternal = given.isExternal;
       }
+      addEvidence(given, service);
       service.deployment.merge(given.deployment);
       int replicas = Calls.behind(merged, name).stream().mapToInt(Placement::replicas).sum();
       service.config.merge(forEachOf(replicas, given.config));
@@ -312,6 +313,22 @@ final class Merge {
         }
       }
     }
+  }
+
+  /** Passes on what the traces say about a service's code. */
+  private void addEvidence(Service given, Service service) {
+    service.scopes.addAll(given.scopes);
+    given.callScopes.forEach(
+        (target, scopes) ->
+            service
+                .callScopes
+                .computeIfAbsent(tracedName(target), unused -> new LinkedHashSet<>())
+                .addAll(scopes));
+    service.runtime = service.runtime == null ? given.runtime : service.runtime;
+    if (service.tracedCommand.isEmpty()) {
+      service.tracedCommand.addAll(given.tracedCommand);
+    }
+    service.nonIdempotentPaths.addAll(given.nonIdempotentPaths);
   }
 
   /** Divides the threads and cores that were measured for all replicas together. */

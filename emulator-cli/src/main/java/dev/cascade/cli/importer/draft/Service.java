@@ -48,6 +48,21 @@ public final class Service {
   /** The services or groups that its configuration names, for unknown operations. */
   public final Map<String, Origin> dependencies = new LinkedHashMap<>();
 
+  /** The libraries that wrote its spans, but for those of calls. Never shown. */
+  public final Set<String> scopes = new LinkedHashSet<>();
+
+  /** The libraries that wrote the spans of its calls, by the calls' target. Never shown. */
+  public final Map<String, Set<String>> callScopes = new LinkedHashMap<>();
+
+  /** The runtime that its traces name, or else their language. Never shown. */
+  public @Nullable String runtime;
+
+  /** The first words of the command that its traces name. Never shown. */
+  public final List<String> tracedCommand = new ArrayList<>();
+
+  /** The paths of its operations that traces show with POST or PATCH. */
+  public final Set<String> nonIdempotentPaths = new LinkedHashSet<>();
+
   public Service(String name) {
     this.name = name;
   }

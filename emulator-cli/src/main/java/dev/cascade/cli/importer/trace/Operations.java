@@ -190,6 +190,12 @@ final class Operations {
             settled.replaceAll((name, path) -> frequent.contains(path) ? path : "/other");
             joined.add(service + " " + (totals.size() - frequent.size()));
           }
+          settled.forEach(
+              (name, path) -> {
+                if (List.of("post", "patch").contains(name.method())) {
+                  draft.service(service).nonIdempotentPaths.add(path);
+                }
+              });
           paths.put(service, settled);
         });
     if (!replaced.isEmpty()) {

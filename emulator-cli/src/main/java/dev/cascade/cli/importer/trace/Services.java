@@ -22,6 +22,11 @@ final class Services {
 
   private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{C}\\p{Zl}\\p{Zp}]");
 
+  private static final Pattern SPACES = Pattern.compile("\\s+");
+
+  /** Jaeger and Zipkin write a list as JSON in a text. */
+  private static final Pattern LIST_SYNTAX = Pattern.compile("[\\s\\[\\]\",]+");
+
   /** The tags that tell the reporters of spans apart. */
   private record Reporter(
       String name,
@@ -57,7 +62,7 @@ final class Services {
           String bare = bare(reporter.name(), namespaces);
           boolean isAmbiguous = qualified.containsKey(bare) && qualified.get(bare).size() > 1;
           String name = printable(isAmbiguous ? reporter.name() : bare);
-          services.computeIfAbsent(name, Service::new);
+          describe(services.computeIfAbsent(name, Service::new), spans);
           spans.forEach(span -> span.service = name);
           for (String alias : aliases(reporter)) {
             owners.computeIfAbsent(alias, unused -> new LinkedHashSet<>()).add(name);
@@ -76,6 +81,29 @@ final class Services {
           }
         });
     return services;
+  }
+
+  private static void describe(Service service, List<Span> spans) {
+    String runtime = first(spans, Tag.RUNTIME);
+    runtime = runtime.isEmpty() ? first(spans, Tag.LANGUAGE) : runtime;
+    if (service.runtime == null && !runtime.isEmpty()) {
+      service.runtime = runtime;
+    }
+    if (service.tracedCommand.isEmpty()) {
+      String command = first(spans, Tag.COMMAND);
+      (command.startsWith("[") ? LIST_SYNTAX : SPACES)
+          .splitAsStream(command)
+          .filter(word -> !word.isEmpty())
+          .forEach(service.tracedCommand::add);
+    }
+  }
+
+  private static String first(List<Span> spans, Tag tag) {
+    return spans.stream()
+        .map(span -> span.tag(tag))
+        .filter(value -> !value.isEmpty())
+        .findFirst()
+        .orElse("");
   }
 
   /** The replica that reported a span; empty if it is not named. */

@@ -48,6 +48,9 @@ final class Span {
   /** Shared with other spans, and possibly filled after this one was read. */
   Tags process;
 
+  /** The tags of OTLP's wrapper around the spans of one library; shared in the same way. */
+  @Nullable Tags library;
+
   long trace;
   long id;
   long parentId;
@@ -75,6 +78,11 @@ final class Span {
   /** A tag of the span, or else of its process. */
   String tag(Tag tag) {
     return tags.has(tag) ? tags.get(tag) : process.get(tag);
+  }
+
+  /** The name of the library that wrote it; empty if there is none. */
+  String scope() {
+    return library == null || tags.has(Tag.SCOPE) ? tags.get(Tag.SCOPE) : library.get(Tag.SCOPE);
   }
 
   long endMicros() {

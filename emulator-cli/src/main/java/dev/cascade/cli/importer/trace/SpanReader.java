@@ -38,6 +38,9 @@ final class SpanReader {
   /** Longer names and values are cut, which bounds the memory of a span. */
   private static final int MAX_CHARS = 200;
 
+  /** The same for a command, which a process has only once. */
+  private static final int MAX_COMMAND_CHARS = 1000;
+
   /** A longer duration comes from a missing start or a wrong unit, and counts as unknown. */
   private static final long MAX_MICROS = 30L * 24 * 3600 * 1_000_000;
 
@@ -58,6 +61,7 @@ final class SpanReader {
   private final JsonParser json;
   private final Consumer<Span> sink;
   private Map<String, Tags> processes = new LinkedHashMap<>();
+  private @Nullable Tags library;
   private long spans;
 
   private SpanReader(String file, JsonParser json, Consumer<Span> sink) {
@@ -135,11 +139,17 @@ final class SpanReader {
             "result",
             "trace",
             "traces",
-            "spans",
             "batches",
             "resourceSpans",
             "resource_spans" ->
             value(process, depth + 1);
+        case "spans" -> {
+          library = resource;
+          value(process, depth + 1);
+          library = null;
+        }
+        case "scope", "instrumentationLibrary", "instrumentation_library" ->
+            field("name", resource, Tag.SCOPE);
         case "scopeSpans",
             "scope_spans",
             "instrumentationLibrarySpans",
@@ -181,12 +191,7 @@ final class SpanReader {
         case "endTimeUnixNano", "end_time_unix_nano" -> end = number(key, 1000);
         case "tags", "attributes" -> tags(span.tags);
         case "traceState", "trace_state" -> span.tags.add(Tag.TRACE_STATE, text());
-        case "status" -> {
-          for (String field = firstKey(); field != null; field = nextKey()) {
-            span.tags.add(Tag.STATUS, field.equals("code") ? text() : "");
-            json.skipChildren();
-          }
-        }
+        case "status" -> field("code", span.tags, Tag.STATUS);
         case "spanSet", "spanSets" ->
             throw problem(
                 "This is a search result of Tempo, without whole traces. Maybe fetch each from /api/traces/ID.");
@@ -200,6 +205,14 @@ final class SpanReader {
     } else if (!processes.isEmpty()) {
       // Jaeger numbers the processes anew in each trace.
       processes = new LinkedHashMap<>();
+    }
+  }
+
+  /** Reads one field of an object as a tag. */
+  private void field(String name, Tags tags, Tag tag) throws IOException {
+    for (String field = firstKey(); field != null; field = nextKey()) {
+      tags.add(tag, field.equals(name) ? text() : "");
+      json.skipChildren();
     }
   }
 
@@ -223,6 +236,7 @@ final class SpanReader {
     if (span.kind == Span.Kind.UNKNOWN) {
       span.kind = Span.Kind.of(span.tags.get(Tag.KIND));
     }
+    span.library = library;
     spans++;
     sink.accept(span);
   }
@@ -269,7 +283,7 @@ final class SpanReader {
       for (String key = nextKey(); key != null; key = nextKey()) {
         Tag tag = Tag.of(key);
         if (tag != null) {
-          add(tags, tag, text());
+          add(tags, tag, tag == Tag.COMMAND ? command() : text());
         }
         json.skipChildren();
       }
@@ -284,7 +298,7 @@ final class SpanReader {
           hasKey = true;
           tag = Tag.of(text());
         } else if (field.equals("value") && (tag != null || !hasKey)) {
-          value = tagValue();
+          value = tag == Tag.COMMAND ? command() : tagValue();
         } else {
           json.skipChildren();
         }
@@ -305,6 +319,26 @@ final class SpanReader {
       value = text();
     }
     return value;
+  }
+
+  /** Joins the texts of a value, in any wrappers, as far as its words fit whole. */
+  private String command() throws IOException {
+    StringBuilder words = new StringBuilder();
+    int open = 0;
+    do {
+      JsonToken token = json.currentToken();
+      open += token.isStructStart() ? 1 : token.isStructEnd() ? -1 : 0;
+      int room = MAX_COMMAND_CHARS - words.length();
+      if (token == JsonToken.VALUE_STRING && room > 0) {
+        int length = Math.min(room, json.getTextLength());
+        words.append(json.getTextCharacters(), json.getTextOffset(), length).append(' ');
+      }
+    } while (open > 0 && json.nextToken() != null);
+    int end = Math.max(words.lastIndexOf(" ", MAX_COMMAND_CHARS - 1), 0);
+    if (words.length() > MAX_COMMAND_CHARS) {
+      end = Math.max(end, words.lastIndexOf(","));
+    }
+    return shared(words.toString().toCharArray(), 0, end);
   }
 
   private static void add(Tags tags, Tag tag, String value) {
@@ -372,7 +406,10 @@ final class SpanReader {
     }
     char[] chars = json.getTextCharacters();
     int start = json.getTextOffset();
-    int end = start + Math.min(json.getTextLength(), MAX_CHARS);
+    return shared(chars, start, start + Math.min(json.getTextLength(), MAX_CHARS));
+  }
+
+  private String shared(char[] chars, int start, int end) {
     int hash = 0;
     for (int i = start; i < end; i++) {
       hash = 31 * hash + chars[i];

@@ -25,6 +25,9 @@ final class Visits {
   /** The same for a call that only another host's clock has timed. A guess for hosts with NTP. */
   private static final long SKEW_MICROS = 100_000;
 
+  /** Libraries that are kept of a service, and of its calls to one other. */
+  static final int MAX_SCOPES = 32;
+
   /** Client spans that prepare a call, and are none. */
   private static final Pattern CONNECTING =
       Pattern.compile("(?i)(\\w+[. ])?(connect|dns.lookup|resolve|handshake)");
@@ -76,6 +79,11 @@ final class Visits {
     List<Node> nodes = roots.stream().map(root -> visits.delivered(visits.visit(root))).toList();
     nodes.forEach(visits::count);
     operations.settle(draft);
+    // A call under a store's own client span is dropped, and may have been the only one.
+    draft
+        .services
+        .values()
+        .forEach(service -> service.callScopes.keySet().retainAll(draft.services.keySet()));
     peers.report(draft);
     if (!visits.unnamedCalls.isEmpty()) {
       List<String> callers = new ArrayList<>();
@@ -148,6 +156,31 @@ final class Visits {
 
   /** The calls that a span and its descendants in the same visit make. */
   private List<Node> calls(Span span) {
+    List<Node> calls = findCalls(span);
+    String scope = span.scope();
+    if (scope.isEmpty()) {
+      return calls;
+    }
+    Service service = peers.service(span.service);
+    if (!isClient(span)) {
+      addScope(service.scopes, scope);
+      return calls;
+    }
+    for (Node call : calls) {
+      addScope(
+          service.callScopes.computeIfAbsent(call.service.name, unused -> new LinkedHashSet<>()),
+          scope);
+    }
+    return calls;
+  }
+
+  private static void addScope(Set<String> scopes, String scope) {
+    if (scopes.size() < MAX_SCOPES) {
+      scopes.add(scope);
+    }
+  }
+
+  private List<Node> findCalls(Span span) {
     List<Node> calls = new ArrayList<>();
     for (Span child : span.children) {
       if (beginsVisit(span, child)) {
