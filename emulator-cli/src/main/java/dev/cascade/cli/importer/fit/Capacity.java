@@ -284,38 +284,41 @@ final class Capacity {
   }
 
   /** Requests of the lowest load without the waiting that the fitted limits will cause again. */
-  List<Request> unloaded(List<Request> requests) {
-    return threads.isEmpty() && cores.isEmpty()
+  List<Request> unloaded(List<Request> requests, HiddenWaiting hidden) {
+    return threads.isEmpty() && cores.isEmpty() && hidden.isEmpty()
         ? requests
         : requests.stream()
-            .map(r -> new Request(r.hash(), r.file(), r.sampledShare(), unloaded(r.root())))
+            .map(r -> new Request(r.hash(), r.file(), r.sampledShare(), unloaded(r.root(), hidden)))
             .toList();
   }
 
-  private Visit unloaded(Visit visit) {
+  private Visit unloaded(Visit visit, HiddenWaiting hidden) {
     Timeline timeline = new Timeline(ownScales.getOrDefault(visit.service(), 1.0));
     List<Hop> hops = new ArrayList<>();
     for (Hop hop : visit.hops()) {
-      Visit callee = unloaded(hop.callee());
+      Visit callee = unloaded(hop.callee(), hidden);
       long gap = hop.micros() - hop.callee().micros();
       Gaps usual = gapsByCallerAndCallee.get(List.of(visit.service(), callee.service()));
       if (usual != null && gap > usual.longest()) {
         gap = usual.mean();
       }
+      HiddenWaiting.Parts parts = hidden.of(hop.callee());
+      gap += parts == null ? 0 : parts.outsideMicros();
       long offset = timeline.moved(hop.offsetMicros());
       long micros = Math.max(0, callee.micros() + gap);
-      hops.add(new Hop(offset, micros, hop.isAwaited(), callee));
+      hops.add(new Hop(offset, micros, hop.isAwaited(), callee, hop.isUnanswered()));
       if (hop.isAwaited()) {
         timeline.add(Math.min(visit.micros(), hop.offsetMicros() + hop.micros()), offset + micros);
       }
     }
+    HiddenWaiting.Parts own = hidden.of(visit);
     return new Visit(
         visit.service(),
         visit.instance(),
         visit.role(),
         visit.operation(),
         visit.startMicros(),
-        timeline.moved(visit.micros()),
+        own == null ? timeline.moved(visit.micros()) : own.ownMicros(),
         visit.isFailed(),
         visit.isObserved(),
         hops);

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -45,12 +46,17 @@ public final class Fitting {
 
   /** Adds operations, entries and capacity to the draft of the traces. */
   public static Fit of(Traces traces) {
-    return traces.requests().isEmpty()
-        ? new Fit(traces.draft(), List.of())
-        : new Fitting(traces).fit();
+    return of(traces, service -> null);
   }
 
-  private Fit fit() {
+  /** The same, with the slots that other files give a service of the traces; null if none do. */
+  public static Fit of(Traces traces, Function<String, @Nullable Slots> slots) {
+    return traces.requests().isEmpty()
+        ? new Fit(traces.draft(), List.of())
+        : new Fitting(traces).fit(slots);
+  }
+
+  private Fit fit(Function<String, @Nullable Slots> slots) {
     List<List<Request>> levels = LoadLevels.split(traces);
     List<@Nullable Double> rates = new ArrayList<>();
     levels.forEach(level -> rates.add(Rates.perSecond(level, traces.keptShare())));
@@ -62,17 +68,18 @@ public final class Fitting {
     fitted.forEach(this::show);
     // Any other request is fitted too if it alone shows an entry or a call.
     traces.requests().stream().filter(this::show).forEach(fitted::add);
-    Graph graph = new Graph(capacity.unloaded(fitted), names);
+    Graph graph = new Graph(capacity.unloaded(fitted, new HiddenWaiting(traces, slots)), names);
     for (Node node : graph.nodes) {
       node.isCpu = capacity.cpuShare(node.name.service()) > 0;
       Flows.arrange(node, draft);
       OwnTimes.measure(node);
     }
     noteSpread(Spread.correct(graph.entries.values()));
+    Timeouts timeouts = new Timeouts(traces.requests(), names);
     Map<Node, Operation> written = new LinkedHashMap<>();
     for (Node entry : graph.entries.values()) {
       for (Node node : entry.reached()) {
-        written.computeIfAbsent(node, n -> Operations.write(n, draft));
+        written.computeIfAbsent(node, n -> Operations.write(n, timeouts, draft));
       }
     }
     graph.nodes.forEach(

@@ -39,11 +39,13 @@ final class Flows {
   /** Sets the typical visits of an operation, its calls, and their shares and repetitions. */
   static void arrange(Node node, Draft draft) {
     // A failed visit skips calls, which the scenario's errors would then skip a second time.
-    for (int i = 0; i < node.visits.size(); i++) {
-      node.typical.set(i, !node.visits.get(i).isFailed());
-    }
+    int[] known =
+        IntStream.range(0, node.visits.size())
+            .filter(i -> !node.hidesCalls(node.visits.get(i)))
+            .toArray();
+    IntStream.of(known).filter(i -> !node.visits.get(i).isFailed()).forEach(node.typical::set);
     if (node.typical.isEmpty()) {
-      node.typical.set(0, node.visits.size());
+      IntStream.of(known).forEach(node.typical::set);
     }
     for (Step step : node.steps.values()) {
       if (step.hops.keySet().stream().noneMatch(node.typical::get)) {

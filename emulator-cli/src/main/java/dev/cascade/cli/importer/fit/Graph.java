@@ -94,7 +94,10 @@ final class Graph {
    * @param callShares the share of them that call each service
    */
   private record Profile(int count, double mean, double variance, Map<String, Double> callShares) {
-    static Profile of(List<Visit> visits) {
+    static Profile of(List<Visit> all) {
+      // A visit without a span shows no calls.
+      List<Visit> observed = all.stream().filter(Visit::isObserved).toList();
+      List<Visit> visits = observed.isEmpty() ? all : observed;
       double[] logs =
           visits.stream()
               .mapToDouble(v -> StrictMath.log1p((double) Math.max(0, v.micros())))
@@ -129,6 +132,7 @@ final class Graph {
   private void add(Node node, Visit visit) {
     int index = node.visits.size();
     node.visits.add(visit);
+    node.hasObserved |= visit.isObserved();
     for (Hop hop : visit.hops()) {
       Name name = names.ofCallee(hop.callee());
       Step step =

@@ -20,6 +20,9 @@ final class Node {
   final List<Visit> visits = new ArrayList<>();
   final Map<Step.Key, Step> steps = new LinkedHashMap<>();
 
+  /** Whether its service reported any of the visits. */
+  boolean hasObserved;
+
   /** The indexes of the visits that give shares and durations. */
   final BitSet typical = new BitSet();
 
@@ -38,6 +41,11 @@ final class Node {
   Node(Name name, String path) {
     this.name = name;
     this.path = path;
+  }
+
+  /** Whether a visit made calls that no trace shows, since its own span is missing. */
+  boolean hidesCalls(Visit visit) {
+    return hasObserved && !steps.isEmpty() && !visit.isObserved() && visit.hops().isEmpty();
   }
 
   /** Returns all operations that its calls lead to, callees first, and this one last. */

@@ -32,20 +32,20 @@ final class Operations {
   private static final int TIMEOUT_FACTOR = 3;
 
   private final Node node;
-
+  private final Timeouts timeouts;
   private final double meanMicros;
   private double negligibleMicros;
 
-  private Operations(Node node) {
+  private Operations(Node node, Timeouts timeouts) {
     this.node = node;
-
+    this.timeouts = timeouts;
     this.meanMicros =
         node.typical.stream().mapToLong(i -> node.visits.get(i).micros()).average().orElse(0);
   }
 
   /** Writes an operation whose callees have been written. */
-  static Operation write(Node node, Draft draft) {
-    Operations writer = new Operations(node);
+  static Operation write(Node node, Timeouts timeouts, Draft draft) {
+    Operations writer = new Operations(node, timeouts);
     List<Call> calls = writer.calls(node.calls, 1);
     Keys keys = new Keys();
     double[] own = Arrays.stream(node.own).map(x -> x + writer.negligibleMicros).toArray();
@@ -79,7 +79,9 @@ final class Operations {
       if (hasFallback(step)) {
         keys.put("fallback", true, origin);
       }
-      putTimeout(step, keys);
+      if (!timeouts.put(node.name.service(), step.callee.name, keys)) {
+        putTimeout(step, keys);
+      }
       node.tailMicros = Math.max(node.tailMicros, step.callee.tailMicros);
       List<Call> then = new ArrayList<>(calls(step.then, outerShare * step.share));
       Call call = new Call(step.callee.name.service(), step.callee.path, origin, keys, then);

@@ -27,6 +27,9 @@ final class OwnTimes {
   /** For each step, the position in its arrays of the first call of the current visit. */
   private final Map<Step, Integer> positions = new LinkedHashMap<>();
 
+  /** For each step, the time outside the callee in the last call that shows it. */
+  private final Map<Step, Long> outside = new LinkedHashMap<>();
+
   private OwnTimes(Node node) {
     this.node = node;
   }
@@ -59,7 +62,10 @@ final class OwnTimes {
       List<Hop> hops = step.isAwaited ? step.in(visit) : List.of();
       int position = positions.getOrDefault(step, 0);
       for (Hop hop : hops) {
-        step.hold[position] = Math.max(0, hop.micros() - hop.callee().micros());
+        if (!step.callee.hidesCalls(hop.callee())) {
+          outside.put(step, Math.max(0, hop.micros() - hop.callee().micros()));
+        }
+        step.hold[position] = Math.min(hop.micros(), outside.getOrDefault(step, 0L));
         calls.add(new Made(step, position++, hop));
       }
       if (step.concurrency > 1 && !hops.isEmpty()) {

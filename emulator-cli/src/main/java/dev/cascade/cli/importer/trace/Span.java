@@ -117,6 +117,13 @@ final class Span {
     };
   }
 
+  /** Whether it failed without a status from the other side; gRPC's 4 is the caller's deadline. */
+  boolean isUnanswered() {
+    return isFailed()
+        && tags.get(Tag.HTTP_STATUS).length() != 3
+        && List.of("", "4").contains(tags.get(Tag.GRPC_STATUS));
+  }
+
   /** The share of requests that its tracer recorded; null if it does not say. */
   @Nullable Double sampledShare() {
     double share = Double.NaN;

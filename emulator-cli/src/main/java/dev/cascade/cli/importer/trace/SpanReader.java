@@ -344,7 +344,8 @@ final class SpanReader {
   private static void add(Tags tags, Tag tag, String value) {
     switch (tag) {
       case ERROR -> tags.add(tag, value.equalsIgnoreCase("false") ? "" : "true");
-      case STATEMENT, CASSANDRA -> tags.add(tag, "true");
+      case STATEMENT -> tags.add(tag, Bookkeeping.statement(value));
+      case CASSANDRA -> tags.add(tag, "true");
       default -> tags.add(tag, value);
     }
   }

@@ -35,7 +35,9 @@ enum Tag {
   ENVOY_CLUSTER("upstream_cluster", "upstream_cluster.name"),
   STORE("db.system", "db.system.name", "db.type"),
   STORE_OPERATION("db.operation", "db.operation.name"),
-  /** Only its presence is kept. */
+  /** Only the spans of a pool have these, or its queries beside their statement. */
+  POOL("db.client.connection.pool.name", "pool.name", "db.postgresql.idle.timeout.millis"),
+  /** Only its presence is kept, and whether it is empty. */
   STATEMENT("db.statement", "db.query.text", "sql.query"),
   /** Only its presence is kept. */
   CASSANDRA("cassandra.keyspace", "cassandra.query"),

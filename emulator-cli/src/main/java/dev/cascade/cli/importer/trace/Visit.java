@@ -29,6 +29,12 @@ public record Visit(
    * @param offsetMicros the time from the start of the caller's visit
    * @param micros until the caller had the answer; that of the callee if there is no client span
    * @param isAwaited false for messages, and for calls that outlast their caller beyond clock skew
+   * @param isUnanswered whether it failed at the caller, without a status from the callee
    */
-  public record Hop(long offsetMicros, long micros, boolean isAwaited, Visit callee) {}
+  public record Hop(
+      long offsetMicros, long micros, boolean isAwaited, Visit callee, boolean isUnanswered) {
+    public Hop(long offsetMicros, long micros, boolean isAwaited, Visit callee) {
+      this(offsetMicros, micros, isAwaited, callee, false);
+    }
+  }
 }

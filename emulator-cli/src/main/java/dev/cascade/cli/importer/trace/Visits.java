@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,10 +26,6 @@ final class Visits {
 
   /** Libraries that are kept of a service, and of its calls to one other. */
   static final int MAX_SCOPES = 32;
-
-  /** Client spans that prepare a call, and are none. */
-  private static final Pattern CONNECTING =
-      Pattern.compile("(?i)(\\w+[. ])?(connect|dns.lookup|resolve|handshake)");
 
   /** A visit with the call that led to it, while roles and paths are still open. */
   private static final class Node {
@@ -63,6 +58,9 @@ final class Visits {
 
   /** The operations that answered each kind of client span, for those whose answer has no span. */
   private final Map<List<Object>, Set<Target>> answers = new LinkedHashMap<>();
+
+  /** The services, each with a product, whose spans show a real query of such a store. */
+  private final Set<List<String>> querying = new LinkedHashSet<>();
 
   private final Map<String, Integer> unnamedCalls = new TreeMap<>();
 
@@ -97,6 +95,10 @@ final class Visits {
   }
 
   private void learnAnswers(Span span) {
+    String product = peers.storeProduct(span);
+    if (!product.isEmpty() && !Bookkeeping.isOfStore(span)) {
+      querying.add(List.of(span.service, product));
+    }
     for (Span child : span.children) {
       if (isClient(span) && child.kind != Kind.CONSUMER && beginsVisit(span, child)) {
         answers
@@ -261,6 +263,11 @@ final class Visits {
     if (!client.hasOwnDuration) {
       return null;
     }
+    // Where statements are blanked or queries have no spans, nothing else shows the store.
+    if (querying.contains(List.of(client.service, peers.storeProduct(client)))
+        && Bookkeeping.isOfStore(client)) {
+      return null;
+    }
     Operations.Name operation = operations.of(client);
     Set<Target> known = answers.getOrDefault(key(client), new LinkedHashSet<>());
     // A span that is only called GET could go anywhere.
@@ -272,7 +279,7 @@ final class Visits {
     if (store != null) {
       return new Node(store, operations.ofStore(client), client, false);
     }
-    if (!Peers.isRequest(client) && CONNECTING.matcher(client.name).matches()) {
+    if (Bookkeeping.isOfHost(client)) {
       return null;
     }
     Service server = peers.server(client);
@@ -292,6 +299,9 @@ final class Visits {
   private Visit finish(Node node) {
     List<Visit.Hop> hops = new ArrayList<>(node.calls.size());
     node.calls.forEach(call -> hops.add(hop(node, call)));
+    if (hops.size() > 1 && node.calls.stream().allMatch(Visits::hasRoundedStart)) {
+      separate(hops, node.micros);
+    }
     hops.sort(Comparator.comparingLong(Visit.Hop::offsetMicros));
     String instance = node.isObserved ? Services.instance(node.span) : "";
     return new Visit(
@@ -306,6 +316,29 @@ final class Visits {
         List.copyOf(hops));
   }
 
+  private static boolean hasRoundedStart(Node call) {
+    return call.client != null && call.client.startMicros % ROUNDING_MICROS == 0;
+  }
+
+  /** With starts in whole milliseconds, calls that overlap by less than one follow each other. */
+  private static void separate(List<Visit.Hop> hops, long callerMicros) {
+    hops.sort(
+        Comparator.comparingLong(Visit.Hop::offsetMicros)
+            .thenComparing(hop -> hop.micros() >= ROUNDING_MICROS));
+    for (int i = 1; i < hops.size(); i++) {
+      Visit.Hop before = hops.get(i - 1);
+      Visit.Hop hop = hops.get(i);
+      long end = before.offsetMicros() + before.micros();
+      if (before.isAwaited()
+          && hop.isAwaited()
+          && end > hop.offsetMicros()
+          && end < hop.offsetMicros() + ROUNDING_MICROS
+          && before.micros() + hop.micros() <= callerMicros) {
+        hops.set(i, new Visit.Hop(end, hop.micros(), true, hop.callee(), hop.isUnanswered()));
+      }
+    }
+  }
+
   private Visit.Hop hop(Node caller, Node callee) {
     Span client = callee.client;
     boolean isTimed = client != null && client.hasOwnDuration;
@@ -318,6 +351,13 @@ final class Visits {
     if (isAwaited) {
       offset = Math.min(offset, caller.micros - micros);
     }
-    return new Visit.Hop(Math.max(0, offset), micros, isAwaited, finish(callee));
+    // A callee whose own span failed before the call ended has answered.
+    boolean isUnanswered =
+        client != null
+            && client.isUnanswered()
+            && !(callee.isObserved
+                && callee.span.isFailed()
+                && callee.micros + ROUNDING_MICROS < micros);
+    return new Visit.Hop(Math.max(0, offset), micros, isAwaited, finish(callee), isUnanswered);
   }
 }

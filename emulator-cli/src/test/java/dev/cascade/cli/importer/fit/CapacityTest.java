@@ -10,6 +10,7 @@ import dev.cascade.cli.importer.draft.Draft;
 import dev.cascade.cli.importer.draft.Role;
 import dev.cascade.cli.importer.fit.QueueingChain.Server;
 import dev.cascade.cli.importer.trace.Traces;
+import dev.cascade.cli.importer.trace.Traces;
 import dev.cascade.cli.importer.trace.Traces.Request;
 import dev.cascade.cli.importer.trace.Visit;
 import java.util.ArrayList;
@@ -28,6 +29,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class CapacityTest {
+  private static final HiddenWaiting NONE_HIDDEN =
+      new HiddenWaiting(new Traces(List.of(), 1, new Draft()), service -> null);
+
   private static final int SEEDS = 2 * Integer.getInteger("cascade.seeds", 1);
   private static final Server FRONT = new Server("front", UNLIMITED, exponential(0.02));
 
@@ -54,7 +58,7 @@ class CapacityTest {
     }
 
     double unloadedMean(ToDoubleFunction<Visit> micros) {
-      return capacity.unloaded(levels.get(0)).stream()
+      return capacity.unloaded(levels.get(0), NONE_HIDDEN).stream()
           .map(Request::root)
           .mapToDouble(micros)
           .average()
@@ -262,6 +266,6 @@ class CapacityTest {
     Result result = fit(List.of(level));
     assertThat(result.limits()).isEmpty();
     assertThat(result.notes()).startsWith("Traces of one load do not tell capacity");
-    assertThat(result.capacity().unloaded(level)).isEqualTo(level);
+    assertThat(result.capacity().unloaded(level, NONE_HIDDEN)).isEqualTo(level);
   }
 }
