@@ -78,7 +78,9 @@ kubernetes.yaml:
     kind: Ingress
     metadata: {name: shop, namespace: shop}
     spec:
+      ingressClassName: nginx
       rules:
+        - {host: admin.acme.dev, http: {paths: [{path: /admin, backend: {service: {name: web}}}]}}
         - host: shop.acme.dev
           http: {paths: [{path: /, backend: {service: {name: web}}}, {path: /old, backend: {service: {name: gone}}}]}
   - apiVersion: autoscaling/v2

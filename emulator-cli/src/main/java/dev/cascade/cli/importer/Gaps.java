@@ -47,6 +47,7 @@ final class Gaps {
 
   /** Gives each service the operations that its callers need. */
   static void fillOperations(Draft draft) {
+    Proxies.settle(draft);
     Gaps gaps = new Gaps(draft);
     List<Service> services = List.copyOf(draft.services.values());
     services.stream()
@@ -85,6 +86,10 @@ final class Gaps {
 
   private void fill(Service service) {
     if (visits.putIfAbsent(service.name, 1) != null) {
+      return;
+    }
+    if (service.proxy != null) {
+      service.dependencies.keySet().forEach(name -> Calls.behind(draft, name).forEach(this::fill));
       return;
     }
     open.add(service.name);
@@ -230,6 +235,12 @@ final class Gaps {
     }
   }
 
+  /** Gives a server without traces its operation under one more path. */
+  static void alsoServe(Service server, String path) {
+    Operation main = server.operations.get(0);
+    add(server, new Operation(path, main.keys(), main.calls()));
+  }
+
   private static void add(Service service, Operation operation) {
     if (service.operations.stream().noneMatch(known -> known.path().equals(operation.path()))) {
       service.operations.add(operation);
@@ -279,7 +290,7 @@ final class Gaps {
             guesses.put("maxConnections", needed, forLoad);
           }
         }
-        case CACHE, QUEUE -> {}
+        case BALANCER, CACHE, QUEUE -> {}
       }
       service.config.merge(guesses);
     }

@@ -19,8 +19,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
@@ -70,6 +72,24 @@ final class Inputs implements AutoCloseable {
       } catch (InvalidPathException noPath) {
         return null;
       }
+    }
+
+    @Override
+    public Map<String, Input> folder(String other) {
+      Map<String, Input> files = new TreeMap<>();
+      try (Stream<Path> all = Files.walk(path.resolveSibling(other).normalize(), 2)) {
+        Path top = path.resolveSibling(other).normalize();
+        all.limit(hasFolder ? MAX_FILES : 0)
+            .filter(file -> !file.equals(top) && Files.isRegularFile(file))
+            .forEach(
+                file ->
+                    files.put(
+                        top.relativize(file).toString().replace('\\', '/'),
+                        new FileInput(file.toString(), file, true)));
+      } catch (IOException | UncheckedIOException | InvalidPathException noFolder) {
+        return Map.of();
+      }
+      return files;
     }
   }
 

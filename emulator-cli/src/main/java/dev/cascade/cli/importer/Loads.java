@@ -2,8 +2,11 @@ package dev.cascade.cli.importer;
 
 import dev.cascade.cli.importer.draft.Draft;
 import dev.cascade.cli.importer.draft.Origin;
+import dev.cascade.cli.importer.draft.Proxy.Match;
+import dev.cascade.cli.importer.draft.Proxy.Route;
 import dev.cascade.cli.importer.draft.Role;
 import dev.cascade.cli.importer.draft.Service;
+import dev.cascade.cli.importer.draft.Shown;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
@@ -15,7 +18,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Chooses the loads: the traced ones, or else light ones on what the files expose. */
+/** Chooses the loads: the traced ones, or else light ones on what the files expose or route. */
 final class Loads {
   private static final double USUAL_RATE = 10;
   private static final double BACKGROUND_RATE = 1;
@@ -32,12 +35,17 @@ final class Loads {
   private static final Origin LIGHT =
       Origin.guessed("a light load; the files do not tell the real one");
 
+  /** The requests of a guessed load, which pass the proxies before their target if routed. */
+  private record Asked(String target, String path, boolean isRouted) {}
+
   private final Draft draft;
+  private final Routing routing;
   private final Names names;
   private final List<Load> loads = new ArrayList<>();
 
   private Loads(Draft draft, Names names) {
     this.draft = draft;
+    this.routing = new Routing(draft);
     this.names = names;
   }
 
@@ -51,6 +59,7 @@ final class Loads {
     } else {
       loads.take(traced, demand);
     }
+    loads.routing.finish();
     return List.copyOf(loads.loads);
   }
 
@@ -60,38 +69,58 @@ final class Loads {
     double each =
         Math.min(USUAL_RATE, Math.min(MAX_VISITS / demand.visits(), MAX_BUSY / busiest))
             / entries.size();
+    List<String> reached =
+        entries.stream().filter(this::isReached).map(Draft.Entry::target).toList();
+    List<String> direct = new ArrayList<>();
     for (Draft.Entry entry : entries) {
       String path = Objects.requireNonNull(entry.path());
       Double rate = entry.perSecond();
       String name =
           names.unique(Names.plain(entry.target() + "-" + Names.plain(path, "users"), "users"));
-      loads.add(
+      Load load =
           new Load(
               name,
               entry.target(),
               path,
               rate == null ? rounded(each) : rate,
-              rate == null ? LIGHT : entry.origin()));
+              rate == null ? LIGHT : entry.origin());
+      // If no path of a service fits a route, its spans are not named after the requests' paths.
+      boolean isRouted =
+          path.equals("/other") || isReached(entry) || !reached.contains(entry.target());
+      loads.add(isRouted ? routing.lead(load) : load);
+      if (!isRouted) {
+        direct.add(entry.target() + path);
+      }
+    }
+    if (!direct.isEmpty()) {
+      draft.note(
+          "", "No route of a proxy leads to %s, so their loads pass none.", Shown.names(direct));
     }
   }
 
+  private boolean isReached(Draft.Entry entry) {
+    return routing.reaches(entry.target(), Objects.requireNonNull(entry.path()));
+  }
+
   private void guess() {
-    Map<String, Double> rates = new LinkedHashMap<>();
+    Map<Asked, Double> rates = new LinkedHashMap<>();
     draft.entries.stream()
         .map(Draft.Entry::target)
         .filter(
             target ->
                 Calls.behind(draft, target).stream()
-                    .anyMatch(service -> service.role == Role.SERVER))
-        .forEach(target -> rates.put(target, USUAL_RATE));
+                    .anyMatch(service -> service.role == Role.SERVER && service.proxy == null))
+        .forEach(target -> rates.put(direct(target), USUAL_RATE));
+    routed().forEach(asked -> rates.put(asked, USUAL_RATE));
     double ofRoots = rates.isEmpty() ? USUAL_RATE : BACKGROUND_RATE;
     Set<Service> exposed =
         rates.keySet().stream()
-            .flatMap(target -> Calls.behind(draft, target).stream())
+            .flatMap(asked -> Calls.behind(draft, asked.target()).stream())
             .collect(Collectors.toSet());
     List<Service> servers =
         draft.services.values().stream()
             .filter(service -> service.role == Role.SERVER && !service.isExternal)
+            .filter(service -> service.proxy == null)
             .toList();
     List<Service> uncalled =
         servers.stream()
@@ -99,7 +128,7 @@ final class Loads {
             .toList();
     uncalled.stream()
         .filter(service -> Calls.of(service).findAny().isPresent())
-        .forEach(service -> rates.put(service.name, ofRoots));
+        .forEach(service -> rates.put(direct(service.name), ofRoots));
     if (rates.isEmpty()) {
       List<Service> any =
           servers.isEmpty()
@@ -108,26 +137,49 @@ final class Loads {
                   .toList()
               : servers;
       (uncalled.isEmpty() ? any.subList(0, 1) : uncalled)
-          .forEach(service -> rates.put(service.name, USUAL_RATE));
+          .forEach(service -> rates.put(direct(service.name), USUAL_RATE));
     }
     double factor = factor(rates);
     rates.forEach(
-        (target, rate) ->
-            loads.add(
-                new Load(
-                    names.unique(target + "-users"),
-                    target,
-                    Gaps.mainPath(Calls.behind(draft, target).get(0)),
-                    rounded(rate * factor),
-                    LIGHT)));
+        (asked, rate) -> {
+          String name = names.unique(asked.target() + "-users");
+          Load load = new Load(name, asked.target(), asked.path(), rounded(rate * factor), LIGHT);
+          loads.add(asked.isRouted() ? routing.lead(load) : load);
+        });
+  }
+
+  private Asked direct(String target) {
+    return new Asked(target, Gaps.mainPath(Calls.behind(draft, target).get(0)), false);
+  }
+
+  /** A request for each route to a server, which gets an operation under the route's path. */
+  private List<Asked> routed() {
+    List<Route> routes =
+        draft.services.values().stream().flatMap(one -> Proxies.passing(one).stream()).toList();
+    List<Asked> routed = new ArrayList<>();
+    for (Route route : routes) {
+      String target = Proxies.target(route);
+      List<Service> servers = Calls.behind(draft, target);
+      String start = route.path().replaceFirst("/$", "");
+      if (route.match() == Match.UNKNOWN) {
+        if (routed.stream().anyMatch(asked -> asked.target().equals(target))) {
+          continue;
+        }
+        start = routes.size() == 1 ? "" : "/" + target;
+      }
+      String path = route.match() == Match.EXACT ? route.path() : start + Gaps.REQUEST;
+      if (servers.stream().allMatch(one -> one.proxy == null && one.role == Role.SERVER)) {
+        servers.forEach(server -> Gaps.alsoServe(server, path));
+        routed.add(new Asked(target, path, true));
+      }
+    }
+    return routed;
   }
 
   /** The factor, at most 1, that keeps these loads light. */
-  private double factor(Map<String, Double> rates) {
+  private double factor(Map<Asked, Double> rates) {
     Map<Service, Double> asked = new LinkedHashMap<>();
-    rates.forEach(
-        (target, rate) ->
-            ask(target, Gaps.mainPath(Calls.behind(draft, target).get(0)), rate, asked));
+    rates.forEach((one, rate) -> ask(one.target(), one.path(), rate, asked));
     double factor =
         Math.min(1, MAX_VISITS / asked.values().stream().mapToDouble(rate -> rate).sum());
     for (Map.Entry<Service, Double> one : asked.entrySet()) {

@@ -138,6 +138,7 @@ final class Merge {
     service.realName = realName(given);
     service.isInCluster = given.isInCluster;
     service.real = given.real;
+    service.proxy = given.proxy == null ? null : given.proxy.renamed(this::deployedName);
     service.isExternal = given.isExternal;
     service.deployment.merge(given.deployment);
     service.config.merge(given.config);

@@ -8,6 +8,7 @@ import java.util.Set;
 enum Model {
   SERVICE("service"),
   WORKER("worker"),
+  BALANCER("balancer"),
   DATABASE("database"),
   CACHE("cache"),
   QUEUE("work-queue");
@@ -22,7 +23,7 @@ enum Model {
   static Model of(Service service) {
     boolean isUntraced = service.operations.isEmpty();
     return switch (service.role) {
-      case SERVER -> SERVICE;
+      case SERVER -> service.proxy != null && isUntraced ? BALANCER : SERVICE;
       case WORKER -> WORKER;
       case CACHE -> isUntraced ? CACHE : SERVICE;
       case BROKER -> isUntraced ? QUEUE : SERVICE;

@@ -29,8 +29,8 @@ final class Placement {
     this.hasCluster = draft.services.values().stream().anyMatch(service -> service.isInCluster);
     this.cluster = names.unique("cluster");
     for (Load load : loads) {
-      if (Calls.behind(draft, load.target()).stream().anyMatch(this::isPod)) {
-        balancers.computeIfAbsent(load.target(), target -> names.unique(target + "-lb"));
+      if (Calls.behind(draft, load.entrance()).stream().anyMatch(this::isPod)) {
+        balancers.computeIfAbsent(load.entrance(), target -> names.unique(target + "-lb"));
       }
     }
   }

@@ -201,9 +201,11 @@ final class ScenarioText {
             "executor",
             "constant-arrival-rate",
             "target",
-            placement.balancers().getOrDefault(load.target(), placement.address(load.target())),
+            placement.balancers().getOrDefault(load.entrance(), placement.address(load.entrance())),
             "path",
-            load.path())
+            load.path(),
+            "headers",
+            load.host().isEmpty() ? null : Keys.map("Host", load.host()))
         .put("rate", rate(load.perSecond()), load.origin())
         .put(
             "timeout",

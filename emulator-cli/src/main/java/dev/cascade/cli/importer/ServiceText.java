@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Writes one service: as a deployment of the cluster, or as an entry of the topology. */
 final class ServiceText {
@@ -39,7 +40,7 @@ final class ServiceText {
     this.model = Model.of(service);
   }
 
-  static Keys shape(Object... pairs) {
+  static Keys shape(@Nullable Object... pairs) {
     Keys keys = new Keys();
     Keys.map(pairs).forEach((key, value) -> keys.put(key, value, Lines.STRUCTURE));
     return keys;
@@ -137,6 +138,10 @@ final class ServiceText {
   }
 
   private void config(int indent, String key, Keys config, Set<String> probed) {
+    if (model == Model.BALANCER) {
+      ProxyText.config(lines, placement, service, indent);
+      return;
+    }
     if (config.all().isEmpty() && service.operations.isEmpty()) {
       lines.line(indent, key + ": {}");
       return;

@@ -49,7 +49,7 @@ public final class MarkedFiles {
       Pattern.compile(
           ".*/(labels|headers|data|stringData|environment)/<key>|[^/]*\\.env/<key>"
               + "|.*/labels/[^/]*(/[^/]*)?|.*/env/name|.*/environment|.*/httpGet/path"
-              + "|.*/destination/host|.*\\.json(/spans|/.*/spans)?/(name|operationName)"
+              + "|.*/rules/host|.*/paths/path|.*/destination/host|.*\\.json(/spans|/.*/spans)?/(name|operationName)"
               + "|.*/remoteEndpoint/serviceName|.*/(http\\.(route|url|path|target)|url\\.(full|path)"
               + "|rpc\\.(service|method)|peer\\.service|server\\.address|net\\.peer\\.name"
               + "|upstream_cluster|db\\.(system|operation)|messaging\\.(system|destination\\.name)"

@@ -2,6 +2,7 @@ package dev.cascade.cli.importer.draft;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** A file or the standard input. */
@@ -14,4 +15,9 @@ public interface Input {
 
   /** A file of this name, relative to this one's folder; null if there is none. */
   @Nullable Input sibling(String name);
+
+  /** The files in a folder of this name and its subfolders, by their paths within it, sorted. */
+  default Map<String, Input> folder(String name) {
+    return Map.of();
+  }
 }

@@ -21,6 +21,9 @@ public final class Service {
   /** The product, if a known one: postgres, mysql, redis, memcached, rabbitmq, kafka and so on. */
   public @Nullable String product;
 
+  /** Its routes, if it only passes requests on. */
+  public @Nullable Proxy proxy;
+
   /** Whether a Kubernetes workload runs it. */
   public boolean isInCluster;
 

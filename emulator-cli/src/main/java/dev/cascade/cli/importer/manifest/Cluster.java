@@ -2,7 +2,6 @@ package dev.cascade.cli.importer.manifest;
 
 import dev.cascade.cli.importer.draft.Draft;
 import dev.cascade.cli.importer.manifest.KubernetesObjects.Item;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +50,8 @@ final class Cluster {
     List<Program> programs = workloads.stream().map(Workload::program).toList();
     workloads.forEach(workload -> PodEnvironment.read(workload, objects, notes));
     Calls.find(programs, names, draft, notes);
+    ProxyReader proxies = new ProxyReader(programs, names, draft, notes);
+    workloads.forEach(proxies::read);
     Calls.findWorkers(programs, draft);
     List<Item> autoscalers = objects.all("HorizontalPodAutoscaler");
     List<Item> budgets = objects.all("PodDisruptionBudget");
@@ -60,15 +61,16 @@ final class Cluster {
   }
 
   private void readRoutes() {
+    Ingresses known = new Ingresses(notes);
     for (Item ingress : objects.all("Ingress")) {
-      List<Node> backends = new ArrayList<>();
       for (Node rule : ingress.spec("rules").items()) {
-        rule.items("http", "paths").forEach(path -> backends.add(path.get("backend")));
+        rule.items("http", "paths")
+            .forEach(path -> route(known, ingress, rule, path, path.get("backend")));
       }
-      backends.add(ingress.spec("defaultBackend").or(ingress.spec("backend")));
-      backends.forEach(
-          one -> route(ingress, one, one.get("service", "name").or(one.get("serviceName"))));
+      Node rest = ingress.spec("defaultBackend").or(ingress.spec("backend"));
+      route(known, ingress, rest, rest, rest);
     }
+    known.addTo(draft, workloads);
     for (Item route : objects.all("HTTPRoute", "GRPCRoute")) {
       if (route.spec("parentRefs").items().stream()
           .anyMatch(one -> one.text("kind").equals("Service"))) {
@@ -94,6 +96,14 @@ final class Cluster {
     }
   }
 
+  private void route(Ingresses known, Item ingress, Node rule, Node path, Node backend) {
+    Node name = backend.get("service", "name").or(backend.get("serviceName"));
+    String target = name.exists() ? names.find(ingress.namespace(), name.text()) : null;
+    if (target == null || !takesLoad(target) || !known.add(ingress, rule, path, target, name)) {
+      route(ingress, backend, name);
+    }
+  }
+
   private void route(Item route, Node backend, Node name) {
     if (!name.exists()) {
       return;
@@ -107,14 +117,16 @@ final class Cluster {
     expose(target, name);
   }
 
-  private void expose(@Nullable String target, Node place) {
-    if (target == null || target.isEmpty()) {
-      return;
-    }
-    boolean takesLoad =
-        workloads.stream()
+  private boolean takesLoad(String target) {
+    return !target.isEmpty()
+        && workloads.stream()
             .noneMatch(one -> one.service().name.equals(target) && !one.program().takesLoad());
-    if (takesLoad && draft.entries.stream().noneMatch(entry -> entry.target().equals(target))) {
+  }
+
+  private void expose(@Nullable String target, Node place) {
+    if (target != null
+        && takesLoad(target)
+        && draft.entries.stream().noneMatch(entry -> entry.target().equals(target))) {
       draft.entries.add(new Draft.Entry(target, null, null, place.origin()));
     }
   }

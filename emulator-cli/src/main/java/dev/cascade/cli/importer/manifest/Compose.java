@@ -56,6 +56,11 @@ final class Compose implements Calls.Directory {
     Calls.find(programs.values(), this, draft, notes);
     programs.values().forEach(this::readOrder);
     programs.values().forEach(this::expose);
+    ProxyReader proxies = new ProxyReader(programs.values(), this, draft, notes);
+    for (Program program : programs.values()) {
+      ComposeImage image = new ComposeImage(files, program);
+      proxies.read(program, image.name(), image.place(), image::addTo);
+    }
     Calls.findWorkers(programs.values(), draft);
   }
 

@@ -82,6 +82,12 @@ final class ComposeFiles {
     return owner == null || !isRelative ? null : owner.sibling(path);
   }
 
+  /** The files of a folder that a place names, by their paths within it. */
+  Map<String, Input> folder(Node place, String path) {
+    Input owner = inputs.get(place.location().source());
+    return owner == null || !path.startsWith(".") ? Map.of() : owner.folder(path);
+  }
+
   private void add(Input file) {
     if (!merged.add(file.name())) {
       return;
