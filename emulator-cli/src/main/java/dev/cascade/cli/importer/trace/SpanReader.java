@@ -135,13 +135,7 @@ final class SpanReader {
     Span.Link parent = null;
     for (String key = nextKey(); key != null; key = nextKey()) {
       switch (key) {
-        case "data",
-            "result",
-            "trace",
-            "traces",
-            "batches",
-            "resourceSpans",
-            "resource_spans" ->
+        case "data", "result", "trace", "traces", "batches", "resourceSpans", "resource_spans" ->
             value(process, depth + 1);
         case "spans" -> {
           library = resource;

@@ -10,7 +10,6 @@ import dev.cascade.cli.importer.draft.Draft;
 import dev.cascade.cli.importer.draft.Role;
 import dev.cascade.cli.importer.fit.QueueingChain.Server;
 import dev.cascade.cli.importer.trace.Traces;
-import dev.cascade.cli.importer.trace.Traces;
 import dev.cascade.cli.importer.trace.Traces.Request;
 import dev.cascade.cli.importer.trace.Visit;
 import java.util.ArrayList;
