@@ -242,7 +242,18 @@ class CorrectedDefaultsTest {
             change -> assertThat(change).contains("evicted by zone"),
             change -> assertThat(change).contains("drained first"),
             change -> assertThat(change).contains("Pods are actors"),
-            change -> assertThat(change).contains("routes are prefixes"));
+            change -> assertThat(change).contains("routes are prefixes"),
+            change -> assertThat(change).contains("idle kube-proxy"));
+  }
+
+  @Test
+  void namesAReadinessProbeForASlowStarterWithoutOne() {
+    String yaml = OF_SECOND_RELEASE.replace("liveness: {path: /}", "startup: {cpu: 5s}");
+    Path file = Path.of(new Cli(folder).file("slow.yaml", yaml));
+    String probe = "topology.cluster.deployments.web.readiness={type: exec, cpu: 0s, period: 1s}";
+
+    assertThat(settings(CorrectedDefaults.of(read(file), List.of()))).contains(probe);
+    assertThat(settings(CorrectedDefaults.of(read(file, probe), List.of()))).doesNotContain(probe);
   }
 
   /** Issue 46: only the corrections up to 86c48bbb were named. */

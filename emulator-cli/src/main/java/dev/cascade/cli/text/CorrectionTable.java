@@ -515,6 +515,46 @@ public final class CorrectionTable {
           // ---- after 24de5bf0
           new Row(
               THIRD,
+              "pods without a readiness probe",
+              "A pod without a readiness probe is ready as soon as its containers run.",
+              run ->
+                  run.deployments()
+                      .having("startup")
+                      .where(one -> !one.get("readiness").isSet())
+                      .where(one -> !one.get("startupProbe").isSet())
+                      .restoredBy(CorrectionTable::readyWhenListening)),
+          new Row(
+              THIRD,
+              "autoscaler",
+              "An hpa counts the CPU time of a ready pod's startup work.",
+              run -> run.deployments().having("startup").having("hpa").noSetting()),
+          new Row(
+              THIRD,
+              "kube-proxy",
+              "An idle kube-proxy writes a change at once.",
+              run -> run.deployments().noSetting()),
+          new Row(
+              THIRD,
+              "initialDelay",
+              "A probe's initialDelay counts from the container's start.",
+              run ->
+                  run.deployments()
+                      .having(
+                          "readiness.initialDelay",
+                          "liveness.initialDelay",
+                          "startupProbe.initialDelay")
+                      .noSetting()),
+          new Row(
+              THIRD,
+              "grace periods",
+              "A program always gets its SIGTERM, and at least 2s until it is killed.",
+              run ->
+                  run.deployments()
+                      .having("preStop", "terminationGracePeriod")
+                      .having("onSigterm")
+                      .noSetting()),
+          new Row(
+              THIRD,
               "a threshold's tag",
               "A backslash in the tag of a threshold counts as written.",
               run ->
@@ -558,6 +598,11 @@ public final class CorrectionTable {
                 run.mayHit(step, FIRST_DISK_USERS)
                     ? List.of()
                     : List.of(step.get("enabled").setting("false")));
+  }
+
+  /** An exec probe also fits a program that accepts no connections. */
+  private static List<String> readyWhenListening(FileValue deployment) {
+    return List.of(deployment.get("readiness").setting("{type: exec, cpu: 0s, period: 1s}"));
   }
 
   private static FileValues repeated(FileValues steps) {

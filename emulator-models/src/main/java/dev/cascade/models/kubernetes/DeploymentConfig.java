@@ -47,7 +47,7 @@ public record DeploymentConfig(
         @Nullable IngressConfig ingress,
     @JsonPropertyDescription(
             "Probe that decides whether a pod receives requests. Without it, a pod receives them"
-                + " once it has started.")
+                + " as soon as its containers run and its startupProbe has passed, even if the program does not listen yet.")
         @Nullable ProbeConfig readiness,
     @JsonPropertyDescription("Probe whose failure restarts the container; omit it for none.")
         @Nullable ProbeConfig liveness,
@@ -75,7 +75,7 @@ public record DeploymentConfig(
                 + " success, and its failure restarts the container; omit it for none.")
         @Nullable ProbeConfig startupProbe,
     @JsonPropertyDescription(
-            "Time from a pod's deletion or a failed probe to the kill, preStop included. Without it, the node's"
+            "Time from a pod's deletion or a failed probe to the kill, preStop included, but at least 2 s after the SIGTERM. Without it, the node's"
                 + " podStop applies.")
         @Nullable Duration terminationGracePeriod,
     @JsonProperty(defaultValue = "{}")

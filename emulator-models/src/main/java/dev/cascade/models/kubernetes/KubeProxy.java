@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Maintains a node's forwarding rules: a {@link NodePort} for each service port, and one for each
- * service that pods call by name. Changes are batched and written at a limited rate.
+ * service that pods call by name. An idle proxy writes a change at once. Later changes wait until
+ * the minimum interval after that write is over (pkg/proxy/runner/bounded_frequency_runner.go).
  */
 final class KubeProxy extends AbstractBehavior<KubeProxy.Command> {
   static final String PROCESS = "kube-proxy";
@@ -74,6 +75,10 @@ final class KubeProxy extends AbstractBehavior<KubeProxy.Command> {
     INSTANCE
   }
 
+  private enum SyncDone implements Command {
+    INSTANCE
+  }
+
   private enum SyncDue implements Command {
     INSTANCE
   }
@@ -83,9 +88,13 @@ final class KubeProxy extends AbstractBehavior<KubeProxy.Command> {
   private final Address apiServer;
   private final TimerScheduler<Command> timers;
 
+  private final Map<String, Service> latest = new TreeMap<>();
   private final Map<String, Service> pending = new TreeMap<>();
   private final Map<String, Long> revisions = new TreeMap<>();
   private final Map<String, ActorRef<WireMessage>> ports = new TreeMap<>();
+
+  /** The changes of the current sync; empty once the minimum interval after it is over. */
+  private List<Service> syncing = List.of();
 
   private KubeProxy(
       Env<Command> env,
@@ -98,6 +107,7 @@ final class KubeProxy extends AbstractBehavior<KubeProxy.Command> {
     this.config = config;
     this.apiServer = apiServer;
     this.timers = timers;
+    known.forEach(service -> latest.put(service.name(), service));
     known.forEach(this::write);
     getContext().getSelf().tell(ListDue.INSTANCE);
     timers.startTimerWithFixedDelay(ListDue.INSTANCE, config.proxyResync());
@@ -124,6 +134,7 @@ final class KubeProxy extends AbstractBehavior<KubeProxy.Command> {
     return newReceiveBuilder()
         .onMessage(Services.class, this::onServices)
         .onMessage(ListDue.class, this::onListDue)
+        .onMessageEquals(SyncDone.INSTANCE, this::onSyncDone)
         .onMessage(SyncDue.class, this::onSyncDue)
         .build();
   }
@@ -132,13 +143,12 @@ final class KubeProxy extends AbstractBehavior<KubeProxy.Command> {
     for (Service service : services.services()) {
       if (services.revision() >= revisions.getOrDefault(service.name(), -1L)) {
         revisions.put(service.name(), services.revision());
-        pending.put(service.name(), service);
+        if (!service.equals(latest.put(service.name(), service))) {
+          pending.put(service.name(), service);
+        }
       }
     }
-    if (!timers.isTimerActive(SyncDue.INSTANCE)) {
-      timers.startSingleTimer(SyncDue.INSTANCE, config.proxySyncMin());
-    }
-    return this;
+    return sync();
   }
 
   private Behavior<Command> onListDue(ListDue due) {
@@ -146,9 +156,23 @@ final class KubeProxy extends AbstractBehavior<KubeProxy.Command> {
     return this;
   }
 
+  private Behavior<Command> onSyncDone() {
+    syncing.forEach(this::write);
+    timers.startSingleTimer(SyncDue.INSTANCE, config.proxySyncMin());
+    return this;
+  }
+
   private Behavior<Command> onSyncDue(SyncDue due) {
-    pending.values().forEach(this::write);
-    pending.clear();
+    syncing = List.of();
+    return sync();
+  }
+
+  private Behavior<Command> sync() {
+    if (syncing.isEmpty() && !pending.isEmpty()) {
+      syncing = List.copyOf(pending.values());
+      pending.clear();
+      timers.startSingleTimer(SyncDone.INSTANCE, config.extras().proxySyncTime());
+    }
     return this;
   }
 

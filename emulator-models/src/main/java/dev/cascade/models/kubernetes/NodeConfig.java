@@ -1,9 +1,11 @@
 package dev.cascade.models.kubernetes;
 
+import static dev.cascade.scenario.Settings.defaults;
 import static dev.cascade.scenario.Settings.withDefaults;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.cascade.node.DiskSpace;
 import dev.cascade.node.Durations;
 import dev.cascade.node.EphemeralPorts;
@@ -35,7 +37,7 @@ public record NodeConfig(
         Duration statusInterval,
     @JsonProperty(defaultValue = "5s")
         @JsonPropertyDescription(
-            "Time from a container's start until its process listens. The default is the median of"
+            "Time that the node needs to start a container. The default is the median of"
                 + " Kubernetes' node tests, one pod at a time beside 50 others"
                 + " (test/e2e_node/density_test.go).")
         DurationDistribution podStart,
@@ -64,9 +66,9 @@ public record NodeConfig(
             "Interval at which kube-proxy and ingresses fetch the full list of services. The"
                 + " default is kube-proxy's (iptables sync period).")
         Duration proxyResync,
-    @Guess("no source")
-        @JsonProperty(defaultValue = "1s")
-        @JsonPropertyDescription("Minimum interval at which kube-proxy rewrites its rules.")
+    @JsonProperty(defaultValue = "1s")
+        @JsonPropertyDescription(
+            "Minimum time between two rewrites of kube-proxy's rules; an idle proxy begins at once. The default is kube-proxy's (iptables minSyncPeriod).")
         Duration proxySyncMin,
     @JsonPropertyDescription(
             "Container daemon that all containers of the node share. Without it, each pod starts in"
@@ -92,7 +94,8 @@ public record NodeConfig(
         @Nullable Duration thrashing,
     @JsonPropertyDescription(
             "The disk for images and the files of pods; the kubelet evicts pods when less than 15 % is free. It never fills up if absent.")
-        @Nullable DiskSpace diskSpace) {
+        @Nullable DiskSpace diskSpace,
+    @JsonUnwrapped NodeExtras extras) {
   /** Sanity limit, far above any machine; sums of bytes stay within a long. */
   private static final Size MAX_MEMORY = Size.parse("1024Ti");
 
@@ -138,6 +141,50 @@ public record NodeConfig(
               + restartBackoff
               + ").");
     }
+  }
+
+  /** Creates a node whose kube-proxy needs no time to write its rules. */
+  public NodeConfig(
+      int cores,
+      double allocatableCores,
+      Duration registerAfter,
+      Duration statusInterval,
+      DurationDistribution podStart,
+      Duration podStop,
+      Duration restartBackoff,
+      Duration restartBackoffMax,
+      Duration relistInterval,
+      Duration proxyResync,
+      Duration proxySyncMin,
+      @Nullable RuntimeConfig runtime,
+      @Nullable Size memory,
+      @Nullable EphemeralPorts ports,
+      @Nullable Integer maxPods,
+      @Nullable Integer maxVolumes,
+      @Nullable Integer kubeApiQps,
+      @Nullable Duration thrashing,
+      @Nullable DiskSpace diskSpace) {
+    this(
+        cores,
+        allocatableCores,
+        registerAfter,
+        statusInterval,
+        podStart,
+        podStop,
+        restartBackoff,
+        restartBackoffMax,
+        relistInterval,
+        proxyResync,
+        proxySyncMin,
+        runtime,
+        memory,
+        ports,
+        maxPods,
+        maxVolumes,
+        kubeApiQps,
+        thrashing,
+        diskSpace,
+        defaults(NodeExtras.class));
   }
 
   /** Creates a node with unlimited memory and ports. */

@@ -8,6 +8,8 @@ import dev.cascade.node.Overflow;
 import dev.cascade.node.ProcessSpec;
 import dev.cascade.node.WorkerPool;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
@@ -37,6 +39,9 @@ final class PodActor extends AbstractBehavior<PodActor.Command> {
 
   /** Serf's time to announce a leave, and memberlist's to spread it. */
   private static final Duration LEAVE_TIME = Duration.ofSeconds(10);
+
+  /** Least time from the SIGTERM to the kill (minimumGracePeriodInSeconds, kuberuntime). */
+  private static final Duration MINIMUM_GRACE = Duration.ofSeconds(2);
 
   /**
    * Mailbox slots for each container. The bound is structural: a container has at most an exit, a
@@ -144,7 +149,7 @@ final class PodActor extends AbstractBehavior<PodActor.Command> {
       case ADOPTED -> {
         containers.adopt().forEach(ended -> restart(ended, "exited"));
         state = State.RUNNING;
-        probes.begin();
+        probes.beginAsAdopted();
       }
       case WARM -> {
         containers.startAsBeforeTheRun();
@@ -341,8 +346,10 @@ final class PodActor extends AbstractBehavior<PodActor.Command> {
   // ---- stopping the program, after a failed probe or a deletion (kuberuntime: killContainer)
 
   private void beginGracePeriod() {
-    schedule(Due.SIGTERM, spec.template().preStop());
-    schedule(Due.SIGKILL, spec.template().gracePeriod(host.config().podStop()));
+    Duration grace = spec.template().gracePeriod(host.config().podStop());
+    Duration hook = Collections.min(List.of(spec.template().preStop(), grace));
+    schedule(Due.SIGTERM, hook);
+    schedule(Due.SIGKILL, Collections.max(List.of(grace, hook.plus(MINIMUM_GRACE))));
   }
 
   private Behavior<Command> onSigtermDue() {

@@ -110,9 +110,13 @@ final class PodContainers {
     return ended;
   }
 
-  /** Whether the program listens and no sidecar is down, which a ready pod needs. */
+  /**
+   * Whether the containers of program and sidecars run, which a ready pod needs. Only a probe can
+   * tell whether the program listens (UpdatePodStatus in prober/prober_manager.go).
+   */
   boolean areUp() {
-    return program().listens() && sidecars().stream().allMatch(one -> one.is(State.RUNNING));
+    return program().is(State.RUNNING)
+        && sidecars().stream().allMatch(one -> one.is(State.RUNNING) || one.is(State.WAITING));
   }
 
   /** Tells the agents that leave their pool to do so; false if there are none. */

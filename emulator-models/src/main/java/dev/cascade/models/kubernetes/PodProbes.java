@@ -28,6 +28,9 @@ final class PodProbes {
 
   private boolean passes;
 
+  /** When the container started; null if it is older than the kubelet, and past its delays. */
+  private @Nullable Long startedNanos;
+
   /**
    * Creates probes that do not run yet.
    *
@@ -40,28 +43,38 @@ final class PodProbes {
     this.arrivedAfterNanos = env.monotonicNanos() - bornNanos;
   }
 
-  /** Starts probing the program's container, whether or not the program listens yet. */
+  /** Starts probing the program's new container, whether or not the program listens yet. */
   void begin() {
-    ProbeConfig startup = pod.template().startupProbe();
-    ProbeConfig readiness = pod.template().readiness();
-    if (startup != null) {
-      probe(Purpose.STARTUP, startup, untilFirst(startup), null);
-    } else {
-      beginRegular(readiness == null ? null : untilFirst(readiness), false);
-    }
+    startedNanos = env.monotonicNanos();
+    beginFirst();
+  }
+
+  /** Starts probing a container that an earlier kubelet started. */
+  void beginAsAdopted() {
+    beginFirst();
   }
 
   /** Starts probing a program that has passed all its probes before the run. */
   void beginAsPassing() {
-    beginRegular(null, true);
+    beginRegular(true, true);
+  }
+
+  private void beginFirst() {
+    ProbeConfig startup = pod.template().startupProbe();
+    ProbeConfig readiness = pod.template().readiness();
+    if (startup != null) {
+      probe(Purpose.STARTUP, startup, isSpread(startup), null);
+    } else {
+      beginRegular(readiness != null && isSpread(readiness), false);
+    }
   }
 
   /** Liveness probes keep the random phase that they had before the container ran. */
-  private void beginRegular(@Nullable Duration untilReadiness, boolean isReady) {
+  private void beginRegular(boolean spreadsReadiness, boolean isReady) {
     ProbeConfig readiness = pod.template().readiness();
     passes = readiness == null || isReady;
-    probe(Purpose.READINESS, readiness, untilReadiness, isReady);
-    probe(Purpose.LIVENESS, pod.template().liveness(), null, true);
+    probe(Purpose.READINESS, readiness, spreadsReadiness, isReady);
+    probe(Purpose.LIVENESS, pod.template().liveness(), true, true);
   }
 
   /** Whether a verdict calls for a restart of the program. */
@@ -69,7 +82,7 @@ final class PodProbes {
     return judged.round() == round && judged.purpose() != Purpose.READINESS && !judged.passes();
   }
 
-  /** Records a verdict. After a passed startup probe, readiness is probed at once. */
+  /** Records a verdict. After a passed startup probe, readiness is due at once. */
   void record(PodActor.Judged judged) {
     if (judged.round() != round) {
       return;
@@ -78,7 +91,7 @@ final class PodProbes {
       passes = judged.passes();
     } else if (judged.purpose() == Purpose.STARTUP && judged.passes()) {
       stop();
-      beginRegular(Duration.ZERO, false);
+      beginRegular(false, false);
     }
   }
 
@@ -95,29 +108,35 @@ final class PodProbes {
   }
 
   private void probe(
-      Purpose purpose,
-      @Nullable ProbeConfig config,
-      @Nullable Duration untilFirst,
-      @Nullable Boolean before) {
+      Purpose purpose, @Nullable ProbeConfig config, boolean isSpread, @Nullable Boolean before) {
     if (config == null) {
       return;
     }
     ActorRef<PodActor.Command> self = env.context().getSelf();
     int of = round;
-    Prober.Probe probe = new Prober.Probe(pod, purpose, config, untilFirst, before);
+    Prober.Probe probe =
+        new Prober.Probe(pod, purpose, config, delayLeft(config), isSpread, before);
     probers.add(
         env.spawn(
             purpose.word() + "-" + (round + 1),
             Prober.spec(probe, verdict -> self.tell(new PodActor.Judged(of, purpose, verdict)))));
   }
 
+  /** Each initialDelay counts from the container's start (doProbe in prober/worker.go). */
+  private Duration delayLeft(ProbeConfig probe) {
+    if (startedNanos == null) {
+      return Duration.ZERO;
+    }
+    Duration left = probe.initialDelay().minusNanos(env.monotonicNanos() - startedNanos);
+    return left.isNegative() ? Duration.ZERO : left;
+  }
+
   /**
-   * Returns the delay to the first probe; null for a random phase. A running container is probed at
-   * once (since Kubernetes 1.21), unless its pod arrived at a newly started kubelet, which spreads
-   * probes over a period so that they do not coincide (prober/worker.go).
+   * Whether the first probe has a random phase. A running container is probed at once (since
+   * Kubernetes 1.21), unless its pod arrived at a newly started kubelet, which spreads probes over
+   * a period so that they do not coincide (prober/worker.go).
    */
-  private @Nullable Duration untilFirst(ProbeConfig probe) {
-    boolean isSpread = program.restarts() == 0 && arrivedAfterNanos < probe.period().toNanos();
-    return isSpread ? null : probe.untilFirst();
+  private boolean isSpread(ProbeConfig probe) {
+    return program.restarts() == 0 && arrivedAfterNanos < probe.period().toNanos();
   }
 }

@@ -10,7 +10,7 @@ import java.util.TreeMap;
  * CPU time that the pods of a node have used since their containers were started.
  *
  * @param atNanos the node's clock
- * @param cpuNanos by pod, sidecars included
+ * @param cpuNanos by pod, sidecars and startup work included
  */
 record PodUsage(long atNanos, Map<String, Long> cpuNanos) implements WireMessage {
   @Override
@@ -22,7 +22,7 @@ record PodUsage(long atNanos, Map<String, Long> cpuNanos) implements WireMessage
   static PodUsage of(List<PodSpec> pods, Env<?> env) {
     Map<String, Long> usage = new TreeMap<>();
     for (PodSpec pod : pods) {
-      long cpu = pod.containers().stream().mapToLong(env.control()::cpuNanos).sum();
+      long cpu = pod.allProcesses().stream().mapToLong(env.control()::cpuNanos).sum();
       usage.put(pod.name(), cpu);
     }
     return new PodUsage(env.monotonicNanos(), usage);

@@ -18,8 +18,8 @@ public record ProbeConfig(
         @Nullable String path,
     @JsonProperty(defaultValue = "0s")
         @JsonPropertyDescription(
-            "Minimum wait before the first probe; readiness after a startupProbe skips it. The"
-                + " default is Kubernetes' (V1Probe).")
+            "Minimum time from the container's start to the first probe, also after a startupProbe."
+                + " The default is Kubernetes' (V1Probe).")
         Duration initialDelay,
     @JsonProperty(defaultValue = "10s")
         @JsonPropertyDescription("Interval between probes. The default is Kubernetes' (V1Probe).")
@@ -103,12 +103,12 @@ public record ProbeConfig(
   }
 
   /**
-   * Time from a container's start to its first probe. Probes are due at the start and then by the
-   * period, and those within the initialDelay are left out.
+   * Time to the first probe. Probes are due at once and then by the period, and those within the
+   * rest of the initialDelay are left out.
    */
-  Duration untilFirst() {
+  Duration untilFirst(Duration delayLeft) {
     long periodNanos = period.toNanos();
-    return period.multipliedBy((initialDelay.toNanos() + periodNanos - 1) / periodNanos);
+    return period.multipliedBy((delayLeft.toNanos() + periodNanos - 1) / periodNanos);
   }
 
   /** The API's defaults. */

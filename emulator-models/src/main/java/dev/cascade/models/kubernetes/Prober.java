@@ -43,14 +43,16 @@ final class Prober extends HttpChecker<Prober.ProbeDue, Prober.Probed> {
   /**
    * One probe of a pod.
    *
-   * @param first time until its first check; null for any within a period after the initialDelay
+   * @param delay the rest of its initialDelay
+   * @param isSpread whether its period has a random phase; otherwise the period begins now
    * @param before its verdict until a threshold is reached; null for none
    */
   record Probe(
       PodSpec pod,
       Purpose purpose,
       ProbeConfig config,
-      @Nullable Duration first,
+      Duration delay,
+      boolean isSpread,
       @Nullable Boolean before) {}
 
   private final Address pod;
@@ -73,13 +75,13 @@ final class Prober extends HttpChecker<Prober.ProbeDue, Prober.Probed> {
     if (config.type() == ProbeConfig.Type.EXEC) {
       env.spawn(ProbeCommand.NAME, ProbeCommand.spec(probe.pod(), config));
     }
-    timers.startTimerAtFixedRate(
-        ProbeDue.INSTANCE, probe.first() == null ? inSomePhase() : probe.first(), config.period());
+    timers.startTimerAtFixedRate(ProbeDue.INSTANCE, untilFirst(probe), config.period());
   }
 
-  private Duration inSomePhase() {
-    long phase = env.random("phase").nextLong(config.period().toNanos());
-    return config.initialDelay().plus(Duration.ofNanos(phase));
+  private Duration untilFirst(Probe probe) {
+    return probe.isSpread()
+        ? probe.delay().plusNanos(env.random("phase").nextLong(config.period().toNanos()))
+        : config.untilFirst(probe.delay());
   }
 
   static ProcessSpec<Command> spec(Probe probe, Consumer<Boolean> verdict) {

@@ -9,6 +9,7 @@ import dev.cascade.models.world.TestWorld;
 import dev.cascade.node.Address;
 import dev.cascade.node.QueueSpec;
 import dev.cascade.random.DurationDistribution;
+import dev.cascade.scenario.Settings;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +38,10 @@ class ContainerDaemonScenarioTest {
   private static final StartupConfig LONG_STARTUP =
       new StartupConfig(DurationDistribution.constant(Duration.ofMinutes(1)), 4);
 
+  /** Makes a pod ready within 100 ms after its program listens. */
+  private static final ProbeConfig LISTENS =
+      Settings.of(ProbeConfig.class, "{type: tcp, period: 100ms}");
+
   /** Two pods for each node of two cores, of which there is room for four. */
   private static TestWorld world(int nodes, @Nullable StartupConfig startup) {
     DeploymentConfig web =
@@ -48,7 +53,7 @@ class ContainerDaemonScenarioTest {
             TrafficPolicy.CLUSTER,
             SERVER,
             null,
-            null,
+            startup == null ? null : LISTENS,
             null,
             Sigterm.EXIT,
             Duration.ZERO,

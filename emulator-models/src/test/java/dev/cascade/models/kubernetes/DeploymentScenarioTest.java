@@ -31,7 +31,8 @@ class DeploymentScenarioTest {
     "liveness: {path: /}; startupProbe: {path: /; failureThreshold: 12}, 4",
   })
   void aSlowStarterNeedsAPatientStartupProbe(String probes, int serving) {
-    String settings = probes.replace("/; f", "/, f") + "; startup: {cpu: 60s}";
+    String settings =
+        probes.replace("/; f", "/, f") + "; startup: {cpu: 60s}; readiness: {path: /}";
     String scenario =
         web("1/s", "cpu: 1ms", settings)
             + "  method: [{name: more, at: 1m, action: scale, target: cluster, deployment: web, replicas: 4}]\n";

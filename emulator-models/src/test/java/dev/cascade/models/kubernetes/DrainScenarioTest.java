@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Operators drain nodes and delete pods; disruption budgets limit the drains. */
 class DrainScenarioTest {
-  private static final String SLOW = "startup: {cpu: 40s}";
+  private static final String SLOW = "startup: {cpu: 40s}, readiness: {type: tcp, period: 1s}";
 
   private static String cluster(int replicas, String settings) {
     return "deployments: [" + web(replicas, settings) + "]";

@@ -17,6 +17,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The start of a pod: init containers, startup work under a limit, and a warm start. */
 class PodStartScenarioTest {
+  /** A server that is ready within 10 ms after it listens. */
+  private static final String PROBED = "readiness: {type: tcp, period: 10ms}, " + SERVER;
+
   /** The replacement is bound by 12 s, and its first container starts 5 s later. */
   @ParameterizedTest
   @CsvSource(
@@ -29,7 +32,7 @@ class PodStartScenarioTest {
         "startup: {cpu: 4s, threads: 2}, resources: {limits: {cpu: 200m}} | 20"
       })
   void workBeforeTheProgramDelaysReadiness(String settings, double seconds) {
-    RunResult run = Pods.web(settings + ", " + SERVER).step(NEW_POD).run("40s");
+    RunResult run = Pods.web(settings + ", " + PROBED).step(NEW_POD).run("40s");
 
     assertThat(seconds(run, "pod-ready", "web-2").get(0) - seconds).isBetween(14.9, 17.1);
   }
@@ -89,7 +92,7 @@ class PodStartScenarioTest {
   @Test
   void rebootedNodeOfAWarmClusterStartsCold() {
     RunResult run =
-        Pods.web("startup: {cpu: 10s}, " + SERVER)
+        Pods.web("startup: {cpu: 10s}, " + PROBED)
             .cluster(1, "warmStart: true")
             .step("{name: reboot, at: 70s, action: crash, target: cluster-1, duration: 5s}")
             .run("100s");

@@ -20,6 +20,6 @@ class ProbeConfigTest {
             1,
             3);
 
-    assertThat(probe.untilFirst()).hasSeconds(next);
+    assertThat(probe.untilFirst(probe.initialDelay())).hasSeconds(next);
   }
 }

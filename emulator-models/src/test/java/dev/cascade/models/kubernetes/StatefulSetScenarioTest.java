@@ -7,7 +7,9 @@ import org.junit.jupiter.api.Test;
 /** A StatefulSet's pods keep their names, and change one at a time. */
 class StatefulSetScenarioTest {
   private static ClusterRun start(String... steps) {
-    String web = ClusterRun.web(3, "kind: StatefulSet, startup: {cpu: 5s}");
+    String web =
+        ClusterRun.web(
+            3, "kind: StatefulSet, startup: {cpu: 5s}, readiness: {type: tcp, period: 1s}");
     return ClusterRun.of(
         3,
         "control: {podEvictionTimeout: 10s}, warmStart: true, deployments: [" + web + "]",
