@@ -1,7 +1,10 @@
 package dev.cascade.models.aws;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.cascade.models.kubernetes.ClusterConfig;
 import dev.cascade.models.kubernetes.KubernetesModel;
+import dev.cascade.models.service.ServiceConfig;
 import dev.cascade.node.Address;
 import dev.cascade.node.Dependency;
 import dev.cascade.node.EventInfo;
@@ -74,6 +77,23 @@ public final class LoadBalancerModel implements Model<LoadBalancerConfig> {
           "The serviceController chooses the targets, so no scaling group may register its own. Maybe remove "
               + entry
               + " from the group's loadBalancers?");
+    }
+    behind(entry, config, others).forEach(to -> checkKeepAlive(entry, config, to, others));
+  }
+
+  /** Each request has its own connection here, so the race for an idle one cannot show. */
+  private static void checkKeepAlive(
+      String entry, LoadBalancerConfig config, String target, Surroundings others) {
+    ClusterConfig cluster =
+        requireNonNull(others.configs(ClusterConfig.class).get(Reference.owner(target)));
+    if (cluster.serversOf(requireNonNull(Reference.service(target))).stream()
+        .map(ServiceConfig::keepAliveTimeout)
+        .anyMatch(kept -> kept != null && kept.compareTo(config.idleTimeout()) < 0)) {
+      others.warning(
+          entry,
+          "idleTimeout",
+          "The keepAliveTimeout of (%s) is shorter than the idleTimeout. A real load balancer then answers some requests with 502, which this one does not show. Maybe raise the keepAliveTimeout above the idleTimeout?"
+              .formatted(target));
     }
   }
 

@@ -30,6 +30,21 @@ record LockWarnings(String entry, DatabaseConfig config, Surroundings others) {
     }
     checkSharedOrder();
     checkTables();
+    if (config.preset() == Preset.POSTGRESQL && others.replicas(entry) > 1) {
+      Query.exclusiveTables(config.queries()).forEach(this::checkReplicas);
+    }
+  }
+
+  /** A hot standby replays each ACCESS EXCLUSIVE lock (PostgreSQL's manual, "Hot Standby"). */
+  private void checkReplicas(String table) {
+    if (config.queries().stream()
+        .anyMatch(query -> query.uses(table) && !query.write() && query.lock() == null)) {
+      others.warning(
+          entry,
+          "queries",
+          "Reads on a replica do not wait for the lock on the table (%s), as they do on a real standby, which replays that lock. To see its harm, maybe set replicas: 1?"
+              .formatted(table));
+    }
   }
 
   private void checkPostgresql(Query query, RowLock lock, Timeouts timeouts) {

@@ -7,13 +7,16 @@ import static dev.cascade.scenario.Settings.withDefaults;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.models.logs.LogConfig;
+import dev.cascade.models.service.ServiceConfig;
 import dev.cascade.node.Durations;
 import dev.cascade.node.Facility;
 import dev.cascade.node.Guess;
 import dev.cascade.node.Suggestion;
 import dev.cascade.node.Surroundings;
+import dev.cascade.node.WorkloadConfig;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeSet;
@@ -352,6 +355,20 @@ public record ClusterConfig(
                 routes().nodePorts(service).stream()
                     .anyMatch(port -> KubernetesNode.port(port).equals(process)))
         .toList();
+  }
+
+  /** Returns the servers in the pods of a service; ingresses and other models have none. */
+  public List<ServiceConfig> serversOf(String service) {
+    List<ServiceConfig> servers = new ArrayList<>();
+    for (DeploymentConfig deployment : deployments) {
+      WorkloadConfig<?> program = deployment.workload();
+      if (routes().deploymentsOf(service).contains(deployment.name())
+          && program != null
+          && program.config() instanceof ServiceConfig server) {
+        servers.add(server);
+      }
+    }
+    return servers;
   }
 
   /** The names of each deployment's pods as processes, up to their number. */

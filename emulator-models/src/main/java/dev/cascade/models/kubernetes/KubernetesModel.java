@@ -123,8 +123,10 @@ public final class KubernetesModel implements Model<ClusterConfig>, Reconfigurab
           "The warmStart places pods on the entry's own nodes, and it has none. Maybe replicas: 3,"
               + " or a warmup instead?");
     }
+    NodeRoom nodes = new NodeRoom(entry, config, others);
+    config.deployments().forEach(new PodWarnings(entry, nodes, others)::check);
     if (config.deployments().stream().anyMatch(deployment -> deployment.diskUse() != null)
-        && new NodeRoom(entry, config, others).disks().isEmpty()) {
+        && nodes.disks().isEmpty()) {
       others.problem(
           entry,
           "diskUse",

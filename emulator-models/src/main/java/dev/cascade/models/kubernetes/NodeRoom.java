@@ -14,6 +14,7 @@ final class NodeRoom {
   private final List<Requests> free = new ArrayList<>();
   private double cores;
   private double mostCores;
+  private boolean limitsVolumes;
 
   NodeRoom(String cluster, ClusterConfig config, Surroundings others) {
     add(cluster, config.node(), others.replicas(cluster));
@@ -35,6 +36,7 @@ final class NodeRoom {
     if (node.diskSpace() != null) {
       disks.put(entry, node.diskSpace());
     }
+    limitsVolumes |= node.maxVolumes() != null;
     cores += (double) count * node.cores();
     mostCores = count == 0 ? mostCores : Math.max(mostCores, node.cores());
   }
@@ -46,6 +48,11 @@ final class NodeRoom {
   /** The disks that have a size, by the entry of their nodes. */
   Map<String, DiskSpace> disks() {
     return disks;
+  }
+
+  /** Whether any kind of node has a maxVolumes. */
+  boolean limitsVolumes() {
+    return limitsVolumes;
   }
 
   /** The cores of all nodes. */

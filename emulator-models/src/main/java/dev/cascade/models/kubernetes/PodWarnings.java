@@ -1,0 +1,59 @@
+package dev.cascade.models.kubernetes;
+
+import dev.cascade.node.Surroundings;
+import java.time.Duration;
+import java.util.Locale;
+
+/** Warns of deployments that a simplification of the model makes look safer than they are. */
+record PodWarnings(String entry, NodeRoom nodes, Surroundings others) {
+  void check(DeploymentConfig deployment) {
+    checkStart(deployment);
+    if (deployment.programLogs() != null
+        && deployment.diskUse() == null
+        && !nodes.disks().isEmpty()) {
+      others.warning(
+          entry,
+          "logs",
+          "The logs of (%s) take no space on its nodes, so they never fill a disk here. Maybe diskUse: {perMinute: 10Mi}, or diskUse: {} if they are rotated?"
+              .formatted(deployment.name()));
+    }
+    if (deployment.volumes() > 0 && !nodes.limitsVolumes()) {
+      others.warning(
+          entry,
+          "volumes",
+          "The volumes of (%s) only count against a maxVolumes, which no node has. A real volume also ties its pod to a zone and takes time to move, so the loss of a node or zone costs more than here. Maybe set node.maxVolumes, or leave them out?"
+              .formatted(deployment.name()));
+    }
+  }
+
+  /** A run's first pods skip their startup work, and so pass a probe that kills all later ones. */
+  private void checkStart(DeploymentConfig deployment) {
+    StartupConfig startup = deployment.startup();
+    boolean hasStartupProbe = deployment.startupProbe() != null;
+    ProbeConfig probe = hasStartupProbe ? deployment.startupProbe() : deployment.liveness();
+    if (startup == null || probe == null) {
+      return;
+    }
+    double needed =
+        seconds(startup.cpu().mean()) / Math.min(startup.threads(), deployment.cpuLimitCores());
+    double allowed =
+        seconds(probe.initialDelay()) + probe.failureThreshold() * seconds(probe.period());
+    if (needed > allowed) {
+      String key = hasStartupProbe ? "startupProbe" : "liveness";
+      others.warning(
+          entry,
+          key,
+          String.format(
+              Locale.ROOT,
+              "The program of (%s) needs %.0f s to start, but its %s ends it within %.0f s. The first pods of a run skip their startup, so only a new or restarted pod shows this. Maybe a startupProbe with a higher failureThreshold?",
+              deployment.name(),
+              needed,
+              key,
+              allowed));
+    }
+  }
+
+  private static double seconds(Duration duration) {
+    return duration.toNanos() / 1e9;
+  }
+}
