@@ -207,6 +207,11 @@ public interface Model<C> {
     return demands(config, replicas);
   }
 
+  /** The Host header of the requests that an entry itself generates; empty if they have none. */
+  default String requestHost(C config) {
+    return "";
+  }
+
   /** Its estimates for the phases of a timeline and for memory, for {@code cascade plan}. */
   default Forecast<C> forecast() {
     return new Forecast<>() {};

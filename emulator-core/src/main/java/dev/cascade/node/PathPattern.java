@@ -25,7 +25,7 @@ public final class PathPattern {
     if (pattern.equals(path)) {
       return true;
     }
-    if (pattern.indexOf('{') < 0 && pattern.indexOf('*') < 0) {
+    if (isLiteral(pattern)) {
       return false;
     }
     String[] wanted = pattern.split("/", -1);
@@ -56,6 +56,57 @@ public final class PathPattern {
       }
     }
     return true;
+  }
+
+  /** Whether some path matches both patterns. */
+  public static boolean overlaps(String one, String other) {
+    String[] left = one.split("/", -1);
+    String[] right = other.split("/", -1);
+    for (int i = 0; i < Math.max(left.length, right.length); i++) {
+      if (isRest(left, i) || isRest(right, i)) {
+        return true;
+      }
+      if (i >= left.length || i >= right.length || !overlapsIn(left[i], right[i])) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** Whether a pattern matches some path whose text begins so, also within a segment. */
+  public static boolean mayStartWith(String pattern, String text) {
+    String[] wanted = pattern.split("/", -1);
+    String[] given = text.split("/", -1);
+    for (int i = 0; i < given.length; i++) {
+      if (isRest(wanted, i)) {
+        return true;
+      }
+      if (i >= wanted.length) {
+        return false;
+      }
+      boolean isLast = i == given.length - 1;
+      if (isVariable(wanted[i])
+          ? !isLast && given[i].isEmpty()
+          : !(isLast ? wanted[i].startsWith(given[i]) : wanted[i].equals(given[i]))) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** Whether a pattern matches only the path that it equals. */
+  public static boolean isLiteral(String pattern) {
+    return pattern.indexOf('{') < 0 && pattern.indexOf('*') < 0;
+  }
+
+  private static boolean isRest(String[] segments, int at) {
+    return at == segments.length - 1 && segments[at].equals(REST);
+  }
+
+  private static boolean overlapsIn(String one, String other) {
+    return one.equals(other)
+        || (isVariable(one) && !other.isEmpty())
+        || (isVariable(other) && !one.isEmpty());
   }
 
   private static boolean isVariable(String segment) {

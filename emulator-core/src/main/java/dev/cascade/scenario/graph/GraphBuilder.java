@@ -49,18 +49,19 @@ final class GraphBuilder {
   }
 
   SystemGraph build() {
-    Map<String, Demand> round = new LinkedHashMap<>();
+    Map<String, Traffic> round = new LinkedHashMap<>();
     int names = 0;
     for (TopologyEntry<?> entry : entries.values()) {
       declare(entry, round);
       names += Scenario.askedAs(entry).size();
     }
     for (int hops = 1; hops < Math.min(names, HOPS_MAX) && !round.isEmpty(); hops++) {
-      Map<String, Demand> next = new LinkedHashMap<>();
-      for (Demand asked : round.values()) {
+      Map<String, Traffic> next = new LinkedHashMap<>();
+      for (Traffic traffic : round.values()) {
+        Demand asked = traffic.demand();
         TopologyEntry<?> entry = entries.get(Reference.owner(asked.target()));
         if (entry != null) {
-          onBehalf(entry, asked).forEach(demand -> add(asked.target(), demand, next));
+          traffic.next(entry, others).forEach(caused -> add(asked.target(), caused, next));
         }
         passToReaders(asked, next);
       }
@@ -78,22 +79,18 @@ final class GraphBuilder {
     return new SystemGraph(places.nodes(), edges);
   }
 
-  private <C> void declare(TopologyEntry<C> entry, Map<String, Demand> begun) {
+  private <C> void declare(TopologyEntry<C> entry, Map<String, Traffic> begun) {
     for (Dependency edge : entry.model().dependencies(entry.name(), entry.config(), others)) {
       connect(edge);
     }
     subscriptions.addAll(entry.model().subscriptions(entry.name(), entry.config(), others));
     for (Demand demand : entry.model().demands(entry.config(), entry.replicas(), others)) {
-      add(entry.name(), demand, begun);
+      add(entry.name(), new Traffic(demand, Traffic.hostOf(entry)), begun);
     }
   }
 
-  private <C> List<Demand> onBehalf(TopologyEntry<C> entry, Demand asked) {
-    return entry.model().demandsOnBehalf(entry.config(), asked, others);
-  }
-
   /** Passes messages on to their readers; the demand lies on the edge by which they fetch. */
-  private void passToReaders(Demand sent, Map<String, Demand> next) {
+  private void passToReaders(Demand sent, Map<String, Traffic> next) {
     List<Subscription> readers =
         subscriptions.stream()
             .filter(one -> one.source().equals(sent.target()) && one.path().equals(sent.path()))
@@ -108,26 +105,27 @@ final class GraphBuilder {
       double share = reader.members() / members;
       add(
           connect(Dependency.calls(reader.reader(), reader.source())),
-          new Demand(
+          new Traffic(new Demand(
               reader.reader(),
               sent.path(),
               share * sent.perSecond(),
-              share * sent.perSecondIfAllFail()),
+              share * sent.perSecondIfAllFail()), null),
           next);
     }
   }
 
   /** Adds a demand to its edge, and to those that are passed on next. */
-  private void add(String from, Demand demand, Map<String, Demand> next) {
-    add(connect(Dependency.calls(from, demand.target())), demand, next);
+  private void add(String from, Traffic traffic, Map<String, Traffic> next) {
+    add(connect(Dependency.calls(from, traffic.demand().target())), traffic, next);
   }
 
-  private void add(@Nullable Ends ends, Demand demand, Map<String, Demand> next) {
+  private void add(@Nullable Ends ends, Traffic traffic, Map<String, Traffic> next) {
     if (ends != null) {
+      Demand demand = traffic.demand();
       // Merged by target and path; otherwise cycles with many calls would grow exponentially.
       String key = demand.target() + " " + demand.path();
       demands.computeIfAbsent(ends, none -> new LinkedHashMap<>()).merge(key, demand, Demand::plus);
-      next.merge(key, demand, Demand::plus);
+      next.merge(traffic.key(), traffic, Traffic::plus);
     }
   }
 

@@ -1,5 +1,7 @@
 package dev.cascade.study.audit;
 
+import dev.cascade.node.Timeout;
+import dev.cascade.node.Router;
 import dev.cascade.node.Reference;
 import org.jspecify.annotations.Nullable;
 
@@ -10,15 +12,21 @@ import org.jspecify.annotations.Nullable;
  * @param endpoint null for a load, a proxy or a worker
  * @param target the name that is called, with its cluster
  * @param path null where it passes on the paths that it is asked for
+ * @param way the route that it stands for; null unless the caller is a {@link Router}
  */
 record CallSite(
-    String caller, @Nullable Setting endpoint, Setting call, String target, @Nullable String path) {
+    String caller, @Nullable Setting endpoint, Setting call, String target, @Nullable String path, Router.@Nullable Way way) {
   /** The limit of a whole call without a totalTimeout, and of a proxy without a timeout. */
   private static final double ENVOY_SECONDS = 15;
 
   /** The time for which it waits for one attempt. */
   double timeoutSeconds() {
-    return call.get("timeout").seconds(ENVOY_SECONDS);
+    if (way == null) {
+      return call.get("timeout").seconds(ENVOY_SECONDS);
+    }
+    return way.timeout().equals(Timeout.NONE.duration())
+        ? Double.POSITIVE_INFINITY
+        : way.timeout().toNanos() / 1e9;
   }
 
   /** The time for which it waits if all attempts time out, without back-off. */

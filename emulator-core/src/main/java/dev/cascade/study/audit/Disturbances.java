@@ -71,12 +71,16 @@ final class Disturbances {
   }
 
   private boolean isCloudBalancer(Part part) {
-    String target = part.config().get("target").text();
+    List<String> behind =
+        outline.calls.stream()
+            .filter(site -> site.caller().equals(part.name()))
+            .map(site -> Reference.owner(site.target()))
+            .toList();
     return part.replicas() == 1
+        && !part.isPod()
         && part.config().get("healthCheck").isAccepted()
         && !part.outer().get("zones").isGiven()
-        && outline.clusters.stream()
-            .anyMatch(cluster -> cluster.name().equals(Reference.owner(target)));
+        && outline.clusters.stream().anyMatch(cluster -> behind.contains(cluster.name()));
   }
 
   private void add(Part part) {

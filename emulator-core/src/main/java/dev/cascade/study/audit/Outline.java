@@ -1,5 +1,7 @@
 package dev.cascade.study.audit;
 
+import dev.cascade.scenario.graph.Traffic;
+import dev.cascade.node.Router;
 import dev.cascade.node.Demand;
 import dev.cascade.node.PathPattern;
 import dev.cascade.node.Reference;
@@ -27,7 +29,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The parts of a system, its calls, and which parts each request uses. */
 final class Outline {
-  private record Ask(String target, String path) {}
+  /** Requests for a path; their host is null if it is unknown. */
+  private record Ask(String target, String path, @Nullable String host) {}
 
   final Map<String, Part> parts = new LinkedHashMap<>();
   final List<CallSite> calls = new ArrayList<>();
@@ -103,9 +106,25 @@ final class Outline {
   }
 
   private void addSender(String name, Setting config) {
-    if (config.get("target").isGiven() && config.get("timeout").isAccepted()) {
-      calls.add(new CallSite(name, null, config, config.get("target").text(), null));
+    Router router = router(name);
+    if (router != null) {
+      for (Router.Way way : router.ways()) {
+        calls.add(new CallSite(name, null, config, resolve(name, way.target()), null, way));
+      }
+    } else if (config.get("target").isGiven() && config.get("timeout").isAccepted()) {
+      calls.add(new CallSite(name, null, config, config.get("target").text(), null, null));
     }
+  }
+
+  private @Nullable Router router(String name) {
+    return scenario
+        .entry(Reference.owner(name))
+        .map(entry -> Traffic.router(entry, name))
+        .orElse(null);
+  }
+
+  private @Nullable String hostOf(CallSite load) {
+    return scenario.entry(load.caller()).map(Traffic::hostOf).orElse(null);
   }
 
   private void addCalls(Part part, @Nullable Setting endpoint, List<Setting> list) {
@@ -116,7 +135,8 @@ final class Outline {
               endpoint,
               call,
               resolve(part.name(), call.get("target").text()),
-              call.get("path").text()));
+              call.get("path").text(),
+ null));
       addCalls(part, endpoint, call.get("then").items());
     }
   }
@@ -151,7 +171,7 @@ final class Outline {
     return loads().stream()
         .filter(load -> load.caller().equals(flow.load()))
         .findFirst()
-        .map(load -> names(reach(new Ask(load.target(), flow.path()))))
+        .map(load -> names(reach(new Ask(load.target(), flow.path(), hostOf(load)))))
         .orElseGet(() -> graph.calledBy(flow.load()));
   }
 
@@ -235,29 +255,35 @@ final class Outline {
 
   private boolean serves(CallSite site, Ask ask) {
     Setting endpoint = site.endpoint();
-    return site.caller().equals(ask.target())
-        && (endpoint == null || PathPattern.matches(endpoint.get("path").text(), ask.path()));
+    if (!site.caller().equals(ask.target())) {
+      return false;
+    }
+    Router router = site.way() == null ? null : router(site.caller());
+    return router != null
+        ? router.ways(ask.host(), ask.path()).contains(site.way())
+        : endpoint == null || PathPattern.matches(endpoint.get("path").text(), ask.path());
   }
 
   private List<Ask> asks(CallSite site) {
     if (site.path() != null) {
-      return List.of(new Ask(site.target(), site.path()));
+      return List.of(new Ask(site.target(), site.path(), null));
     }
-    Stream<String> own =
-        Stream.concat(
-                Stream.of(site.call().get("path")),
-                site.call().get("paths").items().stream().map(item -> item.get("path")))
-            .filter(Setting::isGiven)
-            .map(Setting::text);
-    Stream<String> paths =
-        site.isLoad()
-            ? own
-            : loads().stream()
-                .flatMap(load -> asks(load).stream())
-                .flatMap(ask -> reach(ask).stream())
-                .filter(ask -> ask.target().equals(site.caller()))
-                .map(Ask::path);
-    return paths.distinct().map(path -> new Ask(site.target(), path)).toList();
+    if (site.isLoad()) {
+      return Stream.concat(
+              Stream.of(site.call().get("path")),
+              site.call().get("paths").items().stream().map(item -> item.get("path")))
+          .filter(Setting::isGiven)
+          .map(path -> new Ask(site.target(), path.text(), hostOf(site)))
+          .distinct()
+          .toList();
+    }
+    return loads().stream()
+        .flatMap(load -> asks(load).stream())
+        .flatMap(ask -> reach(ask).stream())
+        .filter(ask -> serves(site, ask))
+        .map(ask -> new Ask(site.target(), ask.path(), ask.host()))
+        .distinct()
+        .toList();
   }
 
   private Set<Ask> reach(Ask first) {
@@ -270,7 +296,7 @@ final class Outline {
           open.addAll(next(ask));
           calls.stream()
               .filter(site -> serves(site, ask))
-              .forEach(site -> cacheOf(site).ifPresent(cache -> open.add(new Ask(cache, "/"))));
+              .forEach(site -> cacheOf(site).ifPresent(cache -> open.add(new Ask(cache, "/", null))));
         }
       }
       reached.put(first, seen);
@@ -279,19 +305,10 @@ final class Outline {
   }
 
   private List<Ask> next(Ask ask) {
-    return scenario
-        .entry(Reference.owner(ask.target()))
-        .map(entry -> onBehalf(entry, ask))
-        .orElse(List.of());
-  }
-
-  private <C> List<Ask> onBehalf(TopologyEntry<C> entry, Ask ask) {
-    return entry
-        .model()
-        .demandsOnBehalf(
-            entry.config(), new Demand(ask.target(), ask.path(), 1, 1), scenario.surroundings())
-        .stream()
-        .map(demand -> new Ask(demand.target(), demand.path()))
+    Traffic asked = new Traffic(new Demand(ask.target(), ask.path(), 1, 1), ask.host());
+    return scenario.entry(Reference.owner(ask.target())).stream()
+        .flatMap(entry -> asked.next(entry, scenario.surroundings()).stream())
+        .map(next -> new Ask(next.demand().target(), next.demand().path(), next.host()))
         .toList();
   }
 

@@ -1,5 +1,11 @@
 package dev.cascade.models.balancer;
 
+import java.util.stream.Stream;
+import java.util.ArrayList;
+import java.util.List;
+import dev.cascade.scenario.Settings;
+import dev.cascade.node.Router;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import static dev.cascade.scenario.Settings.withDefaults;
 import static java.util.Objects.requireNonNullElse;
 
@@ -18,13 +24,16 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Settings of a proxy in front of one entry's hosts. Each replica is an independent proxy on its
+ * Settings of a proxy in front of other entries' hosts. Each replica is an independent proxy on its
  * own host. A component named {@code given…} is null if its key was omitted; the method with the
  * key's name then returns the preset's value.
  */
 @RecordBuilder
 public record BalancerConfig(
-    @JsonPropertyDescription("Name of the topology entry behind the proxy.") String target,
+    @JsonPropertyDescription(
+            "Name of the topology entry behind the proxy. With routes it gets the requests that"
+                + " match none; if absent, they are answered with 404.")
+        @Nullable String target,
     @JsonPropertyDescription(
             "Product whose rules apply, and whose defaults omitted keys get. nginx: timeouts of"
                 + " 60s, retries at each other host, maxFails 1, abortOnClose. haproxy: timeout 50s,"
@@ -69,8 +78,8 @@ public record BalancerConfig(
         @Nullable Ratio givenPanicThreshold,
     @JsonProperty("maxConnections")
         @JsonPropertyDescription(
-            "Maximum number of requests that one proxy has open at all hosts together, with nginx"
-                + " and haproxy also those that wait. If absent, 384 with nginx, 262144 with"
+            "Maximum number of requests that one proxy has open at all hosts of a target; with nginx"
+                + " and haproxy at all targets together, and also those that wait. If absent, 384 with nginx, 262144 with"
                 + " haproxy, otherwise 1024, as in Envoy's circuit_breakers.")
         @Nullable Integer givenMaxConnections,
     @JsonPropertyDescription(
@@ -119,11 +128,17 @@ public record BalancerConfig(
         @Nullable EphemeralPorts ports,
     @JsonPropertyDescription(
             "Rate limit of each proxy, above which it answers 429; none if absent.")
-        @Nullable RateLimit rateLimit) {
+        @Nullable RateLimit rateLimit,
+    @JsonUnwrapped BalancerExtras extras)
+    implements Router {
   /** Envoy's default for circuit breakers. */
   public static final int DEFAULT_MAX_CONNECTIONS = 1024;
 
   public BalancerConfig {
+    if (target == null && extras.routes().isEmpty()) {
+      throw new IllegalArgumentException(
+          "The balancer has neither a target nor routes. Maybe target: the service behind it?");
+    }
     if (givenTimeout != null) {
       Durations.requirePositive("timeout", givenTimeout.duration());
     }
@@ -173,6 +188,34 @@ public record BalancerConfig(
     if (cores < 1) {
       throw new IllegalArgumentException("The cores (" + cores + ") must be at least 1.");
     }
+  }
+
+  /** A proxy without routes. */
+  public BalancerConfig(
+      String target,
+      @Nullable Preset preset,
+      LbPolicy lbPolicy,
+      int choiceCount,
+      @Nullable SelectionMethod givenSelectionMethod,
+      @Nullable HealthCheck healthCheck,
+      @Nullable OutlierDetection outlierDetection,
+      @Nullable Integer maxFails,
+      @Nullable Duration failTimeout,
+      @Nullable Ratio givenPanicThreshold,
+      @Nullable Integer givenMaxConnections,
+      @Nullable Integer maxConnectionsPerHost,
+      @Nullable ProxyQueue queue,
+      @Nullable Timeout givenTimeout,
+      @Nullable Timeout connectTimeout,
+      @Nullable ProxyRetries retries,
+      @Nullable Boolean abortOnClose,
+      DurationDistribution cpu,
+      int cores,
+      @Nullable Duration upstreamIdleTimeout,
+      @Nullable Dns dns,
+      @Nullable EphemeralPorts ports,
+      @Nullable RateLimit rateLimit) {
+    this(target, preset, lbPolicy, choiceCount, givenSelectionMethod, healthCheck, outlierDetection, maxFails, failTimeout, givenPanicThreshold, givenMaxConnections, maxConnectionsPerHost, queue, givenTimeout, connectTimeout, retries, abortOnClose, cpu, cores, upstreamIdleTimeout, dns, ports, rateLimit, Settings.defaults(BalancerExtras.class));
   }
 
   /** A proxy without a preset, retries or a queue. */
@@ -291,6 +334,47 @@ public record BalancerConfig(
         .lbPolicy(lbPolicy)
         .cpu(DurationDistribution.constant(Duration.ZERO))
         .build();
+  }
+
+  /** Returns the routes as written, without that to the target. */
+  public List<Route> routes() {
+    return extras.routes();
+  }
+
+  /** Returns the routes in the order in which they are tried; the target's is the last. */
+  List<Route> table() {
+    return Stream.concat(routes().stream(), Stream.ofNullable(target).map(Route::toAll)).toList();
+  }
+
+  /** Returns the entries behind the proxy, each once. */
+  List<String> targets() {
+    return table().stream().map(Route::target).distinct().toList();
+  }
+
+  @Override
+  public List<Way> ways() {
+    List<Way> ways = new ArrayList<>();
+    for (Route route : table()) {
+      Timeout own = route.timeout();
+      ways.add(new Way(ways.size(), route.target(), own == null ? timeout() : own.duration()));
+    }
+    return ways;
+  }
+
+  @Override
+  public List<Way> ways(@Nullable String host, String path) {
+    List<Route> table = table();
+    List<Way> found = new ArrayList<>();
+    for (Way way : ways()) {
+      Route route = table.get(way.number());
+      if (route.takesPath(path) && (host == null || route.takesHost(host))) {
+        found.add(way);
+        if (host != null || route.host() == null) {
+          break;
+        }
+      }
+    }
+    return found;
   }
 
   /** Returns the product whose rules apply. */

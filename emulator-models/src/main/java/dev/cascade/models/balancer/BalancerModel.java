@@ -1,6 +1,10 @@
 package dev.cascade.models.balancer;
 
-import dev.cascade.models.discovery.Upstream;
+import java.util.function.ToIntFunction;
+import dev.cascade.node.Router;
+import dev.cascade.node.ProcessSpec;
+import dev.cascade.node.Site;
+import dev.cascade.node.Workload;
 import dev.cascade.models.http.ConnectionReuse;
 import dev.cascade.models.http.ProxyRateLimit;
 import dev.cascade.models.http.RateLimit;
@@ -10,7 +14,6 @@ import dev.cascade.node.EventInfo;
 import dev.cascade.node.Facility;
 import dev.cascade.node.HostSpec;
 import dev.cascade.node.MetricInfo;
-import dev.cascade.node.Model;
 import dev.cascade.node.Offer;
 import dev.cascade.node.PathPattern;
 import dev.cascade.node.Placement;
@@ -24,8 +27,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** Proxies on hosts of their own. */
-public final class BalancerModel implements Model<BalancerConfig> {
+/** Proxies, on hosts of their own or in pods. */
+public final class BalancerModel implements Workload<BalancerConfig> {
   private static final String TEMPLATE = "proxy";
 
   @Override
@@ -35,7 +38,7 @@ public final class BalancerModel implements Model<BalancerConfig> {
 
   @Override
   public String summary() {
-    return "A proxy that spreads requests over the hosts of an entry, and avoids unhealthy ones.";
+    return "A proxy that routes requests, spreads them over hosts, and avoids unhealthy ones.";
   }
 
   @Override
@@ -55,18 +58,22 @@ public final class BalancerModel implements Model<BalancerConfig> {
     placement.template(
         TEMPLATE,
         HostSpec.cores(config.cores()),
-        boot ->
-            boot.start(
-                Proxy.PROCESS, Proxy.spec(balancer, config, Upstream.of(boot, config.target()))));
+        boot -> boot.start(Proxy.PROCESS, program(balancer, config, boot)));
     placement.serves(TEMPLATE, Proxy.PROCESS);
     placement.replicas(TEMPLATE);
   }
 
   @Override
+  public ProcessSpec<?> program(String name, BalancerConfig config, Site site) {
+    return Proxy.spec(name, config, site);
+  }
+
+  @Override
   public List<Reference> references(BalancerConfig config) {
-    Reference target =
-        ConnectionReuse.idleFor(config.upstreamIdleTimeout()).reference(config.target());
-    return List.of(target.key() == null ? target : target.becauseOf("upstreamIdleTimeout"));
+    return config.targets().stream()
+        .map(ConnectionReuse.idleFor(config.upstreamIdleTimeout())::reference)
+        .map(target -> target.key() == null ? target : target.becauseOf("upstreamIdleTimeout"))
+        .toList();
   }
 
   @Override
@@ -98,24 +105,27 @@ public final class BalancerModel implements Model<BalancerConfig> {
                 "%s can forward %.0f/s to %s: %d x one thread, %.3f ms of CPU each.",
                 entry,
                 rate,
-                config.target(),
+                String.join(", ", config.targets()),
                 replicas,
                 config.cpu().mean().toNanos() / 1e6));
   }
 
   @Override
   public void check(String entry, BalancerConfig config, Surroundings others) {
-    ConnectionReuse.idleFor(config.upstreamIdleTimeout())
-        .check(entry, "upstreamIdleTimeout", config.target(), others);
-    if (config.target().equals(entry)) {
+    for (String target : config.targets()) {
+      ConnectionReuse.idleFor(config.upstreamIdleTimeout())
+          .check(entry, "upstreamIdleTimeout", target, others);
+    }
+    if (config.targets().contains(entry)) {
       others.problem(
           entry,
-          config.target(),
+          entry,
           "The target (%s) is the balancer itself. Maybe the service behind it?".formatted(entry));
     }
     warnOfForeignKeys(entry, config, others);
     warnOfIdleKeys(entry, config, others);
-    List<String> served = others.offer(config.target()).paths();
+    RoutedPaths.check(entry, config, others);
+    List<String> served = RoutedPaths.offer(config, others).paths();
     if (config.retries() != null && served != null) {
       for (String path : config.retries().nonIdempotentPaths()) {
         if (PathPattern.first(served, path) == null) {
@@ -123,7 +133,7 @@ public final class BalancerModel implements Model<BalancerConfig> {
               entry,
               path,
               "The nonIdempotentPaths have (%s), which (%s) does not serve.%s"
-                  .formatted(path, config.target(), Suggestion.maybe(path, served)));
+                  .formatted(path, String.join(", ", config.targets()), Suggestion.maybe(path, served)));
         }
       }
     }
@@ -147,7 +157,7 @@ public final class BalancerModel implements Model<BalancerConfig> {
           "The selectionMethod has no effect: only least-request compares hosts. Maybe lbPolicy: least-request?");
     }
     Duration perTry = config.retries() == null ? null : config.retries().perTryTimeout();
-    if (perTry != null && perTry.compareTo(config.timeout()) >= 0) {
+    if (perTry != null && config.ways().stream().allMatch(way -> perTry.compareTo(way.timeout()) >= 0)) {
       others.warning(
           entry,
           "perTryTimeout",
@@ -186,25 +196,57 @@ public final class BalancerModel implements Model<BalancerConfig> {
 
   @Override
   public Offer offer(String entry, BalancerConfig config, Surroundings others) {
-    return others.offer(config.target()).closingConnections(false);
+    return RoutedPaths.offer(config, others);
+  }
+
+  /** In a pod, where the number of hosts is unknown. */
+  @Override
+  public List<Demand> demandsOnBehalf(BalancerConfig config, Demand asked) {
+    return tries(config, asked, target -> 1);
   }
 
   @Override
   public List<Demand> demandsOnBehalf(BalancerConfig config, Demand asked, Surroundings others) {
-    int hosts = Math.max(1, hosts(config, others));
-    int tries = new RetryRules(config, ProxyRules.of(config)).triesIfAllFail(asked.path(), hosts);
-    return List.of(
-        new Demand(
-            config.target(), asked.path(), asked.perSecond(), tries * asked.perSecondIfAllFail()));
+    return tries(config, asked, target -> Math.max(1, hosts(target, others)));
   }
 
-  /** Returns the lower of the proxies' capacity and the target's. */
+  private static List<Demand> tries(
+      BalancerConfig config, Demand asked, ToIntFunction<String> hosts) {
+    RetryRules retries = new RetryRules(config, ProxyRules.of(config));
+    List<Demand> demands = new ArrayList<>();
+    for (Demand one : divided(config, asked)) {
+      int tries = retries.triesIfAllFail(one.path(), hosts.applyAsInt(one.target()));
+      demands.add(
+          new Demand(one.target(), one.path(), one.perSecond(), tries * one.perSecondIfAllFail()));
+    }
+    return demands;
+  }
+
+  /** Divides a demand evenly among the targets that its unknown host may select. */
+  private static List<Demand> divided(BalancerConfig config, Demand asked) {
+    List<String> targets = targetsOf(config, asked.path());
+    return targets.stream()
+        .map(
+            target ->
+                new Demand(
+                    target,
+                    asked.path(),
+                    asked.perSecond() / targets.size(),
+                    asked.perSecondIfAllFail() / targets.size()))
+        .toList();
+  }
+
+  private static List<String> targetsOf(BalancerConfig config, String path) {
+    return config.ways(null, path).stream().map(Router.Way::target).distinct().toList();
+  }
+
+  /** Returns the lower of the proxies' capacity and that of all targets. */
   @Override
   public double capacityPerSecond(String entry, BalancerConfig config, Surroundings others) {
     return Math.min(
         others.replicas(entry)
             * Math.min(1 / cpuSeconds(config), RateLimit.sharedPerSecond(config.rateLimit())),
-        others.capacityPerSecond(config.target()));
+        config.targets().stream().mapToDouble(others::capacityPerSecond).sum());
   }
 
   @Override
@@ -218,47 +260,60 @@ public final class BalancerModel implements Model<BalancerConfig> {
     if (Double.isFinite(admitted)) {
       resources.add(new Utilization("rate limit", Demand.total(asked) / admitted));
     }
-    if (config.preset() != null || config.maxConnectionsPerHost() != null) {
-      resources.add(
-          new Utilization(
-              "connections to " + config.target(),
-              connectionShare(config, asked, others) / replicas));
-    }
+    List<Demand> sent = asked.stream().flatMap(one -> divided(config, one).stream()).toList();
     EphemeralPorts ports = config.ports();
-    if (ports != null && config.upstreamIdleTimeout() == null) {
-      double share = 0;
-      for (Demand one : asked) {
-        share +=
-            ports.shareFor(new Demand(config.target(), one.path(), one.perSecond(), 0), others);
+    for (String target : config.targets()) {
+      List<Demand> own = sent.stream().filter(one -> one.target().equals(target)).toList();
+      if (config.preset() != null || config.maxConnectionsPerHost() != null) {
+        double share = open(own, others) / connectionLimit(config, target, others);
+        resources.add(new Utilization("connections to " + target, share / replicas));
       }
-      resources.add(new Utilization("ports for " + config.target(), share / replicas));
+      if (ports != null && config.upstreamIdleTimeout() == null) {
+        double share = 0;
+        for (Demand one : own) {
+          share += ports.shareFor(new Demand(target, one.path(), one.perSecond(), 0), others);
+        }
+        resources.add(new Utilization("ports for " + target, share / replicas));
+      }
+    }
+    if (config.product() != Preset.ENVOY && config.targets().size() > 1) {
+      resources.add(
+          new Utilization("connections", open(sent, others) / config.maxConnections() / replicas));
     }
     return resources;
   }
 
-  /** Returns the requests that are open on average, by Little's law, over one proxy's limit. */
-  private static double connectionShare(
-      BalancerConfig config, List<Demand> asked, Surroundings others) {
+  /** Returns the requests that are open on average, by Little's law. */
+  private static double open(List<Demand> sent, Surroundings others) {
     double open = 0;
-    for (Demand one : asked) {
-      open += one.perSecond() * others.secondsToAnswer(config.target(), one.path());
+    for (Demand one : sent) {
+      open += one.perSecond() * others.secondsToAnswer(one.target(), one.path());
     }
-    int hosts = hosts(config, others);
+    return open;
+  }
+
+  /** Returns the requests that one proxy may have open at a target. */
+  private static double connectionLimit(BalancerConfig config, String target, Surroundings others) {
+    int hosts = hosts(target, others);
     Integer perHost = config.maxConnectionsPerHost();
     double atHosts =
         perHost == null || hosts == 0 ? Double.POSITIVE_INFINITY : (double) perHost * hosts;
-    return open / Math.min(atHosts, config.maxConnections());
+    return Math.min(atHosts, config.maxConnections());
   }
 
   @Override
   public double secondsToAnswer(
       String entry, BalancerConfig config, String path, Surroundings others) {
-    return cpuSeconds(config) + others.secondsToAnswer(config.target(), path);
+    return cpuSeconds(config)
+        + targetsOf(config, path).stream()
+            .mapToDouble(target -> others.secondsToAnswer(target, path))
+            .average()
+            .orElse(0);
   }
 
   /** A cluster's service has an address on each node, however many pods it has. */
-  private static int hosts(BalancerConfig config, Surroundings others) {
-    return others.replicas(Reference.owner(config.target()));
+  private static int hosts(String target, Surroundings others) {
+    return others.replicas(Reference.owner(target));
   }
 
   private static double cpuSeconds(BalancerConfig config) {

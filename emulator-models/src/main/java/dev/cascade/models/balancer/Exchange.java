@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
 /** One client's request in a proxy, from its arrival to its answer. */
 final class Exchange {
   final HttpRequest request;
+  final Forwarder forwarder; // of its target
+  final ProxyRules rules; // of its route
   final long sinceNanos;
   final @Nullable ReplyTo served; // for the work ledger
 
@@ -21,8 +23,10 @@ final class Exchange {
   boolean trying; // a try is open
   boolean retrying; // counts among the proxy's concurrent retries
 
-  Exchange(HttpRequest request, long sinceNanos, @Nullable ReplyTo served) {
+  Exchange(HttpRequest request, Forwarder forwarder, ProxyRules rules, long sinceNanos, @Nullable ReplyTo served) {
     this.request = request;
+    this.forwarder = forwarder;
+    this.rules = rules;
     this.sinceNanos = sinceNanos;
     this.served = served;
   }

@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Takes a proxy's requests through its queue, to hosts, and through their retries. */
+/** Takes a proxy's requests for one target through its queue, to hosts, and through retries. */
 final class Forwarder {
   /** nginx's status for a request whose client has left; nobody receives it. */
   private static final HttpResponse CLIENT_CLOSED = new HttpResponse(499);
@@ -34,7 +34,14 @@ final class Forwarder {
     void cancelWait(Exchange exchange);
   }
 
+  /** The clients' connections to a proxy, whose limit in nginx and HAProxy all targets share. */
+  static final class Frontend {
+    private final ArrayDeque<Exchange> unaccepted = new ArrayDeque<>(0); // HAProxy's listen queue
+    private int accepted;
+  }
+
   private final Env<?> env;
+  private final Frontend frontend;
   private final Io io;
   private final ProxyRules rules;
   private final Preset product;
@@ -47,8 +54,7 @@ final class Forwarder {
   private final int maxPerHost;
 
   private final Set<Exchange> queue = new LinkedHashSet<>(0); // for any host
-  private final ArrayDeque<Exchange> unaccepted = new ArrayDeque<>(0); // HAProxy's listen queue
-  private int accepted;
+  private int unaccepted; // its part of the frontend's
   private int open;
   private int queued; // here and at the hosts
   private int retrying;
@@ -56,13 +62,14 @@ final class Forwarder {
   Forwarder(
       Env<?> env,
       Io io,
+      Frontend frontend,
       BalancerConfig config,
-      ProxyRules rules,
       HostHealth health,
       ProxyMeter meter) {
     this.env = env;
     this.io = io;
-    this.rules = rules;
+    this.frontend = frontend;
+    this.rules = ProxyRules.of(config);
     this.product = rules.product();
     this.retries = new RetryRules(config, rules);
     this.health = health;
@@ -74,16 +81,17 @@ final class Forwarder {
   }
 
   /** Takes a new request. */
-  void arrived(HttpRequest request) {
-    Exchange exchange = new Exchange(request, env.monotonicNanos(), env.serving());
-    if (product == Preset.ENVOY || accepted < maxConnections) {
-      accepted++;
+  void arrived(HttpRequest request, ProxyRules ofRoute) {
+    Exchange exchange = new Exchange(request, this, ofRoute, env.monotonicNanos(), env.serving());
+    if (product == Preset.ENVOY || frontend.accepted < maxConnections) {
+      frontend.accepted++;
       dispatch(exchange);
     } else if (product == Preset.NGINX) { // "worker_connections are not enough"
-      accepted++;
+      frontend.accepted++;
       overflow(exchange, HttpResponse.SERVER_ERROR);
-    } else if (unaccepted.size() < Proxy.BACKLOG) {
-      unaccepted.add(exchange);
+    } else if (frontend.unaccepted.size() < Proxy.BACKLOG) {
+      frontend.unaccepted.add(exchange);
+      unaccepted++;
     } else {
       env.discard(request, "overflow");
     }
@@ -123,7 +131,7 @@ final class Forwarder {
     boolean wasQueued = exchange.queue != null;
     leaveQueue(exchange);
     if (exchange.trying) {
-      answered(exchange, TryResult.of(new Outcome.TimedOut(rules.requestTimeout())));
+      answered(exchange, TryResult.of(new Outcome.TimedOut(exchange.rules.requestTimeout())));
     } else if (nanosLeft(exchange) <= 0) {
       expire(exchange);
     } else if (wasQueued) {
@@ -143,16 +151,24 @@ final class Forwarder {
       UpstreamHost host = queue.isEmpty() ? null : pickFree(health::isLive);
       if (host != null) {
         start(queue.iterator().next(), host);
-      } else if (!unaccepted.isEmpty() && accepted < maxConnections) {
-        accepted++;
-        env.serve(unaccepted.element().served);
-        dispatch(unaccepted.remove());
+      } else if (!frontend.unaccepted.isEmpty() && frontend.accepted < maxConnections) {
+        Exchange next = frontend.unaccepted.remove();
+        next.forwarder.accept(next);
       } else {
         break;
       }
     }
     env.serve(before);
-    meter.waiting(queued + unaccepted.size());
+    meter.waiting(queued + unaccepted);
+  }
+
+  /** Takes a request out of the listen queue, after one for any target has ended. */
+  private void accept(Exchange exchange) {
+    unaccepted--;
+    frontend.accepted++;
+    env.serve(exchange.served);
+    dispatch(exchange);
+    meter.waiting(queued + unaccepted);
   }
 
   // ---- finding a connection
@@ -212,7 +228,7 @@ final class Forwarder {
     queued++;
     chosen.add(exchange);
     exchange.queue = chosen;
-    startWait(exchange, rules.queueTimeout().toNanos());
+    startWait(exchange, exchange.rules.queueTimeout().toNanos());
   }
 
   private void leaveQueue(Exchange exchange) {
@@ -239,7 +255,7 @@ final class Forwarder {
     meter.asked(host.address, open);
     exchange.trying = true;
     long left = Math.max(1, nanosLeft(exchange));
-    Duration timeout = Duration.ofNanos(Math.min(left, rules.tryTimeout().toNanos()));
+    Duration timeout = Duration.ofNanos(Math.min(left, exchange.rules.tryTimeout().toNanos()));
     if (rules.connectTimeout().equals(ProxyRules.NEVER) && product == Preset.ENVOY) {
       io.ask(exchange, host, null, timeout);
     } else {
@@ -259,7 +275,7 @@ final class Forwarder {
     if (host != null) {
       exchange.host = null;
       picker.count(host, -1);
-      meter.ended(--open);
+      meter.open(--open);
       if (!host.queue.isEmpty()) {
         start(host.queue.iterator().next(), host);
       }
@@ -316,7 +332,7 @@ final class Forwarder {
 
   private long nanosLeft(Exchange exchange) {
     long age = env.monotonicNanos() - exchange.sinceNanos;
-    return Math.min(clientNanosLeft(exchange), rules.requestTimeout().toNanos() - age);
+    return Math.min(clientNanosLeft(exchange), exchange.rules.requestTimeout().toNanos() - age);
   }
 
   private void expire(Exchange exchange) {
@@ -332,7 +348,7 @@ final class Forwarder {
   private void answer(Exchange exchange, HttpResponse response) {
     release(exchange);
     retrying -= exchange.retrying ? 1 : 0;
-    accepted--;
+    frontend.accepted--;
     meter.answered(response.status(), env.monotonicNanos() - exchange.sinceNanos);
     env.reply(exchange.request.replyTo(), response);
   }

@@ -1,5 +1,11 @@
 package dev.cascade.models.balancer;
 
+import dev.cascade.models.http.Headers;
+import dev.cascade.node.Site;
+import dev.cascade.node.Router;
+import java.util.Objects;
+import java.util.LinkedHashMap;
+import java.util.ArrayList;
 import dev.cascade.models.discovery.Upstream;
 import dev.cascade.models.http.ClientConnections;
 import dev.cascade.models.http.ConnectionReuse;
@@ -34,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A proxy with one event loop: it spends CPU time on each request in turn and owns the connections
- * and timers of its {@link Forwarder}. Each proxy tracks host health independently.
+ * and timers of its {@link Forwarder}s, one for each target. Each proxy tracks host health independently.
  */
 final class Proxy extends AbstractBehavior<WireMessage> implements Forwarder.Io {
   /** Name of the proxy's process. */
@@ -43,11 +49,28 @@ final class Proxy extends AbstractBehavior<WireMessage> implements Forwarder.Io 
   /** Connections that wait for the event loop: Linux's net.core.somaxconn since 5.4. */
   static final int BACKLOG = 4096;
 
+  /** One target, with the proxy's opinion of its hosts and the requests for it. */
+  private static final class Backend {
+    final ProxyMeter meter;
+    final HostHealth health;
+    final Forwarder forwarder;
+    final Map<Address, ActorRef<HttpChecker.Command>> checkers = new TreeMap<>();
+
+    Backend(ProxyMeter meter, HostHealth health, Forwarder forwarder) {
+      this.meter = meter;
+      this.health = health;
+      this.forwarder = forwarder;
+    }
+  }
+
+  /** A route with its limits, and the forwarder of its target. */
+  private record Lane(Route route, ProxyRules rules, Forwarder forwarder) {}
+
   // Self-messages; they never cross the network.
 
-  private record Moved(List<Address> hosts) implements WireMessage {}
+  private record Moved(Backend backend, List<Address> hosts) implements WireMessage {}
 
-  private record Checked(Address host, CheckedHealth.Result result) implements WireMessage {}
+  private record Checked(Backend backend, Address host, CheckedHealth.Result result) implements WireMessage {}
 
   private record Answered(Exchange exchange, TryResult result) implements WireMessage {}
 
@@ -72,9 +95,8 @@ final class Proxy extends AbstractBehavior<WireMessage> implements Forwarder.Io 
   private final @Nullable KeptConnections<WireMessage> connections;
   private final ClientConnections clients;
   private final ProxyRateLimit limit;
-  private final HostHealth health;
-  private final Forwarder forwarder;
-  private final Map<Address, ActorRef<HttpChecker.Command>> checkers = new TreeMap<>();
+  private final Map<String, Backend> backends = new LinkedHashMap<>();
+  private final List<Lane> lanes = new ArrayList<>();
 
   private int checkersMade;
 
@@ -82,14 +104,15 @@ final class Proxy extends AbstractBehavior<WireMessage> implements Forwarder.Io 
       Env<WireMessage> env,
       String balancer,
       BalancerConfig config,
-      Upstream upstream,
+      Map<String, Upstream> upstreams,
       TimerScheduler<WireMessage> timers) {
     super(env.context());
     this.env = env;
     this.config = config;
     this.timers = timers;
     this.cpu = env.random("cpu");
-    this.meter = new ProxyMeter(env, balancer, config.target());
+    List<ProxyMeter> meters = ProxyMeter.of(env, balancer, config.targets());
+    this.meter = meters.get(0); // for the metrics of the whole proxy
     this.connections =
         config.upstreamIdleTimeout() == null
             ? null
@@ -99,15 +122,19 @@ final class Proxy extends AbstractBehavior<WireMessage> implements Forwarder.Io 
                 ConnectionReuse.idleFor(config.upstreamIdleTimeout()),
                 new KeptConnections.Usable(),
                 ConnectionChanged::new);
-    ProxyRules rules = ProxyRules.of(config);
-    this.health = new HostHealth(env, config, rules, meter);
-    this.forwarder = new Forwarder(env, this, config, rules, health, meter);
     this.limit = new ProxyRateLimit(env, config.rateLimit());
     this.clients = new ClientConnections(env);
-    upstream.addresses().forEach(this::add);
-    health.publish();
-    ActorRef<WireMessage> self = getContext().getSelf();
-    upstream.watch(env, config.target(), config.dns(), now -> self.tell(new Moved(now)));
+    Forwarder.Frontend frontend = new Forwarder.Frontend();
+    upstreams.forEach(
+        (target, upstream) -> addBackend(target, upstream, frontend, meters.get(backends.size())));
+    List<Route> table = config.table();
+    for (Router.Way way : config.ways()) {
+      lanes.add(
+          new Lane(
+              table.get(way.number()),
+              ProxyRules.of(config, way.timeout()),
+              Objects.requireNonNull(backends.get(way.target())).forwarder));
+    }
     if (config.outlierDetection() != null) {
       timers.startTimerWithFixedDelay(SweepDue.INSTANCE, config.outlierDetection().interval());
     }
@@ -117,11 +144,31 @@ final class Proxy extends AbstractBehavior<WireMessage> implements Forwarder.Io 
     env.costs(this::cost);
   }
 
-  static ProcessSpec<WireMessage> spec(String balancer, BalancerConfig config, Upstream upstream) {
+  private void addBackend(
+      String target, Upstream upstream, Forwarder.Frontend frontend, ProxyMeter own) {
+    HostHealth health = new HostHealth(env, config, ProxyRules.of(config), own);
+    Backend backend =
+        new Backend(own, health, new Forwarder(env, this, frontend, config, health, own));
+    upstream.addresses().forEach(address -> add(backend, address));
+    health.publish();
+    ActorRef<WireMessage> self = getContext().getSelf();
+    // In a pod it picks among the pods behind a service's address, as an ingress controller does.
+    upstream.watchServers(
+        env,
+        Upstream.WATCHER + (backends.isEmpty() ? "" : "-" + backends.size()),
+        target,
+        config.dns(),
+        now -> self.tell(new Moved(backend, now.addresses())));
+    backends.put(target, backend);
+  }
+
+  static ProcessSpec<WireMessage> spec(String balancer, BalancerConfig config, Site site) {
+    Map<String, Upstream> upstreams = new LinkedHashMap<>();
+    config.targets().forEach(target -> upstreams.put(target, Upstream.of(site, target)));
     ProcessSpec<WireMessage> spec =
         ProcessSpec.of(
             env ->
-                Behaviors.withTimers(timers -> new Proxy(env, balancer, config, upstream, timers)));
+                Behaviors.withTimers(timers -> new Proxy(env, balancer, config, upstreams, timers)));
     // An event loop handles ready connections before it accepts the next one.
     return spec.mailbox(BACKLOG, Overflow.DROP_NEWEST)
         .lanes(message -> ClientConnections.request(message) == null ? 0 : 1);
@@ -152,13 +199,25 @@ final class Proxy extends AbstractBehavior<WireMessage> implements Forwarder.Io 
 
   private Behavior<WireMessage> onRequest(HttpRequest request) {
     HttpResponse refusal = limit.refusal(request);
-    if (refusal == null) {
-      forwarder.arrived(request);
+    Lane lane = refusal == null ? laneOf(request) : null;
+    if (lane != null) {
+      lane.forwarder().arrived(request, lane.rules());
     } else {
-      meter.answered(refusal.status(), 0);
-      env.reply(request.replyTo(), refusal);
+      HttpResponse answer = refusal == null ? HttpResponse.NOT_FOUND : refusal;
+      meter.answered(answer.status(), 0);
+      env.reply(request.replyTo(), answer);
     }
     return this;
+  }
+
+  private @Nullable Lane laneOf(HttpRequest request) {
+    String host = request.headers().getOrDefault(Headers.HOST, "");
+    for (Lane lane : lanes) {
+      if (lane.route().takesPath(request.path()) && lane.route().takesHost(host)) {
+        return lane;
+      }
+    }
+    return null;
   }
 
   private Behavior<WireMessage> onKept(WireMessage message) {
@@ -214,12 +273,12 @@ final class Proxy extends AbstractBehavior<WireMessage> implements Forwarder.Io 
   }
 
   private Behavior<WireMessage> onWaitOver(WaitOver over) {
-    forwarder.waited(over.exchange());
+    over.exchange().forwarder.waited(over.exchange());
     return this;
   }
 
   private Behavior<WireMessage> onAnswered(Answered answered) {
-    forwarder.answered(answered.exchange(), answered.result());
+    answered.exchange().forwarder.answered(answered.exchange(), answered.result());
     return this;
   }
 
@@ -242,57 +301,60 @@ final class Proxy extends AbstractBehavior<WireMessage> implements Forwarder.Io 
   // ---- health
 
   private Behavior<WireMessage> onSweepDue(SweepDue due) {
-    health.sweep();
-    forwarder.proceed();
+    for (Backend backend : backends.values()) {
+      backend.health.sweep();
+      backend.forwarder.proceed();
+    }
     return this;
   }
 
   private Behavior<WireMessage> onChecked(Checked checked) {
-    health.checked(checked.host(), checked.result());
-    forwarder.proceed();
+    checked.backend().health.checked(checked.host(), checked.result());
+    checked.backend().forwarder.proceed();
     return this;
   }
 
   // ---- hosts that come and go
 
   private Behavior<WireMessage> onMoved(Moved moved) {
-    for (Address known : List.copyOf(health.addresses())) {
+    Backend backend = moved.backend();
+    for (Address known : List.copyOf(backend.health.addresses())) {
       if (!moved.hosts().contains(known)) {
-        remove(known);
+        remove(backend, known);
       }
     }
     for (Address address : moved.hosts()) {
-      if (!health.addresses().contains(address)) {
-        add(address);
-        meter.happened("upstream-added", address);
+      if (!backend.health.addresses().contains(address)) {
+        add(backend, address);
+        backend.meter.happened("upstream-added", address);
       }
     }
-    health.publish();
-    forwarder.proceed();
+    backend.health.publish();
+    backend.forwarder.proceed();
     return this;
   }
 
-  private void add(Address address) {
+  private void add(Backend backend, Address address) {
     HealthCheck check = config.healthCheck();
-    health.add(address);
+    backend.health.add(address);
     if (check != null) {
       ActorRef<WireMessage> self = getContext().getSelf();
-      Checker.Report report = result -> self.tell(new Checked(address, result));
+      Checker.Report report = result -> self.tell(new Checked(backend, address, result));
       // A host may be added again while its old checker is still stopping.
       String name = "check-" + address.host() + "-" + checkersMade++;
-      checkers.put(
+      backend.checkers.put(
           address, env.spawn(name, Checker.spec(check, config.product(), address, report)));
     }
   }
 
   /** Removes a host; its open requests run to completion. */
-  private void remove(Address address) {
-    health.remove(address);
+  private void remove(Backend backend, Address address) {
+    backend.health.remove(address);
     if (connections != null) {
       connections.leave(address);
     }
-    meter.happened("upstream-removed", address);
-    ActorRef<HttpChecker.Command> checker = checkers.remove(address);
+    backend.meter.happened("upstream-removed", address);
+    ActorRef<HttpChecker.Command> checker = backend.checkers.remove(address);
     if (checker != null) {
       getContext().stop(checker);
     }

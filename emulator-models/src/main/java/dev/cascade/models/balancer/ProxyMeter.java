@@ -1,5 +1,7 @@
 package dev.cascade.models.balancer;
 
+import java.util.ArrayList;
+import java.util.function.ToIntFunction;
 import dev.cascade.models.discovery.DnsClient;
 import dev.cascade.models.http.KeptConnections;
 import dev.cascade.node.Address;
@@ -14,7 +16,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The metrics and events of one proxy. */
+/** The metrics and events of one proxy and target. Gauges without a target are sums over all. */
 final class ProxyMeter {
   static final List<MetricInfo> DOCUMENTATION =
       List.of(
@@ -89,7 +91,7 @@ final class ProxyMeter {
               .vital(Vital.of(Vital.Way.LEAST, "healthy hosts: #")),
           MetricInfo.gauge(
               "balancer_panic",
-              "1 while a proxy uses all hosts, as too few are healthy, else 0.",
+              "1 while a proxy uses all hosts of a target, as too few are healthy, else 0.",
               "balancer"),
           DnsClient.STALE);
 
@@ -141,10 +143,22 @@ final class ProxyMeter {
   private final Metrics.Gauge hosts;
   private final Metrics.Gauge healthy;
   private final Metrics.Gauge panic;
+  private final List<ProxyMeter> all;
+  private int openNow;
+  private int hostsNow;
+  private int healthyNow;
   private boolean inPanic;
   private long connectionsOpened;
 
-  ProxyMeter(Env<?> env, String balancer, String target) {
+  /** Creates the meters of a proxy, one for each target. */
+  static List<ProxyMeter> of(Env<?> env, String balancer, List<String> targets) {
+    List<ProxyMeter> all = new ArrayList<>();
+    targets.forEach(target -> all.add(new ProxyMeter(env, balancer, target, all)));
+    return all;
+  }
+
+  private ProxyMeter(Env<?> env, String balancer, String target, List<ProxyMeter> all) {
+    this.all = all;
     this.env = env;
     this.balancer = balancer;
     this.durations =
@@ -184,7 +198,7 @@ final class ProxyMeter {
     durations.recordNanos(nanos);
   }
 
-  void asked(Address host, int openNow) {
+  void asked(Address host, int openAtTarget) {
     asked
         .computeIfAbsent(
             host,
@@ -197,11 +211,20 @@ final class ProxyMeter {
                         "upstream",
                         address.host()))
         .increment();
-    open.set(openNow);
+    open(openAtTarget);
   }
 
-  void ended(int openNow) {
-    open.set(openNow);
+  void open(int openAtTarget) {
+    openNow = openAtTarget;
+    open.set(sum(meter -> meter.openNow));
+  }
+
+  private int sum(ToIntFunction<ProxyMeter> value) {
+    int sum = 0;
+    for (ProxyMeter meter : all) {
+      sum += value.applyAsInt(meter);
+    }
+    return sum;
   }
 
   /** Called after each use of the connections that stay open. */
@@ -263,11 +286,14 @@ final class ProxyMeter {
   }
 
   void reviewed(UpstreamHosts cluster) {
-    hosts.set(cluster.hosts().size());
-    healthy.set(cluster.live());
-    panic.set(cluster.isPanic() ? 1 : 0);
-    if (cluster.isPanic() != inPanic) {
-      inPanic = cluster.isPanic();
+    boolean wasInPanic = inPanic;
+    hostsNow = cluster.hosts().size();
+    healthyNow = cluster.live();
+    inPanic = cluster.isPanic();
+    hosts.set(sum(meter -> meter.hostsNow));
+    healthy.set(sum(meter -> meter.healthyNow));
+    panic.set(Math.min(1, sum(meter -> meter.inPanic ? 1 : 0)));
+    if (inPanic != wasInPanic) {
       env.event(
           inPanic ? "balancer-panic" : "balancer-panic-ended",
           "balancer",

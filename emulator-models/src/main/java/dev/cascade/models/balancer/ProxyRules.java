@@ -42,6 +42,11 @@ record ProxyRules(
   private static final Duration FAIL_TIMEOUT = Duration.ofSeconds(10);
 
   static ProxyRules of(BalancerConfig config) {
+    return of(config, config.timeout());
+  }
+
+  /** Returns the limits of a route with this timeout. */
+  static ProxyRules of(BalancerConfig config, Duration timeout) {
     Preset preset = config.preset();
     Preset product = requireNonNullElse(preset, Preset.ENVOY);
     Duration perTry = config.retries() == null ? null : config.retries().perTryTimeout();
@@ -53,11 +58,11 @@ record ProxyRules(
     int usualCapacity = preset == Preset.HAPROXY ? config.maxConnections() : queues ? PENDING : 0;
     return new ProxyRules(
         product,
-        product == Preset.ENVOY ? config.timeout() : NEVER,
-        requireNonNullElse(perTry, config.timeout()),
+        product == Preset.ENVOY ? timeout : NEVER,
+        requireNonNullElse(perTry, timeout),
         connect,
         requireNonNullElse(queue.capacity(), usualCapacity),
-        or(queue.timeout(), preset == Preset.HAPROXY ? connect : config.timeout()),
+        or(queue.timeout(), preset == Preset.HAPROXY ? connect : timeout),
         preset == Preset.ENVOY || (preset == null && !queues),
         requireNonNullElse(config.abortOnClose(), preset != null && preset != Preset.HAPROXY),
         requireNonNullElse(config.maxFails(), preset == Preset.NGINX ? 1 : 0),

@@ -1,6 +1,5 @@
 /**
- * A software load balancer: a proxy on its own hosts that forwards each request to an upstream
- * host, by the rules of Envoy, nginx or HAProxy. Not modeled: weights, zones, subsets, priorities
+ * A software load balancer: a proxy that routes each request to a target and one of its hosts, by the rules of Envoy, nginx or HAProxy. Not modeled: weights, zones, subsets, priorities
  * and slow start.
  */
 @NullMarked

@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record Upstream(
     List<Address> addresses, @Nullable Address registry, @Nullable SessionLimit sessions) {
+  /** The name of the child that watches a target. */
+  public static final String WATCHER = "discovery";
+
   public Upstream {
     addresses = List.copyOf(addresses);
   }
@@ -63,15 +66,20 @@ public record Upstream(
 
   /** Like {@link #watch}, but looks behind a virtual address, as a mesh's sidecar does. */
   public void watchServers(Env<?> env, String entry, @Nullable Dns dns, Consumer<Endpoints> told) {
+    watchServers(env, WATCHER, entry, dns, told);
+  }
+
+  /** The same in a child with the given name, for a process that has several targets. */
+  public void watchServers(
+      Env<?> env, String child, String entry, @Nullable Dns dns, Consumer<Endpoints> told) {
     if (registry == null) {
       return;
     }
     if (dns == null) {
-      env.spawn("discovery", Watcher.ofEndpoints(registry, told));
+      env.spawn(child, Watcher.ofEndpoints(registry, told));
     } else {
       env.spawn(
-          "discovery",
-          DnsClient.spec(dns, entry, registry, now -> told.accept(new Endpoints(0, now))));
+          child, DnsClient.spec(dns, entry, registry, now -> told.accept(new Endpoints(0, now))));
     }
   }
 }

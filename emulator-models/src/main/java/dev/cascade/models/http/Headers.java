@@ -8,6 +8,9 @@ import java.util.TreeMap;
 
 /** Headers of requests. Their names are in lower case, because HTTP ignores the case. */
 public final class Headers {
+  /** The header that names the virtual host. */
+  public static final String HOST = "host";
+
   private Headers() {}
 
   /**

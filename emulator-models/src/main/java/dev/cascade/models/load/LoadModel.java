@@ -1,5 +1,6 @@
 package dev.cascade.models.load;
 
+import dev.cascade.models.http.Headers;
 import dev.cascade.models.discovery.Upstream;
 import dev.cascade.models.http.AskedPath;
 import dev.cascade.node.Action;
@@ -202,6 +203,11 @@ public final class LoadModel
   @Override
   public Forecast<LoadConfig> forecast() {
     return new LoadForecast();
+  }
+
+  @Override
+  public String requestHost(LoadConfig config) {
+    return config.headers().getOrDefault(Headers.HOST, "");
   }
 
   @Override
