@@ -74,6 +74,7 @@ final class StepReach {
   private static boolean staysInWorkload(DoneStep step) {
     return step.step().deed() instanceof MethodStep.Inject inject
         && !(inject.fault() instanceof Fault.OnHosts)
+        && !(inject.fault() instanceof Fault.Slow slow && slow.factor() != null)
         && step.places().stream().anyMatch(place -> Reference.service(place) != null);
   }
 

@@ -1,5 +1,6 @@
 package dev.cascade.engine;
 
+import dev.cascade.node.Slowdown;
 import dev.cascade.engine.WorkCounts.Cause;
 import dev.cascade.node.ReplyTo;
 import java.util.ArrayList;
@@ -22,6 +23,9 @@ final class Bill {
 
   /** Whether the request is a health check itself, and not a call that one has caused. */
   boolean isProbe;
+
+  /** The effect of slow faults at the process that serves the request; null while it has none. */
+  @Nullable Slowdown slowdown;
 
   /** The actor that accepted the request, and its connection, while a process serves it. */
   @Nullable ProcessQueue taker;

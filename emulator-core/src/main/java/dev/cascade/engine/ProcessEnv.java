@@ -1,5 +1,6 @@
 package dev.cascade.engine;
 
+import dev.cascade.node.Slowdown;
 import dev.cascade.engine.host.OwnDisk;
 import dev.cascade.node.Address;
 import dev.cascade.node.Alarm;
@@ -97,6 +98,19 @@ final class ProcessEnv<C> implements Env<C>, HostControl, Fleet {
   @Override
   public Duration diskLatency() {
     return Duration.ofNanos(host.diskLatencyNanos());
+  }
+
+  @Override
+  public Slowdown slowdown(WireRequest request) {
+    RequestFaults faults = shard.requestFaults();
+    Bill bill = faults.hasEverSlowed() ? bill(request.replyTo()) : null;
+    return bill == null ? Slowdown.NONE : faults.slowdown(host, self, request, bill);
+  }
+
+  @Override
+  public Slowdown slowdown() {
+    Bill served = shard.bill();
+    return served == null || served.slowdown == null ? Slowdown.NONE : served.slowdown;
   }
 
   @Override

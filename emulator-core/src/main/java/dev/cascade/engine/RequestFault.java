@@ -1,12 +1,13 @@
 package dev.cascade.engine;
 
+import dev.cascade.node.Slowdown;
 import dev.cascade.network.HostSet;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A fault that affects requests as they arrive, until it is lifted, as a proxy in front of their
- * server would.
+ * A fault that affects requests until it is lifted: as they arrive, like a proxy in front of their
+ * server, or as their work begins.
  *
  * @param path the only subject that it affects; null for all requests but health checks
  * @param ratio share of these requests that it affects, 0 to 1
@@ -27,4 +28,7 @@ public record RequestFault(
 
   /** Holds it back, without using a thread of its server. */
   public record Hold(Duration time) implements Effect {}
+
+  /** Makes its server work longer on it. It affects every caller's requests. */
+  public record Slow(Slowdown slowdown) implements Effect {}
 }

@@ -1,5 +1,6 @@
 package dev.cascade.engine;
 
+import dev.cascade.node.Slowdown;
 import dev.cascade.network.Hop;
 import dev.cascade.node.Address;
 import dev.cascade.node.PathPattern;
@@ -21,6 +22,7 @@ final class RequestFaults {
   private final Map<String, InForce> byStep = new LinkedHashMap<>();
   private final Map<String, Long> affected = new LinkedHashMap<>(); // by step
   private final Set<String> reached = new TreeSet<>();
+  private boolean hasEverSlowed;
 
   /**
    * A fault that has not been lifted.
@@ -35,6 +37,7 @@ final class RequestFaults {
 
   void apply(String step, RequestFault fault) {
     byStep.put(step, new InForce(step, fault, shard.causeTurn()));
+    hasEverSlowed |= fault.effect() instanceof RequestFault.Slow;
   }
 
   void lift(String step) {
@@ -53,6 +56,30 @@ final class RequestFaults {
     }
     Hop hop = shard.transport().hop(message);
     return (!message.wasHeld && holds(host, message, hop)) || fails(host, message, hop);
+  }
+
+  /** Whether a request may have a slowdown; if not, servers need not look for its bill. */
+  boolean hasEverSlowed() {
+    return hasEverSlowed;
+  }
+
+  /** Returns the slowdown of a request at its server, and notes it on the bill. */
+  Slowdown slowdown(HostRuntime host, Address server, WireRequest request, Bill bill) {
+    if (bill.slowdown != null) {
+      return bill.slowdown;
+    }
+    Slowdown all = Slowdown.NONE;
+    for (InForce one : byStep.values()) {
+      if (one.fault().effect() instanceof RequestFault.Slow slow
+          && selects(one, request, bill)
+          && one.fault().servers().contains(new Hop.Peer(host.info(), server.process()))) {
+        reached.add(one.step());
+        count(host, one, "slow");
+        all = all.and(slow.slowdown());
+        bill.slowdown = all;
+      }
+    }
+    return all;
   }
 
   private boolean holds(HostRuntime host, Message message, Hop hop) {
@@ -97,18 +124,20 @@ final class RequestFaults {
   private boolean hits(InForce one, HostRuntime host, Message message, Hop hop) {
     RequestFault fault = one.fault();
     WireRequest request = (WireRequest) message.payload;
-    Bill bill = bill(message);
-    if (bill.cause.purpose() == Purpose.CONNECTION
-        || affected.getOrDefault(one.step(), 0L) >= fault.count()
-        || (fault.path() == null
-            ? bill.isProbe
-            : !PathPattern.matches(fault.path(), request.subject()))
+    if (!selects(one, request, bill(message))
         || !hop.leads(fault.callers(), fault.servers())
         || !(fault.servers().namesProcesses() || isOfClient(request, message.to(), hop))) {
       return false;
     }
     reached.add(one.step());
     return host.networkRandom().chance(fault.ratio());
+  }
+
+  private boolean selects(InForce one, WireRequest request, Bill bill) {
+    String path = one.fault().path();
+    return bill.cause.purpose() != Purpose.CONNECTION
+        && affected.getOrDefault(one.step(), 0L) < one.fault().count()
+        && (path == null ? !bill.isProbe : PathPattern.matches(path, request.subject()));
   }
 
   /** Tells the requests that hosts serve from their own business: replication, agents' reports. */

@@ -1,5 +1,6 @@
 package dev.cascade.fault;
 
+import dev.cascade.node.Slowdown;
 import static dev.cascade.fault.FaultChecks.requireCount;
 import static dev.cascade.fault.FaultChecks.requireDuration;
 import static dev.cascade.fault.FaultChecks.requireLatency;
@@ -59,6 +60,7 @@ import org.jspecify.annotations.Nullable;
   @JsonSubTypes.Type(value = Fault.Bandwidth.class, name = "bandwidth"),
   @JsonSubTypes.Type(value = Fault.Errors.class, name = "error"),
   @JsonSubTypes.Type(value = Fault.Delay.class, name = "delay"),
+  @JsonSubTypes.Type(value = Fault.Slow.class, name = "slow"),
   @JsonSubTypes.Type(value = Fault.Cpu.class, name = "cpu"),
   @JsonSubTypes.Type(value = Fault.Clock.class, name = "clock"),
   @JsonSubTypes.Type(value = Fault.Disk.class, name = "disk"),
@@ -143,7 +145,7 @@ public sealed interface Fault {
     }
   }
 
-  /** A fault of some of the requests that reach its target, before the target sees them. */
+  /** A fault of some of the requests that reach its target. */
   sealed interface OnRequests extends Fault {
     /** The server. */
     Target target();
@@ -555,6 +557,70 @@ public sealed interface Fault {
     @Override
     public String describe() {
       return "delayed %s by %s".formatted(requests(this), DurationText.brief(latency));
+    }
+  }
+
+  /** Stands for a bad query plan, a slow library or a dependency that the scenario leaves out. */
+  @JsonClassDescription(
+      "Makes the target work longer on each request, query or job, which holds its thread, connection or lock meanwhile.")
+  record Slow(
+      @JsonPropertyDescription(SERVER) Target target,
+      @JsonPropertyDescription(PATH) @Nullable String path,
+      @JsonPropertyDescription(
+              "Time without CPU that the fault adds to each request, query or job. Set either extra or factor.")
+          @Nullable Duration extra,
+      @JsonPropertyDescription(
+              "Factor above 1 on the target's own cpu and hold times; its calls take as long as before. Set either extra or factor.")
+          @Nullable Double factor,
+      @JsonPropertyDescription(DURATION) @Nullable Duration duration)
+      implements OnRequests {
+    public Slow {
+      requireDuration(duration);
+      if ((extra == null) == (factor == null)) {
+        throw new IllegalArgumentException(
+            "A slow fault takes either extra or factor, %s. Maybe extra: 300ms?"
+                .formatted(extra == null ? "and has neither" : "not both"));
+      }
+      if (extra != null && (extra.isNegative() || extra.isZero())) {
+        throw new IllegalArgumentException(
+            "The extra (%s) must be positive. Maybe 300ms?".formatted(DurationText.format(extra)));
+      }
+      if (factor != null && !(factor > 1 && factor < Double.POSITIVE_INFINITY)) {
+        throw new IllegalArgumentException(
+            "The factor (" + factor + ") must be above 1. Maybe 5 for five times as long?");
+      }
+    }
+
+    @Override
+    public @Nullable Target against() {
+      return null;
+    }
+
+    @Override
+    public Ratio share() {
+      return new Ratio(1);
+    }
+
+    @Override
+    public @Nullable Integer count() {
+      return null;
+    }
+
+    @Override
+    public void inject(Injector injector) {
+      injector.slowRequests(
+          this, new Slowdown(factor == null ? 1 : factor, extra == null ? 0 : extra.toNanos()));
+    }
+
+    @Override
+    public String describe() {
+      return "made %s work %s%s"
+          .formatted(
+              hosts(target),
+              extra == null
+                  ? number(requireNonNull(factor)) + " times as long"
+                  : DurationText.brief(extra) + " longer",
+              path == null ? "" : " on " + path);
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.cascade.fault;
 
+import dev.cascade.node.Slowdown;
 import dev.cascade.network.LinkFault;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -60,6 +61,9 @@ public interface Injector {
 
   /** Holds requests back before their server sees them. Overlapping faults add up. */
   void delayRequests(Fault.OnRequests requests, Duration time);
+
+  /** Makes servers work longer on requests. Overlapping faults add up, and factors multiply. */
+  void slowRequests(Fault.OnRequests requests, Slowdown slowdown);
 
   /**
    * Mends cut links. It is never undone.

@@ -253,6 +253,21 @@ public interface Env<C> {
   }
 
   /**
+   * The effect of {@code slow} faults on a request that this process has accepted. Ask when its
+   * work begins: the first effect that is found stays with the request.
+   *
+   * @see Model#takesSlowdown
+   */
+  default Slowdown slowdown(WireRequest request) {
+    return Slowdown.NONE;
+  }
+
+  /** The effect that was found for the request that this turn is {@link #serving}. */
+  default Slowdown slowdown() {
+    return Slowdown.NONE;
+  }
+
+  /**
    * The space on this host's disk, and its flushes.
    *
    * @throws UnsupportedOperationException by default; Cascade's own hosts implement it

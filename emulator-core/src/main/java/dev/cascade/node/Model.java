@@ -107,6 +107,14 @@ public interface Model<C> {
   }
 
   /**
+   * Whether its processes apply {@link Env#slowdown(WireRequest)} to their costs. Otherwise a
+   * scenario cannot aim the fault {@code slow} at them.
+   */
+  default boolean takesSlowdown() {
+    return false;
+  }
+
+  /**
    * Whether the entry's hosts talk mainly to each other, as members of a gossip pool do. A fault of
    * links that spares those between them then gets a warning.
    */

@@ -27,7 +27,7 @@ public final class MetricVocabulary {
                       "reason"),
                   MetricInfo.counter(
                       "fault_requests_total",
-                      "Requests that a fault has failed (error) or delayed (delay) before their server saw them.",
+                      "Requests that a fault has failed (error) or delayed (delay) before their server saw them, or made it work longer on (slow).",
                       "step",
                       "action")),
               ResourceMetrics.METRICS.stream())

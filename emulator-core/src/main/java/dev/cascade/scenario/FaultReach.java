@@ -131,15 +131,11 @@ public final class FaultReach {
       return null;
     }
     List<String> served = topology.offer(servers.get(0)).paths();
-    return served == null || served.isEmpty() || served.stream().anyMatch(one -> overlap(one, path))
+    return served == null || served.isEmpty() || served.stream().anyMatch(one -> PathPattern.overlaps(one, path))
         ? null
         : new Miss(
             "`%s` has no endpoint `%s`".formatted(servers.get(0), path),
             ("Check the path." + Suggestion.maybe(path, served)).trim());
-  }
-
-  private static boolean overlap(String one, String other) {
-    return PathPattern.matches(one, other) || PathPattern.matches(other, one);
   }
 
   // ---- hosts

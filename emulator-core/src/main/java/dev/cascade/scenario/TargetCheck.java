@@ -36,6 +36,14 @@ final class TargetCheck {
   /** Why a fault cannot be aimed at one of its targets; null if it can. */
   @Nullable String problem(Fault fault, Target target) {
     List<Workloads.Found> found = workloads.all(target);
+    if (fault instanceof Fault.Slow && found.size() <= 1) {
+      List<String> servers =
+          found.isEmpty() ? topology.selected(target) : List.of(found.get(0).name());
+      if (!servers.isEmpty() && servers.stream().noneMatch(topology::takesSlowdown)) {
+        return "The target (%s) runs no service, database, cache or worker, so the fault (slow) would have no effect. Maybe delay, latency or cpu?"
+            .formatted(FaultText.hosts(target));
+      }
+    }
     if (topology.roleOf(target) != null) {
       return null;
     }

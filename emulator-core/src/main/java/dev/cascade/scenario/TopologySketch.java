@@ -201,6 +201,16 @@ final class TopologySketch {
     return !entry.model().unused(entry.name(), entry.config(), surroundings).contains(facility);
   }
 
+  /** Whether the fault {@code slow} may affect a workload, or something on an entry's hosts. */
+  boolean takesSlowdown(String name) {
+    String entry = Reference.owner(name);
+    String workload = Reference.service(name);
+    return (workload == null && !numbered(entry).isEmpty()) // hosts of any pods
+        || Stream.concat(Stream.of(entry), guestsOf(entry))
+            .flatMap(this::versionsOf)
+            .anyMatch(version -> version.modelOf(workload).takesSlowdown());
+  }
+
   /** The disks with a size that the entry's hosts may have. */
   Stream<DiskSpace> disks(String entry) {
     return versionsOf(entry)

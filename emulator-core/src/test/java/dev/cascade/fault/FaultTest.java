@@ -72,6 +72,8 @@ class FaultTest {
             null),
         new Fault.Errors(Target.of("cluster/pay"), EDGE, "/charge", Ratio.parse("5%"), 503, null),
         new Fault.Delay(Target.of("zone:a"), null, null, Ratio.parse("100%"), SECOND, SECOND),
+        new Fault.Slow(EDGE, null, SECOND, null, SECOND),
+        new Fault.Slow(EDGE, "/charge", null, 2.5, null),
         new Cpu(EDGE, 2.0, null, null),
         new Cpu(EDGE, null, Ratio.parse("12.5%"), null),
         new Clock(EDGE, ClockOffset.parse("-5s"), null),
@@ -110,6 +112,8 @@ class FaultTest {
             "lost 5 % of the messages of edge",
             "failed 5 % of the requests from edge to cluster/pay for /charge",
             "delayed the requests to all hosts in a by 1s",
+            "made edge work 1s longer",
+            "made edge work 2.5 times as long on /charge",
             "took 2 cores of edge",
             "took 12.5 % of the CPU of edge");
   }
@@ -118,6 +122,10 @@ class FaultTest {
     return Stream.of(
         row("cores or percent", () -> new Cpu(EDGE, null, null, null)),
         row("not both", () -> new Cpu(EDGE, 1.0, Ratio.parse("5%"), null)),
+        row("extra or factor", () -> new Fault.Slow(EDGE, null, null, null, null)),
+        row("not both", () -> new Fault.Slow(EDGE, null, SECOND, 2.0, null)),
+        row("extra (0s)", () -> new Fault.Slow(EDGE, null, Duration.ZERO, null, null)),
+        row("factor (1.0)", () -> new Fault.Slow(EDGE, null, null, 1.0, null)),
         row("cores (0.0)", () -> new Cpu(EDGE, 0.0, null, null)),
         row("duration (0s)", () -> new Crash(EDGE, Duration.ZERO)),
         row(

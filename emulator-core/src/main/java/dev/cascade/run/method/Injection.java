@@ -1,5 +1,6 @@
 package dev.cascade.run.method;
 
+import dev.cascade.node.Slowdown;
 import dev.cascade.engine.Engine;
 import dev.cascade.engine.ProcessFault;
 import dev.cascade.engine.RequestFault;
@@ -252,6 +253,11 @@ final class Injection implements Injector {
   @Override
   public void delayRequests(Fault.OnRequests requests, Duration time) {
     undos.add(messages.intercept(requests, new RequestFault.Hold(time)));
+  }
+
+  @Override
+  public void slowRequests(Fault.OnRequests requests, Slowdown slowdown) {
+    undos.add(messages.intercept(requests, new RequestFault.Slow(slowdown)));
   }
 
   @Override

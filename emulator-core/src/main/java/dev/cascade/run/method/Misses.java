@@ -31,6 +31,11 @@ final class Misses {
           "no request that it is aimed at reached its target",
           "Maybe check its `path`, and that `target` is the server and `against` the caller?");
 
+  private static final Miss NO_WORK =
+      new Miss(
+          "its target began no request, query or job that it is aimed at",
+          "Maybe check its `path`, and the time of the step?");
+
   /** The event by which a model says that an action changed nothing; its field is the reason. */
   private static final String SKIPPED = "operation-skipped";
 
@@ -78,7 +83,7 @@ final class Misses {
       return nothingMatched(onHosts.target());
     }
     if (fault instanceof Fault.OnRequests) {
-      return NO_REQUEST;
+      return fault instanceof Fault.Slow ? NO_WORK : NO_REQUEST;
     }
     return footprint.namesProcesses() ? NO_MESSAGE : NO_LINK;
   }

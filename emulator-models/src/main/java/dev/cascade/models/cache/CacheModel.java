@@ -95,6 +95,11 @@ public final class CacheModel implements Workload<CacheConfig> {
   }
 
   @Override
+  public boolean takesSlowdown() {
+    return true;
+  }
+
+  @Override
   public List<Facility> unused(String entry, CacheConfig config, Surroundings others) {
     return config.origin() == null || !config.origin().call().reuse().keeps()
         ? Facility.allBut(Facility.CPU, Facility.WALL_CLOCK)

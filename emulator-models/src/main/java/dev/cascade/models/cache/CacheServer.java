@@ -111,9 +111,9 @@ final class CacheServer implements WorkerPool.Service<WireRequest> {
 
   @Override
   public Cost cost(WireRequest request) {
-    return isSet(request)
-        ? new Cost(config.setCpu().sampleNanos(sets), 0)
-        : new Cost(config.getCpu().sampleNanos(gets), 0);
+    long cpu =
+        isSet(request) ? config.setCpu().sampleNanos(sets) : config.getCpu().sampleNanos(gets);
+    return env.slowdown(request).first(new Cost(cpu, 0));
   }
 
   @Override

@@ -19,6 +19,7 @@ final class CallStep {
   /** The calls in progress; null if requests await them. */
   final @Nullable Unawaited unawaited;
 
+  private final Env<?> env;
   private final RandomStream share;
   private final RandomStream fallback;
   private final RandomStream repeat;
@@ -30,6 +31,7 @@ final class CallStep {
       ActorRef<CallClient.Make> client,
       List<CallStep> following,
       @Nullable Unawaited unawaited) {
+    this.env = env;
     this.call = call;
     this.flow = call.flow();
     this.client = client;
@@ -59,6 +61,10 @@ final class CallStep {
 
   /** Samples the caller's cost after a call: its work after a success, else its fallback's. */
   Cost costAfter(CallEnding ending) {
+    return env.slowdown().stretch(usualCostAfter(ending));
+  }
+
+  private Cost usualCostAfter(CallEnding ending) {
     if (ending == CallEnding.SUCCESS) {
       Work cost = flow.work();
       return cost == null

@@ -270,6 +270,11 @@ public final class DatabaseModel implements Workload<DatabaseConfig>, Roles {
   }
 
   @Override
+  public boolean takesSlowdown() {
+    return true;
+  }
+
+  @Override
   public List<Facility> unused(String entry, DatabaseConfig config, Surroundings others) {
     List<Facility> unused = new ArrayList<>();
     if (config.queries().stream().noneMatch(Query::write)) {

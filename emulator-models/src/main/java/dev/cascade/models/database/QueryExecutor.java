@@ -1,5 +1,6 @@
 package dev.cascade.models.database;
 
+import dev.cascade.node.Slowdown;
 import dev.cascade.models.http.HttpRequest;
 import dev.cascade.models.http.HttpResponse;
 import dev.cascade.models.keys.KeyDistribution;
@@ -217,7 +218,7 @@ final class QueryExecutor {
       return Cost.FREE;
     }
     // A query that locks a row spends its hold time after the lock is granted.
-    return new Cost(cpu(kind), kind.query().rowLock() == null ? hold(kind) : 0);
+    return new Cost(cpu(kind, request), kind.query().rowLock() == null ? hold(kind, request) : 0);
   }
 
   /** Whether nothing precedes or interrupts a query's cost. */
@@ -227,12 +228,13 @@ final class QueryExecutor {
         && cancelAt == Timeouts.NEVER;
   }
 
-  private static long cpu(Kind kind) {
-    return kind.query().cpu().sampleNanos(kind.cpu());
+  private long cpu(Kind kind, HttpRequest request) {
+    return env.slowdown(request).stretch(kind.query().cpu().sampleNanos(kind.cpu()));
   }
 
-  private static long hold(Kind kind) {
-    return kind.query().hold().sampleNanos(kind.hold());
+  private long hold(Kind kind, HttpRequest request) {
+    Slowdown slowdown = env.slowdown(request);
+    return slowdown.stretch(kind.query().hold().sampleNanos(kind.hold())) + slowdown.extraNanos();
   }
 
   private boolean isForPrimary(Kind kind) {
@@ -281,14 +283,14 @@ final class QueryExecutor {
     } else if (hasPreset || disk.isSlow()) {
       lockRowAndHold(running);
     } else {
-      transaction.lockFor(row(running, lock), lock.mode(), hold(kind), () -> commit(running));
+      transaction.lockFor(row(running, lock), lock.mode(), hold(kind, request), () -> commit(running));
     }
   }
 
   private void lockTables(Running running, int next) {
     Kind kind = running.kind();
     if (next == kind.tables().size()) {
-      running.transaction().compute(cpu(kind), sharers, () -> lockRowAndHold(running));
+      running.transaction().compute(cpu(kind, running.request()), sharers, () -> lockRowAndHold(running));
       return;
     }
     String table = kind.tables().get(next);
@@ -307,7 +309,7 @@ final class QueryExecutor {
     Kind kind = running.kind();
     Transaction transaction = running.transaction();
     RowLock lock = kind.query().rowLock();
-    long hold = hold(kind);
+    long hold = hold(kind, running.request());
     if (lock == null) {
       transaction.hold(hold, () -> commit(running));
       return;

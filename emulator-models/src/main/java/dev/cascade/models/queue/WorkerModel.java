@@ -127,6 +127,11 @@ public final class WorkerModel implements Workload<WorkerConfig> {
   }
 
   @Override
+  public boolean takesSlowdown() {
+    return true;
+  }
+
+  @Override
   public List<Facility> unused(String entry, WorkerConfig config, Surroundings others) {
     List<Facility> used = new ArrayList<>(new CallList(config.calls()).facilities());
     if (!config.cpu().mean().isZero()) {

@@ -259,18 +259,18 @@ public final class Server implements WorkerPool.Service<HttpRequest> {
     if (usage != null) {
       usage.taken(env.monotonicNanos());
     }
-    return loops == null ? cost(kind) : Cost.FREE; // else it is paid once its loop is free
+    return loops == null ? cost(request, kind) : Cost.FREE; // else it is paid once its loop is free
   }
 
-  private Cost cost(int kind) {
+  private Cost cost(HttpRequest request, int kind) {
     if (kind == endpoints.size()) {
       return Cost.FREE;
     }
     Endpoint endpoint = endpoints.get(kind);
     memory.change(endpoint.extraMemory().bytes());
-    return new Cost(
+    return env.slowdown(request).first(new Cost(
         endpoint.cpu().sampleNanos(cpuStreams.get(kind)),
-        endpoint.hold().sampleNanos(holdStreams.get(kind)));
+        endpoint.hold().sampleNanos(holdStreams.get(kind))));
   }
 
   @Override
@@ -331,7 +331,7 @@ public final class Server implements WorkerPool.Service<HttpRequest> {
         };
     Runnable calling =
         () -> call(request, kind, worker, result -> resume.accept(() -> finish.accept(result)));
-    loop.run(worker, blocks, () -> worker.spend(cost(kind), () -> resume.accept(calling)));
+    loop.run(worker, blocks, () -> worker.spend(cost(request, kind), () -> resume.accept(calling)));
   }
 
   private void call(

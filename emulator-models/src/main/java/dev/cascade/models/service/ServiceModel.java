@@ -112,6 +112,11 @@ public final class ServiceModel implements Workload<ServiceConfig> {
   }
 
   @Override
+  public boolean takesSlowdown() {
+    return true;
+  }
+
+  @Override
   public List<Facility> unused(String entry, ServiceConfig config, Surroundings others) {
     List<Facility> used = new ArrayList<>(config.server().facilities());
     if (config.logs() != null) {
