@@ -108,6 +108,55 @@ class AuditScenarioTest {
     assertRepeatsAndIsRemedied(report.findings().get(0));
   }
 
+  /** No call has a time-out. The proxy sends 4/s to each service, and both call recs. */
+  private static final String ROUTED =
+      """
+      apiVersion: cascade/v1alpha1
+      kind: Scenario
+      metadata: {name: routed}
+      spec:
+        duration: 1m
+        topology:
+          - {name: edge, model: balancer, config: {preset: nginx, target: web, routes: [{host: admin.example, target: admin}, {prefix: /orders, target: orders, timeout: 1s}]}}
+          - {name: web, model: service, config: {threads: 200, queue: {capacity: 50}, endpoints: [{path: /, calls: [{target: recs, timeout: none}]}]}}
+          - {name: admin, model: service, config: {threads: 200, queue: {capacity: 50}, endpoints: [{path: /}]}}
+          - name: orders
+            model: service
+            config:
+              threads: 200
+              queue: {capacity: 50}
+              endpoints: [{path: /orders, calls: [{target: recs, timeout: none}, {target: db, path: /get, timeout: none, connectionPool: {maxConnections: 3}}]}]
+          - {name: recs, model: service, config: {workers: 2, threads: 1, queue: {capacity: 999}, endpoints: [{path: /, hold: 20ms}]}}
+          - {name: db, model: database, config: {queries: [{name: get, path: /get}]}}
+        load:
+          - {name: users, executor: constant-arrival-rate, target: edge, rate: 8/s, timeout: 2s, paths: [{path: /}, {path: /orders}]}
+          - {name: clerks, executor: constant-arrival-rate, target: edge, rate: 2/s, timeout: 2s, path: /, headers: {Host: admin.example}}
+      """;
+
+  @Test
+  void killsProcessesAndSizesLongerWorkByTheTightestLimitBehindRoutes() {
+    AuditReport report = run(Audit.of(emulation(ROUTED)).remedies(0).budget(70));
+
+    // Twice 2 workers at 8/s, and twice 3 connections at 4/s; admin's 200 threads at 2/s abound.
+    assertThat(report.experiments())
+        .map(AuditReport.Row::words)
+        .contains(
+            "recs works 500ms longer for 45s",
+            "db works 1.5s longer for 45s",
+            "edge is killed for 45s",
+            "admin is killed for 45s")
+        .noneMatch(words -> words.startsWith("admin works"));
+    assertThat(report.experiments())
+        .filteredOn(row -> row.words().equals("admin is killed for 45s"))
+        .flatMap(AuditReport.Row::harms)
+        .extracting(harm -> harm.flow().load(), Harm::isFailure, Harm::isBystander)
+        .containsExactly(tuple("clerks", true, false));
+    assertThat(report.timeouts())
+        .contains(
+            "users to edge waits 2s, but edge to web may take 1m.",
+            "edge to orders waits 1s, but orders to recs may take for ever.");
+  }
+
   @Test
   void staysWithinItsBudgetAndSaysWhatItLeftOut() {
     AuditReport report = run(Audit.of(emulation(SHOP)).budget(10));

@@ -1,5 +1,6 @@
 package dev.cascade.models;
 
+import java.util.Objects;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -54,17 +55,17 @@ class SlowFaultScenarioTest {
             queries:
               - {name: get, path: /get, hold: 20ms}
               - {name: timed, path: /timed, cpu: 10ms, hold: 10ms, statementTimeout: 1s}
-              - {name: put, path: /put, write: true, hold: 20ms, rowLock: {table: stock, keys: {count: 1}}}
+              - {name: put, path: /put, write: true, hold: 20ms, lock: {table: stock, keys: 1}}
         - {name: redis, model: cache, config: {threads: 1}}
       load: [{name: users, executor: constant-arrival-rate, arrivals: constant, rate: 2/s, timeout: 9s, target: %s, path: %s}]
       method: [%s]
       """;
 
-  /** The mean duration of the requests from 3 s to 12 s, in milliseconds. */
+  /** The median duration of the requests from 3 s to 12 s, in milliseconds. */
   private static double millis(String target, String path, String steps) {
     try (Emulation run = Scenarios.start(SYSTEM.formatted(target, path, steps), "warmup=3s")) {
       run.advanceTo(ofSeconds(12));
-      return 1000 * run.value("quantile(0.5, 'http_client_request_duration_seconds', '9s')");
+      return 1000 * Objects.requireNonNull(run.value("quantile(0.5, 'http_client_request_duration_seconds', '9s')"));
     }
   }
 
@@ -129,7 +130,7 @@ class SlowFaultScenarioTest {
               - {name: edge, replicas: 1, cores: 0.1, ingress: {routes: {/: web}}}
       load:
         - &load {name: users, executor: constant-arrival-rate, arrivals: constant, rate: 4/s, timeout: 20s, target: cluster/web, path: /}
-        - {<<: *load, name: mails, target: jobs, path: /publish}
+        - {<<: *load, name: mails, target: jobs}
       method: [{name: hit, at: 0s, action: slow, extra: 1s, target: %s}]
       """;
 

@@ -167,6 +167,10 @@ final class ChaosFaults {
                   + " fewer requests have piled up when it ends.");
       case "error" -> error(trigger, pods);
       case "delay" -> delay(trigger, pods);
+      case "slow" ->
+          Fault.missing(
+              "Chaos Mesh cannot make a program work longer: its delays hold no thread. Add a sleep of %s to the handlers or queries of %s."
+                  .formatted(trigger.settings().get("extra"), trigger.target()));
       case "cpu" -> cpu(trigger, pods);
       case "rollout" ->
           Fault.byHand(

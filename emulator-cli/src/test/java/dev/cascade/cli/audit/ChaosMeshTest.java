@@ -70,6 +70,7 @@ class ChaosMeshTest {
     Map<String, String> settings =
         switch (action) {
           case "delay" -> Map.of("latency", replicas == null ? "0.5s" : "800us");
+          case "slow" -> Map.of("extra", "300ms");
           case "cpu" -> Map.of("percent", "90%");
           case "error" -> Map.of("share", "100%");
           default -> Map.of();
@@ -212,6 +213,7 @@ class ChaosMeshTest {
 
   @Test
   void saysWhyThereIsNoExperiment() {
+    assertThat(of("slow", "db").reason()).contains("cannot make a program work longer", "300ms");
     assertThat(of("error", "db").reason()).contains("only into plain HTTP");
     assertThat(of("crash", "bank").reason()).contains("no pods of bank");
     assertThat(of("crash", "cluster/gone").reason()).contains("no pods of cluster/gone");

@@ -104,12 +104,12 @@ final class BaselineCheck {
   Verdict of(List<Effect> members, List<Effect> worse) {
     lab.effects(
         members.stream()
-            .map(member -> new Lab.Trial(old, member.disturbance().renamed(oldNames), lab.seed))
+            .map(member -> new Lab.Trial(old, member.disturbance().renamed(oldNames, old.outline), lab.seed))
             .toList());
     boolean wasFinding = false;
     boolean isUndecided = false;
     for (Effect member : members) {
-      Effect before = lab.effect(old, member.disturbance().renamed(oldNames), lab.seed);
+      Effect before = lab.effect(old, member.disturbance().renamed(oldNames, old.outline), lab.seed);
       wasFinding |= before != null && before.kind() == member.kind();
       Optional<Boolean> isWorse = isWorse(member.disturbance());
       isUndecided |= isWorse.isEmpty();
@@ -126,7 +126,7 @@ final class BaselineCheck {
   private Optional<Boolean> isWorse(Disturbance disturbance) {
     for (long seed = lab.seed; seed <= lab.seed + WeakSpots.FURTHER_SEEDS; seed++) {
       Effect after = lab.effect(now, disturbance, seed);
-      Effect before = lab.effect(old, disturbance.renamed(oldNames), seed);
+      Effect before = lab.effect(old, disturbance.renamed(oldNames, old.outline), seed);
       // A zone, a node or a load of another name says nothing about the old system.
       if (after == null
           || before == null

@@ -180,7 +180,7 @@ final class Changes {
             .orElse(threads);
     for (int limit :
         threads == 0 ? List.<Integer>of() : List.of(threads, Math.min(threads, slots))) {
-      int each = Math.max(1, limit / 2 / Math.max(1, endpoints.size()));
+      int each = Math.max(1, meeting.workers() * limit / 2 / Math.max(1, endpoints.size()));
       Change bulkhead =
           add(
               "a bulkhead of %d requests for %s in %s"
@@ -271,9 +271,10 @@ final class Changes {
   }
 
   private void capacity(Part part) {
-    Setting threads = part.config().get("threads");
-    add("%d times the threads in %s".formatted(STEP, part.label()))
-        .set(threads, (long) (STEP * threads.number(1)));
+    String key = part.config().get("workers").isGiven() ? "workers" : "threads";
+    Setting slots = part.config().get(key);
+    add("%d times the %s in %s".formatted(STEP, key, part.label()))
+        .set(slots, (long) (STEP * slots.number(1)));
     Setting limit =
         (part.isPod() ? part.outer() : part.config()).get("resources").get("limits").get("cpu");
     Setting cores = limit.isGiven() || part.isPod() ? limit : part.config().get("cores");

@@ -59,22 +59,20 @@ record Disturbance(Family family, List<String> parts, List<Trigger> triggers) {
         Stream.concat(triggers.stream(), other.triggers.stream()).toList());
   }
 
-  /** The same for a system in which parts have other names. */
-  Disturbance renamed(Map<String, String> names) {
+  /** The same for a system in which parts have other names, and may run other processes. */
+  Disturbance renamed(Map<String, String> names, Outline system) {
     return new Disturbance(
         family,
         parts.stream().map(part -> names.getOrDefault(part, part)).toList(),
-        triggers.stream()
-            .map(
-                one ->
-                    one.at(
-                        names.getOrDefault(
-                            one.target(),
-                            one.target()
-                                .replaceFirst(
-                                    "^[^/]+",
-                                    names.getOrDefault(Reference.owner(one.target()), "$0")))))
-            .toList());
+        triggers.stream().map(trigger -> renamed(trigger, names, system)).toList());
+  }
+
+  private static Trigger renamed(Trigger trigger, Map<String, String> names, Outline system) {
+    String owner = names.getOrDefault(Reference.owner(trigger.target()), "$0");
+    String target =
+        names.getOrDefault(trigger.target(), trigger.target().replaceFirst("^[^/]+", owner));
+    Part part = trigger.process() == null ? null : system.parts.get(target);
+    return trigger.at(target, part == null ? trigger.process() : part.process());
   }
 
   String clauses() {

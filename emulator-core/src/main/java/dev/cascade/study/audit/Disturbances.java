@@ -1,5 +1,6 @@
 package dev.cascade.study.audit;
 
+import org.jspecify.annotations.Nullable;
 import dev.cascade.node.Reference;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -18,6 +19,9 @@ final class Disturbances {
 
   /** A longer delay would hardly end within its fault. */
   private static final double MAX_DELAY_SECONDS = 30;
+
+  /** Longer work asks for this many times the tightest limit, so that a backlog builds up. */
+  private static final double OVERLOAD = 2;
 
   private static final int BURST = 2;
 
@@ -67,7 +71,7 @@ final class Disturbances {
     all.sort(
         Comparator.comparing(
             one ->
-                !one.triggers().get(0).action().matches("delay|restart|" + Trigger.CHANGE_RATE)));
+                !one.triggers().get(0).action().matches("delay|slow|restart|" + Trigger.CHANGE_RATE)));
   }
 
   private boolean isCloudBalancer(Part part) {
@@ -84,9 +88,16 @@ final class Disturbances {
   }
 
   private void add(Part part) {
-    all.add(down(part));
     List<CallSite> callers =
         outline.calls.stream().filter(site -> outline.usedBy(site).contains(part.name())).toList();
+    boolean kills = part.process() != null && !callers.isEmpty();
+    // Several hosts rarely lose power at once, and standing still shows their silence too.
+    if (!kills || part.replicas() == 1) {
+      all.add(down(part));
+    }
+    if (kills) {
+      all.add(crashed(part, part.process()));
+    }
     if (!callers.isEmpty()) {
       if (!part.isPod()) { // probes turn a pod that stands still into one that is down
         whole(part, "pause", Map.of());
@@ -102,9 +113,17 @@ final class Disturbances {
               .max()
               .orElse(shortest);
       String beyond = delay(BEYOND * direct);
+      // If no delay outlasts a caller's time-out, the longer one adds nothing to standing still.
+      boolean timesOut =
+          callers.stream()
+              .anyMatch(site -> isDirect(site, part) && timeout(site, part) < MAX_DELAY_SECONDS);
       Stream.of(delay(BELOW * shortest), beyond)
+          .limit(timesOut || part.isPod() ? 2 : 1)
           .distinct()
           .forEach(latency -> whole(part, "delay", Map.of("latency", latency)));
+      if (part.takesSlowdown()) {
+        addLongerWork(part, callers, BELOW * shortest);
+      }
       if (part.replicas() > 1 && part.usesCpu()) {
         one(Disturbance.Family.GRAY_REPLICA, part, "cpu", Map.of("percent", "90%"));
       }
@@ -134,6 +153,22 @@ final class Disturbances {
     }
   }
 
+  /**
+   * Adds work that overloads the tightest limit. Where that takes longer than any delay, slots
+   * abound, and the delays show all that it would.
+   *
+   * @param otherwise the seconds for a part whose rate is unknown, as behind a cache
+   */
+  private void addLongerWork(Part part, List<CallSite> callers, double otherwise) {
+    double seconds =
+        outline.perSecond(part) > 0
+            ? OVERLOAD * Slack.seconds(outline, part, callers)
+            : Math.min(MAX_DELAY_SECONDS, otherwise);
+    if (seconds <= MAX_DELAY_SECONDS) {
+      whole(part, "slow", Map.of("extra", Timetable.text(seconds)));
+    }
+  }
+
   private boolean isDirect(CallSite site, Part part) {
     return outline.callees(site).contains(part)
         || outline.cacheOf(site).equals(Optional.of(part.name()));
@@ -149,15 +184,19 @@ final class Disturbances {
     return Timetable.text(Math.min(MAX_DELAY_SECONDS, seconds));
   }
 
-  /** A single replica is named as one, so that the same experiment tests a system with more. */
   static Disturbance down(Part part) {
+    return crashed(part, null);
+  }
+
+  /** A single replica is named as one, so that the same experiment tests a system with more. */
+  private static Disturbance crashed(Part part, @Nullable String process) {
     boolean isSole = part.replicas() == 1;
     return new Disturbance(
         Disturbance.Family.WHOLE,
         List.of(part.name()),
         List.of(
             new Trigger(
-                "crash", part.name(), isSole ? 1 : null, Map.of(), Timetable.FAULT, isSole)));
+                "crash", part.name(), process, isSole ? 1 : null, Map.of(), Timetable.FAULT, isSole)));
   }
 
   private void whole(Part part, String action, Map<String, String> settings) {

@@ -1,5 +1,7 @@
 package dev.cascade.study.audit;
 
+import dev.cascade.scenario.PlacementSketch;
+import dev.cascade.node.Address;
 import dev.cascade.scenario.graph.Traffic;
 import dev.cascade.node.Router;
 import dev.cascade.node.Demand;
@@ -69,7 +71,7 @@ final class Outline {
   private void add(TopologyEntry<?> entry, Setting outer) {
     zones.addAll(entry.zones());
     Setting config = outer.get("config", outer.path, entry.model().configType());
-    Part part = new Part(entry.name(), false, entry.replicas(), outer, config);
+    Part part = new Part(entry.name(), false, entry.replicas(), outer, config, processOf(entry), entry.model().takesSlowdown());
     if (!config.get("deployments").isAccepted()) {
       add(part);
       return;
@@ -88,8 +90,14 @@ final class Outline {
               true,
               (int) deployment.get("replicas").number(1),
               deployment,
-              program));
+              program, null, entry.modelOf(name).takesSlowdown()));
     }
+  }
+
+  private static @Nullable String processOf(TopologyEntry<?> entry) {
+    List<String> processes =
+        PlacementSketch.of(entry).addresses(null).stream().map(Address::process).distinct().toList();
+    return processes.size() == 1 ? processes.get(0) : null;
   }
 
   private void add(Part part) {
@@ -241,6 +249,33 @@ final class Outline {
             .mapToDouble(Demand::perSecond)
             .sum();
     return rate > 0 ? rate : 1;
+  }
+
+  /** The peak rate of the requests that reach a part; 0 if the loads do not tell. */
+  double perSecond(Part part) {
+    return graph.edges().stream()
+        .filter(edge -> edge.to().equals(part.name()))
+        .mapToDouble(edge -> Demand.total(edge.demands()))
+        .sum();
+  }
+
+  /** The peak rate of the requests that some calls of one caller send on the way to a part. */
+  double perSecond(List<CallSite> sites, Part part) {
+    return graph.edges().stream()
+        .filter(edge -> sites.stream().anyMatch(site -> site.caller().equals(edge.from())))
+        .flatMap(edge -> edge.demands().stream())
+        .filter(demand -> sites.stream().anyMatch(site -> sends(site, demand)))
+        .filter(
+            demand ->
+                names(reach(new Ask(demand.target(), demand.path(), null))).contains(part.name()))
+        .mapToDouble(Demand::perSecond)
+        .sum();
+  }
+
+  private boolean sends(CallSite site, Demand demand) {
+    return (site.path() == null || site.path().equals(demand.path()))
+        && (site.target().equals(demand.target())
+            || cacheOf(site).equals(Optional.of(demand.target())));
   }
 
   /** The parts that a part calls, directly or through others. */

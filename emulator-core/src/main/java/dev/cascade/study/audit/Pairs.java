@@ -1,6 +1,5 @@
 package dev.cascade.study.audit;
 
-import dev.cascade.random.DurationText;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -46,7 +45,7 @@ final class Pairs {
   }
 
   private static boolean isSlow(Disturbance one) {
-    return one.triggers().get(0).action().matches("delay|pause|cpu");
+    return one.triggers().get(0).action().matches("delay|slow|pause|cpu");
   }
 
   /** The strength of the link between two experiments; 0 for none. */
@@ -93,13 +92,11 @@ final class Pairs {
       double heldByOther = held(other, caller, outline);
       if (held > 0 && heldByOther > 0) {
         // Two slow callees matter as far as they fill their caller's threads together.
-        double threads =
-            caller.replicas() * caller.config().get("threads").number(Double.POSITIVE_INFINITY);
         score =
             Math.max(
                 score,
                 isSlow(one) && isSlow(other)
-                    ? 1 + 3 * Math.min(1, (held + heldByOther) / threads)
+                    ? 1 + 3 * Math.min(1, (held + heldByOther) / caller.slots())
                     : 0.5);
       }
     }
@@ -107,8 +104,7 @@ final class Pairs {
   }
 
   private static double delay(Disturbance one) {
-    String latency = one.triggers().get(0).settings().get("latency");
-    return latency == null ? 0 : DurationText.parse(latency).toNanos() / 1e9;
+    return one.triggers().get(0).addedSeconds();
   }
 
   /** The threads of a caller that wait for a part during an experiment, by Little's law. */

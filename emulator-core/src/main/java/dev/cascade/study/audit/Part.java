@@ -1,5 +1,6 @@
 package dev.cascade.study.audit;
 
+import org.jspecify.annotations.Nullable;
 import dev.cascade.node.Reference;
 import java.util.List;
 import java.util.Objects;
@@ -11,8 +12,15 @@ import java.util.stream.Stream;
  * @param name its name in the graph and as a fault's target
  * @param outer the entry or deployment, with its replicas
  * @param config the settings of its model
+ * @param process the process that serves on each of its hosts; null in pods, or if there is none
+ * @param takesSlowdown whether it can be made to work longer
  */
-record Part(String name, boolean isPod, int replicas, Setting outer, Setting config) {
+record Part(String name, boolean isPod, int replicas, Setting outer, Setting config, @Nullable String process, boolean takesSlowdown) {
+  /** The defaults of a server's maxInFlight and of a database's maxConnections. */
+  private static final int IN_FLIGHT = 1024;
+
+  private static final int CONNECTIONS = 100;
+
   /** The name without that of a cluster. */
   String label() {
     return Objects.requireNonNullElse(Reference.service(name), name);
@@ -27,6 +35,26 @@ record Part(String name, boolean isPod, int replicas, Setting outer, Setting con
 
   boolean isCache() {
     return config.get("maxMemory").isAccepted();
+  }
+
+  /** The processes of one replica, each of which has threads and pools of its own. */
+  int workers() {
+    return (int) config.get("workers").number(1);
+  }
+
+  /** The requests that all replicas serve at once; infinite if its settings do not tell. */
+  double slots() {
+    if (config.get("queries").isAccepted()) { // its writes go to one host
+      return config.get("maxConnections").number(CONNECTIONS);
+    }
+    double each =
+        config.get("style").text().equals("async")
+            ? config.get("maxInFlight").number(IN_FLIGHT)
+            : Stream.of("threads", "poolSize", "maxConnections")
+                .mapToDouble(key -> config.get(key).number(Double.POSITIVE_INFINITY))
+                .min()
+                .orElseThrow();
+    return each * replicas * workers();
   }
 
   boolean usesCpu() {

@@ -1,5 +1,6 @@
 package dev.cascade.study.audit;
 
+import java.util.List;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.cascade.random.DurationText;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * One fault or action of an experiment, in the words of a scenario's step.
  *
+ * @param process the one process on the target's hosts that it hits; null for the hosts or pods
  * @param replicas the number of the target's replicas that it hits; null for all
  * @param settings its further keys, such as latency, in the syntax of a file
  * @param seconds how long it lasts; 0 for one that happens at once
@@ -25,11 +27,15 @@ import org.jspecify.annotations.Nullable;
 public record Trigger(
     String action,
     String target,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String process,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer replicas,
     Map<String, String> settings,
     int seconds,
     @JsonIgnore boolean isSole) {
   static final String CHANGE_RATE = "change-rate";
+
+  /** The keys of the time that a fault adds to a request; a trigger has at most one. */
+  private static final List<String> TIMES = List.of("latency", "extra");
 
   /** Seconds over which a burst of load comes. */
   private static final int RAMP_SECONDS = 2;
@@ -45,29 +51,42 @@ public record Trigger(
       @Nullable Integer replicas,
       Map<String, String> settings,
       int seconds) {
-    this(action, target, replicas, settings, seconds, false);
+    this(action, target, null, replicas, settings, seconds, false);
   }
 
-  Trigger at(String newTarget) {
-    return new Trigger(action, newTarget, replicas, settings, seconds, isSole);
+  Trigger at(String newTarget, @Nullable String newProcess) {
+    return new Trigger(action, newTarget, newProcess, replicas, settings, seconds, isSole);
   }
 
   Trigger lasting(int newSeconds) {
     return seconds == 0
         ? this
-        : new Trigger(action, target, replicas, settings, newSeconds, isSole);
+        : new Trigger(action, target, process, replicas, settings, newSeconds, isSole);
+  }
+
+  /** The time that it adds to each request; 0 if it has no such key. */
+  double addedSeconds() {
+    return TIMES.stream()
+        .filter(settings::containsKey)
+        .mapToDouble(key -> DurationText.parse(settings.getOrDefault(key, "")).toNanos() / 1e9)
+        .sum();
+  }
+
+  /** Its action; {@code kill} for the crash of a process, whose host then refuses connections. */
+  String sort() {
+    return process == null ? action : "kill";
   }
 
   /** The same at half its strength; null if it has none to halve. */
   @Nullable Trigger milder() {
     Map<String, String> milder = new TreeMap<>(settings);
-    milder.computeIfPresent(
-        "latency", (key, latency) -> Timetable.text(DurationText.parse(latency).toNanos() / 2e9));
+    TIMES.forEach(
+        time -> milder.computeIfPresent(time, (key, any) -> Timetable.text(addedSeconds() / 2)));
     milder.computeIfPresent(
         "rate", (key, factor) -> factor((1 + Double.parseDouble(factor.replace("x", ""))) / 2));
     return milder.equals(settings)
         ? null
-        : new Trigger(action, target, replicas, milder, seconds, isSole);
+        : new Trigger(action, target, process, replicas, milder, seconds, isSole);
   }
 
   static String factor(double factor) {
@@ -77,7 +96,7 @@ public record Trigger(
 
   /** Adds its steps to a scenario. */
   ScenarioPatch addTo(ScenarioPatch patch, String name, int at) {
-    String written = YamlWriter.inFlow(Substitution.escaped(target));
+    String written = YamlWriter.inFlow(Substitution.escaped(process == null ? target : target + "/" + process));
     String whom =
         replicas == null
             ? written
@@ -113,8 +132,10 @@ public record Trigger(
     String whom =
         (replicas == null || isSole ? "" : "one replica of ")
             + CallSite.label(target).replace("zone:", "zone ");
-    return switch (action) {
+    return switch (sort()) {
       case "crash" -> whom + " is down";
+      case "kill" -> whom + " is killed";
+      case "slow" -> whom + " works " + settings.get("extra") + " longer";
       case "pause" -> whom + " stands still";
       case "error" -> whom + " answers with errors";
       case "delay" -> whom + " answers " + settings.get("latency") + " later";

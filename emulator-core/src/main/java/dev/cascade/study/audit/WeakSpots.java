@@ -280,9 +280,9 @@ final class WeakSpots {
     Disturbance disturbance = effect.disturbance();
     List<String> actions =
         kind == Kind.DIRECT
-            ? List.of("crash", "error", "cpu")
-            : List.of("restart", "rollout", "delay", Trigger.CHANGE_RATE, "cpu", "pause", "crash");
-    int place = actions.indexOf(disturbance.triggers().get(0).action());
+            ? List.of("crash", "kill", "error", "cpu")
+            : List.of("restart", "rollout", "delay", "slow", Trigger.CHANGE_RATE, "cpu", "pause", "kill", "crash");
+    int place = actions.indexOf(disturbance.triggers().get(0).sort());
     // Whether the other replicas bear a loop is a matter of chance, so such a trigger repeats
     // badly.
     boolean isChancy =

@@ -1,0 +1,65 @@
+package dev.cascade.study.audit;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** Computes how long a part may take until slots or pools fill, by Little's law. */
+final class Slack {
+  private final Outline outline;
+  private final Part part;
+  private final double perSecond;
+
+  private Slack(Outline outline, Part part) {
+    this.outline = outline;
+    this.part = part;
+    this.perSecond = outline.perSecond(part);
+  }
+
+  /**
+   * The time for each request to a part that fills the tightest limit at or before it, in seconds;
+   * infinite if none fills, or the loads do not tell its rate.
+   *
+   * @param callers the calls whose requests may pass the part
+   */
+  static double seconds(Outline outline, Part part, List<CallSite> callers) {
+    Slack slack = new Slack(outline, part);
+    double least = part.slots() / slack.perSecond;
+    for (Part caller : outline.parts.values()) {
+      List<CallSite> own =
+          callers.stream().filter(site -> site.caller().equals(caller.name())).toList();
+      least = Math.min(least, slack.toFill(caller.slots(), own));
+      for (List<CallSite> sharing : byPool(own).values()) {
+        double size = pool(sharing.get(0)).get("maxConnections").number(Double.POSITIVE_INFINITY);
+        least = Math.min(least, slack.toFill(size * caller.replicas() * caller.workers(), sharing));
+      }
+    }
+    return least;
+  }
+
+  private static Setting pool(CallSite site) {
+    return site.call().get("connectionPool");
+  }
+
+  private static Map<String, List<CallSite>> byPool(List<CallSite> sites) {
+    return sites.stream()
+        .filter(site -> pool(site).isGiven())
+        .collect(
+            Collectors.groupingBy(
+                site ->
+                    pool(site).get("name").isGiven()
+                        ? pool(site).get("name").text()
+                        : site.call().path,
+                LinkedHashMap::new,
+                Collectors.toList()));
+  }
+
+  /** A limit does not fill if its calls give up earlier. */
+  private double toFill(double limit, List<CallSite> sites) {
+    double rate = Math.min(perSecond, outline.perSecond(sites, part));
+    return rate > 0 && sites.stream().anyMatch(site -> site.longestSeconds() >= limit / rate)
+        ? limit / rate
+        : Double.POSITIVE_INFINITY;
+  }
+}
