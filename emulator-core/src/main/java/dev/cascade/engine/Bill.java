@@ -1,8 +1,8 @@
 package dev.cascade.engine;
 
-import dev.cascade.node.Slowdown;
 import dev.cascade.engine.WorkCounts.Cause;
 import dev.cascade.node.ReplyTo;
+import dev.cascade.node.Slowdown;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,5 @@
 package dev.cascade.engine;
 
-import dev.cascade.node.Slowdown;
 import dev.cascade.engine.host.OwnDisk;
 import dev.cascade.node.Address;
 import dev.cascade.node.Alarm;
@@ -22,6 +21,7 @@ import dev.cascade.node.ProcessSpec;
 import dev.cascade.node.Purpose;
 import dev.cascade.node.RealClients;
 import dev.cascade.node.ReplyTo;
+import dev.cascade.node.Slowdown;
 import dev.cascade.node.WireMessage;
 import dev.cascade.node.WireRequest;
 import dev.cascade.random.RandomStream;

@@ -1,7 +1,7 @@
 package dev.cascade.engine;
 
-import dev.cascade.node.Slowdown;
 import dev.cascade.network.HostSet;
+import dev.cascade.node.Slowdown;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 

@@ -1,10 +1,10 @@
 package dev.cascade.engine;
 
-import dev.cascade.node.Slowdown;
 import dev.cascade.network.Hop;
 import dev.cascade.node.Address;
 import dev.cascade.node.PathPattern;
 import dev.cascade.node.Purpose;
+import dev.cascade.node.Slowdown;
 import dev.cascade.node.WireMessage;
 import dev.cascade.node.WireRequest;
 import java.util.LinkedHashMap;

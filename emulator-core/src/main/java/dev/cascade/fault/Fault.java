@@ -1,6 +1,5 @@
 package dev.cascade.fault;
 
-import dev.cascade.node.Slowdown;
 import static dev.cascade.fault.FaultChecks.requireCount;
 import static dev.cascade.fault.FaultChecks.requireDuration;
 import static dev.cascade.fault.FaultChecks.requireLatency;
@@ -29,6 +28,7 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import dev.cascade.network.LinkFault;
 import dev.cascade.node.Facility;
 import dev.cascade.node.Ratio;
+import dev.cascade.node.Slowdown;
 import dev.cascade.random.DurationText;
 import java.time.Duration;
 import java.util.List;

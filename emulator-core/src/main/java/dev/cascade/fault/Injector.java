@@ -1,7 +1,7 @@
 package dev.cascade.fault;
 
-import dev.cascade.node.Slowdown;
 import dev.cascade.network.LinkFault;
+import dev.cascade.node.Slowdown;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 

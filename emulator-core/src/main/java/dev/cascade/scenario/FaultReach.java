@@ -131,7 +131,9 @@ public final class FaultReach {
       return null;
     }
     List<String> served = topology.offer(servers.get(0)).paths();
-    return served == null || served.isEmpty() || served.stream().anyMatch(one -> PathPattern.overlaps(one, path))
+    return served == null
+            || served.isEmpty()
+            || served.stream().anyMatch(one -> PathPattern.overlaps(one, path))
         ? null
         : new Miss(
             "`%s` has no endpoint `%s`".formatted(servers.get(0), path),

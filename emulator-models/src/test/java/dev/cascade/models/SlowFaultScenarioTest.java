@@ -1,6 +1,5 @@
 package dev.cascade.models;
 
-import java.util.Objects;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -8,6 +7,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import dev.cascade.models.world.Specs;
 import dev.cascade.run.Emulation;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -48,7 +48,7 @@ class SlowFaultScenarioTest {
             endpoints:
               - {path: /health}
               - {path: /page, cpu: 10ms, hold: 10ms, calls: [{target: db, path: /get, work: {hold: 10ms}}]}
-              - {path: /list, calls: [{target: db, path: /get, repeat: 2, work: {hold: 10ms}}]}
+              - {path: /list, calls: [{name: rows, target: db, path: /get, repeat: 2, work: {hold: 10ms}}]}
         - name: db
           model: database
           config:
@@ -65,7 +65,9 @@ class SlowFaultScenarioTest {
   private static double millis(String target, String path, String steps) {
     try (Emulation run = Scenarios.start(SYSTEM.formatted(target, path, steps), "warmup=3s")) {
       run.advanceTo(ofSeconds(12));
-      return 1000 * Objects.requireNonNull(run.value("quantile(0.5, 'http_client_request_duration_seconds', '9s')"));
+      return 1000
+          * Objects.requireNonNull(
+              run.value("quantile(0.5, 'http_client_request_duration_seconds', '9s')"));
     }
   }
 

@@ -1,6 +1,5 @@
 package dev.cascade.run.method;
 
-import dev.cascade.node.Slowdown;
 import dev.cascade.engine.Engine;
 import dev.cascade.engine.ProcessFault;
 import dev.cascade.engine.RequestFault;
@@ -11,6 +10,7 @@ import dev.cascade.network.HostSet;
 import dev.cascade.network.LinkFault;
 import dev.cascade.node.Address;
 import dev.cascade.node.HostInfo;
+import dev.cascade.node.Slowdown;
 import dev.cascade.run.Blueprint;
 import dev.cascade.run.method.Quorums.Way;
 import java.time.Duration;

@@ -105,11 +105,13 @@ final class GraphBuilder {
       double share = reader.members() / members;
       add(
           connect(Dependency.calls(reader.reader(), reader.source())),
-          new Traffic(new Demand(
-              reader.reader(),
-              sent.path(),
-              share * sent.perSecond(),
-              share * sent.perSecondIfAllFail()), null),
+          new Traffic(
+              new Demand(
+                  reader.reader(),
+                  sent.path(),
+                  share * sent.perSecond(),
+                  share * sent.perSecondIfAllFail()),
+              null),
           next);
     }
   }

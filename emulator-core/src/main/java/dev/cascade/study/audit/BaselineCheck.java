@@ -104,12 +104,16 @@ final class BaselineCheck {
   Verdict of(List<Effect> members, List<Effect> worse) {
     lab.effects(
         members.stream()
-            .map(member -> new Lab.Trial(old, member.disturbance().renamed(oldNames, old.outline), lab.seed))
+            .map(
+                member ->
+                    new Lab.Trial(
+                        old, member.disturbance().renamed(oldNames, old.outline), lab.seed))
             .toList());
     boolean wasFinding = false;
     boolean isUndecided = false;
     for (Effect member : members) {
-      Effect before = lab.effect(old, member.disturbance().renamed(oldNames, old.outline), lab.seed);
+      Effect before =
+          lab.effect(old, member.disturbance().renamed(oldNames, old.outline), lab.seed);
       wasFinding |= before != null && before.kind() == member.kind();
       Optional<Boolean> isWorse = isWorse(member.disturbance());
       isUndecided |= isWorse.isEmpty();

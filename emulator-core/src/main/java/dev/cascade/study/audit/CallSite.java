@@ -1,8 +1,8 @@
 package dev.cascade.study.audit;
 
-import dev.cascade.node.Timeout;
-import dev.cascade.node.Router;
 import dev.cascade.node.Reference;
+import dev.cascade.node.Router;
+import dev.cascade.node.Timeout;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,7 +15,12 @@ import org.jspecify.annotations.Nullable;
  * @param way the route that it stands for; null unless the caller is a {@link Router}
  */
 record CallSite(
-    String caller, @Nullable Setting endpoint, Setting call, String target, @Nullable String path, Router.@Nullable Way way) {
+    String caller,
+    @Nullable Setting endpoint,
+    Setting call,
+    String target,
+    @Nullable String path,
+    Router.@Nullable Way way) {
   /** The limit of a whole call without a totalTimeout, and of a proxy without a timeout. */
   private static final double ENVOY_SECONDS = 15;
 

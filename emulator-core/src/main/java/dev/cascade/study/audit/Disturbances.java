@@ -1,6 +1,5 @@
 package dev.cascade.study.audit;
 
-import org.jspecify.annotations.Nullable;
 import dev.cascade.node.Reference;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -9,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Derives the single experiments from a system's outline. */
 final class Disturbances {
@@ -71,7 +71,10 @@ final class Disturbances {
     all.sort(
         Comparator.comparing(
             one ->
-                !one.triggers().get(0).action().matches("delay|slow|restart|" + Trigger.CHANGE_RATE)));
+                !one.triggers()
+                    .get(0)
+                    .action()
+                    .matches("delay|slow|restart|" + Trigger.CHANGE_RATE)));
   }
 
   private boolean isCloudBalancer(Part part) {
@@ -196,7 +199,13 @@ final class Disturbances {
         List.of(part.name()),
         List.of(
             new Trigger(
-                "crash", part.name(), process, isSole ? 1 : null, Map.of(), Timetable.FAULT, isSole)));
+                "crash",
+                part.name(),
+                process,
+                isSole ? 1 : null,
+                Map.of(),
+                Timetable.FAULT,
+                isSole)));
   }
 
   private void whole(Part part, String action, Map<String, String> settings) {

@@ -1,19 +1,19 @@
 package dev.cascade.study.audit;
 
-import dev.cascade.scenario.PlacementSketch;
 import dev.cascade.node.Address;
-import dev.cascade.scenario.graph.Traffic;
-import dev.cascade.node.Router;
 import dev.cascade.node.Demand;
 import dev.cascade.node.PathPattern;
 import dev.cascade.node.Reference;
+import dev.cascade.node.Router;
 import dev.cascade.scenario.Forms;
+import dev.cascade.scenario.PlacementSketch;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.Section;
 import dev.cascade.scenario.TopologyEntry;
 import dev.cascade.scenario.config.Tree;
 import dev.cascade.scenario.config.Tree.Mapping;
 import dev.cascade.scenario.graph.SystemGraph;
+import dev.cascade.scenario.graph.Traffic;
 import dev.cascade.scenario.patch.ScenarioDocument;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -71,7 +71,15 @@ final class Outline {
   private void add(TopologyEntry<?> entry, Setting outer) {
     zones.addAll(entry.zones());
     Setting config = outer.get("config", outer.path, entry.model().configType());
-    Part part = new Part(entry.name(), false, entry.replicas(), outer, config, processOf(entry), entry.model().takesSlowdown());
+    Part part =
+        new Part(
+            entry.name(),
+            false,
+            entry.replicas(),
+            outer,
+            config,
+            processOf(entry),
+            entry.model().takesSlowdown());
     if (!config.get("deployments").isAccepted()) {
       add(part);
       return;
@@ -90,13 +98,18 @@ final class Outline {
               true,
               (int) deployment.get("replicas").number(1),
               deployment,
-              program, null, entry.modelOf(name).takesSlowdown()));
+              program,
+              null,
+              entry.modelOf(name).takesSlowdown()));
     }
   }
 
   private static @Nullable String processOf(TopologyEntry<?> entry) {
     List<String> processes =
-        PlacementSketch.of(entry).addresses(null).stream().map(Address::process).distinct().toList();
+        PlacementSketch.of(entry).addresses(null).stream()
+            .map(Address::process)
+            .distinct()
+            .toList();
     return processes.size() == 1 ? processes.get(0) : null;
   }
 
@@ -144,7 +157,7 @@ final class Outline {
               call,
               resolve(part.name(), call.get("target").text()),
               call.get("path").text(),
- null));
+              null));
       addCalls(part, endpoint, call.get("then").items());
     }
   }
@@ -331,7 +344,8 @@ final class Outline {
           open.addAll(next(ask));
           calls.stream()
               .filter(site -> serves(site, ask))
-              .forEach(site -> cacheOf(site).ifPresent(cache -> open.add(new Ask(cache, "/", null))));
+              .forEach(
+                  site -> cacheOf(site).ifPresent(cache -> open.add(new Ask(cache, "/", null))));
         }
       }
       reached.put(first, seen);

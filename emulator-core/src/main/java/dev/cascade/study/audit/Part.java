@@ -1,10 +1,10 @@
 package dev.cascade.study.audit;
 
-import org.jspecify.annotations.Nullable;
 import dev.cascade.node.Reference;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An entry or a deployment: something that can fail by itself.
@@ -15,7 +15,14 @@ import java.util.stream.Stream;
  * @param process the process that serves on each of its hosts; null in pods, or if there is none
  * @param takesSlowdown whether it can be made to work longer
  */
-record Part(String name, boolean isPod, int replicas, Setting outer, Setting config, @Nullable String process, boolean takesSlowdown) {
+record Part(
+    String name,
+    boolean isPod,
+    int replicas,
+    Setting outer,
+    Setting config,
+    @Nullable String process,
+    boolean takesSlowdown) {
   /** The defaults of a server's maxInFlight and of a database's maxConnections. */
   private static final int IN_FLIGHT = 1024;
 

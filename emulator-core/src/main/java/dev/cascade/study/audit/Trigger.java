@@ -1,6 +1,5 @@
 package dev.cascade.study.audit;
 
-import java.util.List;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.cascade.random.DurationText;
@@ -10,6 +9,7 @@ import dev.cascade.scenario.patch.ScenarioPatch;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -96,7 +96,8 @@ public record Trigger(
 
   /** Adds its steps to a scenario. */
   ScenarioPatch addTo(ScenarioPatch patch, String name, int at) {
-    String written = YamlWriter.inFlow(Substitution.escaped(process == null ? target : target + "/" + process));
+    String written =
+        YamlWriter.inFlow(Substitution.escaped(process == null ? target : target + "/" + process));
     String whom =
         replicas == null
             ? written

@@ -281,7 +281,16 @@ final class WeakSpots {
     List<String> actions =
         kind == Kind.DIRECT
             ? List.of("crash", "kill", "error", "cpu")
-            : List.of("restart", "rollout", "delay", "slow", Trigger.CHANGE_RATE, "cpu", "pause", "kill", "crash");
+            : List.of(
+                "restart",
+                "rollout",
+                "delay",
+                "slow",
+                Trigger.CHANGE_RATE,
+                "cpu",
+                "pause",
+                "kill",
+                "crash");
     int place = actions.indexOf(disturbance.triggers().get(0).sort());
     // Whether the other replicas bear a loop is a matter of chance, so such a trigger repeats
     // badly.

@@ -1,26 +1,26 @@
 package dev.cascade.models.balancer;
 
-import java.util.stream.Stream;
-import java.util.ArrayList;
-import java.util.List;
-import dev.cascade.scenario.Settings;
-import dev.cascade.node.Router;
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import static dev.cascade.scenario.Settings.withDefaults;
 import static java.util.Objects.requireNonNullElse;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.cascade.models.discovery.Dns;
 import dev.cascade.models.http.RateLimit;
 import dev.cascade.node.Durations;
 import dev.cascade.node.EphemeralPorts;
 import dev.cascade.node.Guess;
 import dev.cascade.node.Ratio;
+import dev.cascade.node.Router;
 import dev.cascade.node.Timeout;
 import dev.cascade.random.DurationDistribution;
+import dev.cascade.scenario.Settings;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -215,7 +215,31 @@ public record BalancerConfig(
       @Nullable Dns dns,
       @Nullable EphemeralPorts ports,
       @Nullable RateLimit rateLimit) {
-    this(target, preset, lbPolicy, choiceCount, givenSelectionMethod, healthCheck, outlierDetection, maxFails, failTimeout, givenPanicThreshold, givenMaxConnections, maxConnectionsPerHost, queue, givenTimeout, connectTimeout, retries, abortOnClose, cpu, cores, upstreamIdleTimeout, dns, ports, rateLimit, Settings.defaults(BalancerExtras.class));
+    this(
+        target,
+        preset,
+        lbPolicy,
+        choiceCount,
+        givenSelectionMethod,
+        healthCheck,
+        outlierDetection,
+        maxFails,
+        failTimeout,
+        givenPanicThreshold,
+        givenMaxConnections,
+        maxConnectionsPerHost,
+        queue,
+        givenTimeout,
+        connectTimeout,
+        retries,
+        abortOnClose,
+        cpu,
+        cores,
+        upstreamIdleTimeout,
+        dns,
+        ports,
+        rateLimit,
+        Settings.defaults(BalancerExtras.class));
   }
 
   /** A proxy without a preset, retries or a queue. */

@@ -1,10 +1,5 @@
 package dev.cascade.models.balancer;
 
-import java.util.function.ToIntFunction;
-import dev.cascade.node.Router;
-import dev.cascade.node.ProcessSpec;
-import dev.cascade.node.Site;
-import dev.cascade.node.Workload;
 import dev.cascade.models.http.ConnectionReuse;
 import dev.cascade.models.http.ProxyRateLimit;
 import dev.cascade.models.http.RateLimit;
@@ -17,14 +12,19 @@ import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Offer;
 import dev.cascade.node.PathPattern;
 import dev.cascade.node.Placement;
+import dev.cascade.node.ProcessSpec;
 import dev.cascade.node.Reference;
+import dev.cascade.node.Router;
+import dev.cascade.node.Site;
 import dev.cascade.node.Suggestion;
 import dev.cascade.node.Surroundings;
 import dev.cascade.node.Utilization;
+import dev.cascade.node.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
 /** Proxies, on hosts of their own or in pods. */
@@ -133,7 +133,8 @@ public final class BalancerModel implements Workload<BalancerConfig> {
               entry,
               path,
               "The nonIdempotentPaths have (%s), which (%s) does not serve.%s"
-                  .formatted(path, String.join(", ", config.targets()), Suggestion.maybe(path, served)));
+                  .formatted(
+                      path, String.join(", ", config.targets()), Suggestion.maybe(path, served)));
         }
       }
     }
@@ -157,7 +158,8 @@ public final class BalancerModel implements Workload<BalancerConfig> {
           "The selectionMethod has no effect: only least-request compares hosts. Maybe lbPolicy: least-request?");
     }
     Duration perTry = config.retries() == null ? null : config.retries().perTryTimeout();
-    if (perTry != null && config.ways().stream().allMatch(way -> perTry.compareTo(way.timeout()) >= 0)) {
+    if (perTry != null
+        && config.ways().stream().allMatch(way -> perTry.compareTo(way.timeout()) >= 0)) {
       others.warning(
           entry,
           "perTryTimeout",

@@ -23,7 +23,12 @@ final class Exchange {
   boolean trying; // a try is open
   boolean retrying; // counts among the proxy's concurrent retries
 
-  Exchange(HttpRequest request, Forwarder forwarder, ProxyRules rules, long sinceNanos, @Nullable ReplyTo served) {
+  Exchange(
+      HttpRequest request,
+      Forwarder forwarder,
+      ProxyRules rules,
+      long sinceNanos,
+      @Nullable ReplyTo served) {
     this.request = request;
     this.forwarder = forwarder;
     this.rules = rules;

@@ -1,14 +1,9 @@
 package dev.cascade.models.balancer;
 
-import dev.cascade.models.http.Headers;
-import dev.cascade.node.Site;
-import dev.cascade.node.Router;
-import java.util.Objects;
-import java.util.LinkedHashMap;
-import java.util.ArrayList;
 import dev.cascade.models.discovery.Upstream;
 import dev.cascade.models.http.ClientConnections;
 import dev.cascade.models.http.ConnectionReuse;
+import dev.cascade.models.http.Headers;
 import dev.cascade.models.http.HttpChecker;
 import dev.cascade.models.http.HttpRequest;
 import dev.cascade.models.http.HttpResponse;
@@ -22,11 +17,16 @@ import dev.cascade.node.Overflow;
 import dev.cascade.node.ProcessSpec;
 import dev.cascade.node.Purpose;
 import dev.cascade.node.ReplyTo;
+import dev.cascade.node.Router;
+import dev.cascade.node.Site;
 import dev.cascade.node.WireMessage;
 import dev.cascade.random.RandomStream;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -40,7 +40,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A proxy with one event loop: it spends CPU time on each request in turn and owns the connections
- * and timers of its {@link Forwarder}s, one for each target. Each proxy tracks host health independently.
+ * and timers of its {@link Forwarder}s, one for each target. Each proxy tracks host health
+ * independently.
  */
 final class Proxy extends AbstractBehavior<WireMessage> implements Forwarder.Io {
   /** Name of the proxy's process. */
@@ -70,7 +71,8 @@ final class Proxy extends AbstractBehavior<WireMessage> implements Forwarder.Io 
 
   private record Moved(Backend backend, List<Address> hosts) implements WireMessage {}
 
-  private record Checked(Backend backend, Address host, CheckedHealth.Result result) implements WireMessage {}
+  private record Checked(Backend backend, Address host, CheckedHealth.Result result)
+      implements WireMessage {}
 
   private record Answered(Exchange exchange, TryResult result) implements WireMessage {}
 
@@ -168,7 +170,8 @@ final class Proxy extends AbstractBehavior<WireMessage> implements Forwarder.Io 
     ProcessSpec<WireMessage> spec =
         ProcessSpec.of(
             env ->
-                Behaviors.withTimers(timers -> new Proxy(env, balancer, config, upstreams, timers)));
+                Behaviors.withTimers(
+                    timers -> new Proxy(env, balancer, config, upstreams, timers)));
     // An event loop handles ready connections before it accepts the next one.
     return spec.mailbox(BACKLOG, Overflow.DROP_NEWEST)
         .lanes(message -> ClientConnections.request(message) == null ? 0 : 1);

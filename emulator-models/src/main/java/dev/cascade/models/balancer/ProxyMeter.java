@@ -1,7 +1,5 @@
 package dev.cascade.models.balancer;
 
-import java.util.ArrayList;
-import java.util.function.ToIntFunction;
 import dev.cascade.models.discovery.DnsClient;
 import dev.cascade.models.http.KeptConnections;
 import dev.cascade.node.Address;
@@ -10,11 +8,13 @@ import dev.cascade.node.EventInfo;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Metrics;
 import dev.cascade.node.Vital;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.ToIntFunction;
 
 /** The metrics and events of one proxy and target. Gauges without a target are sums over all. */
 final class ProxyMeter {

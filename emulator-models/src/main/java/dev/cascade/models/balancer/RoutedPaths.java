@@ -1,7 +1,6 @@
 package dev.cascade.models.balancer;
 
 import dev.cascade.node.Offer;
-import dev.cascade.node.PathPattern;
 import dev.cascade.node.Suggestion;
 import dev.cascade.node.Surroundings;
 import java.util.LinkedHashSet;
@@ -27,8 +26,7 @@ final class RoutedPaths {
         return Offer.UNKNOWN;
       }
       isStrict &= behind.isStrict();
-      List<Route> earlier =
-          table.subList(0, i).stream().filter(one -> one.host() == null).toList();
+      List<Route> earlier = table.subList(0, i).stream().filter(one -> one.host() == null).toList();
       behind.paths().stream()
           .filter(route::mayTake)
           .map(served -> narrowed(served, route))

@@ -1,6 +1,5 @@
 package dev.cascade.models.database;
 
-import dev.cascade.node.Slowdown;
 import dev.cascade.models.http.HttpRequest;
 import dev.cascade.models.http.HttpResponse;
 import dev.cascade.models.keys.KeyDistribution;
@@ -11,6 +10,7 @@ import dev.cascade.node.Disk;
 import dev.cascade.node.Env;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Metrics;
+import dev.cascade.node.Slowdown;
 import dev.cascade.node.Vital;
 import dev.cascade.node.WireMessage;
 import dev.cascade.node.WorkerPool;
@@ -283,14 +283,17 @@ final class QueryExecutor {
     } else if (hasPreset || disk.isSlow()) {
       lockRowAndHold(running);
     } else {
-      transaction.lockFor(row(running, lock), lock.mode(), hold(kind, request), () -> commit(running));
+      transaction.lockFor(
+          row(running, lock), lock.mode(), hold(kind, request), () -> commit(running));
     }
   }
 
   private void lockTables(Running running, int next) {
     Kind kind = running.kind();
     if (next == kind.tables().size()) {
-      running.transaction().compute(cpu(kind, running.request()), sharers, () -> lockRowAndHold(running));
+      running
+          .transaction()
+          .compute(cpu(kind, running.request()), sharers, () -> lockRowAndHold(running));
       return;
     }
     String table = kind.tables().get(next);

@@ -1,8 +1,8 @@
 package dev.cascade.models.load;
 
-import dev.cascade.models.http.Headers;
 import dev.cascade.models.discovery.Upstream;
 import dev.cascade.models.http.AskedPath;
+import dev.cascade.models.http.Headers;
 import dev.cascade.node.Action;
 import dev.cascade.node.Address;
 import dev.cascade.node.Boot;

@@ -268,9 +268,11 @@ public final class Server implements WorkerPool.Service<HttpRequest> {
     }
     Endpoint endpoint = endpoints.get(kind);
     memory.change(endpoint.extraMemory().bytes());
-    return env.slowdown(request).first(new Cost(
-        endpoint.cpu().sampleNanos(cpuStreams.get(kind)),
-        endpoint.hold().sampleNanos(holdStreams.get(kind))));
+    return env.slowdown(request)
+        .first(
+            new Cost(
+                endpoint.cpu().sampleNanos(cpuStreams.get(kind)),
+                endpoint.hold().sampleNanos(holdStreams.get(kind))));
   }
 
   @Override
