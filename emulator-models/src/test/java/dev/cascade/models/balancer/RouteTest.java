@@ -53,7 +53,7 @@ class RouteTest {
           {routes: [{path: a, target: b}]} | Maybe /a?
           {routes: [{prefix: /a/**, target: b}]} | not a pattern
           {routes: [{host: "a:80", target: b}]} | without scheme, port or path
-          {routes: [{timeout: 0s, target: b}]} | must be positive
+          {routes: [{timeout: 0s, target: b}]} | must be longer than zero
           """)
   void rejectsInvalidRoutes(String yaml, String message) {
     assertThatThrownBy(() -> Settings.of(BalancerConfig.class, yaml)).hasMessageContaining(message);
