@@ -3,14 +3,17 @@ package dev.cascade.architecture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.cascade.node.Model;
+import dev.cascade.node.Presets;
 import dev.cascade.scenario.ModelCatalog;
 import dev.cascade.scenario.guide.ModelTables;
 import dev.cascade.scenario.guide.SettingGroups;
+import dev.cascade.scenario.guide.StackGuide;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.MatchResult;
@@ -28,7 +31,7 @@ class ModelPagesTest {
   /** {@code <!-- settings of balancer -->}, then the table, up to {@code <!-- end -->}. */
   private static final Pattern TABLE =
       Pattern.compile(
-          "<!-- (settings|metrics|events|index|groups) of (\\S+) -->\\n.*?<!-- end -->",
+          "<!-- (settings|metrics|events|index|groups|stacks) of (\\S+) -->\\n.*?<!-- end -->",
           Pattern.DOTALL);
 
   /** Cascade's built-in models, excluding test models. */
@@ -50,6 +53,8 @@ class ModelPagesTest {
     String table =
         switch (kind) {
           case "index" -> index();
+          case "stacks" ->
+              StackGuide.table(Presets.Role.valueOf(found.group(2).toUpperCase(Locale.ROOT)));
           case "groups" -> SettingGroups.sections(MODELS.values());
           default -> table(kind, found.group(2));
         };
@@ -78,7 +83,10 @@ class ModelPagesTest {
 
   private static List<Path> pages() throws IOException {
     try (Stream<Path> all = Files.list(PAGES)) {
-      return all.filter(page -> page.toString().endsWith(".md")).sorted().toList();
+      return Stream.concat(all, Stream.of(PAGES.resolveSibling("stacks.md")))
+          .filter(page -> page.toString().endsWith(".md"))
+          .sorted()
+          .toList();
     }
   }
 

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.yaml.snakeyaml.Yaml;
 
@@ -76,6 +77,31 @@ class SchemaFileTest {
       assertThat(files.map(file -> file.getFileName().toString().replace(".yaml", "")))
           .containsExactlyInAnyOrderElementsOf(models().stream().map(Model::name).toList());
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "preset: tomcat, queue: {discipline: lifo} | true",
+        "threads: 8, queue: {discipline: lifo} | false",
+        "queue: {capacity: 9} | false"
+      })
+  void onlyAPresetStandsInForRequiredKeys(String keys, boolean fits) {
+    String text =
+        """
+        apiVersion: cascade/v1alpha1
+        kind: Scenario
+        metadata: {name: a}
+        spec:
+          duration: 1s
+          topology: [{name: a, model: service, config: {%s, endpoints: [{name: a, path: /}]}}]
+        """;
+    Schema schema =
+        SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12)
+            .getSchema(generated());
+
+    assertThat(schema.validate(text.formatted(keys), InputFormat.YAML).isEmpty()).isEqualTo(fits);
   }
 
   static List<Path> scenarios() throws IOException {

@@ -1,9 +1,13 @@
 package dev.cascade.scenario;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import dev.cascade.node.Bandwidth;
 import dev.cascade.node.Rate;
 import dev.cascade.node.Ratio;
 import dev.cascade.node.Size;
+import dev.cascade.node.Timeout;
 import dev.cascade.random.DurationDistribution;
 import dev.cascade.random.DurationText;
 import dev.cascade.scenario.config.Scalars;
@@ -17,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,8 +31,18 @@ import org.jspecify.annotations.Nullable;
  * @param value the value in file syntax, with its unit: {@code 50ms}, {@code 4}
  * @param unit the kind of value: time, rate, size, ratio, count, number or switch
  * @param note the basis of the guess
+ * @param others its realistic alternatives; if there are none, half and twice the value are tried
+ * @param samePaths further paths that have this value, and change with it
  */
-public record GuessedValue(String path, String value, String unit, String note) {
+public record GuessedValue(
+    String path,
+    String value,
+    String unit,
+    String note,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        List<String> others,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        List<String> samePaths) {
   /** The start of the names under {@code configuration} that declare their values as guesses. */
   public static final String PREFIX = "guessed-";
 
@@ -48,9 +63,27 @@ public record GuessedValue(String path, String value, String unit, String note) 
 
   private static final BigDecimal HUNDRED = BigDecimal.valueOf(100);
 
+  public GuessedValue {
+    others = List.copyOf(others);
+    samePaths = List.copyOf(samePaths);
+  }
+
+  /** A guess in one place, without alternatives of its own. */
+  public GuessedValue(String path, String value, String unit, String note) {
+    this(path, value, unit, note, List.of(), List.of());
+  }
+
+  /** All paths that have this value. */
+  public List<String> paths() {
+    return Stream.concat(Stream.of(path), samePaths.stream()).toList();
+  }
+
   /** The unit name for values of a type. */
   static String unitOf(Class<?> type) {
-    if (type == Duration.class || type == DurationDistribution.class || type == Link.class) {
+    if (type == Duration.class
+        || type == Timeout.class
+        || type == DurationDistribution.class
+        || type == Link.class) {
       return TIME;
     } else if (type == Rate.class) {
       return RATE;
@@ -81,9 +114,19 @@ public record GuessedValue(String path, String value, String unit, String note) 
     return null;
   }
 
-  /** Alternative values to try, keyed by {@code half}, {@code double} or {@code other}. */
+  /**
+   * Alternative values to try, keyed by {@code half} and {@code double}, or by {@code other},
+   * {@code other-2} and so on.
+   */
   public Map<String, String> alternatives() {
     Map<String, String> alternatives = new LinkedHashMap<>();
+    if (!others.isEmpty()) {
+      for (String other : others) {
+        alternatives.put(
+            alternatives.isEmpty() ? "other" : "other-" + (alternatives.size() + 1), other);
+      }
+      return alternatives;
+    }
     if (unit.equals(SWITCH)) {
       alternatives.put("other", Boolean.toString(!Boolean.parseBoolean(value)));
       return alternatives;

@@ -1,11 +1,15 @@
 package dev.cascade.scenario;
 
 import com.fasterxml.jackson.databind.JavaType;
+import dev.cascade.node.Presets;
 import dev.cascade.node.WorkloadConfig;
 import dev.cascade.random.DurationText;
+import dev.cascade.scenario.config.Preset;
+import dev.cascade.scenario.config.PresetLookup;
 import dev.cascade.scenario.config.Problems;
 import dev.cascade.scenario.config.RecordShape;
 import dev.cascade.scenario.config.RecordShape.RecordKey;
+import dev.cascade.scenario.config.Stack;
 import dev.cascade.scenario.config.Tree;
 import dev.cascade.scenario.config.Tree.Mapping;
 import dev.cascade.scenario.config.Tree.Scalar;
@@ -18,13 +22,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the guessed defaults that a scenario uses: keys of its models that are marked as guesses
  * and that no file, mitigation or override sets. An explicit value is not a guess, unless it refers
  * to a configuration whose name says so. If a whole record is marked as a guess, setting any part
- * of it makes all of it explicit.
+ * of it makes all of it explicit. A preset's value is a guess if its stack has alternatives to it,
+ * since a program's code may override it.
  */
 final class Guesses {
   private static final Pattern REFERENCE = Pattern.compile("\\$\\(([^()\\s]+)\\)");
@@ -35,6 +41,13 @@ final class Guesses {
   private final Scenario scenario;
   private final Mapping spec;
   private final Map<String, GuessedValue> found = new LinkedHashMap<>();
+  private final PresetLookup presets;
+
+  /** The first path of each preset's key, by program, stack and target: one client has them all. */
+  private final Map<List<String>, String> firstPaths = new LinkedHashMap<>();
+
+  /** The path of the settings of the program that is being searched. */
+  private String program = "";
 
   /** Whether the current entry has a preset, which decides the defaults of its nullable keys. */
   private boolean hasPreset;
@@ -42,6 +55,8 @@ final class Guesses {
   private Guesses(Scenario scenario, Mapping spec) {
     this.scenario = scenario;
     this.spec = spec;
+    this.presets =
+        new PresetLookup(spec.get(Section.CONFIGURATION.key), spec.get(Section.STACKS.key));
   }
 
   /**
@@ -69,6 +84,7 @@ final class Guesses {
           TopologyEntry<?> entry = name == null ? null : enabled.get(name);
           if (entry != null && item instanceof Mapping mapping) {
             Tree config = section == Section.LOAD ? mapping : mapping.get("config");
+            program = section.key + "." + name;
             hasPreset = config instanceof Mapping keys && keys.get("preset") != null;
             if (isDeclaredGuess(mapping.get("replicas"))) {
               declared(
@@ -125,9 +141,80 @@ final class Guesses {
   private void declared(@Nullable Tree reference, String path, String unit) {
     Place place = place(reference, path);
     if (place.tree() != null) {
-      found.putIfAbsent(
-          path, new GuessedValue(path, YamlWriter.line(place.tree()), unit, place.path()));
+      String value = YamlWriter.line(place.tree());
+      String name = place.path().substring(Section.CONFIGURATION.key.length() + 1);
+      List<String> others =
+          spec.get(Section.ALTERNATIVES.key) instanceof Mapping all
+                  && all.get(name) instanceof Sequence list
+              ? list.items().stream()
+                  .map(YamlWriter::line)
+                  .filter(other -> !other.equals(value))
+                  .toList()
+              : List.of();
+      found.putIfAbsent(path, new GuessedValue(path, value, unit, place.path(), others, List.of()));
     }
+  }
+
+  /** Adds the values that a mapping has from its preset, where the stack has alternatives. */
+  private void defaults(Preset preset, Mapping mapping, String path, Class<?> type) {
+    Stack stack = preset.stack();
+    stack
+        .alternatives()
+        .forEach(
+            (key, others) -> {
+              Place place = new Place(mapping, path);
+              Class<?> valueType = type;
+              for (String segment : key.split("\\.", -1)) {
+                Place outer = place(place.tree(), place.path());
+                Tree inner =
+                    outer.tree() instanceof Mapping keys ? keys.get(segment) : outer.tree();
+                place = new Place(inner, outer.path() + "." + segment);
+                valueType = typeOf(valueType, segment);
+              }
+              Tree value = preset.values().at(key);
+              if (place.tree() == null && value != null) {
+                String note =
+                    stack
+                        .guesses()
+                        .getOrDefault(key, "default of " + stack.name() + " " + stack.version());
+                String target = String.valueOf(mapping.text("target"));
+                shared(
+                    List.of(program, stack.name(), target, key),
+                    new GuessedValue(
+                        place.path(),
+                        YamlWriter.line(value),
+                        GuessedValue.unitOf(valueType),
+                        note,
+                        others,
+                        List.of()));
+              }
+            });
+  }
+
+  private static Class<?> typeOf(Class<?> record, String name) {
+    return !RecordShape.isMapping(record)
+        ? Object.class
+        : RecordShape.of(record).keys().stream()
+            .filter(key -> key.name().equals(name))
+            .<Class<?>>map(key -> key.type().getRawClass())
+            .findFirst()
+            .orElse(Object.class);
+  }
+
+  private void shared(List<String> client, GuessedValue guess) {
+    found.merge(
+        firstPaths.computeIfAbsent(client, any -> guess.path()),
+        guess,
+        (first, next) ->
+            first.paths().contains(next.path())
+                ? first
+                : new GuessedValue(
+                    first.path(),
+                    first.value(),
+                    first.unit(),
+                    first.note(),
+                    first.others(),
+                    Stream.concat(first.samePaths().stream(), Stream.of(next.path())).toList()));
   }
 
   /** A value and the path of its definition, after following references. */
@@ -158,11 +245,22 @@ final class Guesses {
       return; // the short form sets the whole record
     }
     Mapping mapping = (Mapping) place.tree();
+    Presets.Role role = RecordShape.of(type).role();
+    if (role != null && role != Presets.Role.CLIENT) {
+      program = place.path();
+    }
+    Preset preset = presets.of(mapping, type);
+    if (mapping != null && preset != null) {
+      defaults(preset, mapping, place.path(), type);
+    }
     for (RecordKey key : RecordShape.of(type).keys()) {
       Tree value = mapping == null ? null : mapping.get(key.name());
       boolean absent = value == null || (value instanceof Scalar scalar && scalar.isNull());
       String path = place.path() + "." + key.name();
-      if (unused.contains(key.name()) || (absent && hasPreset && key.nullable())) {
+      boolean isPreset =
+          (hasPreset && key.nullable())
+              || (preset != null && preset.values().get(key.name()) != null);
+      if (unused.contains(key.name()) || (absent && isPreset)) {
         continue;
       }
       if (absent && key.guess() != null && key.defaultText() != null) {

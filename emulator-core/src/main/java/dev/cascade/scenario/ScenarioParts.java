@@ -4,6 +4,7 @@ import dev.cascade.property.PropertySpec;
 import dev.cascade.property.Vocabulary;
 import dev.cascade.scenario.config.Problems;
 import dev.cascade.scenario.config.SourceLocations;
+import dev.cascade.scenario.config.Stacks;
 import dev.cascade.scenario.config.Tree.Mapping;
 import dev.cascade.scenario.config.Tree.Sequence;
 import dev.cascade.scenario.patch.ScenarioDocument;
@@ -32,7 +33,9 @@ final class ScenarioParts {
    * Builds the scenario. An empty result implies problems; a present one does not rule them out.
    */
   Optional<Scenario> scenario(List<Mitigation> mitigations, List<String> active) {
-    SpecReader reader = new SpecReader(spec, catalog, problems);
+    Stacks stacks = Stacks.with(spec.get(Section.STACKS.key), problems);
+    SpecReader reader = new SpecReader(spec, catalog, problems, stacks);
+    reader.checkAlternatives(document.get(Section.CONFIGURATION));
     Optional<Metadata> metadata =
         document.root().get("metadata") instanceof Mapping mapping
             ? reader.binder().bind(mapping, Metadata.class)

@@ -6,6 +6,7 @@ import dev.cascade.scenario.config.RecordBinder;
 import dev.cascade.scenario.config.RecordShape;
 import dev.cascade.scenario.config.Respelling;
 import dev.cascade.scenario.config.SiblingFile;
+import dev.cascade.scenario.config.Stacks;
 import dev.cascade.scenario.config.Tree;
 import dev.cascade.scenario.config.Tree.Mapping;
 import dev.cascade.scenario.config.Tree.Sequence;
@@ -136,9 +137,16 @@ public final class ScenarioReader {
         "No problem was reported for a document that is not a mapping.");
   }
 
-  /** Parses a file and inlines the histogram logs that it references. */
+  /** Parses a file and inlines the histogram logs and the stacks that it references. */
   private static @Nullable Tree parse(ScenarioSource source, Problems problems) {
     Tree tree = YamlParser.parse(source, problems);
+    if (tree instanceof Mapping document) {
+      tree =
+          document.get("spec") instanceof Mapping spec
+              ? document.with(
+                  "spec", document.keyLocation("spec"), Stacks.inlined(spec, source, problems))
+              : Stacks.inlined(document, source, problems);
+    }
     return tree == null ? null : new HdrLogs(source.directory(), problems).in(tree);
   }
 

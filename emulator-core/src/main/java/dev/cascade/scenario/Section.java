@@ -1,5 +1,6 @@
 package dev.cascade.scenario;
 
+import dev.cascade.scenario.config.Stacks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -9,6 +10,12 @@ public enum Section {
   CONFIGURATION(
       "configuration",
       "Values by name, for $(name) anywhere in the spec; --set and --values override them."),
+  ALTERNATIVES(
+      "alternatives",
+      "Other realistic values of each guess under configuration; sensitivity and audit try them."),
+  STACKS(
+      Stacks.KEY,
+      "Further rows for the table of presets, or the name of a file beside this one that has them."),
   NETWORK("network", "Latency, loss and bandwidth of all links that have no profile of their own."),
   TOPOLOGY("topology", "Entries of the system, each with its model, replicas and configuration."),
   LINKS("links", "Network profiles between entries or zones; the last one that matches applies."),
@@ -41,6 +48,7 @@ public enum Section {
   /** Whether this is the key of a section that is a list. */
   public static boolean isList(String key) {
     return Stream.of(
+            STACKS,
             TOPOLOGY,
             LINKS,
             LOAD,

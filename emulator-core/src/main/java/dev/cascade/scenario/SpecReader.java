@@ -12,6 +12,7 @@ import dev.cascade.property.Vocabulary;
 import dev.cascade.scenario.config.Problems;
 import dev.cascade.scenario.config.RecordBinder;
 import dev.cascade.scenario.config.RecordShape;
+import dev.cascade.scenario.config.Stacks;
 import dev.cascade.scenario.config.Tree;
 import dev.cascade.scenario.config.Tree.Mapping;
 import dev.cascade.scenario.config.Tree.Scalar;
@@ -21,19 +22,55 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Reads a spec with resolved references into records, and continues after errors. */
 final class SpecReader {
   private final Mapping spec;
   private final ModelCatalog catalog;
   private final Problems problems;
+  private final Stacks stacks;
   private final RecordBinder binder;
 
   SpecReader(Mapping spec, ModelCatalog catalog, Problems problems) {
+    this(spec, catalog, problems, Stacks.BUNDLED);
+  }
+
+  SpecReader(Mapping spec, ModelCatalog catalog, Problems problems, Stacks stacks) {
+    this.stacks = stacks;
     this.spec = spec;
     this.catalog = catalog;
     this.problems = problems;
-    this.binder = new RecordBinder(problems, catalog::modelNames);
+    this.binder = new RecordBinder(problems, catalog::modelNames, stacks);
+  }
+
+  /** A reader of another spec, with the same models, stacks and problems. */
+  SpecReader of(Mapping other) {
+    return new SpecReader(other, catalog, problems, stacks);
+  }
+
+  /** Reports alternatives that are no lists of values, or belong to no guess. */
+  void checkAlternatives(@Nullable Tree configuration) {
+    List<String> guesses =
+        configuration instanceof Mapping values
+            ? values.entries().keySet().stream()
+                .filter(name -> name.startsWith(GuessedValue.PREFIX))
+                .toList()
+            : List.of();
+    mapping(Section.ALTERNATIVES)
+        .entries()
+        .forEach(
+            (name, entry) -> {
+              if (!(entry.value() instanceof Sequence)) {
+                problems.error(
+                    entry.value().location(), entry.value().mismatch("a list of values"));
+              } else if (!guesses.contains(name)) {
+                problems.warn(
+                    entry.key(),
+                    "The configuration has no guess (%s), so its alternatives have no effect.%s"
+                        .formatted(name, Suggestion.maybe(name, guesses)));
+              }
+            });
   }
 
   Optional<Timing> timing() {

@@ -100,8 +100,7 @@ public final class TopologyReader {
         new ScenarioDocument(Tree.emptyMapping(at).with("spec", at, alone))
             .patched(PatchFormat.settings(paths), spec.problems())
             .spec();
-    TopologyReader reader =
-        new TopologyReader(new SpecReader(changed, catalog, spec.problems()), catalog);
+    TopologyReader reader = new TopologyReader(spec.of(changed), catalog);
     TopologyEntry<?> before =
         entries.stream().filter(entry -> entry.name().equals(name)).findFirst().orElse(null);
     if (before == null || reader.entries().isEmpty()) {

@@ -31,6 +31,7 @@ import picocli.CommandLine.Parameters;
       "",
       "  ./cascade explain service.endpoints.calls.retries",
       "  ./cascade explain faults.latency",
+      "  ./cascade explain gunicorn",
       "  ./cascade explain http_client_requests_total"
     })
 public final class ExplainCommand implements Callable<Integer> {
@@ -54,7 +55,7 @@ public final class ExplainCommand implements Callable<Integer> {
       paramLabel = "PATH",
       arity = "0..1",
       completionCandidates = Topics.class,
-      description = "A dotted key path, or the name of a model, fault or metric.")
+      description = "A dotted key path, or the name of a model, preset, fault or metric.")
   @Nullable String path;
 
   @Mixin OutputOptions output = new OutputOptions();

@@ -35,12 +35,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Halves and doubles every guessed value of a scenario and reports which ones matter. */
+/** Tries the alternatives of every guessed value of a scenario and reports which ones matter. */
 @Command(
     name = "sensitivity",
     description = {
-      "Halves and doubles each guess that a scenario uses; reports which change a verdict.",
-      "A guess is an unmeasured default; values set in the scenario are not guesses."
+      "Varies each guess that a scenario uses; reports which change a verdict.",
+      "A guess is an unmeasured default. It takes its realistic alternatives, or else half and twice its value."
     },
     mixinStandardHelpOptions = true,
     sortOptions = false)
@@ -203,7 +203,7 @@ public final class SensitivityCommand implements Callable<Integer> {
             effect.turned().isEmpty() ? "" : "!",
             effect.path(),
             effect.before().startsWith("{") ? "" : effect.before(),
-            effect.change(),
+            effect.change().startsWith("other") ? "to " + effect.after() : effect.change(),
             effect.problem() == null ? turns(effect) : "cannot be: " + effect.problem(),
             effect.problem() == null ? moves(effect) : "");
       }
@@ -213,7 +213,7 @@ public final class SensitivityCommand implements Callable<Integer> {
       out.println();
     }
     if (!idle.isEmpty()) {
-      out.println("    No effect beyond noise when halved or doubled:");
+      out.println("    No effect beyond noise when varied:");
       idle.forEach(path -> out.println("      " + path));
       out.println();
     }

@@ -50,14 +50,16 @@ public final class RecordBinder {
   private final Problems problems;
 
   private final Supplier<ModelNames> catalog;
+  private final Stacks stacks;
 
   /** A binder that looks for workloads on the class path. */
   public RecordBinder(Problems problems) {
-    this(problems, ModelNames::load);
+    this(problems, ModelNames::load, Stacks.BUNDLED);
   }
 
-  /** A binder that looks for workloads in a catalog. */
-  public RecordBinder(Problems problems, Supplier<ModelNames> catalog) {
+  /** A binder that looks for workloads in a catalog, and for presets in a table. */
+  public RecordBinder(Problems problems, Supplier<ModelNames> catalog, Stacks stacks) {
+    this.stacks = stacks;
     this.problems = problems;
     this.catalog = catalog;
   }
@@ -224,6 +226,18 @@ public final class RecordBinder {
         type == DurationDistribution.Histogram.Bucket.class
             && "+Inf".equals(written.text("le")); // Prometheus's notation for an omitted bound
     Mapping mapping = isUnbounded ? written.without(List.of("le")) : written;
+    Tree preset = shape.role() == null ? null : mapping.get(Preset.KEY);
+    if (preset != null && !(preset instanceof Scalar scalar && scalar.isNull())) {
+      if (value(preset, type(String.class)) == FAILED) {
+        return FAILED;
+      }
+      Optional<Preset> found = Preset.of(mapping, type, stacks, problems);
+      if (found.isPresent()) {
+        mapping = found.get().fill(mapping);
+      } else if (!shape.ownPresets().contains(mapping.text(Preset.KEY))) {
+        return FAILED; // the keys that it would have given are not missing
+      }
+    }
     Set<String> misspelt = new TreeSet<>();
     boolean allKnown = checkKeys(mapping, shape, alsoKnown, misspelt);
     return parts(mapping, shape, misspelt, allKnown);

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import dev.cascade.node.Guess;
+import dev.cascade.node.Presets;
 import dev.cascade.node.SameAs;
 import dev.cascade.node.WorkloadConfig;
 import dev.cascade.scenario.ScenarioSource;
@@ -28,6 +29,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,12 +39,18 @@ import org.jspecify.annotations.Nullable;
  * <p>A key may be left out if its component is {@code @Nullable}, has a {@code
  * JsonProperty.defaultValue} (written as in the file) or a {@link SameAs}, or is a list or map,
  * which is then empty. A component that is a record marked {@link JsonUnwrapped} has no key: the
- * keys of that record stand in its place.
+ * keys of that record stand in its place. A record marked {@link Presets} also has the key {@code
+ * preset}, which belongs to no part.
  *
  * @param creator constructor or factory that takes the values of all parts, in order
+ * @param role that of the stacks which its key preset may name; null if it takes none
  */
 public record RecordShape(
-    Class<?> type, List<RecordKey> keys, Executable creator, List<Part> parts) {
+    Class<?> type,
+    List<RecordKey> keys,
+    Executable creator,
+    List<Part> parts,
+    Presets.@Nullable Role role) {
   /** The regular expression for millicores, such as {@code 500m}. */
   public static final String MILLICORES = "[0-9]{1,9}m";
 
@@ -157,7 +165,50 @@ public record RecordShape(
           "The keys of %s (%s) must differ, those of unwrapped records included."
               .formatted(type.getName(), String.join(", ", names)));
     }
-    return new RecordShape(type, keys, creator, List.copyOf(parts));
+    Presets marked = type.getAnnotation(Presets.class);
+    if (marked != null) {
+      return new RecordShape(
+          type, withPreset(keys, marked.value()), creator, List.copyOf(parts), marked.value());
+    }
+    Presets.Role inner =
+        parts.stream()
+            .flatMap(part -> Stream.ofNullable(part.unwrapped()))
+            .flatMap(shape -> Stream.ofNullable(shape.role()))
+            .findFirst()
+            .orElse(null);
+    return new RecordShape(type, keys, creator, List.copyOf(parts), inner);
+  }
+
+  /** Puts the key preset first, in the place of a component of that name. */
+  private static List<RecordKey> withPreset(List<RecordKey> keys, Presets.Role role) {
+    String own =
+        keys.stream()
+            .filter(key -> key.name().equals(Preset.KEY))
+            .map(key -> key.description() + " Or a further stack")
+            .findFirst()
+            .orElse("Real " + word(role));
+    RecordKey preset =
+        new RecordKey(
+            Preset.KEY,
+            TypeFactory.defaultInstance().constructType(String.class),
+            true,
+            null,
+            own
+                + " whose defaults the omitted keys get, required ones too; explain presets lists them.",
+            null,
+            null);
+    return Stream.concat(
+            Stream.of(preset), keys.stream().filter(key -> !key.name().equals(Preset.KEY)))
+        .toList();
+  }
+
+  /** The presets that are no rows of the table: the words of a component of that name. */
+  public List<String> ownPresets() {
+    return parts.stream()
+        .flatMap(part -> part.keys().stream())
+        .filter(key -> key.name().equals(Preset.KEY) && key.type().isEnumType())
+        .flatMap(key -> words(key.type().getRawClass()).keySet().stream())
+        .toList();
   }
 
   private static Part part(RecordComponent component) {

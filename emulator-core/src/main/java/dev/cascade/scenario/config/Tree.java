@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -168,6 +169,38 @@ public sealed interface Tree {
       Map<String, Entry> changed = new LinkedHashMap<>(entries);
       changed.put(key, new Entry(keyLocation, value));
       return new Mapping(location, changed);
+    }
+
+    /** The value at a path of keys with dots between them; null if there is none. */
+    public @Nullable Tree at(String path) {
+      Tree tree = this;
+      for (String key : path.split("\\.", -1)) {
+        tree = tree instanceof Mapping mapping ? mapping.get(key) : null;
+      }
+      return tree;
+    }
+
+    /** These keys, and those of the defaults that they lack, also inside mappings. */
+    Mapping over(Mapping defaults) {
+      Map<String, Entry> merged = new LinkedHashMap<>(entries);
+      defaults.entries.forEach(
+          (key, usual) ->
+              merged.merge(
+                  key,
+                  usual,
+                  (own, any) ->
+                      own.value() instanceof Mapping inner
+                              && usual.value() instanceof Mapping under
+                              && !inner.isOneValue()
+                              && !under.isOneValue()
+                          ? new Entry(own.key(), inner.over(under))
+                          : own));
+      return new Mapping(location, merged);
+    }
+
+    /** Whether it is a distribution or a derived value, whose keys only make sense together. */
+    private boolean isOneValue() {
+      return Stream.of("distribution", "p50", "sameAs", "atMost").anyMatch(entries::containsKey);
     }
 
     public Mapping only(Collection<String> keys) {

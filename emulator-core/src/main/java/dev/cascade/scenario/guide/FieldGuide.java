@@ -26,6 +26,7 @@ import dev.cascade.scenario.TopologyReader;
 import dev.cascade.scenario.config.RecordShape;
 import dev.cascade.scenario.config.RecordShape.RecordKey;
 import dev.cascade.scenario.config.Scalars;
+import dev.cascade.scenario.config.Stack;
 import dev.cascade.scenario.config.Tree;
 import dev.cascade.scenario.config.Variants;
 import java.util.ArrayList;
@@ -59,6 +60,11 @@ public final class FieldGuide {
       topics.add(section(section));
     }
     topics.add(group("models", "Models for the entries of the topology.", this::models));
+    topics.add(
+        group(
+            "presets",
+            "Defaults of real servers, clients, workers and proxies.",
+            StackGuide::topics));
     topics.add(group("faults", "Faults that a step can inject into any system.", this::faults));
     topics.add(group("actions", "Operator actions of each model.", this::actions));
     topics.add(group("expressions", "CEL, with functions of metrics.", FieldGuide::functions));
@@ -118,6 +124,8 @@ public final class FieldGuide {
     Topic topic =
         switch (section) {
           case CONFIGURATION -> leaf(section.key, "a mapping by name");
+          case ALTERNATIVES -> leaf(section.key, "a mapping by name, each a list of values");
+          case STACKS -> list(section.key, () -> keys(Stack.class));
           case NETWORK -> of(section.key, NetworkSpec.class, "");
           case TOPOLOGY -> list(section.key, this::entry);
           case LINKS -> list(section.key, () -> joined(Forms.Ends.class, keys(Link.class)));
@@ -151,6 +159,7 @@ public final class FieldGuide {
               " Further keys depend on the action. See also: faults, actions.";
           case PROPERTIES, TIMELINE, MEASUREMENTS -> " See also: expressions.";
           case TOPOLOGY -> " See also: models.";
+          case STACKS -> " See also: presets.";
           default -> "";
         };
     return new Topic(

@@ -26,6 +26,7 @@ import dev.cascade.scenario.Section;
 import dev.cascade.scenario.Timing;
 import dev.cascade.scenario.TopologyReader;
 import dev.cascade.scenario.config.RecordShape;
+import dev.cascade.scenario.config.Stack;
 import dev.cascade.scenario.config.Variants;
 import java.util.ArrayList;
 import java.util.List;
@@ -94,6 +95,8 @@ public final class ScenarioSchema {
   private ObjectNode section(Section section) {
     return switch (section) {
       case CONFIGURATION -> mapOf(JSON.objectNode());
+      case ALTERNATIVES -> mapOf(listOf(JSON.objectNode()));
+      case STACKS -> stacks();
       case NETWORK -> types.of(NetworkSpec.class);
       case TOPOLOGY -> listOf(entry());
       case LINKS -> listOf(link());
@@ -108,6 +111,12 @@ public final class ScenarioSchema {
       case EXPERIMENTS -> listOf(experiment());
       case EXPECT -> mapOf(mapOf(types.of(Expectation.class)));
     };
+  }
+
+  private ObjectNode stacks() {
+    ObjectNode row = types.object(RecordShape.of(Stack.class));
+    row.set("required", TypeSchemas.texts(List.of("name"))); // it may inherit all else
+    return anyOf(List.of(JSON.objectNode().put("type", "string"), listOf(row)));
   }
 
   private ObjectNode experiment() {

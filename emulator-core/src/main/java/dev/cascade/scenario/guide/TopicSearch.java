@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 final class TopicSearch {
   /** Topics whose parts are also found by their names alone. */
   private static final List<String> GROUPS =
-      List.of("models", "faults", "actions", "expressions", "metrics", "events");
+      List.of("models", "faults", "actions", "expressions", "metrics", "events", "presets");
 
   /** Sections of steps, which take the keys of their fault or action, too. */
   private static final List<String> STEPS = List.of("method", "rollbacks");
@@ -58,9 +58,10 @@ final class TopicSearch {
 
   private String unknown(String word, List<Topic> named) {
     List<String> places = new ArrayList<>();
+    List<String> presets = partsOf(List.of("presets")).map(Topic::name).toList();
     for (Topic topic : named) {
       // These repeat the keys of models, which have shorter paths.
-      if (!GROUPS.contains(topic.name())) {
+      if (!GROUPS.contains(topic.name()) && !presets.contains(topic.name())) {
         collect(topic, topic.name(), word, topic.name().equals("topology") ? 1 : DEPTH, places);
       }
     }

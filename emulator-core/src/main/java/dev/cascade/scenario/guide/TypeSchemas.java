@@ -10,9 +10,12 @@ import com.fasterxml.jackson.databind.type.TypeFactory;
 import dev.cascade.node.WorkloadConfig;
 import dev.cascade.random.DurationDistribution;
 import dev.cascade.scenario.ModelCatalog;
+import dev.cascade.scenario.config.Preset;
 import dev.cascade.scenario.config.RecordShape;
 import dev.cascade.scenario.config.RecordShape.RecordKey;
 import dev.cascade.scenario.config.Scalars;
+import dev.cascade.scenario.config.Stack;
+import dev.cascade.scenario.config.Stacks;
 import dev.cascade.scenario.config.Tree;
 import dev.cascade.scenario.config.Tree.Mapping;
 import dev.cascade.scenario.config.Tree.Scalar;
@@ -22,9 +25,11 @@ import java.math.BigDecimal;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Generates JSON Schemas from the same {@link RecordShape} that the reader uses; records become
@@ -129,12 +134,48 @@ final class TypeSchemas {
     if (!required.isEmpty()) {
       object.set("required", required);
     }
+    if (shape.role() != null) {
+      relaxForPresets(object, shape);
+    }
     for (RecordKey key : shape.keys()) {
       if (key.type().hasRawClass(WorkloadConfig.class)) {
         byWorkload(object, key.name());
       }
     }
     return object.put("additionalProperties", false);
+  }
+
+  /** Offers the presets, and requires keys that some preset gives only where none is named. */
+  private void relaxForPresets(ObjectNode object, RecordShape shape) {
+    List<Stack> stacks = Stacks.BUNDLED.of(Objects.requireNonNull(shape.role()));
+    ObjectNode properties = object.withObjectProperty("properties");
+    properties
+        .withObjectProperty(Preset.KEY)
+        .set(
+            "examples",
+            texts(
+                Stream.concat(shape.ownPresets().stream(), stacks.stream().map(Stack::name))
+                    .toList()));
+    ArrayNode always = JSON.arrayNode();
+    ObjectNode without = JSON.objectNode();
+    for (RecordKey key : shape.keys()) {
+      boolean isGiven = stacks.stream().anyMatch(stack -> stack.values().get(key.name()) != null);
+      if (key.required()) {
+        (isGiven ? without.withArray("required") : always).add(key.name());
+      }
+      Class<?> inner = key.type().getRawClass();
+      if (isGiven
+          && RecordShape.isMapping(inner)
+          && RecordShape.of(inner).keys().stream().anyMatch(RecordKey::required)) {
+        without.withObjectProperty("properties").set(key.name(), orReference(of(key.type())));
+        ObjectNode partial = object(RecordShape.of(inner)).without("required");
+        properties.withObjectProperty(key.name()).setAll(orReference(partial));
+      }
+    }
+    object.set("required", always);
+    if (!without.isEmpty()) {
+      object.<ObjectNode>set("if", requiring(Preset.KEY)).set("else", without);
+    }
   }
 
   /** Types a key by the workload that the key beside it names. */

@@ -10,16 +10,31 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Halves and doubles the guessed values on a mechanism's path, to see which it depends on. */
+/**
+ * Tries the alternatives of the guessed values on a mechanism's path, to see which it depends on.
+ */
 final class GuessCheck {
   /** The guesses that are varied for one finding. */
   private static final int MAX_GUESSES = 5;
 
   /** Keys that decide capacity and patience, the likeliest to matter first. */
   private static final List<String> KEYS =
-      List.of("replicas", "threads", "cores", "rate", "timeout", "cpu", "queue", "maxConnections");
+      List.of(
+          "replicas",
+          "preset",
+          "workers",
+          "threads",
+          "cores",
+          "rate",
+          "timeout",
+          "cpu",
+          "queue",
+          "maxConnections",
+          "exitOnBrokenConnection",
+          "startTime");
 
   final List<GuessedValue> decisive = new ArrayList<>();
   final List<GuessedValue> untested = new ArrayList<>();
@@ -64,7 +79,10 @@ final class GuessCheck {
         try {
           trials.add(
               new Lab.Trial(
-                  subject.with(YamlWriter.inFlow(guess.path()) + ": " + value),
+                  subject.with(
+                      guess.paths().stream()
+                          .map(path -> YamlWriter.inFlow(path) + ": " + value)
+                          .collect(Collectors.joining("\n"))),
                   spot.smallest().disturbance(),
                   lab.seed));
         } catch (ScenarioException unfit) {

@@ -87,7 +87,7 @@ final class Headroom {
         .anyMatch(
             guess ->
                 guess.note().startsWith(Section.CONFIGURATION.key + "." + GuessedValue.PREFIX)
-                    && guess.path().matches(".*\\.(threads|cpu|rate)"));
+                    && guess.path().matches(".*\\.(preset|threads|cpu|rate)"));
   }
 
   private boolean scales() {

@@ -4,6 +4,8 @@ import dev.cascade.node.Quantity;
 import dev.cascade.random.DurationText;
 import dev.cascade.scenario.GuessedValue;
 import dev.cascade.scenario.Section;
+import dev.cascade.scenario.config.Preset;
+import dev.cascade.scenario.config.PresetLookup;
 import dev.cascade.scenario.config.Problems;
 import dev.cascade.scenario.config.RecordShape;
 import dev.cascade.scenario.config.RecordShape.RecordKey;
@@ -30,22 +32,29 @@ final class Setting {
   final String path;
 
   private final Mapping configuration;
+  private final PresetLookup presets;
   private final @Nullable Class<?> type;
   private final @Nullable Class<?> itemType;
   private final @Nullable Tree value;
   private final boolean isGiven;
   private final boolean isGuess;
 
+  /** The values that a preset gives its keys: its own preset, or that of a mapping around it. */
+  private final @Nullable Tree usual;
+
   /** The path before its keys: that of the configuration, if it refers to a shared value there. */
   private final String inside;
 
   private Setting(
       Mapping configuration,
+      PresetLookup presets,
       String path,
       @Nullable Tree given,
+      @Nullable Tree ofPreset,
       @Nullable Class<?> type,
       @Nullable RecordKey key) {
     this.configuration = configuration;
+    this.presets = presets;
     this.path = path;
     this.type = type;
     this.itemType =
@@ -62,6 +71,10 @@ final class Setting {
       tree = configuration.get(name);
     }
     this.inside = place;
+    Preset preset = type != null && tree instanceof Mapping keys ? presets.of(keys, type) : null;
+    this.usual = preset == null ? ofPreset : preset.values();
+    isDeclaredGuess |= tree == null && ofPreset != null; // code may override a stack's default
+    tree = tree == null ? ofPreset : tree;
     this.isGiven = tree != null && !(tree instanceof Scalar scalar && scalar.isNull());
     this.isGuess = isDeclaredGuess || (!isGiven && key != null && key.guess() != null);
     this.value =
@@ -74,7 +87,8 @@ final class Setting {
         document.get(Section.CONFIGURATION) instanceof Mapping values
             ? values
             : Tree.emptyMapping(document.root().location());
-    return new Setting(configuration, path, item, type, null);
+    PresetLookup presets = new PresetLookup(configuration, document.get(Section.STACKS));
+    return new Setting(configuration, presets, path, item, null, type, null);
   }
 
   /** The setting under a key; one that is not accepted if its record has no such key. */
@@ -88,15 +102,17 @@ final class Setting {
                 .orElse(null);
     return new Setting(
         configuration,
+        presets,
         inside + "." + name,
         key == null ? null : raw(name),
+        key != null && isGiven && usual instanceof Mapping values ? values.get(name) : null,
         key == null ? null : key.type().getRawClass(),
         key);
   }
 
   /** The setting under a key whose record depends on a model. */
   Setting get(String name, String itsPath, Class<?> itsType) {
-    return new Setting(configuration, itsPath, raw(name), itsType, null);
+    return new Setting(configuration, presets, itsPath, raw(name), null, itsType, null);
   }
 
   private @Nullable Tree raw(String name) {
@@ -118,8 +134,10 @@ final class Setting {
       items.add(
           new Setting(
               configuration,
+              presets,
               inside + "." + (isUnique ? label : String.valueOf(i)),
               list.items().get(i),
+              null,
               itemType,
               null));
     }
@@ -130,6 +148,7 @@ final class Setting {
     return type != null;
   }
 
+  /** Whether the file or a preset gives it. */
   boolean isGiven() {
     return isGiven;
   }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param path the changed setting
  * @param before its value
- * @param change half, double or other
+ * @param change half or double; other, other-2 and so on for the alternatives that the value names
  * @param after its new value
  * @param note the basis of the guessed value
  * @param problem why the changed scenario is invalid; null if it is valid

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The effects of halving and doubling some values of a scenario, one at a time.
+ * The effects of trying the alternatives of some values of a scenario, one at a time.
  *
  * @param effects those that change a verdict first, then by their largest change
  * @param runs the number of runs that ended
@@ -44,7 +44,9 @@ public record Sensitivity(List<Effect> effects, int runs, int planned) {
           .forEach(
               (word, value) -> {
                 try {
-                  variants.add(Variant.with(base, List.of(guess.path() + "=" + value)));
+                  variants.add(
+                      Variant.with(
+                          base, guess.paths().stream().map(path -> path + "=" + value).toList()));
                   changes.add(new Change(guess, word, value));
                 } catch (ScenarioException invalid) {
                   effects.add(impossible(new Change(guess, word, value), invalid));

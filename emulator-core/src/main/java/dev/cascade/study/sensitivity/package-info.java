@@ -1,4 +1,4 @@
-/** Halves and doubles guessed values, and finds those that change a result. */
+/** Tries the alternatives of guessed values, and finds those that change a result. */
 @NullMarked
 package dev.cascade.study.sensitivity;
 

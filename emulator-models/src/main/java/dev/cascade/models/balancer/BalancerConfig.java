@@ -11,6 +11,7 @@ import dev.cascade.models.http.RateLimit;
 import dev.cascade.node.Durations;
 import dev.cascade.node.EphemeralPorts;
 import dev.cascade.node.Guess;
+import dev.cascade.node.Presets;
 import dev.cascade.node.Ratio;
 import dev.cascade.node.Router;
 import dev.cascade.node.Timeout;
@@ -28,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * own host. A component named {@code given…} is null if its key was omitted; the method with the
  * key's name then returns the preset's value.
  */
+@Presets(Presets.Role.PROXY)
 @RecordBuilder
 public record BalancerConfig(
     @JsonPropertyDescription(

@@ -14,6 +14,7 @@ import dev.cascade.models.http.Headers;
 import dev.cascade.models.http.Retries;
 import dev.cascade.node.Demand;
 import dev.cascade.node.Facility;
+import dev.cascade.node.Presets;
 import dev.cascade.node.Ratio;
 import dev.cascade.node.Reference;
 import dev.cascade.node.SameAs;
@@ -32,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  * A server's call to another entry of the topology. Each has a client of its own in each server
  * process: connections, breaker and retry budget are not shared with other calls.
  */
+@Presets(Presets.Role.CLIENT)
 @RecordBuilder
 public record Call(
     @JsonPropertyDescription(

@@ -15,6 +15,7 @@ import dev.cascade.models.workload.OnPoison;
 import dev.cascade.node.Durations;
 import dev.cascade.node.Guess;
 import dev.cascade.node.MemoryUse;
+import dev.cascade.node.Presets;
 import dev.cascade.node.QueueSpec;
 import dev.cascade.node.Resources;
 import dev.cascade.node.Surroundings;
@@ -25,6 +26,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Workers that do the jobs of a queue, one program on each host or in each pod. */
+@Presets(Presets.Role.WORKER)
 @RecordBuilder
 public record WorkerConfig(
     @JsonPropertyDescription("Name of the work queue from which the workers receive messages.")

@@ -13,6 +13,7 @@ import dev.cascade.node.EphemeralPorts;
 import dev.cascade.node.Facility;
 import dev.cascade.node.MemoryUse;
 import dev.cascade.node.PathPattern;
+import dev.cascade.node.Presets;
 import dev.cascade.node.QueueSpec;
 import dev.cascade.node.Reference;
 import dev.cascade.node.Utilization;
@@ -27,6 +28,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One server program, wherever it runs: on a host of its own, or in a pod. */
+@Presets(Presets.Role.SERVER)
 @RecordBuilder
 public record ServerConfig(
     @JsonPropertyDescription(

@@ -24,6 +24,7 @@ import dev.cascade.scenario.config.ModelNames;
 import dev.cascade.scenario.config.Problems;
 import dev.cascade.scenario.config.RecordBinder;
 import dev.cascade.scenario.config.RecordWriter;
+import dev.cascade.scenario.config.Stacks;
 import dev.cascade.scenario.graph.SystemGraph;
 import java.util.ArrayList;
 import java.util.List;
@@ -145,7 +146,7 @@ class PodWorkloadScenarioTest {
     models.add(new GatewayModel());
 
     assertThat(
-            new RecordBinder(problems, () -> new ModelNames(models))
+            new RecordBinder(problems, () -> new ModelNames(models), Stacks.BUNDLED)
                 .bind(RecordWriter.write(cluster), ClusterConfig.class))
         .as(() -> problems.all().toString())
         .contains(cluster);

@@ -1,0 +1,96 @@
+package dev.cascade.scenario.config;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import dev.cascade.node.Presets;
+import dev.cascade.scenario.config.Tree.Mapping;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** A row of the table of stacks: what a real server, client, worker or proxy does by default. */
+public record Stack(
+    @JsonPropertyDescription("Name by which the key preset refers to the stack.") String name,
+    @JsonPropertyDescription(
+            "Earlier stack from which this one takes all keys that it omits, except recognise and switches.")
+        @Nullable String like,
+    @JsonPropertyDescription("Part of a system that the stack is.") Presets.Role role,
+    @JsonPropertyDescription("Kind of target that a client talks to: http, grpc, sql or redis.")
+        @Nullable String speaks,
+    @JsonPropertyDescription("Name of the product, in a few words.") String title,
+    @JsonPropertyDescription("Version whose defaults these are.") String version,
+    @JsonPropertyDescription("Repository and files, or page, where the defaults stand.")
+        String source,
+    @JsonPropertyDescription(
+            "Settings of the server, call, worker or balancer. A value may be {sameAs: KEY}, or {value: 30s, atMost: KEY}.")
+        Tree settings,
+    @JsonPropertyDescription("Basis of each setting that the source does not state, by its key.")
+        Map<String, String> guesses,
+    @JsonPropertyDescription(
+            "Other values that real systems have, by the setting's key; sensitivity and audit try them.")
+        Map<String, List<String>> alternatives,
+    @JsonPropertyDescription(
+            "Stack that applies instead if a file gives this key another value, as gunicorn changes its kind of worker with more threads.")
+        Map<String, String> switches,
+    @JsonPropertyDescription(
+            "Usual client of a server or worker for each kind of target, which import assumes without other evidence.")
+        Map<String, String> clients,
+    @JsonProperty(defaultValue = "{}")
+        @JsonPropertyDescription("Evidence by which import recognises the stack.")
+        Evidence recognise,
+    @JsonPropertyDescription("Places where users override the settings, which import reads.")
+        List<Place> overrides) {
+
+  /** Signs of a stack. In each, {@code *} stands for any text. */
+  public record Evidence(
+      @JsonPropertyDescription("Words that a command has, all of them: gunicorn, or rails server.")
+          List<String> commands,
+      @JsonPropertyDescription("Images, without their registry: php:*fpm*.") List<String> images,
+      @JsonPropertyDescription("Names of instrumentation scopes in traces.") List<String> scopes,
+      @JsonPropertyDescription("Names of environment variables.") List<String> variables,
+      @JsonPropertyDescription("Paths of probes.") List<String> probes,
+      @JsonPropertyDescription("Runtimes or languages that traces name.") List<String> runtimes,
+      @JsonPropertyDescription("Classes of an Ingress.") List<String> classes) {}
+
+  /** The names under which users set one key. */
+  public record Place(
+      @JsonPropertyDescription("Key of the setting, with dots: connectionPool.maxConnections.")
+          String key,
+      @JsonPropertyDescription("Flags of the command.") List<String> flags,
+      @JsonPropertyDescription("Environment variables; the first that is set counts.")
+          List<String> variables,
+      @JsonPropertyDescription("Keys in mounted configuration files, with dots.")
+          List<String> properties,
+      @JsonPropertyDescription("Annotations of an Ingress.") List<String> annotations,
+      @JsonPropertyDescription("Parameters of a connection string or URL.") List<String> parameters,
+      @JsonPropertyDescription("Unit of a duration that is written as a bare number: s or ms.")
+          @Nullable String unit) {}
+
+  public Stack {
+    if (!name.matches("[a-z0-9]+([.-][a-z0-9]+)*")) {
+      throw new IllegalArgumentException(
+          "The name (%s) of a stack may hold only a to z, digits and, inside, - and dots."
+              .formatted(name));
+    }
+    if (!(settings instanceof Mapping values)) {
+      throw new IllegalArgumentException("The settings must be a mapping. Maybe {threads: 8}?");
+    }
+    if (speaks != null && role != Presets.Role.CLIENT) {
+      throw new IllegalArgumentException(
+          "The speaks (%s) applies only to a client. Maybe leave it out?".formatted(speaks));
+    }
+    for (String key : Stream.of(guesses, alternatives).flatMap(m -> m.keySet().stream()).toList()) {
+      if (values.at(key) == null) {
+        throw new IllegalArgumentException(
+            "The guesses or alternatives name a key (%s) that the settings lack. Maybe add it there?"
+                .formatted(key));
+      }
+    }
+  }
+
+  /** The settings, which are a mapping. */
+  public Mapping values() {
+    return (Mapping) settings;
+  }
+}

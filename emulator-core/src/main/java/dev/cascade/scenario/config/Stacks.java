@@ -1,0 +1,147 @@
+package dev.cascade.scenario.config;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.cascade.node.Presets;
+import dev.cascade.node.Suggestion;
+import dev.cascade.scenario.ScenarioSource;
+import dev.cascade.scenario.config.Tree.Kind;
+import dev.cascade.scenario.config.Tree.Mapping;
+import dev.cascade.scenario.config.Tree.Scalar;
+import dev.cascade.scenario.config.Tree.Sequence;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The table of stacks: the rows that come with the models, and those that a user adds. */
+public final class Stacks {
+  /** The key under which a scenario has its own rows, or the name of their file. */
+  public static final String KEY = "stacks";
+
+  /** The table without rows of a user. It is read when the first row is asked for. */
+  public static final Stacks BUNDLED = new Stacks(null);
+
+  private static final String RESOURCE = "META-INF/cascade/stacks.yaml";
+  private static final List<String> NOT_INHERITED = List.of("name", "recognise", "switches");
+
+  private final @Nullable Map<String, Row> own;
+
+  /** A stack, and its text with all that it inherits. */
+  private record Row(Stack stack, Mapping text) {}
+
+  private static final class Bundled {
+    static final Map<String, Row> ROWS = read();
+
+    private static Map<String, Row> read() {
+      Map<String, Row> rows = new LinkedHashMap<>();
+      try (InputStream file = Stacks.class.getClassLoader().getResourceAsStream(RESOURCE)) {
+        if (file != null) {
+          Problems problems = new Problems();
+          String text = new String(file.readAllBytes(), UTF_8);
+          add(rows, YamlParser.parse(new ScenarioSource(RESOURCE, text), problems), problems);
+          problems.throwIfAny();
+        }
+      } catch (IOException unreadable) {
+        throw new UncheckedIOException(unreadable);
+      }
+      return rows;
+    }
+  }
+
+  private Stacks(@Nullable Map<String, Row> own) {
+    this.own = own;
+  }
+
+  /**
+   * The bundled table with a user's rows, which replace bundled ones of the same name.
+   *
+   * @param list null if there are none
+   */
+  public static Stacks with(@Nullable Tree list, Problems problems) {
+    if (list == null || (list instanceof Scalar scalar && (scalar.isNull() || scalar.isBroken()))) {
+      return BUNDLED;
+    }
+    Map<String, Row> rows = new LinkedHashMap<>(Bundled.ROWS);
+    add(rows, list, problems);
+    return new Stacks(rows);
+  }
+
+  /**
+   * Replaces the name of a file of stacks with its rows. They become part of the scenario and its
+   * run folder, so a replay does not need the file.
+   *
+   * @param spec a scenario's spec, or a values file
+   */
+  public static Mapping inlined(Mapping spec, ScenarioSource source, Problems problems) {
+    String name = spec.text(KEY);
+    Path directory = source.directory();
+    if (name == null || directory == null) {
+      return spec;
+    }
+    Tree rows = null;
+    try {
+      String text = ScenarioSource.file(SiblingFile.of(name, directory)).text();
+      String shown = Path.of(source.name()).resolveSibling(name).toString();
+      rows = YamlParser.parse(new ScenarioSource(shown, text, directory), problems);
+    } catch (IOException | IllegalArgumentException unusable) {
+      problems.error(spec.valueLocation(KEY), String.valueOf(unusable.getMessage()));
+    }
+    return spec.with(
+        KEY,
+        spec.keyLocation(KEY),
+        rows == null ? Scalar.of(spec.valueLocation(KEY), "", Kind.BROKEN) : rows);
+  }
+
+  private static void add(Map<String, Row> rows, @Nullable Tree list, Problems problems) {
+    if (list instanceof Sequence sequence) {
+      sequence.items().forEach(item -> row(rows, item, problems));
+    } else if (list != null) {
+      problems.error(list.location(), list.mismatch("a list of stacks"));
+    }
+  }
+
+  private static void row(Map<String, Row> rows, Tree item, Problems problems) {
+    if (!(item instanceof Mapping written)) {
+      problems.error(item.location(), item.mismatch("a mapping"));
+      return;
+    }
+    String like = written.text("like");
+    Row parent = like == null ? null : rows.get(like);
+    if (like != null && parent == null) {
+      problems.error(
+          written.valueLocation("like"),
+          "There is no stack (%s) before this one.%s"
+              .formatted(like, Suggestion.maybe(like, rows.keySet())));
+      return;
+    }
+    Mapping text = parent == null ? written : written.over(parent.text().without(NOT_INHERITED));
+    new RecordBinder(problems)
+        .bind(text, Stack.class)
+        .ifPresent(stack -> rows.put(stack.name(), new Row(stack, text)));
+  }
+
+  private Map<String, Row> rows() {
+    return own == null ? Bundled.ROWS : own;
+  }
+
+  /** All stacks, in the order of the table. */
+  public List<Stack> all() {
+    return rows().values().stream().map(Row::stack).toList();
+  }
+
+  /** The stacks of a role, in the order of the table. */
+  public List<Stack> of(Presets.Role role) {
+    return all().stream().filter(stack -> stack.role() == role).toList();
+  }
+
+  /** Finds a stack by its name. */
+  public Optional<Stack> find(String name) {
+    return Optional.ofNullable(rows().get(name)).map(Row::stack);
+  }
+}

@@ -1,0 +1,844 @@
+# The table of stacks: docs/stacks.md describes its keys. 100000 stands for "no limit", and 3650d for "for ever".
+
+# ---- servers
+
+- name: tomcat
+  role: server
+  title: Tomcat, as Spring Boot embeds it
+  version: "10.1"
+  source: apache/tomcat, AbstractEndpoint.java and http11/Constants.java; spring-projects/spring-boot, TomcatServerProperties.java
+  settings:
+    threads: 200
+    queue: {capacity: 8092} # maxConnections, less the threads, and acceptCount
+    keepAliveTimeout: 60s
+    startTime: 15s
+    warmUp: {duration: 30s, slowdown: 3}
+  guesses: {startTime: a small Spring application on one core, warmUp: the JIT compiler's first minute}
+  alternatives: {threads: [20], queue.capacity: [100], startTime: [3s, 60s]}
+  clients: {http: java-http-client, grpc: grpc-client, sql: hikaricp, redis: lettuce}
+  recognise:
+    images: ["tomcat:*", tomcat]
+    scopes: ["io.opentelemetry.tomcat-*", "io.opentelemetry.spring-webmvc-*"]
+    variables: ["SERVER_TOMCAT_*", "SPRING_*"]
+    probes: ["/actuator/*"]
+    runtimes: [java, "OpenJDK*"]
+  overrides:
+    - {key: threads, variables: [SERVER_TOMCAT_THREADS_MAX], properties: [server.tomcat.threads.max, server.tomcat.max-threads]}
+    - {key: queue.capacity, properties: [server.tomcat.threads.max-queue-capacity]}
+    - {key: keepAliveTimeout, properties: [server.tomcat.keep-alive-timeout], unit: ms}
+
+- name: netty
+  role: server
+  title: Reactor Netty, as Spring WebFlux uses it
+  version: "1.4"
+  source: reactor/reactor-netty, LoopResources.java and HttpServer.java
+  settings:
+    style: async
+    threads: 4
+    maxInFlight: 100000
+    queue: {capacity: 4096}
+    keepAliveTimeout: 3650d
+    startTime: 15s
+    warmUp: {duration: 30s, slowdown: 3}
+  guesses:
+    threads: one event loop for each core, and at least 4
+    startTime: a small Spring application on one core
+    warmUp: the JIT compiler's first minute
+  alternatives: {maxInFlight: [200], startTime: [3s, 60s]}
+  clients: {http: reactor-netty, grpc: grpc-client, sql: hikaricp, redis: lettuce}
+  recognise:
+    scopes: ["io.opentelemetry.netty-4*", "io.opentelemetry.spring-webflux-*"]
+    variables: ["SPRING_WEBFLUX_*", "SPRING_R2DBC_*", "SPRING_CLOUD_GATEWAY_*"]
+  overrides:
+    - {key: threads, properties: [reactor.netty.ioWorkerCount]}
+
+- name: node
+  role: server
+  title: Node.js
+  version: "20"
+  source: nodejs/node, lib/net.js and lib/_http_server.js
+  settings:
+    style: async
+    threads: 1
+    maxInFlight: 100000
+    queue: {capacity: 511}
+    keepAliveTimeout: 5s
+    startTime: 2s
+  guesses: {startTime: loading a small application's modules}
+  alternatives: {maxInFlight: [200]}
+  clients: {http: undici, grpc: grpc-client, sql: node-postgres, redis: ioredis}
+  recognise:
+    commands: [node, npm, yarn, pnpm, next start]
+    images: ["node:*", node]
+    scopes: ["@opentelemetry/instrumentation-*"]
+    variables: [NODE_ENV, NODE_OPTIONS]
+    runtimes: [nodejs]
+
+- name: gunicorn
+  role: server
+  title: gunicorn with sync workers
+  version: "26.1"
+  source: benoitc/gunicorn, config.py, arbiter.py and workers/sync.py
+  settings:
+    workers: 1
+    threads: 1
+    queue: {capacity: 2048}
+    workerTimeout: 30s
+    idleConnectionHoldsThread: true
+    startTime: 2s
+  guesses: {startTime: importing a small application}
+  alternatives: {workers: [9]} # the manual's 2 x cores + 1
+  switches: {threads: gunicorn-gthread}
+  clients: {http: requests, grpc: grpc-client, sql: django, redis: redis-py}
+  recognise:
+    commands: [gunicorn]
+    scopes: [opentelemetry.instrumentation.django, opentelemetry.instrumentation.flask, opentelemetry.instrumentation.wsgi]
+    variables: [GUNICORN_CMD_ARGS, DJANGO_SETTINGS_MODULE]
+    runtimes: [python, cpython]
+  overrides:
+    - {key: workers, flags: [--workers, -w], variables: [WEB_CONCURRENCY], properties: [workers]}
+    - {key: threads, flags: [--threads], properties: [threads]}
+    - {key: queue.capacity, flags: [--backlog], properties: [backlog]}
+    - {key: workerTimeout, flags: [--timeout, -t], properties: [timeout], unit: s}
+
+- name: gunicorn-gthread
+  role: server
+  title: gunicorn with threads
+  version: "26.1"
+  source: benoitc/gunicorn, config.py and workers/gthread.py
+  settings:
+    workers: 1
+    threads: 1
+    queue: {capacity: 3048} # worker_connections of one worker, and the backlog
+    keepAliveTimeout: 2s
+    startTime: 2s
+  guesses: {startTime: importing a small application}
+  alternatives: {workers: [9]}
+  clients: {http: requests, grpc: grpc-client, sql: django, redis: redis-py}
+  recognise:
+    commands: ["gunicorn *gthread"]
+  overrides:
+    - {key: workers, flags: [--workers, -w], variables: [WEB_CONCURRENCY], properties: [workers]}
+    - {key: threads, flags: [--threads], properties: [threads]}
+    - {key: keepAliveTimeout, flags: [--keep-alive], properties: [keepalive], unit: s}
+
+- name: gunicorn-gevent
+  like: gunicorn-gthread
+  title: gunicorn with green threads
+  source: benoitc/gunicorn, config.py and workers/ggevent.py
+  settings: {style: async, maxInFlight: 1000, queue: {capacity: 2048}}
+  recognise:
+    commands: ["gunicorn *gevent", "gunicorn *eventlet"]
+  overrides:
+    - {key: workers, flags: [--workers, -w], variables: [WEB_CONCURRENCY], properties: [workers]}
+    - {key: maxInFlight, flags: [--worker-connections], properties: [worker_connections]}
+    - {key: keepAliveTimeout, flags: [--keep-alive], properties: [keepalive], unit: s}
+
+- name: uvicorn
+  role: server
+  title: uvicorn with async handlers
+  version: "0.35"
+  source: encode/uvicorn, config.py and protocols/http/h11_impl.py
+  settings:
+    workers: 1
+    style: async
+    threads: 1
+    maxInFlight: 100000
+    queue: {capacity: 2048}
+    keepAliveTimeout: 5s
+    startTime: 2s
+  guesses: {startTime: importing a small application}
+  alternatives: {maxInFlight: [40]} # handlers that are plain functions share 40 threads
+  clients: {http: httpx, grpc: grpc-client, sql: sqlalchemy, redis: redis-py}
+  recognise:
+    commands: [uvicorn, "gunicorn *UvicornWorker", fastapi run]
+    scopes: [opentelemetry.instrumentation.fastapi, opentelemetry.instrumentation.starlette, opentelemetry.instrumentation.asgi]
+    variables: ["UVICORN_*"]
+  overrides:
+    - {key: workers, flags: [--workers, -w], variables: [UVICORN_WORKERS, WEB_CONCURRENCY]}
+    - {key: queue.capacity, flags: [--backlog], variables: [UVICORN_BACKLOG]}
+    - {key: keepAliveTimeout, flags: [--timeout-keep-alive], variables: [UVICORN_TIMEOUT_KEEP_ALIVE], unit: s}
+
+- name: uvicorn-threads
+  role: server
+  title: uvicorn with FastAPI's plain def handlers
+  version: "0.35"
+  source: encode/uvicorn, config.py; agronholm/anyio 4.14, _backends/_asyncio.py
+  settings:
+    workers: 1
+    threads: 40
+    queue: {capacity: 100000}
+    keepAliveTimeout: 5s
+    startTime: 2s
+  guesses: {startTime: importing a small application}
+  alternatives: {threads: [1000]}
+  clients: {http: requests, grpc: grpc-client, sql: sqlalchemy, redis: redis-py}
+
+- name: uwsgi
+  role: server
+  title: uWSGI
+  version: "2.0.30"
+  source: unbit/uwsgi, core/init.c and core/uwsgi.c
+  settings:
+    workers: 1
+    threads: 1
+    queue: {capacity: 100}
+    startTime: 2s
+  guesses: {startTime: importing a small application}
+  alternatives: {workers: [8]}
+  clients: {http: requests, grpc: grpc-client, sql: django, redis: redis-py}
+  recognise:
+    commands: [uwsgi]
+    variables: ["UWSGI_*"]
+  overrides:
+    - {key: workers, flags: [--processes, --workers, -p], variables: [UWSGI_PROCESSES, UWSGI_WORKERS], properties: [uwsgi.processes, uwsgi.workers]}
+    - {key: threads, flags: [--threads], variables: [UWSGI_THREADS], properties: [uwsgi.threads]}
+    - {key: queue.capacity, flags: [--listen, -l], variables: [UWSGI_LISTEN], properties: [uwsgi.listen]}
+    - {key: workerTimeout, flags: [--harakiri, -t], variables: [UWSGI_HARAKIRI], properties: [uwsgi.harakiri], unit: s}
+
+- name: puma
+  role: server
+  title: Puma on MRI
+  version: "8.0"
+  source: puma/puma, configuration.rb and binder.rb
+  settings:
+    workers: 1
+    threads: 5
+    queue: {capacity: 1024}
+    keepAliveTimeout: 65s
+    startTime: 5s
+  guesses: {startTime: booting a small Rails application}
+  alternatives: {threads: [3, 32]} # Rails' template sets 3
+  clients: {http: net-http, grpc: grpc-client, sql: activerecord, redis: redis-rb}
+  recognise:
+    commands: [puma, rails server, rails s]
+    scopes: ["OpenTelemetry::Instrumentation::Rack"]
+    variables: [RAILS_ENV, RACK_ENV, RAILS_MAX_THREADS, "PUMA_*"]
+    runtimes: [ruby]
+  overrides:
+    - {key: workers, flags: [--workers, -w], variables: [WEB_CONCURRENCY]}
+    - {key: threads, flags: [--threads, -t], variables: [RAILS_MAX_THREADS, PUMA_MAX_THREADS, MAX_THREADS]}
+    - {key: keepAliveTimeout, variables: [PUMA_PERSISTENT_TIMEOUT], unit: s}
+
+- name: php-fpm
+  role: server
+  title: PHP-FPM of the official image
+  version: "8.4"
+  source: php/php-src, sapi/fpm/www.conf.in; docker-library/php, fpm/Dockerfile
+  settings:
+    workers: 5
+    threads: 1
+    queue: {capacity: 4096} # the kernel's somaxconn
+  alternatives: {workers: [50]}
+  clients: {http: guzzle, sql: pdo, redis: phpredis}
+  recognise:
+    commands: ["php-fpm*"]
+    images: ["*:*fpm*"]
+    scopes: ["io.opentelemetry.contrib.php.*"]
+    runtimes: [php, fpm-fcgi]
+  overrides:
+    - {key: workers, variables: [PHP_FPM_MAX_CHILDREN, PHP_FPM_PM_MAX_CHILDREN], properties: ["*.pm.max_children"]}
+    - {key: queue.capacity, properties: ["*.listen.backlog"]}
+    - {key: workerTimeout, properties: ["*.request_terminate_timeout"], unit: s}
+
+- name: go
+  role: server
+  title: Go's net/http
+  version: "1.19"
+  source: golang/go, net/http/server.go and net/sock_linux.go
+  settings:
+    style: async
+    threads: 64 # so that only the cores limit its CPU
+    maxInFlight: 100000
+    queue: {capacity: 4096}
+    keepAliveTimeout: 3650d
+  alternatives: {maxInFlight: [200]}
+  clients: {http: go-http, grpc: grpc-client, sql: database-sql, redis: go-redis}
+  recognise:
+    commands: [go run]
+    images: ["golang:*"]
+    scopes: ["go.opentelemetry.io/contrib/instrumentation/*"]
+    variables: [GOMAXPROCS, GOMEMLIMIT, GIN_MODE]
+    runtimes: [go]
+
+- name: kestrel
+  like: go
+  title: Kestrel of ASP.NET Core
+  version: "8"
+  source: dotnet/aspnetcore, KestrelServerLimits.cs and SocketTransportOptions.cs
+  settings: {queue: {capacity: 512}, keepAliveTimeout: 130s, startTime: 3s}
+  guesses: {startTime: a small application on one core}
+  clients: {http: dotnet-http, sql: npgsql, redis: stackexchange-redis}
+  recognise:
+    commands: [dotnet]
+    scopes: ["Microsoft.AspNetCore*", OpenTelemetry.Instrumentation.AspNetCore]
+    variables: ["ASPNETCORE_*", "ConnectionStrings__*"]
+    runtimes: [dotnet, .NET]
+
+- name: grpc
+  like: go
+  title: gRPC server of Go or Java
+  version: "1.85"
+  source: grpc/grpc-go, server.go; grpc/grpc-java, NettyServerBuilder.java
+  settings: {deadlines: true}
+  alternatives: {maxInFlight: [100]} # Python's server has a thread pool
+  clients: {http: go-http, sql: database-sql, redis: go-redis}
+  recognise:
+    scopes: ["io.opentelemetry.grpc-*", "*/otelgrpc"]
+    probes: [/grpc.health.v1.Health/Check]
+
+# ---- HTTP and gRPC clients
+
+- name: java-http-client
+  role: client
+  speaks: http
+  title: The JDK's HttpClient
+  version: "25"
+  source: openjdk/jdk, java.net.http/module-info.java and HttpRequest.java
+  settings:
+    timeout: none
+    connectionPool: {name: {sameAs: target}, maxConnections: 100000, idleTimeout: 30s}
+  alternatives: {timeout: [2s]}
+  recognise:
+    scopes: [io.opentelemetry.java-http-client]
+  overrides:
+    - {key: timeout, properties: [spring.http.clients.read-timeout, spring.http.client.read-timeout], unit: ms}
+    - {key: connectTimeout, properties: [spring.http.clients.connect-timeout, spring.http.client.connect-timeout], unit: ms}
+
+- name: http-url-connection
+  like: java-http-client
+  title: The JDK's HttpURLConnection
+  source: openjdk/jdk, URLConnection.java and sun/net/www/http/KeepAliveCache.java
+  settings: {connectionPool: {idleTimeout: 5s, maxIdle: {value: 5, atMost: connectionPool.maxConnections}}}
+  recognise:
+    scopes: [io.opentelemetry.http-url-connection]
+
+- name: apache-httpclient
+  like: java-http-client
+  title: Apache HttpClient
+  version: "5"
+  source: apache/httpcomponents-client, PoolingHttpClientConnectionManager.java, RequestConfig.java and DefaultHttpRequestRetryStrategy.java
+  settings:
+    timeout: 3m
+    connectionPool: {maxConnections: 5, maxPendingRequests: 100000, idleTimeout: 3m}
+    retries: {max: 1, retryOn: [disconnect]}
+  alternatives: {timeout: [2s], connectionPool.maxConnections: [200]}
+  recognise:
+    scopes: ["io.opentelemetry.apache-httpclient-*"]
+
+- name: okhttp
+  like: java-http-client
+  title: OkHttp, with blocking calls
+  version: "5.4"
+  source: square/okhttp, OkHttpClient.kt and ConnectionPool.kt
+  settings:
+    timeout: 10s
+    connectionPool: {idleTimeout: 5m, maxIdle: {value: 5, atMost: connectionPool.maxConnections}}
+  alternatives: {timeout: [2s, none]}
+  recognise:
+    scopes: ["io.opentelemetry.okhttp-*"]
+
+- name: feign
+  like: apache-httpclient
+  title: Spring Cloud OpenFeign on Apache HttpClient
+  version: "5.0"
+  source: spring-cloud/spring-cloud-openfeign, FeignHttpClientProperties.java; OpenFeign/feign, Request.java
+  settings: {timeout: 60s, connectTimeout: {value: 10s, atMost: timeout}, connectionPool: {maxConnections: 50}}
+  alternatives: {timeout: [2s], connectionPool.maxConnections: [5]}
+  recognise:
+    variables: ["SPRING_CLOUD_OPENFEIGN_*"]
+  overrides:
+    - {key: timeout, properties: [spring.cloud.openfeign.client.config.default.read-timeout], unit: ms}
+    - {key: connectionPool.maxConnections, properties: [spring.cloud.openfeign.httpclient.max-connections-per-route]}
+
+- name: reactor-netty
+  like: java-http-client
+  title: Reactor Netty, as Spring's WebClient uses it
+  version: "1.4"
+  source: reactor/reactor-netty, ConnectionProvider.java and TcpResources.java
+  settings:
+    connectTimeout: {value: 30s, atMost: timeout}
+    connectionPool: {maxConnections: 500, maxPendingRequests: 1000, pendingTimeout: {value: 45s, atMost: timeout}, idleTimeout: 3650d}
+    retries: {max: 1, retryOn: [disconnect]}
+  alternatives: {timeout: [2s], connectionPool.maxConnections: [16]}
+  recognise:
+    scopes: ["io.opentelemetry.reactor-netty-*", "io.opentelemetry.netty-4*"]
+  overrides:
+    - {key: connectionPool.maxConnections, properties: [reactor.netty.pool.maxConnections]}
+    - {key: connectionPool.pendingTimeout, properties: [reactor.netty.pool.acquireTimeout], unit: ms}
+
+- name: undici
+  role: client
+  speaks: http
+  title: undici, which is fetch in Node.js
+  version: "8.10"
+  source: nodejs/undici, lib/dispatcher/client.js and lib/core/connect.js
+  settings:
+    timeout: 300s
+    connectTimeout: {value: 10s, atMost: timeout}
+    connectionPool: {name: {sameAs: target}, maxConnections: 100000, idleTimeout: 4s}
+  alternatives: {timeout: [2s]}
+  recognise:
+    scopes: ["@opentelemetry/instrumentation-undici"]
+
+- name: axios
+  role: client
+  speaks: http
+  title: axios on the agent of Node.js
+  version: "1.7"
+  source: axios/axios, lib/defaults/index.js; nodejs/node 20, lib/_http_agent.js
+  settings:
+    timeout: none
+    connectionPool: {name: {sameAs: target}, maxConnections: 100000, idleTimeout: 5s}
+  alternatives: {timeout: [2s]}
+  recognise:
+    scopes: ["@opentelemetry/instrumentation-http"]
+
+- name: requests
+  role: client
+  speaks: http
+  title: Python's requests, without a session
+  version: "2.34"
+  source: psf/requests, api.py and adapters.py
+  settings: {timeout: none}
+  alternatives: {timeout: [2s]}
+  recognise:
+    scopes: [opentelemetry.instrumentation.requests, "opentelemetry.instrumentation.urllib*"]
+
+- name: httpx
+  role: client
+  speaks: http
+  title: httpx
+  version: "0.28"
+  source: encode/httpx, _config.py
+  settings:
+    timeout: 5s
+    connectionPool:
+      name: {sameAs: target}
+      maxConnections: 100
+      maxPendingRequests: 100000
+      maxIdle: {value: 20, atMost: connectionPool.maxConnections}
+      idleTimeout: 5s
+  alternatives: {timeout: [none]}
+  recognise:
+    scopes: [opentelemetry.instrumentation.httpx]
+
+- name: net-http
+  role: client
+  speaks: http
+  title: Ruby's Net::HTTP
+  version: "3.1"
+  source: ruby/net-http, lib/net/http.rb
+  settings:
+    timeout: 60s
+    totalTimeout: 120s
+    retries: {max: 1, retryOn: [timeout, disconnect]} # max_retries, for idempotent requests
+  alternatives: {timeout: [2s]}
+  recognise:
+    scopes: ["OpenTelemetry::Instrumentation::Net::HTTP", "OpenTelemetry::Instrumentation::Faraday"]
+
+- name: guzzle
+  like: requests
+  title: PHP's Guzzle
+  version: "7"
+  source: guzzle/guzzle, src/RequestOptions.php
+  recognise:
+    scopes: [io.opentelemetry.contrib.php.guzzle]
+
+- name: go-http
+  role: client
+  speaks: http
+  title: Go's http.Client
+  version: "1.19"
+  source: golang/go, net/http/client.go and transport.go
+  settings:
+    timeout: none
+    connectTimeout: {value: 30s, atMost: timeout}
+    connectionPool:
+      name: {sameAs: target}
+      maxConnections: 100000
+      maxIdle: {value: 2, atMost: connectionPool.maxConnections}
+      idleTimeout: 90s
+  alternatives: {timeout: [2s]}
+  recognise:
+    scopes: ["*/otelhttp"]
+
+- name: dotnet-http
+  role: client
+  speaks: http
+  title: .NET's HttpClient
+  version: "8"
+  source: dotnet/runtime, HttpClient.cs and HttpHandlerDefaults.cs
+  settings:
+    timeout: 100s
+    connectionPool: {name: {sameAs: target}, maxConnections: 100000, idleTimeout: 60s}
+  alternatives: {timeout: [2s]}
+  recognise:
+    scopes: [System.Net.Http, "OpenTelemetry.Instrumentation.Http*"]
+
+- name: grpc-client
+  role: client
+  speaks: grpc
+  title: gRPC client of Go or Java
+  version: "1.85"
+  source: grpc/grpc-go, dialoptions.go; grpc/grpc-java, ManagedChannelImplBuilder.java
+  settings:
+    timeout: none
+    connectionPool: {name: {sameAs: target}, protocol: grpc, maxConnections: 100000}
+  alternatives: {timeout: [2s]}
+  recognise:
+    scopes: ["io.opentelemetry.grpc-*", opentelemetry.instrumentation.grpc, "@opentelemetry/instrumentation-grpc", "*/otelgrpc"]
+
+- name: aws-sdk-java
+  role: client
+  speaks: http
+  title: AWS SDK for Java
+  version: "2"
+  source: aws/aws-sdk-java-v2, SdkHttpConfigurationOption.java and SdkDefaultRetrySetting.java
+  settings:
+    timeout: 30s
+    totalTimeout: 3650d
+    connectTimeout: {value: 2s, atMost: timeout}
+    connectionPool: {name: {sameAs: target}, maxConnections: 50, maxPendingRequests: 100000, pendingTimeout: {value: 10s, atMost: timeout}}
+    retries: {max: 3, backoff: {base: 100ms, max: 20s}}
+  alternatives: {timeout: [2s]}
+  recognise:
+    scopes: ["io.opentelemetry.aws-sdk-*"]
+
+- name: botocore
+  role: client
+  speaks: http
+  title: botocore, in its legacy mode of retries
+  version: "1.43"
+  source: boto/botocore, endpoint.py and data/_retry.json
+  settings:
+    timeout: 60s
+    totalTimeout: 3650d
+    retries: {max: 4, backoff: {base: 1s, max: 8s}}
+  alternatives: {timeout: [2s]}
+  recognise:
+    scopes: [opentelemetry.instrumentation.botocore]
+
+# ---- SQL clients and pools
+
+- name: hikaricp
+  role: client
+  speaks: sql
+  title: HikariCP
+  version: "6.0"
+  source: brettwooldridge/HikariCP, HikariConfig.java
+  settings:
+    timeout: none
+    connectionPool:
+      name: {sameAs: target}
+      maxConnections: 10
+      minIdle: {sameAs: connectionPool.maxConnections}
+      maxPendingRequests: 100000
+      pendingTimeout: {value: 30s, atMost: timeout}
+      maxConnectionAge: 30m
+  alternatives: {timeout: [2s], connectionPool.maxConnections: [50]}
+  recognise:
+    scopes: [io.opentelemetry.jdbc]
+    variables: ["SPRING_DATASOURCE_*"]
+  overrides:
+    - {key: connectionPool.maxConnections, properties: [spring.datasource.hikari.maximum-pool-size]}
+    - {key: connectionPool.minIdle, properties: [spring.datasource.hikari.minimum-idle]}
+    - {key: connectionPool.pendingTimeout, properties: [spring.datasource.hikari.connection-timeout], unit: ms}
+    - {key: timeout, parameters: [socketTimeout], unit: s}
+
+- name: node-postgres
+  role: client
+  speaks: sql
+  title: node-postgres
+  version: "8.23"
+  source: brianc/node-postgres, pg-pool/index.js and pg/lib/defaults.js
+  settings:
+    timeout: none
+    connectionPool:
+      name: {sameAs: target}
+      maxConnections: 10
+      maxPendingRequests: 100000
+      idleTimeout: 10s
+      exitOnBrokenConnection: true # unless the code listens for the pool's errors
+  alternatives: {timeout: [2s], connectionPool.maxConnections: [50], connectionPool.exitOnBrokenConnection: [false]}
+  recognise:
+    scopes: ["@opentelemetry/instrumentation-pg"]
+
+- name: sqlalchemy
+  role: client
+  speaks: sql
+  title: SQLAlchemy's QueuePool
+  version: "2.0"
+  source: sqlalchemy/sqlalchemy, pool/impl.py
+  settings:
+    timeout: none
+    connectionPool:
+      name: {sameAs: target}
+      maxConnections: 15 # pool_size and max_overflow
+      maxIdle: {value: 5, atMost: connectionPool.maxConnections}
+      maxPendingRequests: 100000
+      pendingTimeout: {value: 30s, atMost: timeout}
+      idleTimeout: 3650d
+  alternatives: {timeout: [2s], connectionPool.maxConnections: [50]}
+  recognise:
+    scopes: [opentelemetry.instrumentation.sqlalchemy]
+    variables: ["SQLALCHEMY_*"]
+
+- name: django
+  role: client
+  speaks: sql
+  title: Django, which connects anew for each request
+  version: "6.1"
+  source: docs.djangoproject.com, ref/databases
+  settings: {timeout: none}
+  alternatives: {timeout: [2s]}
+  recognise:
+    variables: [DJANGO_SETTINGS_MODULE]
+
+- name: pdo
+  like: django
+  title: PHP's PDO, which connects anew for each request
+  version: "8.4"
+  source: php.net, PDO, Connections and Connection management
+  recognise:
+    scopes: [io.opentelemetry.contrib.php.pdo]
+
+- name: activerecord
+  role: client
+  speaks: sql
+  title: ActiveRecord
+  version: "8.2"
+  source: rails/rails, database_configurations/hash_config.rb and postgresql.yml.tt
+  settings:
+    timeout: none
+    connectionPool:
+      name: {sameAs: target}
+      maxConnections: 5
+      maxPendingRequests: 100000
+      pendingTimeout: {value: 5s, atMost: timeout}
+      idleTimeout: 300s
+  alternatives: {timeout: [2s], connectionPool.maxConnections: [50]}
+  recognise:
+    scopes: ["OpenTelemetry::Instrumentation::ActiveRecord", "OpenTelemetry::Instrumentation::PG"]
+    variables: [RAILS_ENV]
+  overrides:
+    - {key: connectionPool.maxConnections, variables: [DB_POOL, RAILS_MAX_THREADS], properties: [production.pool, production.max_connections], parameters: [pool]}
+    - {key: connectionPool.pendingTimeout, properties: [production.checkout_timeout], parameters: [checkout_timeout], unit: s}
+
+- name: database-sql
+  role: client
+  speaks: sql
+  title: Go's database/sql
+  version: "1.19"
+  source: golang/go, database/sql/sql.go
+  settings:
+    timeout: none
+    connectionPool:
+      name: {sameAs: target}
+      maxConnections: 100000
+      maxPendingRequests: 100000
+      maxIdle: {value: 2, atMost: connectionPool.maxConnections}
+      idleTimeout: 3650d
+  alternatives: {timeout: [2s], connectionPool.maxConnections: [10]}
+  recognise:
+    scopes: ["*/otelsql"]
+
+- name: npgsql
+  role: client
+  speaks: sql
+  title: Npgsql
+  version: "11"
+  source: npgsql/npgsql, NpgsqlConnectionStringBuilder.cs and NpgsqlCommand.cs
+  settings:
+    timeout: 30s
+    connectionPool:
+      name: {sameAs: target}
+      maxConnections: 100
+      maxPendingRequests: 100000
+      pendingTimeout: {value: 15s, atMost: timeout}
+      idleTimeout: 300s
+      maxConnectionAge: 1h
+      cancelOnTimeout: true
+  alternatives: {timeout: [2s], connectionPool.maxConnections: [10]}
+  recognise:
+    scopes: [Npgsql]
+  overrides:
+    - {key: connectionPool.maxConnections, parameters: [Maximum Pool Size, MaxPoolSize]}
+    - {key: connectionPool.pendingTimeout, parameters: [Timeout], unit: s}
+    - {key: timeout, parameters: [Command Timeout, CommandTimeout], unit: s}
+
+# ---- Redis clients
+
+- name: lettuce
+  role: client
+  speaks: redis
+  title: Lettuce
+  version: "7.8"
+  source: redis/lettuce, RedisURI.java, ClientOptions.java and resource/DefaultClientResources.java
+  settings:
+    timeout: 60s
+    connectionPool:
+      name: {sameAs: target}
+      maxConnections: 100000 # one connection carries all commands
+      offlineQueue: {reconnect: {base: 1ms, max: 30s, jitter: none}}
+  alternatives: {timeout: [2s]}
+  recognise:
+    scopes: ["io.opentelemetry.lettuce-*"]
+    variables: ["SPRING_DATA_REDIS_*", "SPRING_REDIS_*"]
+  overrides:
+    - {key: timeout, properties: [spring.data.redis.timeout, spring.redis.timeout], unit: ms}
+
+- name: jedis
+  role: client
+  speaks: redis
+  title: Jedis
+  version: "8.0"
+  source: redis/jedis, Protocol.java; apache/commons-pool, GenericObjectPoolConfig.java
+  settings:
+    timeout: 2s
+    connectionPool: {name: {sameAs: target}, maxConnections: 8, maxPendingRequests: 100000}
+  alternatives: {timeout: [none], connectionPool.maxConnections: [128]}
+  recognise:
+    scopes: ["io.opentelemetry.jedis-*"]
+    variables: ["SPRING_DATA_REDIS_JEDIS_*"]
+  overrides:
+    - {key: timeout, properties: [spring.data.redis.timeout], unit: ms}
+    - {key: connectionPool.maxConnections, properties: [spring.data.redis.jedis.pool.max-active]}
+
+- name: ioredis
+  role: client
+  speaks: redis
+  title: ioredis
+  version: "5.4"
+  source: redis/ioredis, lib/redis/RedisOptions.ts
+  settings:
+    timeout: none
+    connectionPool:
+      name: {sameAs: target}
+      maxConnections: 100000 # one connection carries all commands
+      offlineQueue: {reconnect: {base: 50ms, max: 2s, jitter: none, growth: linear}, maxReconnects: 20}
+  alternatives: {timeout: [2s]}
+  recognise:
+    scopes: ["@opentelemetry/instrumentation-ioredis"]
+
+- name: go-redis
+  role: client
+  speaks: redis
+  title: go-redis
+  version: "9.7"
+  source: redis/go-redis, options.go
+  settings:
+    timeout: 3s
+    connectionPool: {name: {sameAs: target}, maxConnections: 40, maxPendingRequests: 100000}
+    retries: {max: 3, backoff: {base: 8ms, max: 512ms}, retryOn: [reset]}
+  guesses: {connectionPool.maxConnections: 10 for each of 4 cores}
+  alternatives: {timeout: [200ms]}
+  recognise:
+    scopes: ["*/redisotel"]
+  overrides:
+    - {key: connectionPool.maxConnections, parameters: [pool_size]}
+    - {key: timeout, parameters: [read_timeout], unit: s}
+
+- name: redis-py
+  role: client
+  speaks: redis
+  title: redis-py
+  version: "5.0"
+  source: redis/redis-py, client.py and connection.py
+  settings: {timeout: none}
+  alternatives: {timeout: [2s]}
+  recognise:
+    scopes: [opentelemetry.instrumentation.redis]
+  overrides:
+    - {key: timeout, parameters: [socket_timeout], unit: s}
+
+- name: redis-rb
+  role: client
+  speaks: redis
+  title: redis-rb
+  version: "5"
+  source: redis-rb/redis-client, lib/redis_client/config.rb; redis/redis-rb, lib/redis.rb
+  settings: {timeout: 1s, retries: {max: 1, retryOn: [reset]}}
+  alternatives: {timeout: [5s]}
+  recognise:
+    scopes: ["OpenTelemetry::Instrumentation::Redis"]
+
+- name: phpredis
+  role: client
+  speaks: redis
+  title: phpredis
+  version: "6"
+  source: phpredis/phpredis, README.md; php/php-src, default_socket_timeout in php.ini-production
+  settings: {timeout: 60s}
+  alternatives: {timeout: [2s]}
+
+- name: stackexchange-redis
+  role: client
+  speaks: redis
+  title: StackExchange.Redis
+  version: "2.8"
+  source: StackExchange/StackExchange.Redis, docs/Configuration.md
+  settings: {timeout: 5s}
+  alternatives: {timeout: [200ms]}
+  recognise:
+    scopes: [OpenTelemetry.Instrumentation.StackExchangeRedis]
+  overrides:
+    - {key: timeout, parameters: [asyncTimeout, syncTimeout], unit: ms}
+
+# ---- workers
+
+- name: sidekiq
+  role: worker
+  title: Sidekiq
+  version: "8.1"
+  source: sidekiq/sidekiq, config.rb, fetch.rb and job_retry.rb
+  settings:
+    threads: 5
+    acknowledge: early
+  alternatives: {threads: [25]}
+  clients: {http: net-http, grpc: grpc-client, sql: activerecord, redis: redis-rb}
+  recognise:
+    commands: [sidekiq]
+    scopes: ["OpenTelemetry::Instrumentation::Sidekiq"]
+  overrides:
+    - {key: threads, flags: [--concurrency, -c], variables: [RAILS_MAX_THREADS], properties: [concurrency, ":concurrency"]}
+
+- name: celery
+  role: worker
+  title: Celery with its prefork pool
+  version: "5.6"
+  source: celery/celery, app/defaults.py and worker/worker.py
+  settings:
+    threads: 4
+    acknowledge: early
+  guesses: {threads: a process for each of the node's 4 cores}
+  alternatives: {threads: [1, 32]}
+  clients: {http: requests, grpc: grpc-client, sql: django, redis: redis-py}
+  recognise:
+    commands: [celery worker]
+    scopes: [opentelemetry.instrumentation.celery]
+  overrides:
+    - {key: threads, flags: [--concurrency, -c], variables: [CELERY_WORKER_CONCURRENCY]}
+
+# ---- proxies
+
+- name: ingress-nginx
+  role: proxy
+  title: ingress-nginx
+  version: "1.15"
+  source: kubernetes/ingress-nginx, internal/ingress/controller/config/config.go and rootfs/etc/nginx/lua/balancer.lua
+  settings:
+    preset: nginx
+    timeout: 60s
+    connectTimeout: 5s
+    retries: {max: 2, retryOn: [reset]}
+    maxFails: 0 # its balancer in Lua counts none
+    maxConnections: 8192 # of one worker, as a request takes two
+    upstreamIdleTimeout: 60s
+  alternatives: {timeout: [5s]}
+  recognise:
+    classes: [nginx]
+  overrides:
+    - {key: timeout, annotations: [nginx.ingress.kubernetes.io/proxy-read-timeout], unit: s}
+    - {key: connectTimeout, annotations: [nginx.ingress.kubernetes.io/proxy-connect-timeout], unit: s}
+    - {key: retries.within, annotations: [nginx.ingress.kubernetes.io/proxy-next-upstream-timeout], unit: s}
