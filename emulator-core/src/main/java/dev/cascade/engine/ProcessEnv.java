@@ -21,6 +21,7 @@ import dev.cascade.node.ProcessSpec;
 import dev.cascade.node.Purpose;
 import dev.cascade.node.RealClients;
 import dev.cascade.node.ReplyTo;
+import dev.cascade.node.Slowdown;
 import dev.cascade.node.WireMessage;
 import dev.cascade.node.WireRequest;
 import dev.cascade.random.RandomStream;
@@ -97,6 +98,19 @@ final class ProcessEnv<C> implements Env<C>, HostControl, Fleet {
   @Override
   public Duration diskLatency() {
     return Duration.ofNanos(host.diskLatencyNanos());
+  }
+
+  @Override
+  public Slowdown slowdown(WireRequest request) {
+    RequestFaults faults = shard.requestFaults();
+    Bill bill = faults.hasEverSlowed() ? bill(request.replyTo()) : null;
+    return bill == null ? Slowdown.NONE : faults.slowdown(host, self, request, bill);
+  }
+
+  @Override
+  public Slowdown slowdown() {
+    Bill served = shard.bill();
+    return served == null || served.slowdown == null ? Slowdown.NONE : served.slowdown;
   }
 
   @Override

@@ -107,6 +107,14 @@ public interface Model<C> {
   }
 
   /**
+   * Whether its processes apply {@link Env#slowdown(WireRequest)} to their costs. Otherwise a
+   * scenario cannot aim the fault {@code slow} at them.
+   */
+  default boolean takesSlowdown() {
+    return false;
+  }
+
+  /**
    * Whether the entry's hosts talk mainly to each other, as members of a gossip pool do. A fault of
    * links that spares those between them then gets a warning.
    */
@@ -205,6 +213,11 @@ public interface Model<C> {
   /** The peak load that an entry itself generates, for models where it depends on other entries. */
   default List<Demand> demands(C config, int replicas, Surroundings others) {
     return demands(config, replicas);
+  }
+
+  /** The Host header of the requests that an entry itself generates; empty if they have none. */
+  default String requestHost(C config) {
+    return "";
   }
 
   /** Its estimates for the phases of a timeline and for memory, for {@code cascade plan}. */

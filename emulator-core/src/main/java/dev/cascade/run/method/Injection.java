@@ -10,6 +10,7 @@ import dev.cascade.network.HostSet;
 import dev.cascade.network.LinkFault;
 import dev.cascade.node.Address;
 import dev.cascade.node.HostInfo;
+import dev.cascade.node.Slowdown;
 import dev.cascade.run.Blueprint;
 import dev.cascade.run.method.Quorums.Way;
 import java.time.Duration;
@@ -252,6 +253,11 @@ final class Injection implements Injector {
   @Override
   public void delayRequests(Fault.OnRequests requests, Duration time) {
     undos.add(messages.intercept(requests, new RequestFault.Hold(time)));
+  }
+
+  @Override
+  public void slowRequests(Fault.OnRequests requests, Slowdown slowdown) {
+    undos.add(messages.intercept(requests, new RequestFault.Slow(slowdown)));
   }
 
   @Override
