@@ -261,7 +261,8 @@ public final class Importer {
     List<String> idle =
         draft.services.values().stream()
             .filter(service -> !reached.contains(service))
-            .filter(service -> loads.stream().noneMatch(one -> one.proxies().contains(service.name)))
+            .filter(
+                service -> loads.stream().noneMatch(one -> one.proxies().contains(service.name)))
             .map(service -> service.name)
             .toList();
     if (!idle.isEmpty()) {

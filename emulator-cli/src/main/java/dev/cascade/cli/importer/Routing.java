@@ -115,7 +115,8 @@ final class Routing {
     return Stream.of(
             routes.stream()
                 .filter(route -> keepsPath(route))
-                .filter(route -> applies(proxy, route, plain) || applies(proxy, route, plain + "/")),
+                .filter(
+                    route -> applies(proxy, route, plain) || applies(proxy, route, plain + "/")),
             routes.stream()
                 .filter(route -> route.passedAs() != null)
                 .filter(route -> (plain + "/").startsWith(String.valueOf(route.passedAs()))),

@@ -57,7 +57,9 @@ class ProxiesTest {
               folder.resolve("traces.json"),
               IntStream.range(0, requests.length)
                   .mapToObj(
-                      i -> span.formatted(i + 1, requests[i].substring(0, 3), requests[i].substring(4)))
+                      i ->
+                          span.formatted(
+                              i + 1, requests[i].substring(0, 3), requests[i].substring(4)))
                   .collect(Collectors.joining(",", "[", "]"))));
     }
     plan =

@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 final class NginxRoutes {
   private static final Pattern PASS = Pattern.compile("(proxy|fastcgi|uwsgi|scgi|grpc)_pass");
   private static final Pattern ADDRESS =
-      Pattern.compile("(?:[a-z]{1,10}://)?([\\w.-]++)(?::[0-9]{1,5})?(/.*|\\$request_uri|\\$uri.*)?");
+      Pattern.compile(
+          "(?:[a-z]{1,10}://)?([\\w.-]++)(?::[0-9]{1,5})?(/.*|\\$request_uri|\\$uri.*)?");
   private static final Pattern VARIABLE = Pattern.compile("\\$\\{?(\\w++)}?");
 
   /** Longer addresses are not followed, which bounds the expansion of their variables. */

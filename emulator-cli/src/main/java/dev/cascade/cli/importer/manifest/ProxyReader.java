@@ -134,7 +134,8 @@ final class ProxyReader {
         || (draft.services.containsKey(name)
             && !name.equals(proxy.service.name)
             && draft.service(name).role == Role.SERVER
-            && programs.stream().noneMatch(one -> one.isTelemetry && one.service.name.equals(name)));
+            && programs.stream()
+                .noneMatch(one -> one.isTelemetry && one.service.name.equals(name)));
   }
 
   /** Since nginx 1.29.7. A tag without a version is a current one. */

@@ -80,7 +80,8 @@ class NginxTest {
         """;
 
     assertThat(routes(read(one))).isEqualTo("PREFIX / web");
-    assertThat(routes(read(one + "server { server_name _; location / { proxy_pass http://api; } }")))
+    assertThat(
+            routes(read(one + "server { server_name _; location / { proxy_pass http://api; } }")))
         .isEqualTo("shop.example PREFIX / web, default PREFIX / api");
   }
 
@@ -182,7 +183,9 @@ class NginxTest {
       StringBuilder text = new StringBuilder();
       List<Object> expected = generate(random, text, 3);
 
-      assertThat(tree(NginxSyntax.parse("f", 1, text.toString()))).as("%s", text).isEqualTo(expected);
+      assertThat(tree(NginxSyntax.parse("f", 1, text.toString())))
+          .as("%s", text)
+          .isEqualTo(expected);
     }
   }
 
@@ -201,7 +204,8 @@ class NginxTest {
         String word = choice.get(random.nextInt(choice.size()));
         words.add(word);
         text.append(quote)
-            .append(quote.isEmpty() ? word : word.replace("\\", "\\\\").replace(quote, "\\" + quote))
+            .append(
+                quote.isEmpty() ? word : word.replace("\\", "\\\\").replace(quote, "\\" + quote))
             .append(quote)
             .append(spaces.get(random.nextInt(spaces.size())));
       }
