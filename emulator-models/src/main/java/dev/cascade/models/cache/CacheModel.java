@@ -111,7 +111,6 @@ public final class CacheModel implements Workload<CacheConfig> {
     Origin origin = config.origin();
     if (origin != null) {
       new AskedPath(origin.call().target(), origin.call().path()).warn(entry, others);
-      origin.call().reuse().check(entry, origin.call().target(), others);
     }
   }
 

@@ -2,8 +2,10 @@ package dev.cascade.models.cache;
 
 import dev.cascade.models.call.CallClient;
 import dev.cascade.models.discovery.Upstream;
+import dev.cascade.models.http.ClientConnections;
 import dev.cascade.models.http.HttpRequest;
 import dev.cascade.models.http.HttpResponse;
+import dev.cascade.models.http.Sessions;
 import dev.cascade.models.memcache.CacheGet;
 import dev.cascade.models.memcache.CacheItem;
 import dev.cascade.models.memcache.CacheSet;
@@ -12,6 +14,7 @@ import dev.cascade.node.Cost;
 import dev.cascade.node.Env;
 import dev.cascade.node.MemoryAccount;
 import dev.cascade.node.ProcessSpec;
+import dev.cascade.node.WireMessage;
 import dev.cascade.node.WireRequest;
 import dev.cascade.node.WorkerPool;
 import dev.cascade.random.Hash64;
@@ -34,6 +37,7 @@ final class CacheServer implements WorkerPool.Service<WireRequest> {
   private final Env<?> env;
   private final CacheConfig config;
   private final CacheMeter meter;
+  private final ClientConnections clients;
   private final ItemStore store;
   private final MemoryAccount memory;
   private final RandomStream gets;
@@ -46,6 +50,7 @@ final class CacheServer implements WorkerPool.Service<WireRequest> {
     this.env = env;
     this.config = config;
     this.meter = new CacheMeter(env.metrics(), cache);
+    this.clients = new ClientConnections(env);
     this.store =
         new ItemStore(
             config.maxMemory().bytes(),
@@ -105,6 +110,13 @@ final class CacheServer implements WorkerPool.Service<WireRequest> {
   }
 
   @Override
+  public @Nullable WireRequest accept(Object message) {
+    return message instanceof WireMessage wire && ClientConnections.isKept(wire)
+        ? clients.acceptOrReset(wire)
+        : (WireRequest) message;
+  }
+
+  @Override
   public int kindOf(WireRequest request) {
     return isSet(request) ? 1 : 0;
   }
@@ -131,7 +143,9 @@ final class CacheServer implements WorkerPool.Service<WireRequest> {
       boolean stored = put(set.key(), set.valueBytes(), set.ttlNanos());
       worker.env().reply(set.replyTo(), new CacheStored(stored));
     } else if (request instanceof HttpRequest http) {
-      if (config.origin() == null) {
+      if (http.path().equals(Sessions.LOGIN)) {
+        worker.env().reply(http.replyTo(), HttpResponse.OK);
+      } else if (config.origin() == null) {
         serveDirectly(http, worker.env());
       } else {
         serve(http, worker.env());

@@ -56,7 +56,7 @@ public record Call(
         Timeout attemptTimeout,
     @JsonPropertyDescription(
             "Timeout of the whole call, retries and waits included; timeout of Envoy's routes. If"
-                + " absent, Envoy's 15s, or the timeout of an attempt if that is longer.")
+                + " absent, Envoy's 15s, or the time that one attempt may take if that is longer.")
         @Nullable Duration totalTimeout,
     @JsonPropertyDescription("Retry policy for failed attempts; they are never repeated if absent.")
         @Nullable Retries retries,
@@ -93,7 +93,8 @@ public record Call(
     @JsonPropertyDescription(
             "Headers that the call sets, for the routes of a service. It also passes on those of the request that it serves.")
         Map<String, String> headers,
-    @JsonUnwrapped Flow flow) {
+    @JsonUnwrapped Flow flow,
+    @JsonUnwrapped CallExtras extras) {
   /**
    * Default timeout for all attempts together, as in Envoy's routes. The per-attempt default is
    * declared on {@code timeout}.
@@ -146,24 +147,11 @@ public record Call(
               + name
               + " is of no use without a fallback. Maybe fallback: true?");
     }
-    if (connectionPool != null
-        && connectionPool.pendingTimeout() != null
-        && connectionPool.pendingTimeout().compareTo(timeout) > 0) {
-      throw new IllegalArgumentException(
-          "The pendingTimeout ("
-              + connectionPool.pendingTimeout()
-              + ") must not be longer than the timeout ("
-              + timeout
-              + "), which includes that wait. Maybe leave it out?");
-    }
   }
 
   /** Returns the reference to the target. */
   public Reference reference() {
-    if (connectionPool != null && connectionPool.minIdle() != null) {
-      return Reference.to(target, "database", "pooler", "kubernetes").becauseOf("minIdle");
-    }
-    return reuse().reference(target);
+    return connectionPool == null ? Reference.to(target) : connectionPool.reference(target);
   }
 
   /** Whether its requests reuse connections. */
@@ -173,10 +161,9 @@ public record Call(
             && connectionPool.keepsSessions(others.offer(target).sessions()));
   }
 
-  /** Reports a path that the target does not serve, and connections that it does not keep. */
+  /** Reports a path that the target does not serve, and a pool that does not fit it. */
   public void check(String entry, Surroundings others) {
     new AskedPath(target, path).check(entry, others);
-    reuse().check(entry, target, others);
     if (connectionPool != null) {
       connectionPool.check(entry, this, others);
     }
@@ -189,7 +176,7 @@ public record Call(
 
   /** Settings by which the caller keeps connections open. */
   public ConnectionReuse reuse() {
-    return connectionPool == null ? ConnectionReuse.NONE : connectionPool.reuse();
+    return connectionPool == null ? ConnectionReuse.NONE : connectionPool.effectiveReuse();
   }
 
   /** Whether the caller knows the target's servers, and chooses among them. */
@@ -254,6 +241,50 @@ public record Call(
         .path(path)
         .attemptTimeout(new Timeout(timeout))
         .build();
+  }
+
+  /** A call without a connect timeout. */
+  public Call(
+      String name,
+      String target,
+      String path,
+      Ratio share,
+      boolean parallel,
+      Timeout attemptTimeout,
+      @Nullable Duration totalTimeout,
+      @Nullable Retries retries,
+      @Nullable ConnectionPool connectionPool,
+      @Nullable CircuitBreaker circuitBreaker,
+      @Nullable Hedging hedging,
+      boolean fallback,
+      @Nullable FallbackCost fallbackCost,
+      @Nullable Caching cache,
+      @Nullable Dns dns,
+      @Nullable LbPolicy lbPolicy,
+      @Nullable OutlierDetection outlierDetection,
+      Map<String, String> headers,
+      Flow flow) {
+    this(
+        name,
+        target,
+        path,
+        share,
+        parallel,
+        attemptTimeout,
+        totalTimeout,
+        retries,
+        connectionPool,
+        circuitBreaker,
+        hedging,
+        fallback,
+        fallbackCost,
+        cache,
+        dns,
+        lbPolicy,
+        outlierDetection,
+        headers,
+        flow,
+        CallExtras.NONE);
   }
 
   /** A call that is made once, without balancing of its own. */
@@ -367,7 +398,22 @@ public record Call(
     if (totalTimeout != null) {
       return totalTimeout;
     }
-    return timeout().compareTo(DEFAULT_TIMEOUT) > 0 ? timeout() : DEFAULT_TIMEOUT;
+    return attemptLimit().compareTo(DEFAULT_TIMEOUT) > 0 ? attemptLimit() : DEFAULT_TIMEOUT;
+  }
+
+  /** The time that one attempt may take: its timeout, and a wait that is too long to be in it. */
+  Duration attemptLimit() {
+    Duration wait = connectionPool == null ? null : connectionPool.pendingTimeout();
+    return wait == null || wait.compareTo(timeout()) <= 0
+        ? timeout()
+        : Collections.min(List.of(wait.plus(timeout()), Timeout.NONE.duration()));
+  }
+
+  /**
+   * Time after which it gives up a connection that is not yet made; null if it has no such limit.
+   */
+  public @Nullable Duration connectTimeout() {
+    return extras.connectTimeout();
   }
 
   /** Returns a copy with the given timeout for all attempts together. */

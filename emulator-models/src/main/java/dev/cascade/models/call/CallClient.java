@@ -24,8 +24,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
@@ -82,13 +85,16 @@ public final class CallClient extends AbstractBehavior<CallClient.Command> {
 
   private record PendingTimedOut(Attempt attempt) implements Command {}
 
+  /** An attempt's timeout is over, of which a slow handshake may have taken a part. */
+  private record AttemptTimedOut(ReplyTo request) implements Command {}
+
   private record HedgeDue(Open call) implements Command {}
 
   private record ResendDue(Open call) implements Command {}
 
   private record Moved(Endpoints endpoints) implements Command {}
 
-  /** A step of the pool's filler. */
+  /** A step that opens or closes connections of the pool. */
   private record Filling(Runnable step) implements Command {}
 
   private enum SweepDue implements Command {
@@ -134,9 +140,11 @@ public final class CallClient extends AbstractBehavior<CallClient.Command> {
   private final class Attempt implements Borrower {
     final Open call;
     final int number;
-    final long giveUpNanos;
     final Breaker.@Nullable Permit permit;
     CallTargets.@Nullable Receiver receiver; // null until it is sent
+    long giveUpNanos;
+    @Nullable ReplyTo timedRequest; // null unless its handshake has a timeout
+    boolean unreached; // that timeout ended it
     boolean pending;
     boolean connected;
 
@@ -173,12 +181,14 @@ public final class CallClient extends AbstractBehavior<CallClient.Command> {
   private final @Nullable SharedPool shared;
   private final Connections<Borrower> connections;
   private final @Nullable KeptConnections<Command> kept;
+  private final @Nullable ActorRef<Reconnector.Command> reconnector; // in place of kept
   private final boolean keepsSessions; // each connection holds a slot at the target
   private final @Nullable Breaker breaker;
   private final CallMeter meter;
   private final CallTargets targets;
 
   private long calls;
+  private boolean closesSurplus; // a message to do so is on its way
 
   private CallClient(
       Env<Command> env,
@@ -201,14 +211,22 @@ public final class CallClient extends AbstractBehavior<CallClient.Command> {
     ConnectionPool pool = config.connectionPool();
     this.keepsSessions = pool != null && pool.keepsSessions(upstream.sessions());
     ConnectionReuse reuse = keepsSessions ? config.reuse().withoutDefaultAge() : config.reuse();
+    PoolExtras extras = pool == null ? PoolExtras.NONE : pool.extras();
     this.kept =
-        reuse.keeps()
+        reuse.keeps() && extras.offlineQueue() == null
             ? new KeptConnections<>(env, timers, reuse, usable, ConnectionChanged::new)
             : null;
     this.breaker = config.circuitBreaker() == null ? null : new Breaker(config.circuitBreaker());
     this.meter = meter;
     this.targets =
         new CallTargets(env, config, upstream, kept, meter, now -> self.tell(new Moved(now)));
+    this.reconnector = extras.offlineQueue() == null ? null : reconnector();
+    if (kept != null && extras.exitOnBrokenConnection()) {
+      kept.whenIdleEnds(this::exitIfBroken);
+    }
+    if (shared != null && extras.maxIdle() != null) {
+      shared.whenTransactionEnds(this::closeSurplusSoon);
+    }
     if (config.outlierDetection() != null) {
       timers.startTimerWithFixedDelay(SweepDue.INSTANCE, config.outlierDetection().interval());
     }
@@ -217,9 +235,15 @@ public final class CallClient extends AbstractBehavior<CallClient.Command> {
         && pool != null
         && pool.minIdle() != null
         && !connections.isSupplied()) {
-      new PoolFiller<>(env, timers, pool, connections, kept, targets::resolve, Filling::new)
+      new PoolFiller<>(env, timers, config, connections, kept, targets::resolve, Filling::new)
           .start();
     }
+  }
+
+  private ActorRef<Reconnector.Command> reconnector() {
+    Supplier<ActorRef<Reconnector.Command>> start =
+        () -> env.spawn("connection", Reconnector.spec(config, meter, targets::resolve));
+    return shared == null ? start.get() : shared.reconnector(start);
   }
 
   /** The client as a child of its server, with a connection pool of its own. */
@@ -267,12 +291,13 @@ public final class CallClient extends AbstractBehavior<CallClient.Command> {
 
   /** The metrics that a client keeps. */
   public static List<MetricInfo> metrics() {
-    return CallMeter.DOCUMENTATION;
+    return Stream.concat(CallMeter.DOCUMENTATION.stream(), Reconnector.METRICS.stream()).toList();
   }
 
   /** The events that a client records. */
   public static List<EventInfo> events() {
-    return List.of(CallMeter.BREAKER_CHANGED, CallMeter.EJECTED, CallMeter.UNEJECTED);
+    return List.of(
+        CallMeter.BREAKER_CHANGED, CallMeter.EJECTED, CallMeter.UNEJECTED, CallMeter.EXITED);
   }
 
   @Override
@@ -284,6 +309,7 @@ public final class CallClient extends AbstractBehavior<CallClient.Command> {
         .onMessage(AnsweredOn.class, this::onAnsweredOn)
         .onMessage(ConnectionChanged.class, this::onConnectionChanged)
         .onMessage(PendingTimedOut.class, this::onPendingTimedOut)
+        .onMessage(AttemptTimedOut.class, this::onAttemptTimedOut)
         .onMessage(HedgeDue.class, this::onHedgeDue)
         .onMessage(ResendDue.class, this::onResendDue)
         .onMessage(Moved.class, this::onMoved)
@@ -316,7 +342,9 @@ public final class CallClient extends AbstractBehavior<CallClient.Command> {
     if (kept != null) {
       kept.release(on.connection(), on.answered().outcome());
     }
-    return onAnswered(on.answered());
+    finish(on.answered().attempt(), on.answered().outcome());
+    closeSurplus();
+    return this;
   }
 
   private Behavior<Command> onConnectionChanged(ConnectionChanged changed) {
@@ -335,6 +363,11 @@ public final class CallClient extends AbstractBehavior<CallClient.Command> {
       record(attempt, false);
       fail(attempt, CallEnding.OVERFLOW, null);
     }
+    return this;
+  }
+
+  private Behavior<Command> onAttemptTimedOut(AttemptTimedOut timeout) {
+    env.giveUp(timeout.request());
     return this;
   }
 
@@ -387,7 +420,7 @@ public final class CallClient extends AbstractBehavior<CallClient.Command> {
         return;
       }
     }
-    long giveUp = Math.min(now + config.timeout().toNanos(), call.limitNanos);
+    long giveUp = Math.min(now + config.attemptLimit().toNanos(), call.limitNanos);
     Attempt attempt = new Attempt(call, giveUp, permit);
     call.attempts.add(attempt);
     awaitHedge(call);
@@ -432,6 +465,20 @@ public final class CallClient extends AbstractBehavior<CallClient.Command> {
 
   private void send(Attempt attempt) {
     attempt.connected = true;
+    attempt.giveUpNanos =
+        Math.min(attempt.giveUpNanos, env.monotonicNanos() + config.timeout().toNanos());
+    if (reconnector != null) {
+      meter.attempted();
+      reconnector.tell(
+          new Reconnector.Send(
+              purpose(attempt.call),
+              request(attempt),
+              attempt.call.served,
+              attempt.giveUpNanos,
+              outcome -> self.tell(new Answered(attempt, outcome))));
+      attempt.call.asked = true;
+      return;
+    }
     attempt.receiver =
         keepsSessions && kept != null
             ? new CallTargets.Receiver(session(kept), null)
@@ -445,18 +492,12 @@ public final class CallClient extends AbstractBehavior<CallClient.Command> {
     ReplyTo before = env.serving(); // may be the request that released the connection
     env.serve(attempt.call.served);
     Address target = attempt.receiver.address();
-    Function<ReplyTo, HttpRequest> request =
-        replyTo ->
-            new HttpRequest(
-                config.path(),
-                replyTo,
-                HttpRequest.UNKNOWN,
-                attempt.giveUpNanos,
-                attempt.call.key,
-                attempt.call.headers,
-                service);
+    Function<ReplyTo, HttpRequest> request = request(attempt);
     Duration patience = Duration.ofNanos(attempt.giveUpNanos - env.monotonicNanos());
-    if (kept == null) {
+    Duration connectTimeout = config.connectTimeout();
+    if (connectTimeout != null && connectTimeout.compareTo(patience) < 0) {
+      sendTimingHandshake(attempt, target, connectTimeout, patience);
+    } else if (kept == null) {
       env.request(
           purpose(attempt.call),
           target,
@@ -473,6 +514,46 @@ public final class CallClient extends AbstractBehavior<CallClient.Command> {
     }
     env.serve(before);
     attempt.call.asked = true;
+  }
+
+  private Function<ReplyTo, HttpRequest> request(Attempt attempt) {
+    return replyTo ->
+        new HttpRequest(
+            config.path(),
+            replyTo,
+            HttpRequest.UNKNOWN,
+            attempt.giveUpNanos,
+            attempt.call.key,
+            attempt.call.headers,
+            service);
+  }
+
+  /** The kernel counts the patience from the handshake's end, so a timer keeps the timeout. */
+  private void sendTimingHandshake(
+      Attempt attempt, Address target, Duration connectTimeout, Duration patience) {
+    Function<ReplyTo, HttpRequest> request =
+        replyTo -> {
+          attempt.timedRequest = replyTo;
+          timers.startSingleTimer(attempt, new AttemptTimedOut(replyTo), patience);
+          return request(attempt).apply(replyTo);
+        };
+    BiFunction<Outcome, Boolean, Answered> answered =
+        (outcome, connected) -> {
+          attempt.unreached = !connected;
+          return new Answered(attempt, outcome);
+        };
+    Purpose purpose = purpose(attempt.call);
+    if (kept == null) {
+      env.request(purpose, target, request, connectTimeout, patience, answered);
+    } else {
+      kept.request(
+          purpose,
+          target,
+          request,
+          connectTimeout,
+          patience,
+          connection -> answered.andThen(answer -> new AnsweredOn(connection, answer)));
+    }
   }
 
   /** Returns the server of a pooled connection to a database, which stays with its host. */
@@ -494,6 +575,9 @@ public final class CallClient extends AbstractBehavior<CallClient.Command> {
   }
 
   private void finish(Attempt attempt, Outcome outcome) {
+    if (attempt.timedRequest != null) {
+      timers.cancel(attempt);
+    }
     if (attempt.receiver != null) {
       targets.ended(attempt.receiver, outcome);
     }
@@ -534,7 +618,8 @@ public final class CallClient extends AbstractBehavior<CallClient.Command> {
       }
       return;
     }
-    retry(call, ending, outcome == null ? null : Ending.failure(outcome), outcome);
+    RetryOn failure = outcome == null ? null : Ending.failure(outcome);
+    retry(call, ending, attempt.unreached ? RetryOn.CONNECT_FAILURE : failure, outcome);
   }
 
   /**
@@ -618,6 +703,32 @@ public final class CallClient extends AbstractBehavior<CallClient.Command> {
       next.granted();
     }
     noteConnections();
+  }
+
+  /** Closes the idle connections beyond maxIdle; that of a transaction counts as in use. */
+  private void closeSurplus() {
+    closesSurplus = false;
+    ConnectionPool pool = config.connectionPool();
+    Integer maxIdle = pool == null ? null : pool.extras().maxIdle();
+    if (kept != null && maxIdle != null) {
+      kept.shrinkTo((long) connections.inUse() + maxIdle);
+    }
+  }
+
+  /** Like {@link #closeSurplus}, from the turn of another actor. */
+  private void closeSurplusSoon() {
+    if (!closesSurplus) {
+      closesSurplus = true;
+      self.tell(new Filling(this::closeSurplus));
+    }
+  }
+
+  /** An HTTP server may close an idle connection; to a database's driver that is an error. */
+  private void exitIfBroken(Outcome end) {
+    if (keepsSessions || !(end instanceof Outcome.Reply)) {
+      meter.exits();
+      env.crash();
+    }
   }
 
   private void record(Attempt attempt, boolean success) {

@@ -88,7 +88,8 @@ public final class CallClients {
             pool,
             name ->
                 env.spawn(
-                    "transactions-" + name, Transactions.spec(shared, service, name, threads)));
+                    "transactions-" + name.replace('/', '.'),
+                    Transactions.spec(shared, service, name, threads)));
     return plan.holding(new CallPlan.Held(pool, lender));
   }
 

@@ -110,10 +110,11 @@ public record CallList(List<Call> calls) {
         continue;
       }
       Call before = seen.putIfAbsent(pool.name(), call);
-      if (before != null && pool.minIdle() != null && !before.target().equals(call.target())) {
+      String key = pool.minIdle() != null ? "minIdle" : pool.extras().cause();
+      if (before != null && key != null && !before.target().equals(call.target())) {
         throw new IllegalArgumentException(
-            "The connectionPool (%s) has minIdle, so its calls must have one target, not (%s) and (%s). Maybe a pool for each?"
-                .formatted(pool.name(), before.target(), call.target()));
+            "The connectionPool (%s) has %s, so its calls must have one target, not (%s) and (%s). Maybe a pool for each?"
+                .formatted(pool.name(), key, before.target(), call.target()));
       }
       if (before != null && !pool.equals(before.connectionPool())) {
         throw new IllegalArgumentException(

@@ -99,7 +99,14 @@ final class CallMeter implements OutlierDetector.Listener {
           List.of("service", "call", "server"),
           "A caller ended the ejection of a replica or pod.");
 
+  static final EventInfo EXITED =
+      new EventInfo(
+          "exited-on-broken-connection",
+          List.of("service", "call"),
+          "A process exited, as an idle connection of a pool with exitOnBrokenConnection broke.");
+
   private final Env<?> env;
+  private final String process;
   private final String service;
   private final Call call;
   private final Map<CallEnding, Metrics.Counter> ended = new EnumMap<>(CallEnding.class);
@@ -116,6 +123,7 @@ final class CallMeter implements OutlierDetector.Listener {
 
   CallMeter(Env<?> env, String process, String service, Call call) {
     this.env = env;
+    this.process = process;
     this.service = service;
     this.call = call;
     Metrics metrics = env.metrics();
@@ -176,6 +184,14 @@ final class CallMeter implements OutlierDetector.Listener {
 
   String service() {
     return service;
+  }
+
+  String process() {
+    return process;
+  }
+
+  void exits() {
+    env.event(EXITED.name(), "service", service, "call", call.name());
   }
 
   void rateLimited() {

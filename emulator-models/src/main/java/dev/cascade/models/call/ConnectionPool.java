@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.cascade.models.http.ConnectionReuse;
 import dev.cascade.node.Offer;
 import dev.cascade.node.PoolClaim;
+import dev.cascade.node.Reference;
 import dev.cascade.node.SessionLimit;
 import dev.cascade.node.Surroundings;
 import io.soabase.recordbuilder.core.RecordBuilder;
@@ -31,8 +32,7 @@ public record ConnectionPool(
                 + " circuit_breakers.")
         int maxPendingRequests,
     @JsonPropertyDescription(
-            "Maximum time that a request waits for a connection; only the call's timeout limits it"
-                + " if absent.")
+            "Maximum time that a request waits for a connection; only the call's timeout limits it if absent. If it is longer than that timeout, the timeout starts after the wait, as a driver's does.")
         @Nullable Duration pendingTimeout,
     @JsonPropertyDescription(
             "Name of a pool that several calls of a server share, all with the same settings; the"
@@ -49,7 +49,8 @@ public record ConnectionPool(
     @JsonProperty(defaultValue = "false")
         @JsonPropertyDescription(
             "Whether a timeout also cancels the query at the database, as a driver's query timeout does. If not, it only closes the socket, and the query runs on.")
-        boolean cancelOnTimeout) {
+        boolean cancelOnTimeout,
+    @JsonUnwrapped PoolExtras extras) {
   /** connectionTimeout of HikariCP 5.1. */
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
@@ -66,11 +67,11 @@ public record ConnectionPool(
               + maxPendingRequests
               + ") cannot be negative. Maybe 0, if none may wait?");
     }
-    if (name != null && !name.matches("[A-Za-z0-9]([A-Za-z0-9_-]*[A-Za-z0-9])?")) {
+    if (name != null && !name.matches("[A-Za-z0-9]([A-Za-z0-9_/-]*[A-Za-z0-9])?")) {
       throw new IllegalArgumentException(
           "The name ("
               + name
-              + ") of a connectionPool may hold only letters, digits and, inside, - and _.");
+              + ") of a connectionPool may hold only letters, digits and, inside, -, _ and /.");
     }
     if (pendingTimeout != null && (pendingTimeout.isNegative() || pendingTimeout.isZero())) {
       throw new IllegalArgumentException(
@@ -96,6 +97,36 @@ public record ConnectionPool(
           "The requiredAtStart needs a pool that connects at its start. Maybe minIdle: %d?"
               .formatted(maxConnections));
     }
+    if (minIdle != null && extras.maxIdle() != null && extras.maxIdle() < minIdle) {
+      throw new IllegalArgumentException(
+          "The maxIdle (%d) must not be less than the minIdle (%d). Maybe leave one out?"
+              .formatted(extras.maxIdle(), minIdle));
+    }
+    if (extras.offlineQueue() != null && (minIdle != null || reuse.keeps())) {
+      throw OfflineQueue.excludes(minIdle != null ? "minIdle" : reuse.cause());
+    }
+  }
+
+  /** A pool without a limit of idle connections, whose requests fail with their connections. */
+  public ConnectionPool(
+      int maxConnections,
+      int maxPendingRequests,
+      @Nullable Duration pendingTimeout,
+      @Nullable String name,
+      ConnectionReuse reuse,
+      @Nullable Integer minIdle,
+      boolean requiredAtStart,
+      boolean cancelOnTimeout) {
+    this(
+        maxConnections,
+        maxPendingRequests,
+        pendingTimeout,
+        name,
+        reuse,
+        minIdle,
+        requiredAtStart,
+        cancelOnTimeout,
+        PoolExtras.NONE);
   }
 
   /** A pool that opens connections only for requests. */
@@ -158,38 +189,57 @@ public record ConnectionPool(
     return pendingTimeout == null ? PATIENCE : pendingTimeout;
   }
 
+  /** The settings by which it keeps connections, whichever key makes it do so. */
+  ConnectionReuse effectiveReuse() {
+    return extras.cause() == null ? reuse : reuse.withoutDefaultAge();
+  }
+
+  /** Returns the reference to a target, whose model must keep connections if the pool does. */
+  Reference reference(String target) {
+    Reference reference = effectiveReuse().reference(target);
+    String cause = extras.cause();
+    return cause == null || reuse.keeps() ? reference : reference.becauseOf(cause);
+  }
+
   /** Whether it keeps connections open to a target with this limit, each holding a slot. */
   boolean keepsSessions(@Nullable SessionLimit target) {
     return target != null
         && !target.isProxied()
-        && (reuse.keeps() || minIdle != null || target.isKeptByPools());
+        && (effectiveReuse().keeps() || minIdle != null || target.isKeptByPools());
   }
 
   /** Reports settings that a call's target does not allow, and declares the slots that it holds. */
   void check(String entry, Call call, Surroundings others) {
     Offer offer = others.offer(call.target());
     SessionLimit limit = offer.sessions();
-    if ((minIdle != null && (!keepsSessions(limit) || offer.closesConnections()))
-        || (cancelOnTimeout && limit == null)) {
+    if ((minIdle != null && !keepsSessions(limit)) || (cancelOnTimeout && limit == null)) {
       String key = minIdle != null ? "minIdle" : "cancelOnTimeout";
-      others.problem(
+      others.warning(
           entry,
           key,
-          "The %s needs a pooler or a database without a queue as the target, not (%s). Maybe leave it out?"
+          "The %s has no effect: it needs a database or a pooler as the target, not (%s). Maybe leave it out?"
               .formatted(key, call.target()));
-    } else if (limit != null && limit.isProxied() && (reuse.keeps() || limit.isKeptByPools())) {
+    } else if (extras.offlineQueue() != null && keepsSessions(limit)) {
+      others.problem(
+          entry,
+          "offlineQueue",
+          "The offlineQueue sends all commands on one connection, but one to (%s) carries one query at a time. Maybe minIdle, with which queries wait for a connection?"
+              .formatted(call.target()));
+    } else if (limit != null
+        && limit.isProxied()
+        && (effectiveReuse().keeps() || limit.isKeptByPools())) {
       others.warning(
           entry,
           "connectionPool",
           "The idle connections of the connectionPool hold no slot of the database: (%s) passes on queries, not connections. Maybe call the database, or its writer?"
               .formatted(call.target()));
-    } else if (keepsSessions(limit) && call.balances()) {
+    } else if ((keepsSessions(limit) || extras.offlineQueue() != null) && call.balances()) {
       others.problem(
           entry,
           call.lbPolicy() == null ? "outlierDetection" : "lbPolicy",
           "A pool's connection to (%s) stays with its host, so the call cannot balance. Maybe leave that out?"
               .formatted(call.target()));
-    } else if (keepsSessions(limit)) {
+    } else if (keepsSessions(limit) && !offer.closesConnections()) { // else it has a queue
       int replicas = others.replicas(entry);
       others.claim(
           new PoolClaim(

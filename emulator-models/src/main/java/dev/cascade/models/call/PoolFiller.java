@@ -6,9 +6,11 @@ import dev.cascade.node.Env;
 import dev.cascade.node.Outcome;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Opens the connections of a pool with {@code minIdle} in the background, one at a time, as {@code
@@ -29,6 +31,7 @@ final class PoolFiller<C> {
   private final Env<C> env;
   private final TimerScheduler<C> timers;
   private final ConnectionPool config;
+  private final @Nullable Duration connectTimeout;
   private final Connections<Borrower> connections;
   private final KeptConnections<C> kept;
   private final Supplier<Address> server;
@@ -46,14 +49,15 @@ final class PoolFiller<C> {
   PoolFiller(
       Env<C> env,
       TimerScheduler<C> timers,
-      ConnectionPool config,
+      Call call,
       Connections<Borrower> connections,
       KeptConnections<C> kept,
       Supplier<Address> server,
       Function<Runnable, C> inOwnTurn) {
     this.env = env;
     this.timers = timers;
-    this.config = config;
+    this.config = Objects.requireNonNull(call.connectionPool(), "it is the one to fill");
+    this.connectTimeout = call.connectTimeout();
     this.connections = connections;
     this.kept = kept;
     this.server = server;
@@ -89,13 +93,14 @@ final class PoolFiller<C> {
 
   private void fill() {
     working = isShort();
-    if (working) {
-      kept.login(
-          server.get(),
-          config.patience(),
-          (connection, outcome) -> inOwnTurn.apply(() -> answered(connection, outcome)));
-    } else {
+    BiFunction<KeptConnections.Connection, Outcome, C> whenDone =
+        (connection, outcome) -> inOwnTurn.apply(() -> answered(connection, outcome));
+    if (!working) {
       backoff = FIRST_BACKOFF;
+    } else if (connectTimeout == null || connectTimeout.compareTo(config.patience()) >= 0) {
+      kept.login(server.get(), config.patience(), whenDone);
+    } else {
+      kept.login(server.get(), connectTimeout, config.patience(), whenDone);
     }
   }
 

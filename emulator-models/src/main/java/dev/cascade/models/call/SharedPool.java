@@ -4,6 +4,9 @@ import dev.cascade.node.Env;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Metrics;
 import java.util.List;
+import java.util.function.Supplier;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.jspecify.annotations.Nullable;
 
 /** A connection pool that several calls of one server process share, and {@link Transactions}. */
 public final class SharedPool {
@@ -11,6 +14,9 @@ public final class SharedPool {
   private final Connections<Borrower> connections;
   private final Metrics.Gauge inUse;
   private final Metrics.Gauge pending;
+
+  private @Nullable ActorRef<Reconnector.Command> reconnector;
+  private Runnable whenTransactionEnds = () -> {};
 
   /**
    * An empty pool.
@@ -58,6 +64,23 @@ public final class SharedPool {
 
   Connections<Borrower> connections() {
     return connections;
+  }
+
+  /** Returns the connection of a pool with an offline queue, which its first client starts. */
+  ActorRef<Reconnector.Command> reconnector(Supplier<ActorRef<Reconnector.Command>> start) {
+    if (reconnector == null) {
+      reconnector = start.get();
+    }
+    return reconnector;
+  }
+
+  /** Replaces the task that runs in the turn in which a transaction gives its connection back. */
+  void whenTransactionEnds(Runnable task) {
+    whenTransactionEnds = task;
+  }
+
+  void transactionEnded() {
+    whenTransactionEnds.run();
   }
 
   void measure() {

@@ -138,6 +138,7 @@ public final class Transactions extends AbstractBehavior<Transactions.Command> {
     if (next != null) {
       next.granted();
     }
+    pool.transactionEnded();
     pool.measure();
     return this;
   }

@@ -41,10 +41,20 @@ final class DatabaseServer implements WorkerPool.Service<HttpRequest> {
 
   private static final String POOLER = "pooler";
 
+  private static final Sessions.Meter UNMEASURED =
+      new Sessions.Meter() {
+        @Override
+        public void slots(int used, int idle) {}
+
+        @Override
+        public void refused() {}
+      };
+
   private final Env<?> env;
   private final MemoryAccount memory;
   private final QueryExecutor executor;
   private final Sessions sessions;
+  private final Sessions kept; // before a queue they hold no slot, as at a pooler
   private final boolean hasQueue;
   private final @Nullable Address pooler; // a child through which all clients go
   private boolean wasWriter;
@@ -69,18 +79,23 @@ final class DatabaseServer implements WorkerPool.Service<HttpRequest> {
             peers,
             request -> config.sessions().cancelAtNanos(request, env.monotonicNanos()));
     this.hasQueue = config.queue().capacity() > 0;
-    this.sessions =
-        new Sessions(
-            env,
-            config.slots(),
-            config.sessions().idleSessionTimeout(),
-            Objects.requireNonNullElse(config.sessions().tcpKeepalive(), TcpKeepalive.LINUX),
-            meter(env, database));
+    this.sessions = sessions(env, config, config.slots(), meter(env, database));
+    this.kept = hasQueue ? sessions(env, config, Integer.MAX_VALUE, UNMEASURED) : sessions;
     this.pooler = front == null ? null : env.self().child(POOLER);
     if (front != null) {
       Address socket = Address.of(env.self().host(), process(env));
       env.spawn(POOLER, Pooler.spec(database, front, new Upstream(List.of(socket), null)));
     }
+  }
+
+  private static Sessions sessions(
+      Env<?> env, DatabaseConfig config, int slots, Sessions.Meter meter) {
+    return new Sessions(
+        env,
+        slots,
+        config.sessions().idleSessionTimeout(),
+        Objects.requireNonNullElse(config.sessions().tcpKeepalive(), TcpKeepalive.LINUX),
+        meter);
   }
 
   /** The server's process, whose child is the pool's queue in which this runs. */
@@ -164,7 +179,7 @@ final class DatabaseServer implements WorkerPool.Service<HttpRequest> {
   public @Nullable HttpRequest accept(Object message) {
     boolean isWriter = executor.isWriter();
     if (wasWriter && !isWriter) {
-      sessions.closeAll(); // a primary steps down by a restart
+      kept.closeAll(); // a primary steps down by a restart
     }
     wasWriter = isWriter;
     if (pooler != null) {
@@ -179,12 +194,16 @@ final class DatabaseServer implements WorkerPool.Service<HttpRequest> {
     }
     if (executor.isStopped()) { // a closed connection is refused, so no pool gets one
       if (message instanceof Connect connect) {
-        sessions.accept(new Connect.Close(connect.replyTo()));
-      } else if (message instanceof KeptRequest kept) {
-        sessions.accept(new Connect.Close(kept.connection()));
+        kept.accept(new Connect.Close(connect.replyTo()));
+      } else if (message instanceof KeptRequest request) {
+        kept.accept(new Connect.Close(request.connection()));
       }
     }
-    return sessions.accept(message);
+    HttpRequest query = kept.accept(message);
+    if (query != null && hasQueue && message instanceof KeptRequest) {
+      kept.finished(query); // from here on it is like one on a connection of its own
+    }
+    return query;
   }
 
   @Override

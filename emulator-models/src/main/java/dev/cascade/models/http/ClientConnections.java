@@ -8,12 +8,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A proxy's end of the connections that its clients keep open. It leaves each open until the client
- * closes it or the proxy ends, and routes each request on it anew.
+ * A proxy's or a store's end of the connections that its clients keep open. It leaves each open
+ * until the client closes it or the process ends. A proxy routes each request on it anew.
  */
 public final class ClientConnections {
   private final Env<?> env;
   private final Set<ReplyTo> open = new LinkedHashSet<>(0); // bounded by the process's descriptors
+  private final Set<ReplyTo> overtaken = new LinkedHashSet<>(0); // a request came before Connect
 
   /** Creates the end of a proxy without connections. */
   public ClientConnections(Env<?> env) {
@@ -36,6 +37,23 @@ public final class ClientConnections {
       env.reply(close.connection(), new Connect.Closed());
     }
     return request(message);
+  }
+
+  /** Like {@link #accept}, but resets a request on a connection to an earlier process. */
+  public @Nullable HttpRequest acceptOrReset(WireMessage message) {
+    if (message instanceof KeptRequest kept && !open.contains(kept.connection())) {
+      if (kept.first()) {
+        overtaken.add(kept.connection());
+      } else if (!overtaken.contains(kept.connection())) {
+        env.reset(kept, "connection-closed");
+        return null;
+      }
+    } else if (message instanceof Connect connect) {
+      overtaken.remove(connect.replyTo());
+    } else if (message instanceof Connect.Close close) {
+      overtaken.remove(close.connection());
+    }
+    return accept(message);
   }
 
   /** Whether a message belongs to a connection that stays open. */

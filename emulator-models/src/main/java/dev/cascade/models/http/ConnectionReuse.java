@@ -3,6 +3,7 @@ package dev.cascade.models.http;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.node.Durations;
+import dev.cascade.node.Offer;
 import dev.cascade.node.Reference;
 import dev.cascade.node.Surroundings;
 import dev.cascade.node.Timeout;
@@ -91,7 +92,15 @@ public record ConnectionReuse(
       return Reference.to(target, "service", "balancer", "kubernetes").becauseOf(cause());
     }
     return keeps()
-        ? Reference.to(target, "service", "balancer", "kubernetes", "database", "pooler")
+        ? Reference.to(
+                target,
+                "service",
+                "balancer",
+                "kubernetes",
+                "database",
+                "pooler",
+                "cache",
+                "work-queue")
             .becauseOf(cause())
         : Reference.to(target);
   }
@@ -103,20 +112,13 @@ public record ConnectionReuse(
 
   /** Like {@link #check(String, String, Surroundings)}, for a setting under another key. */
   public void check(String entry, String key, String target, Surroundings others) {
-    if (keeps() && !multiplexes() && others.offer(target).closesConnections()) {
-      if (others.offer(target).sessions() != null) {
-        others.problem(
-            entry,
-            key,
-            "The %s keeps connections open, which cannot wait in the queue of (%s). Maybe a pooler in place of the queue?"
-                .formatted(key, target));
-      } else {
-        others.warning(
-            entry,
-            key,
-            "The %s has no effect: (%s) closes each connection after one request. Maybe give it a keepAliveTimeout?"
-                .formatted(key, target));
-      }
+    Offer offer = others.offer(target);
+    if (keeps() && !multiplexes() && offer.closesConnections() && offer.sessions() == null) {
+      others.warning(
+          entry,
+          key,
+          "The %s has no effect: (%s) closes each connection after one request. Maybe give it a keepAliveTimeout?"
+              .formatted(key, target));
     }
   }
 

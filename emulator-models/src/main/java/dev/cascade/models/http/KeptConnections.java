@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.jspecify.annotations.Nullable;
@@ -74,6 +75,7 @@ public final class KeptConnections<C> {
   private final TreeMap<Address, ArrayDeque<Connection>> usable;
   private final Usable pool;
 
+  private Consumer<Outcome> whenIdleEnds = outcome -> {};
   private long opened;
 
   /**
@@ -132,6 +134,23 @@ public final class KeptConnections<C> {
         Purpose.CONNECTION, server, to -> new HttpRequest(Sessions.LOGIN, to), timeout, whenDone);
   }
 
+  /** Like the other {@code login}, with a timeout for the handshake. */
+  public void login(
+      Address server,
+      Duration connectTimeout,
+      Duration timeout,
+      BiFunction<Connection, Outcome, ? extends C> whenDone) {
+    env.serve(null);
+    pool.loggingIn = open(server);
+    request(
+        Purpose.CONNECTION,
+        server,
+        to -> new HttpRequest(Sessions.LOGIN, to),
+        connectTimeout,
+        timeout,
+        connection -> (outcome, connected) -> whenDone.apply(connection, outcome));
+  }
+
   /** Ends a login, and returns whether its connection can take requests. */
   public boolean finishLogin(Connection connection, Outcome outcome) {
     if (!(outcome instanceof Outcome.Reply reply && reply.message().equals(HttpResponse.OK))) {
@@ -151,6 +170,24 @@ public final class KeptConnections<C> {
   public void keepIdle(int minIdle, Runnable whenClosed) {
     pool.minIdle = minIdle;
     pool.whenClosed = whenClosed;
+  }
+
+  /** Reports each idle connection that the server ends: with a reply if by FIN, else a reset. */
+  public void whenIdleEnds(Consumer<Outcome> listener) {
+    whenIdleEnds = listener;
+  }
+
+  /** Closes idle connections, the least recently used first, while more than this many are open. */
+  public void shrinkTo(long connections) {
+    if (pool.open > connections) {
+      usable.values().stream()
+          .flatMap(ArrayDeque::stream)
+          .filter(connection -> connection.requests == 0)
+          .sorted(Comparator.comparingLong(connection -> connection.idleSinceNanos))
+          .limit(pool.open - connections)
+          .toList()
+          .forEach(this::retire);
+    }
   }
 
   /**
@@ -308,6 +345,9 @@ public final class KeptConnections<C> {
       } else {
         ended.connection().refused = ended.outcome() instanceof Outcome.Refused;
         closed(ended.connection());
+        if (ended.connection().answered && ended.connection().requests == 0) {
+          whenIdleEnds.accept(ended.outcome());
+        }
       }
     }
   }

@@ -5,13 +5,14 @@ import dev.cascade.node.Disk;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The messages of one queue, on its disk. A message is visible, or held by a worker until its
- * time-out.
+ * time-out. A retry is a new message, which is delayed before it is visible.
  *
  * <pre>
  *   send → visible → receive → held → delete → gone
@@ -46,6 +47,7 @@ final class Messages {
   private final TreeMap<QueuedMessage.Id, QueuedMessage> all = new TreeMap<>();
   private final TreeSet<QueuedMessage> visible = new TreeSet<>(QueuedMessage.BY_PLACE);
   private final TreeSet<QueuedMessage> held = new TreeSet<>(QueuedMessage.BY_TIMEOUT);
+  private final TreeSet<QueuedMessage> delayed = new TreeSet<>(QueuedMessage.BY_PLACE);
   private long numbers;
 
   /** Restores the messages that an earlier process left on the disk. */
@@ -67,8 +69,15 @@ final class Messages {
 
   private void index(QueuedMessage message) {
     all.put(message.id(), message);
-    (message.isVisible() ? visible : held).add(message);
+    setOf(message).add(message);
     numbers = Math.max(numbers, message.id().number() + 1);
+  }
+
+  private Set<QueuedMessage> setOf(QueuedMessage message) {
+    if (message.isVisible()) {
+      return visible;
+    }
+    return message.untilNanos() == QueuedMessage.DELAYED ? delayed : held;
   }
 
   private static String file(QueuedMessage.Id id) {
@@ -76,7 +85,7 @@ final class Messages {
   }
 
   private QueuedMessage replace(QueuedMessage before, QueuedMessage after) {
-    (before.isVisible() ? visible : held).remove(before);
+    setOf(before).remove(before);
     index(after);
     disk.write(file(after.id()), after);
     return after;
@@ -84,7 +93,7 @@ final class Messages {
 
   private void remove(QueuedMessage message) {
     all.remove(message.id());
-    (message.isVisible() ? visible : held).remove(message);
+    setOf(message).remove(message);
     disk.delete(file(message.id()));
   }
 
@@ -97,11 +106,25 @@ final class Messages {
    * @return false if there is no room
    */
   boolean send(long key, long sentNanos, long nowNanos) {
+    return add(key, sentNanos, nowNanos, QueuedMessage.VISIBLE, 0);
+  }
+
+  /** Enqueues the retry of a failed job, visible from the given time; false if there is no room. */
+  boolean sendAgain(Wire.Delivery failed, long dueNanos) {
+    return add(
+        failed.key(),
+        failed.id().sentNanos(),
+        dueNanos,
+        QueuedMessage.DELAYED,
+        failed.retries() + 1);
+  }
+
+  private boolean add(long key, long sentNanos, long placeNanos, long untilNanos, int retries) {
     if (all.size() >= config.maxLength()) {
       return false;
     }
     QueuedMessage.Id id = new QueuedMessage.Id(sentNanos, numbers++);
-    QueuedMessage message = new QueuedMessage(id, key, nowNanos, 0, QueuedMessage.VISIBLE, null);
+    QueuedMessage message = new QueuedMessage(id, key, placeNanos, 0, untilNanos, null, retries);
     index(message);
     disk.write(file(id), message);
     return true;
@@ -216,6 +239,19 @@ final class Messages {
     return new ArrayList<>(late);
   }
 
+  /** Makes delayed messages visible whose time has come. */
+  void releaseDelayed(long nowNanos) {
+    while (nextReleaseNanos() <= nowNanos) {
+      QueuedMessage first = delayed.first();
+      replace(first, first.visibleAt(first.placeNanos()));
+    }
+  }
+
+  /** Returns when the next delay ends; {@link Long#MAX_VALUE} if no message is delayed. */
+  long nextReleaseNanos() {
+    return delayed.isEmpty() ? Long.MAX_VALUE : delayed.first().placeNanos();
+  }
+
   /** Deletes messages past their retention, held or not, and returns their number. */
   int expire(long nowNanos) {
     int expired = 0;
@@ -243,6 +279,10 @@ final class Messages {
 
   int visible() {
     return visible.size();
+  }
+
+  int delayed() {
+    return delayed.size();
   }
 
   int inFlight() {

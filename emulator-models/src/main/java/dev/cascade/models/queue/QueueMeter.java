@@ -36,8 +36,18 @@ final class QueueMeter {
           MetricInfo.counter(
               "queue_messages_dropped_total",
               "Messages deleted though no job succeeded: after maxReceives deliveries without a"
-                  + " dead-letter queue, or in celery-redis after a job failed.",
+                  + " dead-letter queue, or after a job failed, in celery-redis or with acknowledge: early.",
               LABEL),
+          MetricInfo.counter(
+              "queue_messages_lost_total",
+              "Messages acknowledged early whose worker died before the job ended, or was silent for 60 s.",
+              LABEL),
+          MetricInfo.counter(
+              "queue_messages_retried_total",
+              "Messages that workers sent again by their jobRetries.",
+              LABEL),
+          MetricInfo.gauge(
+              "queue_messages_delayed", "Retries that wait for the end of their backoff.", LABEL),
           MetricInfo.gauge("queue_messages_visible", "Messages that a worker can receive.", LABEL)
               .vital(Vital.of(Vital.Way.SUM, "messages waiting: #")),
           MetricInfo.gauge(
@@ -68,6 +78,9 @@ final class QueueMeter {
   final Metrics.Counter expired;
   final Metrics.Counter deadLettered;
   final Metrics.Counter dropped;
+  final Metrics.Counter lost;
+  final Metrics.Counter retried;
+  final Metrics.Gauge delayed;
   final Metrics.Gauge visible;
   final Metrics.Gauge inFlight;
   final Metrics.Gauge age;
@@ -84,6 +97,9 @@ final class QueueMeter {
     expired = metrics.counter("queue_messages_expired_total", LABEL, queue);
     deadLettered = metrics.counter("queue_messages_dead_lettered_total", LABEL, queue);
     dropped = metrics.counter("queue_messages_dropped_total", LABEL, queue);
+    lost = metrics.counter("queue_messages_lost_total", LABEL, queue);
+    retried = metrics.counter("queue_messages_retried_total", LABEL, queue);
+    delayed = metrics.gauge("queue_messages_delayed", LABEL, queue);
     visible = metrics.gauge("queue_messages_visible", LABEL, queue);
     inFlight = metrics.gauge("queue_messages_in_flight", LABEL, queue);
     age = metrics.gauge("queue_oldest_message_age_seconds", LABEL, queue);

@@ -1,5 +1,6 @@
 package dev.cascade.models.queue;
 
+import dev.cascade.models.http.ClientConnections;
 import dev.cascade.models.http.HttpRequest;
 import dev.cascade.models.http.HttpResponse;
 import dev.cascade.node.Address;
@@ -38,6 +39,9 @@ final class QueueServer extends AbstractBehavior<WireMessage> {
    */
   private static final Duration SWEEP_INTERVAL = Duration.ofSeconds(100);
 
+  /** Less than the number of any connection. */
+  private static final long NO_SESSION = -1;
+
   private record SweepDue(Address worker) implements WireMessage {}
 
   private record HeartbeatEnded(Address worker, long session, Outcome outcome)
@@ -55,6 +59,9 @@ final class QueueServer extends AbstractBehavior<WireMessage> {
   /** A worker's latest connection. */
   private record Connection(long session, boolean isOpen) {}
 
+  /** The worker that runs a job whose message is deleted, and its connection at the job's start. */
+  private record Runner(Address worker, long session) {}
+
   /** A pending long poll; at most one per worker. */
   private record Poll(long number, Wire.Receive request) {}
 
@@ -64,12 +71,17 @@ final class QueueServer extends AbstractBehavior<WireMessage> {
   private final Messages messages;
   private final QueueMeter meter;
   private final Publishers publishers;
+  private final ClientConnections producers;
 
   /** Whether overdue messages return only when a worker looks for them. */
   private final boolean workersSweep;
 
   private final TreeMap<Address, Connection> connections = new TreeMap<>();
   private final Map<Address, Poll> waiting = new LinkedHashMap<>(); // oldest first
+
+  /** Jobs that were acknowledged early. A real queue forgets them; this only counts the lost. */
+  private final Map<QueuedMessage.Id, Runner> running = new LinkedHashMap<>(0);
+
   private long polls;
   private long alarmNanos;
 
@@ -87,6 +99,7 @@ final class QueueServer extends AbstractBehavior<WireMessage> {
     this.meter = new QueueMeter(env.metrics(), queue);
     this.workersSweep = config.protocol() == Protocol.CELERY_REDIS;
     this.publishers = new Publishers(env, timers, config, this::enqueue);
+    this.producers = new ClientConnections(env);
     timers.startTimerAtFixedRate(Due.MEASURE, MEASURED);
     deliver();
   }
@@ -108,12 +121,14 @@ final class QueueServer extends AbstractBehavior<WireMessage> {
   public Receive<WireMessage> createReceive() {
     return newReceiveBuilder()
         .onMessage(HttpRequest.class, this::onSend)
+        .onMessage(WireMessage.class, ClientConnections::isKept, this::onKept)
         .onMessage(Publishers.Flushed.class, this::onFlushed)
         .onMessage(Wire.Poison.class, this::onPoison)
         .onMessage(Wire.Move.class, this::onMove)
         .onMessage(Wire.Receive.class, this::onReceive)
         .onMessage(WaitOver.class, this::onWaitOver)
         .onMessage(Wire.Settle.class, this::onSettle)
+        .onMessage(Wire.Retry.class, this::onRetry)
         .onMessage(HeartbeatEnded.class, this::onHeartbeatEnded)
         .onMessage(SweepDue.class, due -> onSweepDue())
         .onMessage(MoveEnded.class, this::onMoveEnded)
@@ -130,6 +145,11 @@ final class QueueServer extends AbstractBehavior<WireMessage> {
       env.reply(request.replyTo(), HttpResponse.NOT_FOUND);
     }
     return this;
+  }
+
+  private Behavior<WireMessage> onKept(WireMessage message) {
+    HttpRequest request = producers.acceptOrReset(message);
+    return request == null ? this : onSend(request);
   }
 
   private Behavior<WireMessage> onFlushed(Publishers.Flushed flushed) {
@@ -215,17 +235,51 @@ final class QueueServer extends AbstractBehavior<WireMessage> {
   private Behavior<WireMessage> onSettle(Wire.Settle settle) {
     long now = env.monotonicNanos();
     switch (settle.verdict()) {
-      case DONE ->
-          (messages.delete(settle.id(), settle.receipt()) ? meter.deleted : meter.ignored)
-              .increment();
+      case STARTED -> started(settle);
+      case DONE -> done(settle.id(), settle.receipt());
       case FAILED -> {
-        if (messages.fail(settle.id(), settle.receipt(), now)) {
+        if (running.remove(settle.id()) != null
+            || messages.fail(settle.id(), settle.receipt(), now)) {
           meter.dropped.increment();
         }
       }
       case EXTEND -> messages.extend(settle.id(), settle.receipt(), now);
     }
     env.reply(settle.replyTo(), new Wire.Settled());
+    deliver();
+    return this;
+  }
+
+  private void started(Wire.Settle settle) {
+    if (!messages.delete(settle.id(), settle.receipt())) {
+      meter.ignored.increment();
+      return;
+    }
+    meter.deleted.increment();
+    Address worker = settle.replyTo().client();
+    Connection known = connections.get(worker);
+    long session = known == null ? NO_SESSION : known.session();
+    running.put(settle.id(), new Runner(worker, session));
+    if (known == null) {
+      listen(worker, session); // the news of its death may have come first
+    }
+  }
+
+  private void done(QueuedMessage.Id id, int receipt) {
+    if (running.remove(id) == null) {
+      (messages.delete(id, receipt) ? meter.deleted : meter.ignored).increment();
+    }
+  }
+
+  private Behavior<WireMessage> onRetry(Wire.Retry retry) {
+    Wire.Delivery failed = retry.delivery();
+    done(failed.id(), failed.receipt());
+    if (messages.sendAgain(failed, env.monotonicNanos() + retry.delayNanos())) {
+      meter.retried.increment();
+    } else {
+      full(retry);
+    }
+    env.reply(retry.replyTo(), new Wire.Settled());
     deliver();
     return this;
   }
@@ -247,6 +301,13 @@ final class QueueServer extends AbstractBehavior<WireMessage> {
   }
 
   private Behavior<WireMessage> onHeartbeatEnded(HeartbeatEnded ended) {
+    if (!(ended.outcome() instanceof Outcome.Reply)) {
+      int before = running.size();
+      running
+          .values()
+          .removeIf(job -> job.worker().equals(ended.worker()) && job.session() <= ended.session());
+      meter.lost.add(before - running.size());
+    }
     Connection known = connections.get(ended.worker());
     if (known == null || known.session() != ended.session()) {
       return this; // the worker has another connection
@@ -288,6 +349,7 @@ final class QueueServer extends AbstractBehavior<WireMessage> {
   private void deliver() {
     long now = env.monotonicNanos();
     meter.expired.add(messages.expire(now));
+    messages.releaseDelayed(now);
     if (!workersSweep) {
       messages.timeOut(now).forEach(this::close);
     }
@@ -302,10 +364,14 @@ final class QueueServer extends AbstractBehavior<WireMessage> {
         answer(next.request(), received.messages(), now);
       }
     }
-    publishers.stored(messages.visible() + messages.inFlight());
+    publishers.stored(messages.visible() + messages.inFlight() + messages.delayed());
     meter.visible.set(messages.visible());
     meter.inFlight.set(messages.inFlight());
-    long timeout = workersSweep ? Long.MAX_VALUE : messages.nextTimeoutNanos();
+    meter.delayed.set(messages.delayed());
+    long timeout =
+        Math.min(
+            messages.nextReleaseNanos(),
+            workersSweep ? Long.MAX_VALUE : messages.nextTimeoutNanos());
     if (timeout != Long.MAX_VALUE && timeout != alarmNanos) {
       timers.startSingleTimer(Due.TIMEOUT, Due.TIMEOUT, Duration.ofNanos(timeout - now));
     }
@@ -325,7 +391,7 @@ final class QueueServer extends AbstractBehavior<WireMessage> {
         request.replyTo(),
         new Wire.Received(
             received.stream()
-                .map(one -> new Wire.Delivery(one.id(), one.receives(), one.key()))
+                .map(one -> new Wire.Delivery(one.id(), one.receives(), one.key(), one.retries()))
                 .toList()));
   }
 

@@ -11,13 +11,22 @@ import org.jspecify.annotations.Nullable;
  * @param key key of the producer's request; negative if none
  * @param placeNanos sort key among visible messages: when it was enqueued or moved to the end
  * @param receives deliveries so far; the number of the latest is its receipt
- * @param untilNanos when it is visible again; {@link #VISIBLE} if it is
+ * @param untilNanos when it is visible again; {@link #VISIBLE} if it is, and {@link #DELAYED} if it
+ *     will be at its placeNanos
  * @param holder the worker that has it; null if it is visible, or on its way to another queue
+ * @param retries times that workers have sent its job again
  */
 @RecordBuilder
 record QueuedMessage(
-    Id id, long key, long placeNanos, int receives, long untilNanos, @Nullable Address holder) {
+    Id id,
+    long key,
+    long placeNanos,
+    int receives,
+    long untilNanos,
+    @Nullable Address holder,
+    int retries) {
   static final long VISIBLE = -1;
+  static final long DELAYED = -2;
 
   static final Comparator<QueuedMessage> BY_PLACE =
       Comparator.comparingLong(QueuedMessage::placeNanos).thenComparing(QueuedMessage::id);

@@ -1,5 +1,7 @@
 package dev.cascade.models.queue;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import dev.cascade.models.http.HttpRequest;
 import dev.cascade.node.Address;
 import dev.cascade.node.ReplyTo;
@@ -34,8 +36,10 @@ final class Wire {
    *
    * @param receipt number of this delivery, from 1
    * @param key key of the producer's request
+   * @param retries times that workers have sent the job again
    */
-  record Delivery(QueuedMessage.Id id, int receipt, long key) {}
+  record Delivery(
+      QueuedMessage.Id id, int receipt, long key, @JsonInclude(Include.NON_DEFAULT) int retries) {}
 
   /** An operator sends messages that no worker can process. */
   record Poison(int messages) implements WireMessage {
@@ -60,6 +64,8 @@ final class Wire {
 
   /** A worker's report on a message that it holds. */
   enum Verdict {
+    /** A thread has taken it, and the worker acknowledges early. */
+    STARTED,
     /** It is done: DeleteMessage, basic.ack. */
     DONE,
     /** It has failed: basic.nack with requeue, or Celery's reject without. SQS ignores it. */
@@ -71,6 +77,14 @@ final class Wire {
   /** A worker acknowledges, rejects or extends a message; answered by {@link Settled}. */
   record Settle(QueuedMessage.Id id, int receipt, Verdict verdict, ReplyTo replyTo)
       implements WireRequest {
+    @Override
+    public int sizeBytes() {
+      return HEADER_BYTES;
+    }
+  }
+
+  /** A worker replaces a failed job's message by a delayed one; answered by {@link Settled}. */
+  record Retry(Delivery delivery, long delayNanos, ReplyTo replyTo) implements WireRequest {
     @Override
     public int sizeBytes() {
       return HEADER_BYTES;

@@ -3,6 +3,8 @@ package dev.cascade.models.queue;
 import dev.cascade.models.discovery.Upstream;
 import dev.cascade.models.http.HttpRequest;
 import dev.cascade.models.http.HttpResponse;
+import dev.cascade.models.http.Retrier;
+import dev.cascade.models.http.RetryOn;
 import dev.cascade.models.service.Server;
 import dev.cascade.models.workload.OnPoison;
 import dev.cascade.node.Address;
@@ -12,8 +14,10 @@ import dev.cascade.node.ProcessSpec;
 import dev.cascade.node.Purpose;
 import dev.cascade.node.ReplyTo;
 import dev.cascade.node.WireMessage;
+import dev.cascade.node.WireRequest;
 import dev.cascade.node.WorkerPool;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.Behavior;
@@ -55,8 +59,7 @@ final class Worker extends AbstractBehavior<WireMessage> {
 
   private record JobEnded(Wire.Delivery delivery, Outcome outcome) implements WireMessage {}
 
-  private record SettleEnded(
-      Wire.Delivery delivery, Wire.Verdict verdict, int attempt, Outcome outcome)
+  private record SettleEnded(Function<ReplyTo, WireRequest> report, int attempt, Outcome outcome)
       implements WireMessage {}
 
   private record ExtensionDue(Wire.Delivery delivery) implements WireMessage {}
@@ -73,6 +76,10 @@ final class Worker extends AbstractBehavior<WireMessage> {
   private final WorkerConfig config;
   private final Address queue;
   private final WorkerMeter meter;
+  private final Retrier retrier;
+
+  /** Held messages that are acknowledged when a thread takes them; oldest first. */
+  private final ArrayDeque<Wire.Delivery> unstarted = new ArrayDeque<>();
 
   private long session;
   private int held;
@@ -94,6 +101,7 @@ final class Worker extends AbstractBehavior<WireMessage> {
     this.config = config;
     this.queue = queue;
     this.meter = new WorkerMeter(env.metrics(), name);
+    this.retrier = new Retrier(config.extras().jobRetries(), env.random("job retries"));
     this.session = env.monotonicNanos(); // a restarted worker has another connection
     env.spawn(JOBS, Server.spec(name, config.program(), upstreams, null));
     poll();
@@ -190,6 +198,22 @@ final class Worker extends AbstractBehavior<WireMessage> {
       timers.startTimerAtFixedRate(
           delivery, new ExtensionDue(delivery), config.heartbeatInterval());
     }
+    if (delivery.retries() == 0) {
+      retrier.requested();
+    }
+    if (config.extras().acknowledgesEarly()) {
+      unstarted.add(delivery);
+      acknowledgeStarted();
+    }
+  }
+
+  /** The child's threads take messages in the order of their arrival. */
+  private void acknowledgeStarted() {
+    while (!unstarted.isEmpty() && held - unstarted.size() < config.threads()) {
+      Wire.Delivery started = unstarted.remove();
+      timers.cancel(started);
+      settle(started, Wire.Verdict.STARTED);
+    }
   }
 
   private static boolean isPoison(Wire.Delivery delivery) {
@@ -218,7 +242,15 @@ final class Worker extends AbstractBehavior<WireMessage> {
     if (delivery.receipt() > 1) {
       meter.repeated.increment();
     }
-    settle(delivery, done ? Wire.Verdict.DONE : Wire.Verdict.FAILED, 1);
+    if (!done
+        && retrier.decide(delivery.retries(), RetryOn.SERVER_ERROR) == Retrier.Verdict.RETRY) {
+      long delay = retrier.waitNanos(delivery.retries() + 1, null);
+      report(replyTo -> new Wire.Retry(delivery, delay, replyTo), 1);
+    } else {
+      settle(delivery, done ? Wire.Verdict.DONE : Wire.Verdict.FAILED);
+    }
+    unstarted.remove(delivery); // a job without duration can overtake the end of the one before it
+    acknowledgeStarted();
     poll();
     return this;
   }
@@ -226,24 +258,28 @@ final class Worker extends AbstractBehavior<WireMessage> {
   // ---- acknowledgements
 
   private Behavior<WireMessage> onExtensionDue(ExtensionDue due) {
-    settle(due.delivery(), Wire.Verdict.EXTEND, 1);
+    settle(due.delivery(), Wire.Verdict.EXTEND);
     return this;
   }
 
-  private void settle(Wire.Delivery delivery, Wire.Verdict verdict, int attempt) {
+  private void settle(Wire.Delivery delivery, Wire.Verdict verdict) {
+    report(replyTo -> new Wire.Settle(delivery.id(), delivery.receipt(), verdict, replyTo), 1);
+  }
+
+  private void report(Function<ReplyTo, WireRequest> report, int attempt) {
     settling++;
     env.request(
         attempt == 1 ? Purpose.REQUEST : Purpose.RETRY,
         queue,
-        replyTo -> new Wire.Settle(delivery.id(), delivery.receipt(), verdict, replyTo),
+        report,
         TIMEOUT,
-        outcome -> new SettleEnded(delivery, verdict, attempt, outcome));
+        outcome -> new SettleEnded(report, attempt, outcome));
   }
 
   private Behavior<WireMessage> onSettleEnded(SettleEnded ended) {
     settling--;
     if (!(ended.outcome() instanceof Outcome.Reply) && ended.attempt() < ATTEMPTS) {
-      settle(ended.delivery(), ended.verdict(), ended.attempt() + 1);
+      report(ended.report(), ended.attempt() + 1);
     }
     return stopIfFinished();
   }

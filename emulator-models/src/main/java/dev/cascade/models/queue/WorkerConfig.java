@@ -5,6 +5,7 @@ import static dev.cascade.scenario.Settings.withDefaults;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.cascade.models.call.Call;
 import dev.cascade.models.call.CallList;
 import dev.cascade.models.service.Endpoint;
@@ -34,8 +35,8 @@ public record WorkerConfig(
     @JsonPropertyDescription("Number of jobs that a worker runs at once.") int threads,
     @JsonPropertyDescription(
             "Maximum number of messages that a worker holds, running or waiting for a thread;"
-                + " the number of threads if absent. Celery's default is four times as many,"
-                + " RabbitMQ's is no limit.")
+                + " if absent, what prefetchPerThread gives, or else the number of threads."
+                + " RabbitMQ's default is no limit.")
         @Nullable Integer prefetch,
     @JsonPropertyDescription(
             "Interval at which a worker restarts the visibilityTimeout of each message that it"
@@ -62,7 +63,8 @@ public record WorkerConfig(
     @JsonPropertyDescription(
             "Memory that a worker uses, perRequest for each message that it holds; none if absent.")
         @Nullable MemoryUse memory,
-    @JsonPropertyDescription(OnHost.RESOURCES) @Nullable Resources resources) {
+    @JsonPropertyDescription(OnHost.RESOURCES) @Nullable Resources resources,
+    @JsonUnwrapped WorkerExtras extras) {
   /** Sanity limit, as each prefetched message needs an actor. */
   private static final int MAX_PREFETCH = 100_000;
 
@@ -83,12 +85,45 @@ public record WorkerConfig(
               + MAX_PREFETCH
               + ". Maybe leave it out?");
     }
+    if (prefetch == null && extras.places(threads) > MAX_PREFETCH) {
+      throw new IllegalArgumentException(
+          "The prefetchPerThread (%d) lets %d threads hold more than %d messages. Maybe 4?"
+              .formatted(extras.prefetchPerThread(), threads, MAX_PREFETCH));
+    }
     if (heartbeatInterval != null) {
       Durations.requirePositive("heartbeatInterval", heartbeatInterval);
     }
     if (cores < 1) {
       throw new IllegalArgumentException("The cores (" + cores + ") must be at least 1. Maybe 4?");
     }
+  }
+
+  /** Workers that acknowledge late, and leave failed jobs to their queue. */
+  public WorkerConfig(
+      String queue,
+      int threads,
+      @Nullable Integer prefetch,
+      @Nullable Duration heartbeatInterval,
+      DurationDistribution cpu,
+      DurationDistribution hold,
+      List<Call> calls,
+      int cores,
+      OnPoison onPoison,
+      @Nullable MemoryUse memory,
+      @Nullable Resources resources) {
+    this(
+        queue,
+        threads,
+        prefetch,
+        heartbeatInterval,
+        cpu,
+        hold,
+        calls,
+        cores,
+        onPoison,
+        memory,
+        resources,
+        defaultOf(WorkerConfig.class, "extras"));
   }
 
   /** Workers that only their hosts limit. */
@@ -148,7 +183,7 @@ public record WorkerConfig(
 
   /** Messages that a worker holds at once. */
   int places() {
-    return prefetch == null ? threads : prefetch;
+    return prefetch == null ? (int) extras.places(threads) : prefetch;
   }
 
   /** Returns the configuration of the worker's private server, which runs the jobs. */

@@ -331,10 +331,20 @@ class SessionsScenarioTest {
   }
 
   @Test
+  void idleConnectionsHoldNoSlotBeforeAQueue() {
+    try (Emulation run =
+        start(
+            BURST,
+            POOL + "minIdle=10",
+            "topology.db.maxConnections=4",
+            "topology.db.queue={capacity: 6}")) {
+      assertThat(gaugeAt(run, 10, USED)).isZero();
+      assertThat(run.counter("database_queries_total{outcome=\"success\"}")).isEqualTo(50);
+    }
+  }
+
+  @Test
   void refusesPoolsThatCannotWork() {
-    assertThatThrownBy(
-            () -> warnings(BURST, POOL + "idleTimeout=1m", "topology.db.queue={capacity: 5}"))
-        .hasMessageContaining("cannot wait in the queue of (db)");
     assertThatThrownBy(() -> warnings(BURST, POOL + "minIdle=11"))
         .hasMessageContaining("The minIdle (11)");
     assertThatThrownBy(() -> warnings(BURST, POOL + "minIdle=1", CALL + "lbPolicy=round-robin"))

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import dev.cascade.models.http.Backoff.Jitter;
 import dev.cascade.random.RandomStream;
+import dev.cascade.scenario.Settings;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -32,6 +33,33 @@ class RetryTest {
             8_000_000_000L,
             10_000_000_000L,
             10_000_000_000L);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "linear, 1, 15",
+    "linear, 3, 45",
+    "linear, 7, 100",
+    "quartic, 1, 15",
+    "quartic, 4, 96",
+    "quartic, 2147483647, 100"
+  })
+  void backoffGrowsAsItsGrowthSays(String growth, int retry, long seconds) {
+    Backoff backoff =
+        Settings.of(Backoff.class, "{base: 15s, max: 100s, jitter: none, growth: " + growth + "}");
+
+    assertThat(backoff.delayNanos(retry, RandomStream.of(1))).isEqualTo(seconds * 1_000_000_000);
+  }
+
+  @Test
+  void spreadGrowsWithTheRetry() {
+    Backoff backoff = Settings.of(Backoff.class, "{base: 1s, max: 1h, jitter: none, spread: 10s}");
+    RandomStream random = RandomStream.of(1);
+
+    assertThat(IntStream.range(0, 1000).mapToObj(i -> backoff.delayNanos(3, random) / 1e9))
+        .allMatch(seconds -> seconds >= 4 && seconds <= 34)
+        .anyMatch(seconds -> seconds < 4.3)
+        .anyMatch(seconds -> seconds > 33.7);
   }
 
   /** The extremes of 1,000 uniform draws lie in the outer 1 %, except with probability e^-10. */

@@ -233,12 +233,10 @@ class ConnectionScenarioTest {
   }
 
   @Test
-  void warnsOfAnIdleTimeoutThatTheServerDefeats() {
+  void callWithAnIdleTimeoutConnectsAnewToAServerThatKeepsNoConnection() {
     try (Emulation run = start("{target: api, connectionPool: {idleTimeout: 1h}}", "", "")) {
-      assertThat(run.file().warnings())
-          .singleElement()
-          .asString()
-          .contains("The idleTimeout has no effect", "keepAliveTimeout");
+      assertThat(run.file().warnings()).isEmpty();
+      assertThat(value(run.advanceTo(ofSeconds(5)), OPENED)).isBetween(99.0, 101.0);
     }
   }
 

@@ -446,7 +446,5 @@ class CallScenarioTest {
         .hasMessageContaining("exclude each other");
     assertThatThrownBy(() -> CALL.hedging(new Hedging(2, MINUTE)))
         .hasMessageContaining("hedgingDelay (PT1M)");
-    assertThatThrownBy(() -> CALL.connectionPool(new ConnectionPool(1, 1, MINUTE.multipliedBy(2))))
-        .hasMessageContaining("pendingTimeout (PT2M)");
   }
 }

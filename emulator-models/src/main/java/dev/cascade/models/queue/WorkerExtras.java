@@ -1,0 +1,47 @@
+package dev.cascade.models.queue;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import dev.cascade.models.http.Retries;
+import org.jspecify.annotations.Nullable;
+
+/** Further keys of a {@link WorkerConfig}. */
+record WorkerExtras(
+    @JsonProperty(defaultValue = "late")
+        @JsonPropertyDescription(
+            "When a worker acknowledges a message: late, after its job, or early, as a thread takes it, which Sidekiq and Celery do by default. Then the jobs that a killed worker was running are lost.")
+        Acknowledge acknowledge,
+    @JsonPropertyDescription(
+            "Policy by which a worker sends a failed job to the queue again, as a new message that is visible after the backoff. If absent, and after the last retry, the queue's protocol decides.")
+        @Nullable Retries jobRetries,
+    @JsonPropertyDescription(
+            "Unacknowledged messages that a worker holds for each thread, unless it has a prefetch: Celery's worker_prefetch_multiplier, 4. Jobs that were acknowledged early come on top.")
+        @Nullable Integer prefetchPerThread) {
+  /** The moment of a message's acknowledgement. */
+  enum Acknowledge {
+    EARLY,
+    LATE
+  }
+
+  WorkerExtras {
+    if (jobRetries != null && !jobRetries.retryOn().isEmpty()) {
+      throw new IllegalArgumentException(
+          "The retryOn has no effect in jobRetries, which repeat every failed job. Maybe in the retries of a call?");
+    }
+    if (prefetchPerThread != null && prefetchPerThread < 1) {
+      throw new IllegalArgumentException(
+          "The prefetchPerThread (%d) must be at least 1. Maybe 4?".formatted(prefetchPerThread));
+    }
+  }
+
+  boolean acknowledgesEarly() {
+    return acknowledge == Acknowledge.EARLY;
+  }
+
+  /** Messages that a worker without a prefetch holds at once. */
+  long places(int threads) {
+    return prefetchPerThread == null
+        ? threads
+        : threads * (prefetchPerThread + (acknowledgesEarly() ? 1L : 0L));
+  }
+}
