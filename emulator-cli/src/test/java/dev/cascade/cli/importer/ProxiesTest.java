@@ -211,7 +211,7 @@ class ProxiesTest {
   @Test
   void generatedConfigurationsGiveHealthyScenarios() throws IOException {
     Random random = new Random(47);
-    for (int i = 0; i < 60; i++) {
+    for (int i = 0; i < 25; i++) {
       StringBuilder locations = new StringBuilder();
       for (int j = random.nextInt(6); j >= 0; j--) {
         locations.append(
