@@ -37,6 +37,9 @@ final class Bill {
    */
   @Nullable Segment segment;
 
+  /** When the client's time-out closes the request's connection; 0 on the way back. */
+  long closesAtNanos;
+
   /** The last local turn that served the request, and thus the cause of later work on it. */
   long turn;
 
@@ -62,6 +65,7 @@ final class Bill {
   Bill passOn() {
     Bill taken = take();
     taken.segment = takeSegment();
+    taken.closesAtNanos = closesAtNanos;
     return taken;
   }
 

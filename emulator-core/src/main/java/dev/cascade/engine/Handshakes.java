@@ -3,6 +3,7 @@ package dev.cascade.engine;
 import dev.cascade.node.Address;
 import dev.cascade.node.Handshake;
 import dev.cascade.node.KeepaliveProbe;
+import dev.cascade.node.LingeringClose;
 import dev.cascade.node.ReplyTo;
 import dev.cascade.node.WireMessage;
 import dev.cascade.time.Event;
@@ -56,6 +57,16 @@ final class Handshakes {
       transport.refused(request);
     } else {
       answer(host, request, probe);
+    }
+  }
+
+  /** Closes a client's side of a connection, unless the client is frozen. */
+  void closing(HostRuntime host, ProcessQueue client, Message request, LingeringClose close) {
+    if (client.isPaused()) {
+      shard.ledger().dropOnArrival(host, request, "paused");
+      transport.unanswered(request);
+    } else {
+      answer(host, request, close);
     }
   }
 

@@ -63,6 +63,11 @@ final class HostBoot implements Boot {
   }
 
   @Override
+  public boolean ranBeforeTheRun() {
+    return only == null && host.nowNanos() == 0;
+  }
+
+  @Override
   public Optional<SessionLimit> sessions(String entry) {
     return Optional.ofNullable(shard.directory().sessions(entry));
   }

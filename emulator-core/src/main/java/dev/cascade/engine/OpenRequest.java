@@ -353,7 +353,16 @@ final class OpenRequest {
     boolean isFirstSyn = !isConnected() && synsResent == 0;
     int ahead = isFirstSyn ? host.connections().connecting(host.nowNanos()) : 0;
     bill.segment = new Segment(state, 0, ahead);
+    bill.closesAtNanos = closesAtNanos();
     return bill;
+  }
+
+  /** The time-out of the answer, if this attempt reaches the server. */
+  private long closesAtNanos() {
+    if (orphan) {
+      return host.nowNanos();
+    }
+    return connectTimeout == null ? timedOut.timeNanos() : host.nowNanos() + timeout.toNanos();
   }
 
   /** Returns the bill of the parent request; null if there is none. */

@@ -115,6 +115,7 @@ public final class ParcelReader {
     bill.closed = state == 1;
     bill.isProbe = state == 3;
     bill.turn = in.number();
+    bill.closesAtNanos = in.number();
     for (long others = in.number(); others > 0; others--) {
       bill.others(line());
     }

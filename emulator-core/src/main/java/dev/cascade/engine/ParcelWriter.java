@@ -100,6 +100,7 @@ final class ParcelWriter {
     if (bill != null) {
       line(bill);
       out.number(bill.turn);
+      out.number(bill.closesAtNanos);
       out.number(bill.others().size());
       bill.others().forEach(this::line);
       segment(bill.segment);

@@ -253,6 +253,17 @@ final class ProcessEnv<C> implements Env<C>, HostControl, Fleet {
   }
 
   @Override
+  public void listen(boolean open) {
+    queue.isPortClosed = !open;
+  }
+
+  @Override
+  public long closesAtNanos(ReplyTo connection) {
+    Bill bill = bill(connection);
+    return bill == null || bill.closesAtNanos == 0 ? Long.MAX_VALUE : bill.closesAtNanos;
+  }
+
+  @Override
   public void dropped(Object message, String reason) {
     if (isAlive()) {
       Bill bill = message instanceof WireRequest request ? bill(request.replyTo()) : shard.bill();
@@ -455,6 +466,12 @@ final class ProcessEnv<C> implements Env<C>, HostControl, Fleet {
   public boolean isPaused(String process) {
     ProcessQueue other = host.running(process);
     return other != null && other.isPaused();
+  }
+
+  @Override
+  public boolean listens(String process) {
+    ProcessQueue other = host.running(process);
+    return other != null && !other.isPortClosed;
   }
 
   @Override

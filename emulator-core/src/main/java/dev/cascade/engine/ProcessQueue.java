@@ -111,6 +111,9 @@ final class ProcessQueue
   /** Whether this actor has ever accepted a connection; if not, its end need not search any. */
   boolean hasAccepted;
 
+  /** Whether its kernel refuses requests for it. */
+  boolean isPortClosed;
+
   @SuppressWarnings("unchecked") // the spec and the messages of one process have one type
   ProcessQueue(
       Shard shard,

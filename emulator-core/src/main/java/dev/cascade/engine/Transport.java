@@ -8,6 +8,7 @@ import dev.cascade.node.Address;
 import dev.cascade.node.Fin;
 import dev.cascade.node.HostInfo;
 import dev.cascade.node.KeepaliveProbe;
+import dev.cascade.node.LingeringClose;
 import dev.cascade.node.Observation;
 import dev.cascade.node.Outcome;
 import dev.cascade.node.Purpose;
@@ -66,7 +67,7 @@ final class Transport {
     ProcessQueue process = shard.machines().process(to);
     return host != null
         && host.isUp()
-        && (process == null || process.isDead())
+        && (process == null || process.isDead() || process.isPortClosed)
         && network.foresee(endOf(to), endOf(from), null) == Fate.Kind.DELIVERED;
   }
 
@@ -274,6 +275,10 @@ final class Transport {
       }
     } else if (message.payload instanceof KeepaliveProbe probe) {
       handshakes.probed(host, message, probe);
+    } else if (message.payload instanceof LingeringClose close) {
+      handshakes.closing(host, process, message, close);
+    } else if (process.isPortClosed) {
+      arriveAtNobody(message, host);
     } else if (handshakes.passes(host, process, message)
         && !shard.requestFaults().intercepts(host, message)) {
       process.accept(message);

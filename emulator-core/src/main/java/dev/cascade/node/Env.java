@@ -168,6 +168,24 @@ public interface Env<C> {
    */
   default void listenQueueFull(boolean full) {}
 
+  /**
+   * Closes or opens this process's port, which is open from its start. While it is closed, the
+   * kernel refuses requests as if the process did not run.
+   *
+   * @throws UnsupportedOperationException by default; Cascade's own hosts implement it
+   */
+  default void listen(boolean open) {
+    throw notImplemented("listen");
+  }
+
+  /**
+   * The time, by {@link #monotonicNanos}, at which the client's time-out closes the connection of a
+   * request that this process has yet to answer; {@link Long#MAX_VALUE} if it is not known.
+   */
+  default long closesAtNanos(ReplyTo connection) {
+    return Long.MAX_VALUE;
+  }
+
   /** Counts a message that a queue inside this process dropped, with the given reason. */
   void dropped(Object message, String reason);
 

@@ -116,6 +116,11 @@ public interface HostControl {
     return false;
   }
 
+  /** Whether a process of that name runs, and has its port open; see {@link Env#listen}. */
+  default boolean listens(String process) {
+    return isRunning(process);
+  }
+
   /** Whether a process of that name runs on this host. */
   boolean isRunning(String process);
 

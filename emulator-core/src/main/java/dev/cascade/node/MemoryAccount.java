@@ -8,6 +8,7 @@ public final class MemoryAccount {
   private final long perRequestBytes;
   private final long leakPerRequestBytes;
   private int inFlight;
+  private long takenBytes; // without the base and the steady leak
 
   private MemoryAccount(Env<?> env, long perRequestBytes, long leakPerRequestBytes) {
     this.env = env;
@@ -29,6 +30,16 @@ public final class MemoryAccount {
       env.memory().leak(use.leakPerMinute().bytes() / 60.0);
     }
     return new MemoryAccount(env, use.perRequest().bytes(), use.leakPerRequest().bytes());
+  }
+
+  /** Returns an account for one process of the program, whose memory can be freed as a whole. */
+  public MemoryAccount part() {
+    return new MemoryAccount(env, perRequestBytes, leakPerRequestBytes);
+  }
+
+  /** Frees all that was taken through this account, as its process has ended. */
+  public void freeAll() {
+    change(-takenBytes);
   }
 
   /** Sets the number of requests that are queued or in progress. */
@@ -55,6 +66,7 @@ public final class MemoryAccount {
 
   /** Takes bytes, or frees them if the number is negative. */
   public void change(long bytes) {
+    takenBytes += bytes;
     if (bytes > 0) {
       env.memory().take(bytes);
     } else if (bytes < 0) {

@@ -1,9 +1,7 @@
 package dev.cascade.node;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
@@ -12,6 +10,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Holds a pool's queue and dispatches work to idle workers. */
 final class PoolQueue<R> extends AbstractBehavior<PoolQueue.Command> {
+  /**
+   * Pools up to this size make their workers when they start, larger ones as work needs them. The
+   * age of actors orders their turns within an instant, so a lower value may change trace hashes.
+   */
+  private static final int MADE_AT_START = 1024;
+
   /** The queue's messages. */
   sealed interface Command {}
 
@@ -19,7 +23,19 @@ final class PoolQueue<R> extends AbstractBehavior<PoolQueue.Command> {
   record Arrived(Object work) implements Command {}
 
   /** A worker has done its work. */
-  record Ready(int worker) implements Command {}
+  record Ready(int process, int worker) implements Command {}
+
+  /** A process can take work. */
+  record ProcessStarted(int process) implements Command {}
+
+  /** The oldest work of a process may have reached the timeout. */
+  record TimeoutDue(int process) implements Command {}
+
+  /** A process was killed, at the timeout or by a fault. */
+  record ProcessEnded(int process) implements Command {}
+
+  /** The process that replaces one has started. */
+  record ReplacementDue(int process) implements Command {}
 
   /** Stops accepting work; the process ends once the remaining work is done. */
   enum Close implements Command {
@@ -35,10 +51,10 @@ final class PoolQueue<R> extends AbstractBehavior<PoolQueue.Command> {
   private final PoolMeter meter;
 
   private final WaitingLine<R> line;
-  private final List<ActorRef<PoolWorker.Command>> workers = new ArrayList<>();
-  private final ArrayDeque<Integer> idle = new ArrayDeque<>();
-  private final int[] kindServed; // by worker
-  private final List<@Nullable R> served = new ArrayList<>(); // by worker
+  private final PoolSlots<R> slots;
+  private final PoolThreads<R> ownThreads; // unused if there are processes
+  private final WorkerPool.@Nullable Processes<R> division;
+  private final List<PoolProcess<R>> processes = new ArrayList<>();
   private final int[] busy; // by kind
   private boolean closed;
 
@@ -52,24 +68,26 @@ final class PoolQueue<R> extends AbstractBehavior<PoolQueue.Command> {
     this.kinds = service.kinds();
     this.meter = new PoolMeter(env.metrics(), pool.names(), kinds, process, pool.workers());
     this.line = new WaitingLine<>(spec, kinds.size());
-    this.kindServed = new int[pool.workers()];
     this.busy = new int[kinds.size()];
-    for (int i = 0; i < pool.workers(); i++) {
-      workers.add(spawnWorker(i));
-      idle.add(i);
-      served.add(null);
+    ActorRef<Command> self = getContext().getSelf();
+    this.ownThreads =
+        new PoolThreads<>(env, "worker-", service, worker -> self.tell(new Ready(0, worker)));
+    this.division = service.processes();
+    int count = division == null ? 1 : division.count();
+    if (count < 1 || pool.workers() % count != 0) {
+      throw new IllegalArgumentException(
+          "The workers (%d) cannot be divided equally among the processes (%d)."
+              .formatted(pool.workers(), count));
     }
-  }
-
-  private ActorRef<PoolWorker.Command> spawnWorker(int number) {
-    ActorRef<Command> queue = getContext().getSelf();
-    ProcessSpec<PoolWorker.Command> spec =
-        ProcessSpec.of(
-            workerEnv -> new PoolWorker<>(workerEnv, service, () -> queue.tell(new Ready(number))));
-    return env.spawn(
-        "worker-" + (number + 1),
-        // A worker receives work only when idle, and then only the results it awaits.
-        spec.cost(PoolWorker::cost).mailbox(WorkerPool.MAX_AWAITED, Overflow.DROP_NEWEST));
+    this.slots = new PoolSlots<>(count, pool.workers() / count);
+    if (division == null) {
+      slots.setOpen(0, true);
+      ownThreads.growTo(pool.workers() <= MADE_AT_START ? pool.workers() : 0);
+    } else {
+      for (int i = 0; i < count; i++) {
+        processes.add(new PoolProcess<>(env, service, division, i, pool.workers() / count));
+      }
+    }
   }
 
   @Override
@@ -77,63 +95,98 @@ final class PoolQueue<R> extends AbstractBehavior<PoolQueue.Command> {
     return newReceiveBuilder()
         .onMessage(Arrived.class, this::onArrived)
         .onMessage(Ready.class, this::onReady)
+        .onMessage(ProcessStarted.class, this::onProcessStarted)
+        .onMessage(TimeoutDue.class, this::onTimeoutDue)
+        .onMessage(ProcessEnded.class, this::onProcessEnded)
+        .onMessage(ReplacementDue.class, this::onReplacementDue)
         .onMessage(Close.class, this::onClose)
         .build();
   }
 
   private Behavior<Command> onArrived(Arrived arrived) {
     R work = service.accept(arrived.work());
-    if (work == null) {
-      return this;
+    if (work != null) {
+      admit(work);
     }
+    return this;
+  }
+
+  private void admit(R work) {
     if (closed) {
       refuse(work, "closed");
-      return this;
+      return;
     }
     if (!service.isWithinRate(work)) {
       count(work, "rate");
       service.throttle(work, env);
-      return this;
+      return;
     }
     int kind = service.kindOf(work);
     boolean mayStart = // if so, no eligible work waits
-        !idle.isEmpty() && mayStart(kind) && service.hasRoom(work);
+        slots.hasIdle() && mayStart(kind) && service.hasRoom(work);
     if (!mayStart && line.isFull()) {
       overflow(work);
     } else if (!service.admits(work, inFlight())) {
       turnAway(work, "limit");
-    } else if (mayStart && service.isPastDeadline(work)) {
-      turnAway(work, "deadline");
     } else if (mayStart) {
-      start(work, kind, 0);
+      startIfWanted(work, kind, 0);
     } else {
       line.add(work, kind, env.monotonicNanos());
       meter.queueLength(line.size());
     }
     report();
-    return this;
   }
 
   private Behavior<Command> onReady(Ready ready) {
-    int kind = kindServed[ready.worker()];
-    busy[kind]--;
-    meter.busy(kind, busy[kind]);
-    idle.push(ready.worker());
-    service.finished(Objects.requireNonNull(served.set(ready.worker(), null)));
+    finish(slots.free(ready.process(), ready.worker()));
+    return dispatch();
+  }
+
+  private void finish(PoolSlots.Task<R> task) {
+    meter.busy(task.kind(), --busy[task.kind()]);
+    service.finished(task.work());
+    R successor = service.successor(task.work());
+    if (successor != null) {
+      admit(successor);
+    }
+  }
+
+  /** Starts waiting work while workers are idle. */
+  private Behavior<Command> dispatch() {
     WaitingLine.Waiting<R> next = null;
-    while (!idle.isEmpty() && (next = line.take(this::mayStart)) != null) {
+    while (slots.hasIdle() && (next = line.take(this::mayStart)) != null) {
       long waited = env.monotonicNanos() - next.sinceNanos();
       if (spec.expireAfter() != null && waited >= spec.expireAfter().toNanos()) {
         turnAway(next.work(), "expired");
-      } else if (service.isPastDeadline(next.work())) {
-        turnAway(next.work(), "deadline");
       } else {
-        start(next.work(), next.kind(), waited);
+        startIfWanted(next.work(), next.kind(), waited);
       }
     }
     meter.queueLength(line.size());
     report();
     endIfDone();
+    return this;
+  }
+
+  private Behavior<Command> onProcessStarted(ProcessStarted started) {
+    slots.setOpen(started.process(), true);
+    return dispatch();
+  }
+
+  private Behavior<Command> onTimeoutDue(TimeoutDue due) {
+    processes.get(due.process()).checkTimeout(slots);
+    return this;
+  }
+
+  private Behavior<Command> onProcessEnded(ProcessEnded ended) {
+    List<PoolSlots.Task<R>> lost = slots.clear(ended.process());
+    processes.get(ended.process()).ended();
+    lost.forEach(this::finish);
+    return dispatch();
+  }
+
+  private Behavior<Command> onReplacementDue(ReplacementDue due) {
+    processes.get(due.process()).replace();
     return this;
   }
 
@@ -147,16 +200,16 @@ final class PoolQueue<R> extends AbstractBehavior<PoolQueue.Command> {
   private void report() {
     service.inFlight(inFlight());
     if (spec.overflow() != QueueSpec.WhenFull.REJECT) {
-      socket.listenQueueFull(line.isFull() && idle.isEmpty());
+      socket.listenQueueFull(line.isFull() && !slots.hasIdle());
     }
   }
 
   private int inFlight() {
-    return line.size() + workers.size() - idle.size();
+    return line.size() + slots.busy();
   }
 
   private void endIfDone() {
-    if (closed && line.size() == 0 && idle.size() == workers.size()) {
+    if (closed && inFlight() == 0) {
       env.control().kill(process);
     }
   }
@@ -174,17 +227,31 @@ final class PoolQueue<R> extends AbstractBehavior<PoolQueue.Command> {
     return busy[kind] < kinds.get(kind).limit();
   }
 
+  private void startIfWanted(R work, int kind, long waitedNanos) {
+    if (service.isAbandoned(work) && work instanceof WireRequest request) {
+      meter.rejected("abandoned");
+      env.reset(request, "abandoned");
+      service.dropped(work);
+    } else if (service.isPastDeadline(work)) {
+      turnAway(work, "deadline");
+    } else {
+      start(work, kind, waitedNanos);
+    }
+  }
+
   private void start(R work, int kind, long waitedNanos) {
-    int worker = idle.pop();
-    kindServed[worker] = kind;
-    served.set(worker, work);
-    busy[kind]++;
-    meter.busy(kind, busy[kind]);
+    int preferred = division == null ? -1 : division.preferred(work);
+    PoolSlots.Task<R> task = slots.take(work, kind, preferred, env.monotonicNanos());
+    meter.busy(kind, ++busy[kind]);
     meter.waited(kind, waitedNanos);
     if (work instanceof WireRequest request) {
       env.serve(request.replyTo()); // not the request that the worker just finished
     }
-    workers.get(worker).tell(new PoolWorker.Take(work, service.cost(work)));
+    if (division == null) {
+      ownThreads.hand(task.worker(), new PoolWorker.Take(work, service.cost(work)));
+    } else {
+      processes.get(task.process()).start(task);
+    }
   }
 
   private void overflow(R work) {

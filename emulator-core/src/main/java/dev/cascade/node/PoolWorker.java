@@ -102,8 +102,18 @@ final class PoolWorker<R> extends AbstractBehavior<PoolWorker.Command>
       Function<ReplyTo, ? extends WireRequest> request,
       Duration timeout,
       Consumer<Outcome> whenDone) {
+    request(Purpose.REQUEST, to, request, timeout, whenDone);
+  }
+
+  @Override
+  public void request(
+      Purpose purpose,
+      Address to,
+      Function<ReplyTo, ? extends WireRequest> request,
+      Duration timeout,
+      Consumer<Outcome> whenDone) {
     callsOpen++;
-    env.request(to, request, timeout, outcome -> new Returned(outcome, whenDone));
+    env.request(purpose, to, request, timeout, outcome -> new Returned(outcome, whenDone));
   }
 
   @Override

@@ -22,4 +22,9 @@ public interface Site {
   default Optional<SessionLimit> sessions(String name) {
     return Optional.empty();
   }
+
+  /** Whether the program stands for one that was running, started and warm, when the run began. */
+  default boolean ranBeforeTheRun() {
+    return false;
+  }
 }

@@ -14,7 +14,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Three kinds of actors make up a pool: the process itself stands for the listening socket,
  * which goes on taking connections while the program is stopped; its child {@code queue} holds the
- * waiting work and hands work to the queue's children {@code worker-1} to {@code worker-n}.
+ * waiting work and hands work to the queue's children {@code worker-1} to {@code worker-n}. With
+ * {@link Processes}, those children are processes, and the workers their children {@code thread-1}
+ * to {@code thread-n}.
  *
  * @param <R> the work: requests, commands
  * @param workers the number of workers
@@ -95,6 +97,14 @@ public record WorkerPool<R>(
     }
 
     /**
+     * Whether the work's client has left, so that its connection is closed and {@link #dropped}
+     * reports it. Called in the queue's actor just before a worker would start it.
+     */
+    default boolean isAbandoned(R work) {
+      return false;
+    }
+
+    /**
      * Whether arriving work is within the service's rate limits; if not, it goes to {@link
      * #throttle} without taking a queue slot. Called once for each arrival, in the queue's actor.
      */
@@ -137,6 +147,19 @@ public record WorkerPool<R>(
     /** Reports that a worker has done this work; called in the queue's actor. */
     default void finished(R work) {}
 
+    /**
+     * Returns work that {@link #accept} has kept for the worker that has now done this work, so
+     * that it passes the queue; null if there is none. Called in the queue's actor.
+     */
+    default @Nullable R successor(R work) {
+      return null;
+    }
+
+    /** The processes among which the workers are divided; null if they are the pool's own. */
+    default @Nullable Processes<R> processes() {
+      return null;
+    }
+
     /** The cost of the work; called once, in the queue's actor, when a worker starts it. */
     Cost cost(R work);
 
@@ -148,6 +171,42 @@ public record WorkerPool<R>(
      * queue's actor.
      */
     void reject(R work, Env<?> env);
+  }
+
+  /**
+   * Processes behind one queue, each with an equal part of the workers, as under a pre-forking
+   * master. Work goes to the least busy one, and one that ends is replaced. They are numbered from
+   * 0, and all methods but {@link #started} are called in the queue's actor.
+   *
+   * @param <R> the work type
+   */
+  public interface Processes<R> {
+    /** Their number, which divides the pool's workers. */
+    int count();
+
+    /** Cores that each can use at an instant; infinite if unlimited. */
+    double cpuLimitCores();
+
+    /** Time for which work may occupy a worker before its process is killed; null if unlimited. */
+    @Nullable Duration timeout();
+
+    /** Time from the end of a process until its replacement starts. */
+    Duration replacementTime();
+
+    /** Sets a process up, in its own actor, whose children end with it. */
+    void started(int process, Env<?> env);
+
+    /** The process that gets this work if it has an idle worker; negative for any. */
+    int preferred(R work);
+
+    /** Reports the process that starts this work, before {@link Service#cost}. */
+    void assigned(R work, int process);
+
+    /** Reports that a process is killed, as this work has reached the timeout. */
+    void timedOut(R work, int process);
+
+    /** Reports the end of a process. Its work will get no answer, and is for this method to end. */
+    void ended(int process);
   }
 
   /** The operations of a worker that are available while it serves work. */
@@ -165,6 +224,16 @@ public record WorkerPool<R>(
         Function<ReplyTo, ? extends WireRequest> request,
         Duration timeout,
         Consumer<Outcome> whenDone);
+
+    /** Calls another process for a purpose, by which the work ledger classifies the request. */
+    default void request(
+        Purpose purpose,
+        Address to,
+        Function<ReplyTo, ? extends WireRequest> request,
+        Duration timeout,
+        Consumer<Outcome> whenDone) {
+      request(to, request, timeout, whenDone);
+    }
 
     /**
      * Waits for another actor of the same process. The worker is occupied until the result has come
@@ -220,7 +289,7 @@ public record WorkerPool<R>(
           MetricInfo.counter(
                   prefix + "_rejected_total",
                   "Requests not served, by reason: full (the queue), expired, deadline (passed),"
-                      + " limit (of concurrency) or rate (limit). A lost SYN that is sent again counts again.",
+                      + " abandoned (by its client), limit (of concurrency) or rate (limit). A lost SYN that is sent again counts again.",
                   with(labelKeys, "reason"))
               .role(MetricInfo.Role.REJECTIONS));
     }
@@ -237,7 +306,12 @@ public record WorkerPool<R>(
    * all workers together.
    */
   public ProcessSpec<R> spec() {
-    ProcessSpec<R> socket = ProcessSpec.of(env -> new PoolSocket<>(env, this));
+    return spec(Duration.ZERO);
+  }
+
+  /** The pool as a process that refuses connections until it has started, and only then works. */
+  public ProcessSpec<R> spec(Duration startTime) {
+    ProcessSpec<R> socket = ProcessSpec.of(env -> PoolSocket.create(env, this, startTime));
     // The socket's mailbox fills only while the program is paused. Overflow is then handled by the
     // kernel, which cannot answer 503. The mailbox holds as much as the pool, so that otherwise the
     // pool's own queue overflows first.

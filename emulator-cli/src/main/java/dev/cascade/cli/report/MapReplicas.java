@@ -107,7 +107,9 @@ final class MapReplicas {
       String host = host(gauge);
       String process = gauge.key().label("process");
       if (isWorkload(box) ? process != null : box.equals(source.graph().ownerOf(host))) {
-        String replica = isWorkload(box) ? host + "/" + process : host;
+        // The worker processes of a pod have labels below its own.
+        String replica =
+            isWorkload(box) ? host + "/" + String.valueOf(process).split("/", 2)[0] : host;
         replicas.computeIfAbsent(replica, none -> new ArrayList<>()).add(gauge);
       }
     }

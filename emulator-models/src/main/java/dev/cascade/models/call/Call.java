@@ -163,9 +163,14 @@ public record Call(
 
   /** Reports a path that the target does not serve, and a pool that does not fit it. */
   public void check(String entry, Surroundings others) {
+    check(entry, 1, others);
+  }
+
+  /** Checks a call for which each replica has this many processes, each with its own pool. */
+  public void check(String entry, int processes, Surroundings others) {
     new AskedPath(target, path).check(entry, others);
     if (connectionPool != null) {
-      connectionPool.check(entry, this, others);
+      connectionPool.check(entry, this, processes, others);
     }
   }
 

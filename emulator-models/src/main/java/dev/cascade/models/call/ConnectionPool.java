@@ -209,7 +209,7 @@ public record ConnectionPool(
   }
 
   /** Reports settings that a call's target does not allow, and declares the slots that it holds. */
-  void check(String entry, Call call, Surroundings others) {
+  void check(String entry, Call call, int processes, Surroundings others) {
     Offer offer = others.offer(call.target());
     SessionLimit limit = offer.sessions();
     if ((minIdle != null && !keepsSessions(limit)) || (cancelOnTimeout && limit == null)) {
@@ -246,10 +246,14 @@ public record ConnectionPool(
               entry,
               name == null ? "call " + call.name() : name,
               call.target(),
-              Objects.requireNonNullElse(minIdle, 0),
-              maxConnections,
+              times(processes, Objects.requireNonNullElse(minIdle, 0)),
+              times(processes, maxConnections),
               replicas,
               replicas));
     }
+  }
+
+  private static int times(int processes, int connections) {
+    return (int) Math.min(Integer.MAX_VALUE, (long) processes * connections);
   }
 }

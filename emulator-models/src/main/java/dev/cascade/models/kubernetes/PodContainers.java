@@ -82,8 +82,12 @@ final class PodContainers {
 
   /** Starts the program, and the sidecars that wait for it. */
   void startProgram() {
+    startProgram(false);
+  }
+
+  private void startProgram(boolean ranBeforeTheRun) {
     host.programs().startLogAgent(pod, env.control());
-    program().start(host.programs().program(pod, env.monotonicNanos()));
+    program().start(host.programs().program(pod, env.monotonicNanos(), ranBeforeTheRun));
     hasListened = true;
     sidecars().stream().filter(sidecar -> sidecar.is(State.WAITING)).forEach(this::startSidecar);
   }
@@ -92,7 +96,7 @@ final class PodContainers {
   void startAsBeforeTheRun() {
     host.disk().assumeImage(pod);
     sidecars().forEach(this::startSidecar);
-    startProgram();
+    startProgram(true);
     if (host.runtime() != null) {
       host.runtime().adopt(pod);
     }

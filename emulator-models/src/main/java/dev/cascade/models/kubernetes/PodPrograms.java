@@ -41,7 +41,7 @@ final class PodPrograms {
   }
 
   ProcessSpec<?> init(PodSpec pod, InitContainerConfig init, Runnable whenDone) {
-    return InitContainer.spec(pod.service(), init, site(pod), whenDone)
+    return InitContainer.spec(pod.service(), init, site(pod, false), whenDone)
         .container(container(pod, init.name(), init.resources()));
   }
 
@@ -70,11 +70,11 @@ final class PodPrograms {
     return Startup.spec(startup, whenDone).container(programContainer(pod));
   }
 
-  ProcessSpec<?> program(PodSpec pod, long nowNanos) {
+  ProcessSpec<?> program(PodSpec pod, long nowNanos, boolean ranBeforeTheRun) {
     WorkloadConfig<?> workload = pod.template().workload();
     ProcessSpec<?> program =
         workload != null
-            ? workload.program(pod.service(), site(pod))
+            ? workload.program(pod.service(), site(pod, ranBeforeTheRun))
             : IngressController.spec(
                 requireNonNull(pod.template().ingress()),
                 node.apiServer(),
@@ -92,12 +92,13 @@ final class PodPrograms {
   }
 
   /** Cluster services are reached through the local kube-proxy. */
-  private Site site(PodSpec pod) {
+  private Site site(PodSpec pod, boolean ranBeforeTheRun) {
     return new PodSite(
         boot,
         KubernetesModel.entryOf(node.apiServer().host()),
         pod.services(),
-        service -> KubeProxy.service(boot.host().name(), service));
+        service -> KubeProxy.service(boot.host().name(), service),
+        ranBeforeTheRun);
   }
 
   private Container programContainer(PodSpec pod) {

@@ -72,6 +72,6 @@ final class ProbeCommand extends AbstractBehavior<Object> {
   }
 
   private boolean listens() {
-    return env.control().isRunning(pod.process());
+    return env.control().listens(pod.process());
   }
 }

@@ -103,7 +103,7 @@ final class Prober extends HttpChecker<Prober.ProbeDue, Prober.Probed> {
     isProbing = true;
     isDue = false;
     if (config.type() == ProbeConfig.Type.TCP) {
-      boolean listens = env.control().isRunning(pod.process());
+      boolean listens = env.control().listens(pod.process());
       getContext()
           .getSelf()
           .tell(new Probed(listens ? new Outcome.Reply(HttpResponse.OK) : new Outcome.Refused()));

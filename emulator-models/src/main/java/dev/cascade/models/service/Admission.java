@@ -73,9 +73,14 @@ final class Admission {
     }
   }
 
+  /** Forgets a request that ends without being served. */
+  void forget(HttpRequest request) {
+    admitted.remove(request.replyTo());
+  }
+
   /** Rejects a request with 503. */
   void refuse(HttpRequest request) {
-    admitted.remove(request.replyTo());
+    forget(request);
     refuser.tell(request);
   }
 }

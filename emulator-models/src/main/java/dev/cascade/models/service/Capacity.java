@@ -32,7 +32,7 @@ final class Capacity {
   /** Returns the requests of an endpoint that one server serves at once. */
   static int threads(Endpoint endpoint, ServerConfig server) {
     Integer limit = endpoint.maxConcurrency();
-    int most = endpoint.blocking() ? server.threads() : server.places();
+    int most = endpoint.blocking() ? server.allThreads() : server.places();
     return limit == null ? most : Math.min(most, limit);
   }
 
@@ -90,7 +90,7 @@ final class Capacity {
     resources.add(new Utilization(THREADS, occupied / (replicas * (double) server.places())));
     if (blocked > 0) {
       resources.add(
-          new Utilization("event loops", blocked / (replicas * (double) server.threads())));
+          new Utilization("event loops", blocked / (replicas * (double) server.allThreads())));
     }
     double admitted = RateLimit.sharedPerSecond(server.rateLimit());
     if (Double.isFinite(admitted)) {

@@ -9,6 +9,7 @@ import dev.cascade.node.Metrics;
 import dev.cascade.node.Overflow;
 import dev.cascade.node.ProcessSpec;
 import dev.cascade.node.ReplyTo;
+import dev.cascade.node.WorkerPool;
 import dev.cascade.random.RandomStream;
 import java.time.Duration;
 import java.util.Iterator;
@@ -17,6 +18,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -44,12 +46,22 @@ final class KeepAlive {
     final ReplyTo id;
     final Set<ReplyTo> requests = new LinkedHashSet<>(2); // several only with HTTP/2
     boolean accepted; // its Connect is here, and can be answered
+    boolean multiplexed;
     long idleSinceNanos;
+    int owner = -1; // the worker process that has it
+    @Nullable Holder holder;
 
     Kept(ReplyTo id) {
       this.id = id;
     }
   }
+
+  /**
+   * A thread that waits for the next request of its connection.
+   *
+   * @param answered the request that it has served
+   */
+  private record Holder(ReplyTo answered, Consumer<Boolean> release) {}
 
   /** Messages to the actor that keeps the timers. */
   private sealed interface Timing {}
@@ -76,6 +88,9 @@ final class KeepAlive {
   private final Map<ReplyTo, Kept> serving = new LinkedHashMap<>(0); // by their requests
   private final Map<ReplyTo, Kept> idle = new LinkedHashMap<>(0); // longest first
   private final Map<ReplyTo, Long> retiredNanos = new LinkedHashMap<>(0); // earliest first
+
+  /** Requests for threads that are being released, by the requests that those have served. */
+  private final Map<ReplyTo, HttpRequest> successors = new LinkedHashMap<>(0);
 
   private final @Nullable ActorRef<Timing> closer; // null if there is no timeout and no age
   private boolean looking;
@@ -119,7 +134,7 @@ final class KeepAlive {
             "service"));
   }
 
-  /** Reads a message; null if it needs no thread. */
+  /** Reads a message; null if it needs no thread, or its connection has one. */
   @Nullable HttpRequest accept(Object message) {
     if (message instanceof KeptRequest kept) {
       return request(kept);
@@ -155,8 +170,64 @@ final class KeepAlive {
     }
     idle.remove(connection.id);
     connection.requests.add(request.replyTo());
+    connection.multiplexed = request.multiplexed();
     serving.put(request.replyTo(), connection);
-    return request.request();
+    if (connection.holder == null) {
+      return request.request();
+    }
+    successors.put(connection.holder.answered(), request.request());
+    release(connection);
+    return null;
+  }
+
+  /**
+   * Leaves the thread that answers a request with its connection, until the next request or the
+   * close; call it before {@link #answered}. HTTP/2 has no such thread.
+   *
+   * @return whether the connection stays open
+   */
+  boolean keepsThread(HttpRequest request, WorkerPool.Worker worker) {
+    Kept connection = serving.get(request.replyTo());
+    if (connection != null && !connection.multiplexed) {
+      connection.holder = new Holder(request.replyTo(), worker.await(released -> {}));
+    }
+    return connection != null;
+  }
+
+  private static void release(Kept connection) {
+    if (connection.holder != null) {
+      connection.holder.release().accept(true);
+      connection.holder = null;
+    }
+  }
+
+  /** Returns the request that has come for the thread that served this one; null if none has. */
+  @Nullable HttpRequest successor(HttpRequest request) {
+    return successors.remove(request.replyTo());
+  }
+
+  /** The worker process that has a request's connection; negative if none has. */
+  int owner(HttpRequest request) {
+    Kept connection = serving.get(request.replyTo());
+    return connection == null ? -1 : connection.owner;
+  }
+
+  /** Gives a request's connection to a worker process, unless it is of HTTP/2 and has one. */
+  void own(HttpRequest request, int process) {
+    Kept connection = serving.get(request.replyTo());
+    if (connection != null && (connection.owner < 0 || !connection.multiplexed)) {
+      connection.owner = process;
+    }
+  }
+
+  /** Closes the connections of a worker process that has ended. */
+  void closeAllOf(int process) {
+    for (Kept connection : List.copyOf(open.values())) {
+      if (connection.owner == process) {
+        connection.holder = null; // it has ended too
+        close(connection, env);
+      }
+    }
   }
 
   /** A request is answered or dropped; its connection is idle unless it carries others. */
@@ -239,6 +310,7 @@ final class KeepAlive {
     open.remove(connection.id);
     idle.remove(connection.id);
     connection.requests.forEach(serving::remove);
+    release(connection);
     if (connection.accepted) { // else its Connect was lost, and comes again
       actor.reply(connection.id, new Connect.Closed());
     }

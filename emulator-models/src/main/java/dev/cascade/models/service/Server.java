@@ -1,28 +1,31 @@
 package dev.cascade.models.service;
 
-import dev.cascade.models.call.CallClients;
-import dev.cascade.models.call.CallPlan;
 import dev.cascade.models.discovery.Upstream;
 import dev.cascade.models.http.HttpRequest;
 import dev.cascade.models.http.HttpResponse;
 import dev.cascade.models.logs.LogConfig;
+import dev.cascade.node.Address;
 import dev.cascade.node.Cost;
 import dev.cascade.node.Env;
+import dev.cascade.node.LingeringClose;
 import dev.cascade.node.MemoryAccount;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Metrics;
 import dev.cascade.node.PathPattern;
 import dev.cascade.node.ProcessSpec;
+import dev.cascade.node.Purpose;
 import dev.cascade.node.WorkerPool;
 import dev.cascade.random.RandomStream;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.apache.pekko.actor.typed.ActorRef;
 import org.jspecify.annotations.Nullable;
 
 /** Handles HTTP requests on a server's worker threads. */
@@ -34,16 +37,20 @@ public final class Server implements WorkerPool.Service<HttpRequest> {
 
   private static final String UNKNOWN = "unknown";
 
+  /** Longest wait for a client to close: close_graceful in util.py of gunicorn 26.1. */
+  private static final long LINGER_NANOS = Duration.ofSeconds(2).toNanos();
+
   private final Env<?> env;
   private final List<Endpoint> endpoints;
   private final List<String> paths;
   private final boolean deadlines;
+  private final boolean skipsAbandoned;
+  private final boolean holdsThreads; // for idle connections
   private final List<HttpResponse> answers = new ArrayList<>();
   private final Map<String, Integer> kinds = new HashMap<>(); // lookups only, never iterated
   private final List<RandomStream> cpuStreams = new ArrayList<>();
   private final List<RandomStream> holdStreams = new ArrayList<>();
   private final List<@Nullable RandomStream> errorStreams = new ArrayList<>();
-  private final List<CallPlan> calls = new ArrayList<>(); // per endpoint
   private final List<Metrics.Counter> requests = new ArrayList<>();
   private final List<Metrics.Histogram> queueing = new ArrayList<>();
   private final @Nullable Admission admission;
@@ -52,8 +59,10 @@ public final class Server implements WorkerPool.Service<HttpRequest> {
   private final MemoryAccount memory;
   private final KeepAlive connections;
   private final ServerLog log;
-  private final @Nullable ActorRef<Job> leaks; // only if an endpoint leaks jobs
-  private final @Nullable EventLoops loops; // only if an endpoint blocks
+  private final @Nullable WorkerProcess own; // if the server's own process serves
+  private final @Nullable Prefork prefork; // otherwise
+  private final @Nullable WarmUp warmUp; // only if it starts cold
+  private final long listensSinceNanos;
 
   private Server(Env<?> env, String process, Program program) {
     String service = program.service();
@@ -62,16 +71,21 @@ public final class Server implements WorkerPool.Service<HttpRequest> {
     this.endpoints = config.endpoints();
     this.paths = config.paths();
     this.deadlines = config.deadlines();
-    this.loops =
-        endpoints.stream().anyMatch(Endpoint::blocking) ? new EventLoops(config.threads()) : null;
-    this.memory = MemoryAccount.open(env, config.memory());
+    this.skipsAbandoned = config.extras().skipAbandoned();
+    this.holdsThreads =
+        config.extras().idleConnectionHoldsThread() && config.style() == Style.THREADS;
+    this.warmUp = program.isCold() ? config.extras().warmUp() : null;
+    this.listensSinceNanos = env.monotonicNanos();
+    MemoryAccount account = MemoryAccount.open(env, config.memory());
+    this.memory = account;
     if (config.ports() != null) {
       env.limitPorts(config.ports());
     }
     this.rateLimiter = new RateLimiter(env, service, config);
-    CallClients clients =
-        new CallClients(env, service, process, config.places(), program.upstreams())
-            .charging(memory);
+    this.own =
+        config.extras().forks()
+            ? null
+            : new WorkerProcess(env, service, process, config, program.upstreams(), account);
     // One random stream per endpoint: load on one does not change the draws of the others, so runs
     // with the same seed can be compared with and without part of the load.
     for (Endpoint endpoint : endpoints) {
@@ -81,13 +95,6 @@ public final class Server implements WorkerPool.Service<HttpRequest> {
       holdStreams.add(env.random("hold " + endpoint.path()));
       errorStreams.add(
           endpoint.errorRate().value() > 0 ? env.random("error " + endpoint.path()) : null);
-      calls.add(clients.start(endpoint.calls()));
-    }
-    for (int kind = 0; kind < endpoints.size(); kind++) {
-      String pool = endpoints.get(kind).transaction();
-      if (pool != null) {
-        calls.set(kind, clients.inTransaction(calls.get(kind), pool));
-      }
     }
     for (WorkerPool.Kind kind : kinds()) {
       requests.add(
@@ -102,16 +109,18 @@ public final class Server implements WorkerPool.Service<HttpRequest> {
         config.concurrencyLimit() == null
             ? null
             : new Admission(env, service, config.concurrencyLimit());
-    config
-        .jobs()
-        .forEach(job -> env.spawn("job-" + job.name(), JobRunner.spec(service, job, memory)));
-    this.leaks =
-        endpoints.stream().anyMatch(endpoint -> endpoint.leakedJob() != null)
-            ? env.spawn("leaked-jobs", JobRunner.leaks(service, memory))
-            : null;
+    if (own != null) {
+      own.startJobs(config.jobs());
+    }
     this.usage = program.usage();
     this.connections = new KeepAlive(env, service, process, config);
     this.log = new ServerLog(env, service, program.logs(), program.logUse());
+    BiFunction<Env<?>, String, WorkerProcess> fork =
+        (child, name) ->
+            new WorkerProcess(
+                child, service, process + "/" + name, config, program.upstreams(), account.part());
+    this.prefork =
+        own != null ? null : new Prefork(env, service, config, connections, fork, this::reset);
     if (usage != null) {
       usage.started(env.monotonicNanos());
     }
@@ -125,6 +134,7 @@ public final class Server implements WorkerPool.Service<HttpRequest> {
    * @param usage thread usage accounting; null if not needed
    * @param logs log settings; null for no logs
    * @param logUse null if logs take no space
+   * @param isCold whether it has yet to start and to warm up
    */
   private record Program(
       String service,
@@ -132,7 +142,8 @@ public final class Server implements WorkerPool.Service<HttpRequest> {
       Function<String, Upstream> upstreams,
       @Nullable Usage usage,
       @Nullable LogConfig logs,
-      @Nullable LogUse logUse) {}
+      @Nullable LogUse logUse,
+      boolean isCold) {}
 
   /**
    * Returns a server process without calls or logs. A CPU limit set on it holds for all its threads
@@ -151,7 +162,7 @@ public final class Server implements WorkerPool.Service<HttpRequest> {
   }
 
   /**
-   * Returns a server process for a pod. A CPU limit set on it covers all its threads together.
+   * Returns a server process that has yet to start. A CPU limit set on it covers all its threads.
    *
    * @param service metric label shared by all replicas
    * @param upstreams resolves a call's target to its addresses; called at each start
@@ -162,17 +173,18 @@ public final class Server implements WorkerPool.Service<HttpRequest> {
       ServerConfig config,
       Function<String, Upstream> upstreams,
       @Nullable LogConfig logs) {
-    return spec(service, config, upstreams, null, logs, null);
+    return spec(service, config, upstreams, null, logs, null, true);
   }
 
   /**
-   * Returns a server process for a dedicated host.
+   * Returns a server process for a host or a pod.
    *
    * @param service metric label shared by all replicas
    * @param upstreams resolves a call's target to its addresses; called at each start
    * @param usage thread usage accounting; null if not needed
    * @param logs log settings; null for no logs
    * @param logUse null if logs take no space
+   * @param isCold whether it has yet to start and to warm up
    */
   static ProcessSpec<HttpRequest> spec(
       String service,
@@ -180,14 +192,15 @@ public final class Server implements WorkerPool.Service<HttpRequest> {
       Function<String, Upstream> upstreams,
       @Nullable Usage usage,
       @Nullable LogConfig logs,
-      @Nullable LogUse logUse) {
-    Program program = new Program(service, config, upstreams, usage, logs, logUse);
+      @Nullable LogUse logUse,
+      boolean isCold) {
+    Program program = new Program(service, config, upstreams, usage, logs, logUse, isCold);
     return new WorkerPool<HttpRequest>(
             config.places(),
             config.queue(),
             new WorkerPool.Names("service", "path", List.of("service", service)),
             env -> new Server(env, process(env), program))
-        .spec()
+        .spec(isCold ? config.extras().startTime() : Duration.ZERO)
         .cpuLimit(config.cpuLimit());
   }
 
@@ -259,20 +272,43 @@ public final class Server implements WorkerPool.Service<HttpRequest> {
     if (usage != null) {
       usage.taken(env.monotonicNanos());
     }
-    return loops == null ? cost(request, kind) : Cost.FREE; // else it is paid once its loop is free
+    WorkerProcess process = processOf(request);
+    return process.loops() == null
+        ? cost(request, kind, process)
+        : Cost.FREE; // else paid on its loop
   }
 
-  private Cost cost(HttpRequest request, int kind) {
+  private WorkerProcess processOf(HttpRequest request) {
+    return prefork == null ? Objects.requireNonNull(own) : prefork.of(request);
+  }
+
+  private Cost cost(HttpRequest request, int kind, WorkerProcess process) {
     if (kind == endpoints.size()) {
       return Cost.FREE;
     }
     Endpoint endpoint = endpoints.get(kind);
-    memory.change(endpoint.extraMemory().bytes());
-    return env.slowdown(request)
-        .first(
-            new Cost(
-                endpoint.cpu().sampleNanos(cpuStreams.get(kind)),
-                endpoint.hold().sampleNanos(holdStreams.get(kind))));
+    process.begin(endpoint);
+    Cost usual =
+        new Cost(
+            endpoint.cpu().sampleNanos(cpuStreams.get(kind)),
+            endpoint.hold().sampleNanos(holdStreams.get(kind)));
+    long ageNanos = env.monotonicNanos() - listensSinceNanos;
+    return env.slowdown(request).first(warmUp == null ? usual : warmUp.stretch(usual, ageNanos));
+  }
+
+  @Override
+  public WorkerPool.@Nullable Processes<HttpRequest> processes() {
+    return prefork;
+  }
+
+  @Override
+  public @Nullable HttpRequest successor(HttpRequest request) {
+    return holdsThreads ? connections.successor(request) : null;
+  }
+
+  @Override
+  public boolean isAbandoned(HttpRequest request) {
+    return skipsAbandoned && env.closesAtNanos(request.replyTo()) <= env.monotonicNanos();
   }
 
   @Override
@@ -289,7 +325,19 @@ public final class Server implements WorkerPool.Service<HttpRequest> {
 
   @Override
   public void dropped(HttpRequest request) {
+    if (admission != null) {
+      admission.forget(request);
+    }
     connections.answered(request);
+  }
+
+  /** Ends a request whose worker process was killed. */
+  private void reset(HttpRequest request) {
+    if (usage != null) {
+      usage.answered(env.monotonicNanos());
+    }
+    dropped(request);
+    env.reset(request, "worker-killed");
   }
 
   @Override
@@ -317,6 +365,8 @@ public final class Server implements WorkerPool.Service<HttpRequest> {
   @Override
   public void serve(HttpRequest request, WorkerPool.Worker worker) {
     int kind = kindOf(request);
+    WorkerProcess process = processOf(request);
+    EventLoops loops = process.loops();
     if (loops == null) {
       call(request, kind, worker, result -> served(request, kind, result, worker));
       return;
@@ -333,7 +383,10 @@ public final class Server implements WorkerPool.Service<HttpRequest> {
         };
     Runnable calling =
         () -> call(request, kind, worker, result -> resume.accept(() -> finish.accept(result)));
-    loop.run(worker, blocks, () -> worker.spend(cost(request, kind), () -> resume.accept(calling)));
+    loop.run(
+        worker,
+        blocks,
+        () -> worker.spend(cost(request, kind, process), () -> resume.accept(calling)));
   }
 
   private void call(
@@ -343,7 +396,9 @@ public final class Server implements WorkerPool.Service<HttpRequest> {
           request.path().equals(GRPC_HEALTH) ? HttpResponse.OK : HttpResponse.NOT_FOUND);
     } else {
       long deadline = deadlines ? request.deadlineNanos() : HttpRequest.UNKNOWN;
-      calls.get(kind).run(deadline, request.key(), request.headers(), worker, whenDone);
+      processOf(request)
+          .calls(kind)
+          .run(deadline, request.key(), request.headers(), worker, whenDone);
     }
   }
 
@@ -357,11 +412,7 @@ public final class Server implements WorkerPool.Service<HttpRequest> {
     RandomStream errors = errorStreams.get(kind);
     boolean fails = errors != null && errors.chance(endpoint.errorRate().value());
     HttpResponse own = fails ? HttpResponse.SERVER_ERROR : answers.get(kind);
-    memory.change(-endpoint.extraMemory().bytes());
-    memory.served();
-    if (leaks != null && endpoint.leakedJob() != null) {
-      leaks.tell(endpoint.leakedJob());
-    }
+    processOf(request).served(endpoint);
     answer(request, ofCalls.succeeded() ? own : ofCalls, worker);
   }
 
@@ -373,8 +424,22 @@ public final class Server implements WorkerPool.Service<HttpRequest> {
     if (usage != null) {
       usage.answered(env.monotonicNanos());
     }
+    if (prefork != null) {
+      prefork.answered(request);
+    }
+    boolean lingers = holdsThreads && !connections.keepsThread(request, worker);
+    long leftNanos = lingers ? env.closesAtNanos(request.replyTo()) - env.monotonicNanos() : 0;
     connections.answered(request);
     worker.env().reply(request.replyTo(), response);
+    if (leftNanos > 0) { // else the client has closed already
+      linger(request.replyTo().client(), Math.min(LINGER_NANOS, leftNanos), worker);
+    }
+  }
+
+  /** Occupies a thread until the client has closed its side of the connection. */
+  private static void linger(Address client, long mostNanos, WorkerPool.Worker worker) {
+    worker.request(
+        Purpose.CONNECTION, client, LingeringClose::new, Duration.ofNanos(mostNanos), closed -> {});
   }
 
   @Override

@@ -4,6 +4,7 @@ import static dev.cascade.scenario.Settings.defaultOf;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.cascade.models.call.Call;
 import dev.cascade.models.call.CallList;
 import dev.cascade.models.http.RateLimit;
@@ -17,6 +18,7 @@ import dev.cascade.node.Presets;
 import dev.cascade.node.QueueSpec;
 import dev.cascade.node.Reference;
 import dev.cascade.node.Utilization;
+import dev.cascade.scenario.Settings;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 @RecordBuilder
 public record ServerConfig(
     @JsonPropertyDescription(
-            "Number of threads of one server, such as handler threads or uWSGI processes. Each"
+            "Number of threads of one server, or of each of its workers. Each"
                 + " serves one request at a time, or is an event loop with style: async.")
         int threads,
     @JsonPropertyDescription("Queue of the requests that wait for a thread.") QueueSpec queue,
@@ -51,8 +53,8 @@ public record ServerConfig(
                 + " while it uses CPU, as in event loops (async).")
         Style style,
     @JsonPropertyDescription(
-            "Maximum number of requests in progress in one server, with style: async. If absent"
-                + " 1024, a guess far beyond most uses, or the number of threads if larger.")
+            "Maximum number of requests in progress in one server, or in each of its workers, with"
+                + " style: async. If absent 1024, a guess far beyond most uses, or the number of threads if larger.")
         @Nullable Integer maxInFlight,
     @JsonPropertyDescription(
             "Limit of the requests that a server admits at once; only the queue limits them if"
@@ -75,12 +77,16 @@ public record ServerConfig(
         @Nullable MemoryUse memory,
     @JsonPropertyDescription(
             "Ephemeral ports for the connections of its calls; unlimited if absent.")
-        @Nullable EphemeralPorts ports) {
+        @Nullable EphemeralPorts ports,
+    @JsonUnwrapped ServerExtras extras) {
   /** Default limit of in-flight requests in an asynchronous server: a guess. */
   static final int DEFAULT_IN_FLIGHT = 1024;
 
   /** Sanity limit, as each in-flight request needs an actor. */
   private static final int MAX_IN_FLIGHT = 100_000;
+
+  /** Sanity limit of the requests that all workers serve at once, which keeps sums in an int. */
+  private static final int MAX_PLACES = 100_000_000;
 
   public ServerConfig {
     endpoints = List.copyOf(endpoints);
@@ -105,6 +111,12 @@ public record ServerConfig(
               + ") to "
               + MAX_IN_FLIGHT
               + ".");
+    }
+    long places = (long) extras.workers() * places(threads, style, maxInFlight);
+    if (extras.workers() > 1 && places > MAX_PLACES) {
+      throw new IllegalArgumentException(
+          "The workers (%d) times their threads (%d) must not exceed %d."
+              .formatted(extras.workers(), threads, MAX_PLACES));
     }
     if (keepAliveTimeout != null) {
       Durations.requirePositive("keepAliveTimeout", keepAliveTimeout);
@@ -133,17 +145,49 @@ public record ServerConfig(
                 .formatted(endpoint.name()));
       }
       Integer limit = endpoint.maxConcurrency();
-      if (limit != null && limit > places(threads, style, maxInFlight)) {
+      if (limit != null && limit > places) {
         throw new IllegalArgumentException(
             "The maxConcurrency ("
                 + limit
                 + ") of the endpoint "
                 + endpoint.name()
                 + " must not exceed the requests served at once ("
-                + places(threads, style, maxInFlight)
+                + places
                 + "). Maybe leave it out?");
       }
     }
+  }
+
+  /** A server of one process, which starts at once and serves every request that it has taken. */
+  public ServerConfig(
+      int threads,
+      QueueSpec queue,
+      List<Endpoint> endpoints,
+      boolean deadlines,
+      Style style,
+      @Nullable Integer maxInFlight,
+      @Nullable ConcurrencyLimit concurrencyLimit,
+      List<Job> jobs,
+      @Nullable Duration keepAliveTimeout,
+      @Nullable Duration maxConnectionAge,
+      @Nullable RateLimit rateLimit,
+      @Nullable MemoryUse memory,
+      @Nullable EphemeralPorts ports) {
+    this(
+        threads,
+        queue,
+        endpoints,
+        deadlines,
+        style,
+        maxInFlight,
+        concurrencyLimit,
+        jobs,
+        keepAliveTimeout,
+        maxConnectionAge,
+        rateLimit,
+        memory,
+        ports,
+        Settings.defaults(ServerExtras.class));
   }
 
   /** Creates a server that ignores deadlines. */
@@ -196,10 +240,23 @@ public record ServerConfig(
         null);
   }
 
-  /**
-   * Returns the number of requests served at once: the thread count, or the async in-flight limit.
-   */
+  /** Returns the number of worker processes. */
+  public int workers() {
+    return extras.workers();
+  }
+
+  /** Returns the threads, or event loops, of all workers. */
+  int allThreads() {
+    return workers() * threads;
+  }
+
+  /** Returns the number of requests that all workers serve at once. */
   int places() {
+    return workers() * placesPerWorker();
+  }
+
+  /** Returns a worker's thread count, or its async in-flight limit. */
+  int placesPerWorker() {
     return places(threads, style, maxInFlight);
   }
 
@@ -210,8 +267,13 @@ public record ServerConfig(
     return maxInFlight == null ? Math.max(threads, DEFAULT_IN_FLIGHT) : maxInFlight;
   }
 
-  /** Returns the CPU limit in cores: one per event loop if async, otherwise infinite. */
+  /** Returns the cores that all workers can use. */
   double cpuLimit() {
+    return workers() * cpuLimitPerWorker();
+  }
+
+  /** Returns a worker's CPU limit in cores: one per event loop if async, otherwise infinite. */
+  double cpuLimitPerWorker() {
     return style == Style.THREADS ? Double.POSITIVE_INFINITY : threads;
   }
 

@@ -24,6 +24,7 @@ import dev.cascade.node.Site;
 import dev.cascade.node.Surroundings;
 import dev.cascade.node.Utilization;
 import dev.cascade.node.Workload;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -72,7 +73,14 @@ public final class ServiceModel implements Workload<ServiceConfig> {
 
   @Override
   public ProcessSpec<?> program(String name, ServiceConfig config, Site site) {
-    return Server.spec(name, config.server(), target -> Upstream.of(site, target), config.logs());
+    return Server.spec(
+        name,
+        config.server(),
+        target -> Upstream.of(site, target),
+        null,
+        config.logs(),
+        null,
+        !site.ranBeforeTheRun());
   }
 
   @Override
@@ -91,7 +99,8 @@ public final class ServiceModel implements Workload<ServiceConfig> {
             target -> Upstream.of(boot, target),
             usage,
             config.logs(),
-            LogUse.of(config));
+            LogUse.of(config),
+            !boot.ranBeforeTheRun());
     Resources resources = config.resources();
     Address server =
         boot.start(PROCESS, resources == null ? program : program.container(service, resources));
@@ -99,7 +108,8 @@ public final class ServiceModel implements Workload<ServiceConfig> {
     if (usage != null) {
       String starter = boot.arguments().get(UsageAgent.REGISTRY);
       Address registry = starter == null ? null : Address.parse(starter);
-      boot.start(UsageAgent.PROCESS, UsageAgent.spec(usage, server, registry));
+      Duration startTime = config.server().extras().startTime();
+      boot.start(UsageAgent.PROCESS, UsageAgent.spec(usage, server, registry, startTime));
     }
   }
 
@@ -127,14 +137,15 @@ public final class ServiceModel implements Workload<ServiceConfig> {
 
   @Override
   public List<MetricInfo> metrics() {
-    return Stream.of(Server.metrics(), CallClients.metrics(), Log.metrics())
+    return Stream.of(
+            Server.metrics(), List.of(Prefork.KILLED), CallClients.metrics(), Log.metrics())
         .flatMap(List::stream)
         .toList();
   }
 
   @Override
   public List<EventInfo> events() {
-    return CallClients.events();
+    return Stream.concat(CallClients.events().stream(), Stream.of(Prefork.TIMED_OUT)).toList();
   }
 
   @Override
@@ -154,7 +165,14 @@ public final class ServiceModel implements Workload<ServiceConfig> {
 
   @Override
   public void check(String entry, ServiceConfig config, Surroundings others) {
-    config.server().calls().forEach(call -> call.check(entry, others));
+    ServerConfig server = config.server();
+    server.calls().forEach(call -> call.check(entry, server.workers(), others));
+    if (server.extras().idleConnectionHoldsThread() && server.style() == Style.ASYNC) {
+      others.warning(
+          entry,
+          "idleConnectionHoldsThread",
+          "The idleConnectionHoldsThread has no effect with style async, where nothing that waits holds a thread. Maybe set it to false?");
+    }
   }
 
   @Override

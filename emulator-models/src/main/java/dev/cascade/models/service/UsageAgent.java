@@ -60,7 +60,7 @@ public final class UsageAgent extends AbstractBehavior<WireMessage> {
     }
   }
 
-  /** The host is well, but its server process does not run. */
+  /** The host is well, but its server process does not listen. */
   public record NotServing() implements WireMessage {
     @Override
     public int sizeBytes() {
@@ -101,7 +101,8 @@ public final class UsageAgent extends AbstractBehavior<WireMessage> {
       TimerScheduler<WireMessage> timers,
       Usage usage,
       Address server,
-      @Nullable Address registry) {
+      @Nullable Address registry,
+      Duration startTime) {
     super(env.context());
     this.env = env;
     this.timers = timers;
@@ -109,7 +110,7 @@ public final class UsageAgent extends AbstractBehavior<WireMessage> {
     this.server = server;
     this.registry = registry;
     if (registry != null) {
-      timers.startSingleTimer(RegistrationDue.INSTANCE, Duration.ZERO);
+      timers.startSingleTimer(RegistrationDue.INSTANCE, startTime);
     }
   }
 
@@ -117,11 +118,14 @@ public final class UsageAgent extends AbstractBehavior<WireMessage> {
    * The agent of a server.
    *
    * @param registry address to register the server with; null if it is already registered
+   * @param startTime time until the server listens, and is registered
    */
-  static ProcessSpec<WireMessage> spec(Usage usage, Address server, @Nullable Address registry) {
+  static ProcessSpec<WireMessage> spec(
+      Usage usage, Address server, @Nullable Address registry, Duration startTime) {
     return ProcessSpec.of(
         env ->
-            Behaviors.withTimers(timers -> new UsageAgent(env, timers, usage, server, registry)));
+            Behaviors.withTimers(
+                timers -> new UsageAgent(env, timers, usage, server, registry, startTime)));
   }
 
   @Override
@@ -136,7 +140,7 @@ public final class UsageAgent extends AbstractBehavior<WireMessage> {
   private Behavior<WireMessage> onRead(Read read) {
     env.reply(
         read.replyTo(),
-        env.control().isRunning(server.process())
+        env.control().listens(server.process())
             ? usage.read(env.monotonicNanos(), env.hostCpuNanos())
             : new NotServing());
     return this;

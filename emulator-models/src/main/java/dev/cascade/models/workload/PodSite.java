@@ -17,9 +17,14 @@ import java.util.function.Function;
  * @param cluster the entry of its cluster
  * @param services the names of the cluster's services that the pod may call
  * @param proxy the address on this node that takes connections to such a service
+ * @param ranBeforeTheRun whether the pod's program was running when the run began
  */
 public record PodSite(
-    Site node, String cluster, Collection<String> services, Function<String, Address> proxy)
+    Site node,
+    String cluster,
+    Collection<String> services,
+    Function<String, Address> proxy,
+    boolean ranBeforeTheRun)
     implements Site {
 
   @Override

@@ -11,6 +11,7 @@ import dev.cascade.models.world.TestWorld;
 import dev.cascade.node.Address;
 import dev.cascade.node.Outcome;
 import dev.cascade.node.ReplyTo;
+import dev.cascade.node.SessionLimit;
 import dev.cascade.node.WireRequest;
 import java.time.Duration;
 import java.util.function.Function;
@@ -25,11 +26,26 @@ final class Bench implements AutoCloseable {
 
   /** Starts entries that are written as in a scenario. */
   Bench(String topology) {
+    this(Entries.read(topology).stream());
+  }
+
+  private Bench(Stream<Entry> entries) {
     world =
-        TestWorld.start(
-            1,
-            Stream.concat(Entries.read(topology).stream(), Stream.of(asker.entry()))
-                .toArray(Entry[]::new));
+        TestWorld.start(1, Stream.concat(entries, Stream.of(asker.entry())).toArray(Entry[]::new));
+  }
+
+  /** Starts entries with a database named db, to which pools keep their connections. */
+  static Bench withDatabase(String topology) {
+    SessionLimit limit = new SessionLimit(Integer.MAX_VALUE, true, false);
+    return new Bench(
+        Entries.read(topology).stream()
+            .map(
+                entry ->
+                    new Entry(
+                        entry.name(),
+                        entry.place().andThen(placement -> placement.sessions("db", limit)),
+                        entry.replicas(),
+                        entry.zones())));
   }
 
   /** Sends requests at once, and returns the number of the last. */
@@ -42,7 +58,17 @@ final class Bench implements AutoCloseable {
   }
 
   int send(Function<ReplyTo, WireRequest> request) {
-    return asker.ask(world, FRONT, Duration.ofHours(1), request);
+    return send(Duration.ofHours(1), request);
+  }
+
+  int send(Duration timeout, Function<ReplyTo, WireRequest> request) {
+    return asker.ask(world, FRONT, timeout, request);
+  }
+
+  /** Sends a request to the server of another host. */
+  void sendTo(String host, String path) {
+    Address server = Address.of(host, ServiceModel.PROCESS);
+    asker.ask(world, server, Duration.ofHours(1), to -> new HttpRequest(path, to));
   }
 
   Outcome outcome(int request) {

@@ -1,0 +1,63 @@
+package dev.cascade.models.service;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import dev.cascade.node.Durations;
+import dev.cascade.random.DurationText;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/** The group of further settings of a {@link ServerConfig}. */
+record ServerExtras(
+    @JsonProperty(defaultValue = "1")
+        @JsonPropertyDescription(
+            "Number of worker processes behind the one queue. Each has its own threads, maxInFlight"
+                + " and clients of calls, with their pools, connections and breakers.")
+        int workers,
+    @JsonPropertyDescription(
+            "Time for which a request may occupy a thread before its worker process is killed and"
+                + " replaced, as by gunicorn's --timeout for sync workers or uWSGI's harakiri. No"
+                + " limit if absent.")
+        @Nullable Duration workerTimeout,
+    @JsonProperty(defaultValue = "false")
+        @JsonPropertyDescription(
+            "Keeps a thread with its connection after the answer: until the next request or the"
+                + " close if the connection is kept, and otherwise until the client has closed too,"
+                + " for up to 2s, as the sync workers of gunicorn 26 do.")
+        boolean idleConnectionHoldsThread,
+    @JsonProperty(defaultValue = "false")
+        @JsonPropertyDescription(
+            "Does not serve a request whose client has closed the connection before a thread takes"
+                + " it, as Puma does.")
+        boolean skipAbandoned,
+    @JsonProperty(defaultValue = "0s")
+        @JsonPropertyDescription(
+            "Time for which a server refuses connections after its start, and that a killed worker's"
+                + " replacement needs. Servers that the run begins with have started already.")
+        Duration startTime,
+    @JsonPropertyDescription(
+            "Slowness of a server after its start; none if absent. Servers that the run begins with"
+                + " are warm.")
+        @Nullable WarmUp warmUp) {
+  /** Sanity limit, as each worker has the actors of all calls. */
+  private static final int MAX_WORKERS = 1000;
+
+  ServerExtras {
+    if (workers < 1 || workers > MAX_WORKERS) {
+      throw new IllegalArgumentException(
+          "The workers (%d) must range from 1 to %d. Maybe 2?".formatted(workers, MAX_WORKERS));
+    }
+    if (workerTimeout != null) {
+      Durations.requirePositive("workerTimeout", workerTimeout);
+    }
+    if (startTime.isNegative()) {
+      throw new IllegalArgumentException(
+          "The startTime (%s) cannot be negative.".formatted(DurationText.format(startTime)));
+    }
+  }
+
+  /** Whether requests are served by child processes, and not by the server's own. */
+  boolean forks() {
+    return workers > 1 || workerTimeout != null;
+  }
+}
