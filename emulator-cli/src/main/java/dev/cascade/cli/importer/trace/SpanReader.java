@@ -19,6 +19,7 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,6 +45,10 @@ final class SpanReader {
   /** A longer duration comes from a missing start or a wrong unit, and counts as unknown. */
   private static final long MAX_MICROS = 30L * 24 * 3600 * 1_000_000;
 
+  /** The value of each ASCII character as a hexadecimal digit, or -1. */
+  private static final int[] HEX_DIGITS =
+      IntStream.range(0, 128).map(c -> Character.digit(c, 16)).toArray();
+
   private static final class Text {
     final char[] chars;
     final String string;
@@ -53,6 +58,9 @@ final class SpanReader {
       this.string = new String(chars);
     }
   }
+
+  /** Names differ at their ends, and a collision only costs a copy. */
+  private static final int HASHED_CHARS = 8;
 
   /** Recent texts by their hash. Most recur, and sharing them saves memory and time. */
   private final @Nullable Text[] recent = new Text[1024];
@@ -366,7 +374,8 @@ final class SpanReader {
     for (int i = start; i < end; i++) {
       char c = chars[i];
       high = (high << 4) | (low >>> 60);
-      low = HexFormat.isHexDigit(c) ? (low << 4) | HexFormat.fromHexDigit(c) : Sample.mix(low + c);
+      int digit = c < HEX_DIGITS.length ? HEX_DIGITS[c] : -1;
+      low = digit >= 0 ? (low << 4) | digit : Sample.mix(low + c);
     }
     return high == 0 ? low : low ^ Sample.mix(high);
   }
@@ -405,8 +414,8 @@ final class SpanReader {
   }
 
   private String shared(char[] chars, int start, int end) {
-    int hash = 0;
-    for (int i = start; i < end; i++) {
+    int hash = end - start;
+    for (int i = Math.max(start, end - HASHED_CHARS); i < end; i++) {
       hash = 31 * hash + chars[i];
     }
     int slot = hash & (recent.length - 1);
@@ -421,6 +430,9 @@ final class SpanReader {
   /** Skips the current value unless it has a text. */
   private boolean hasText() throws IOException {
     JsonToken token = json.currentToken();
+    if (token == JsonToken.VALUE_STRING) {
+      return true;
+    }
     json.skipChildren();
     return !token.isStructStart() && token != JsonToken.VALUE_NULL;
   }
@@ -435,11 +447,10 @@ final class SpanReader {
   }
 
   private @Nullable String nextKey() throws IOException {
-    if (json.nextToken() != JsonToken.FIELD_NAME) {
-      return null;
+    String key = json.nextFieldName();
+    if (key != null) {
+      json.nextToken();
     }
-    String key = json.currentName();
-    json.nextToken();
     return key;
   }
 
