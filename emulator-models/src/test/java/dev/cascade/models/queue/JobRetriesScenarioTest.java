@@ -1,6 +1,7 @@
 package dev.cascade.models.queue;
 
 import static dev.cascade.models.world.Specs.gaugeAt;
+import static dev.cascade.models.world.Specs.read;
 import static dev.cascade.models.world.Specs.start;
 import static dev.cascade.models.world.Specs.warnings;
 import static java.time.Duration.ofSeconds;
@@ -89,6 +90,14 @@ class JobRetriesScenarioTest {
             "method.fault.duration=10s")) {
       assertThat(run.advanceTo(ofSeconds(15)).counter(DONE)).isZero();
       assertThat(run.advanceTo(ofSeconds(17)).counter(DONE)).isEqualTo(12);
+    }
+  }
+
+  @Test
+  void retriesSurviveTheirSerializedForm() {
+    Emulation plain = Emulation.of(read(SPEC, RETRIES, WORKERS + "acknowledge=early").scenario());
+    try (Emulation run = plain.options(plain.options().checked(true)).start()) {
+      assertThat(run.advanceTo(ofSeconds(200)).counter(FAILED)).isEqualTo(48);
     }
   }
 
