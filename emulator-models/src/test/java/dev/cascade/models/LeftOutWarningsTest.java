@@ -52,6 +52,8 @@ class LeftOutWarningsTest {
       value = {
         "web.startup={cpu: 31s}; web.liveness={path: /} | needs 31 s to start, but its liveness ends it within 30 s",
         "web.startup={cpu: 20s}; web.resources={limits: {cpu: 500m}}; web.startupProbe={path: /} | needs 40 s to start, but its startupProbe",
+        "web.startup={cpu: 20s}; web.server.startTime=15s; web.liveness={path: /} | needs 35 s to start",
+        "web.server.startTime=31s; web.liveness={path: /} | needs 31 s to start",
         "web.logs={stream: lines}; cluster.node={diskSpace: {size: 20Gi}} | never fill a disk",
         "web.volumes=1 | ties its pod to a zone",
         "web.server.keepAliveTimeout=5s | answers some requests with 502",

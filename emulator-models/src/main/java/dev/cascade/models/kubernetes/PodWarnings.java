@@ -1,6 +1,8 @@
 package dev.cascade.models.kubernetes;
 
+import dev.cascade.models.service.ServiceConfig;
 import dev.cascade.node.Surroundings;
+import dev.cascade.node.WorkloadConfig;
 import java.time.Duration;
 import java.util.Locale;
 
@@ -28,14 +30,12 @@ record PodWarnings(String entry, NodeRoom nodes, Surroundings others) {
 
   /** A run's first pods skip their startup work, and so pass a probe that kills all later ones. */
   private void checkStart(DeploymentConfig deployment) {
-    StartupConfig startup = deployment.startup();
     boolean hasStartupProbe = deployment.startupProbe() != null;
     ProbeConfig probe = hasStartupProbe ? deployment.startupProbe() : deployment.liveness();
-    if (startup == null || probe == null) {
+    if (probe == null) {
       return;
     }
-    double needed =
-        seconds(startup.cpu().mean()) / Math.min(startup.threads(), deployment.cpuLimitCores());
+    double needed = secondsToStart(deployment);
     double allowed =
         seconds(probe.initialDelay()) + probe.failureThreshold() * seconds(probe.period());
     if (needed > allowed) {
@@ -51,6 +51,19 @@ record PodWarnings(String entry, NodeRoom nodes, Surroundings others) {
               key,
               allowed));
     }
+  }
+
+  private static double secondsToStart(DeploymentConfig deployment) {
+    StartupConfig startup = deployment.startup();
+    WorkloadConfig<?> workload = deployment.workload();
+    double work =
+        startup == null
+            ? 0
+            : seconds(startup.cpu().mean())
+                / Math.min(startup.threads(), deployment.cpuLimitCores());
+    return workload != null && workload.config() instanceof ServiceConfig service
+        ? work + seconds(service.server().startTime())
+        : work;
   }
 
   private static double seconds(Duration duration) {

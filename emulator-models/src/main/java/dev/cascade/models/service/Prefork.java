@@ -93,7 +93,7 @@ final class Prefork implements WorkerPool.Processes<HttpRequest> {
 
   @Override
   public Duration replacementTime() {
-    return config.extras().startTime();
+    return config.startTime();
   }
 
   @Override

@@ -245,6 +245,11 @@ public record ServerConfig(
     return extras.workers();
   }
 
+  /** Returns the time for which a server refuses connections after its start. */
+  public Duration startTime() {
+    return extras.startTime();
+  }
+
   /** Returns the threads, or event loops, of all workers. */
   int allThreads() {
     return workers() * threads;

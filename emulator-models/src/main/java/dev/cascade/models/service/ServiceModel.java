@@ -108,7 +108,7 @@ public final class ServiceModel implements Workload<ServiceConfig> {
     if (usage != null) {
       String starter = boot.arguments().get(UsageAgent.REGISTRY);
       Address registry = starter == null ? null : Address.parse(starter);
-      Duration startTime = config.server().extras().startTime();
+      Duration startTime = config.server().startTime();
       boot.start(UsageAgent.PROCESS, UsageAgent.spec(usage, server, registry, startTime));
     }
   }
