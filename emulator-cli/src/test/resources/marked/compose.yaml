@@ -11,7 +11,8 @@ compose.yaml:
       labels: {traefik.http.routers.shop.rule: Host(`shop.acme.dev`)}
     web:
       build: {context: ./web, args: {NPM_TOKEN: first}}
-      command: [serve, "--cart=http://cart:8080"]
+      command: [gunicorn, --workers, "3", -t20, "--cart=http://cart:8080"]
+      volumes: ["./gunicorn.conf.py:/app/gunicorn.conf.py"]
       expose: ["8080"]
       env_file: [app.env, absent.env]
       environment:
@@ -19,11 +20,14 @@ compose.yaml:
         MAIL_URL: https://mail.acme.dev/send
         SEARCH: ${SEARCH_HOST}
         PASSWORD: second
+        GUNICORN_CMD_ARGS: --keep-alive 3
+        CART_TIMEOUT: "750"
+        CART_RETRIES: "2"
       healthcheck: {test: [CMD, curl, "http://localhost:8080/health"]}
       deploy: {replicas: 2, resources: {limits: {cpus: "0.5", memory: 512m}}}
       depends_on: [cart, prepare]
     cart:
-      image: acme/cart
+      build: {context: ., dockerfile: Cart.dockerfile}
       hostname: basket
       extends: {file: absent.yaml, service: base}
       links: ["db:sql"]
@@ -31,9 +35,11 @@ compose.yaml:
       environment: ["QUEUE_URL=amqp://bus.acme.dev/jobs", "TRACING_URL=http://tracer:9411"]
     prepare: {image: acme/web, entrypoint: migrate}
     debug: {image: adminer, profiles: [tools]}
-    db: {image: "postgres:16", container_name: main-db, mem_limit: 1g}
+    db: {image: "postgres:16", container_name: main-db, command: -c max_connections=90, mem_limit: 1g}
   configs: {extra: {content: "upstream http://cart:8080"}}
   secrets: {key: {environment: KEY}}
 .env: {DB: main-db, COMPOSE_PROFILES: live}
 app.env: {REDIS_URL: "redis://kv.acme.dev:6379/0", HOOK_URL: "https://hooks.acme.dev/a", API_KEY: third}
+gunicorn.conf.py: "backlog = 64"
+Cart.dockerfile: "FROM golang:1.22 AS build\nFROM node:20\nENV DB_POOL_SIZE=4\nCMD node main.js"
 site.conf: "location / { proxy_pass http://web:8080; }"

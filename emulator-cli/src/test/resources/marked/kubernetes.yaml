@@ -37,6 +37,10 @@ kubernetes.yaml:
               envFrom: [{secretRef: {name: access}}, {configMapRef: {name: absent}}]
               env:
                 - {name: NEXT, value: cart}
+                - {name: SERVER_TOMCAT_THREADS_MAX, value: "40"}
+                - {name: JAVA_TOOL_OPTIONS, value: -Dserver.tomcat.keep-alive-timeout=9s}
+                - {name: SPRING_APPLICATION_JSON, value: '{"server.tomcat.max-connections": 900}'}
+                - {name: CART_TIMEOUT_MS, value: "800"}
                 - {name: PAYMENT_URL, value: "https://pay.acme.dev/v1"}
                 - {name: OTEL_ENDPOINT, value: "http://collector:4317"}
                 - {name: REDIS_URL, valueFrom: {secretKeyRef: {name: other, key: url}}}
@@ -60,12 +64,12 @@ kubernetes.yaml:
   - apiVersion: v1
     kind: Secret
     metadata: {name: access, namespace: shop}
-    stringData: {DATABASE_URL: "postgres://orders.acme.dev:5432/orders", PASSWORD: plain}
+    stringData: {DATABASE_URL: "postgres://orders.acme.dev:5432/orders?socketTimeout=4", PASSWORD: plain}
     data: {KEY: aHR0cDovL2NhcnQ=}
   - apiVersion: v1
     kind: ConfigMap
     metadata: {name: site, namespace: shop}
-    data: {site.conf: "location / { proxy_pass http://cart:80; }\nmetrics_url http://stats:9125"}
+    data: {application.yml: "spring.datasource.hikari: {maximum-pool-size: 6}", site.conf: "location / { proxy_pass http://cart:80; }\nmetrics_url http://stats:9125"}
   - apiVersion: v1
     kind: Service
     metadata: {name: web, namespace: shop}

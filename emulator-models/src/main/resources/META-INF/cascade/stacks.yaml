@@ -25,7 +25,8 @@
   overrides:
     - {key: threads, variables: [SERVER_TOMCAT_THREADS_MAX], properties: [server.tomcat.threads.max, server.tomcat.max-threads]}
     - {key: queue.capacity, properties: [server.tomcat.threads.max-queue-capacity]}
-    - {key: keepAliveTimeout, properties: [server.tomcat.keep-alive-timeout], unit: ms}
+    - {key: queue.capacity, properties: [server.tomcat.max-connections], plus: -100, zero: "100000"} # at 200 threads and an acceptCount of 100
+    - {key: keepAliveTimeout, properties: [server.tomcat.keep-alive-timeout], unit: ms, zero: 3650d}
 
 - name: netty
   role: server
@@ -68,7 +69,7 @@
   alternatives: {maxInFlight: [200]}
   clients: {http: undici, grpc: grpc-client, sql: node-postgres, redis: ioredis}
   recognise:
-    commands: [node, npm, yarn, pnpm, next start]
+    commands: [node, nodemon, npm, yarn, pnpm, next start]
     images: ["node:*", node]
     scopes: ["@opentelemetry/instrumentation-*"]
     variables: [NODE_ENV, NODE_OPTIONS]
@@ -92,14 +93,16 @@
   clients: {http: requests, grpc: grpc-client, sql: django, redis: redis-py}
   recognise:
     commands: [gunicorn]
+    arguments: [GUNICORN_CMD_ARGS]
+    files: ["gunicorn*"]
     scopes: [opentelemetry.instrumentation.django, opentelemetry.instrumentation.flask, opentelemetry.instrumentation.wsgi]
-    variables: [GUNICORN_CMD_ARGS, DJANGO_SETTINGS_MODULE]
+    variables: ["GUNICORN_*", DJANGO_SETTINGS_MODULE]
     runtimes: [python, cpython]
   overrides:
-    - {key: workers, flags: [--workers, -w], variables: [WEB_CONCURRENCY], properties: [workers]}
-    - {key: threads, flags: [--threads], properties: [threads]}
+    - {key: workers, flags: [--workers, -w], variables: [GUNICORN_WORKERS, WEB_CONCURRENCY], properties: [workers]}
+    - {key: threads, flags: [--threads], variables: [GUNICORN_THREADS], properties: [threads]}
     - {key: queue.capacity, flags: [--backlog], properties: [backlog]}
-    - {key: workerTimeout, flags: [--timeout, -t], properties: [timeout], unit: s}
+    - {key: workerTimeout, flags: [--timeout, -t], variables: [GUNICORN_TIMEOUT], properties: [timeout], unit: s, zero: 3650d}
 
 - name: gunicorn-gthread
   role: server
@@ -117,9 +120,11 @@
   clients: {http: requests, grpc: grpc-client, sql: django, redis: redis-py}
   recognise:
     commands: ["gunicorn *gthread"]
+    arguments: [GUNICORN_CMD_ARGS]
+    files: ["gunicorn*"]
   overrides:
-    - {key: workers, flags: [--workers, -w], variables: [WEB_CONCURRENCY], properties: [workers]}
-    - {key: threads, flags: [--threads], properties: [threads]}
+    - {key: workers, flags: [--workers, -w], variables: [GUNICORN_WORKERS, WEB_CONCURRENCY], properties: [workers]}
+    - {key: threads, flags: [--threads], variables: [GUNICORN_THREADS], properties: [threads]}
     - {key: keepAliveTimeout, flags: [--keep-alive], properties: [keepalive], unit: s}
 
 - name: gunicorn-gevent
@@ -129,8 +134,10 @@
   settings: {style: async, maxInFlight: 1000, queue: {capacity: 2048}}
   recognise:
     commands: ["gunicorn *gevent", "gunicorn *eventlet"]
+    arguments: [GUNICORN_CMD_ARGS]
+    files: ["gunicorn*"]
   overrides:
-    - {key: workers, flags: [--workers, -w], variables: [WEB_CONCURRENCY], properties: [workers]}
+    - {key: workers, flags: [--workers, -w], variables: [GUNICORN_WORKERS, WEB_CONCURRENCY], properties: [workers]}
     - {key: maxInFlight, flags: [--worker-connections], properties: [worker_connections]}
     - {key: keepAliveTimeout, flags: [--keep-alive], properties: [keepalive], unit: s}
 
@@ -151,11 +158,14 @@
   alternatives: {maxInFlight: [40]} # handlers that are plain functions share 40 threads
   clients: {http: httpx, grpc: grpc-client, sql: sqlalchemy, redis: redis-py}
   recognise:
-    commands: [uvicorn, "gunicorn *UvicornWorker", fastapi run]
+    commands: [uvicorn, "gunicorn *Uvicorn*Worker", fastapi run]
+    arguments: [GUNICORN_CMD_ARGS]
     scopes: [opentelemetry.instrumentation.fastapi, opentelemetry.instrumentation.starlette, opentelemetry.instrumentation.asgi]
+    files: ["gunicorn*"]
     variables: ["UVICORN_*"]
   overrides:
-    - {key: workers, flags: [--workers, -w], variables: [UVICORN_WORKERS, WEB_CONCURRENCY]}
+    - {key: workers, flags: [--workers, -w], variables: [UVICORN_WORKERS, GUNICORN_WORKERS, WEB_CONCURRENCY], properties: [workers]}
+    - {key: maxInFlight, flags: [--limit-concurrency], variables: [UVICORN_LIMIT_CONCURRENCY]} # further requests wait here, but really get 503
     - {key: queue.capacity, flags: [--backlog], variables: [UVICORN_BACKLOG]}
     - {key: keepAliveTimeout, flags: [--timeout-keep-alive], variables: [UVICORN_TIMEOUT_KEEP_ALIVE], unit: s}
 
@@ -189,12 +199,13 @@
   clients: {http: requests, grpc: grpc-client, sql: django, redis: redis-py}
   recognise:
     commands: [uwsgi]
+    files: ["*uwsgi*"]
     variables: ["UWSGI_*"]
   overrides:
     - {key: workers, flags: [--processes, --workers, -p], variables: [UWSGI_PROCESSES, UWSGI_WORKERS], properties: [uwsgi.processes, uwsgi.workers]}
     - {key: threads, flags: [--threads], variables: [UWSGI_THREADS], properties: [uwsgi.threads]}
     - {key: queue.capacity, flags: [--listen, -l], variables: [UWSGI_LISTEN], properties: [uwsgi.listen]}
-    - {key: workerTimeout, flags: [--harakiri, -t], variables: [UWSGI_HARAKIRI], properties: [uwsgi.harakiri], unit: s}
+    - {key: workerTimeout, flags: [--harakiri, -t], variables: [UWSGI_HARAKIRI], properties: [uwsgi.harakiri], unit: s, zero: 3650d}
 
 - name: puma
   role: server
@@ -212,12 +223,13 @@
   clients: {http: net-http, grpc: grpc-client, sql: activerecord, redis: redis-rb}
   recognise:
     commands: [puma, rails server, rails s]
+    files: ["puma*.rb"]
     scopes: ["OpenTelemetry::Instrumentation::Rack"]
     variables: [RAILS_ENV, RACK_ENV, RAILS_MAX_THREADS, "PUMA_*"]
     runtimes: [ruby]
   overrides:
-    - {key: workers, flags: [--workers, -w], variables: [WEB_CONCURRENCY]}
-    - {key: threads, flags: [--threads, -t], variables: [RAILS_MAX_THREADS, PUMA_MAX_THREADS, MAX_THREADS]}
+    - {key: workers, flags: [--workers, -w], variables: [WEB_CONCURRENCY], properties: [workers], zero: "1"}
+    - {key: threads, flags: [--threads, -t], variables: [RAILS_MAX_THREADS, PUMA_MAX_THREADS, MAX_THREADS], properties: [threads]}
     - {key: keepAliveTimeout, variables: [PUMA_PERSISTENT_TIMEOUT], unit: s}
 
 - name: php-fpm
@@ -237,9 +249,9 @@
     scopes: ["io.opentelemetry.contrib.php.*"]
     runtimes: [php, fpm-fcgi]
   overrides:
-    - {key: workers, variables: [PHP_FPM_MAX_CHILDREN, PHP_FPM_PM_MAX_CHILDREN], properties: ["*.pm.max_children"]}
-    - {key: queue.capacity, properties: ["*.listen.backlog"]}
-    - {key: workerTimeout, properties: ["*.request_terminate_timeout"], unit: s}
+    - {key: workers, variables: [PHP_FPM_MAX_CHILDREN, PHP_FPM_PM_MAX_CHILDREN], properties: ["*pm.max_children"]}
+    - {key: queue.capacity, properties: ["*listen.backlog"], zero: "4096"}
+    - {key: workerTimeout, properties: ["*.request_terminate_timeout"], unit: s, zero: 3650d}
 
 - name: go
   role: server
@@ -257,7 +269,8 @@
   recognise:
     commands: [go run]
     images: ["golang:*"]
-    scopes: ["go.opentelemetry.io/contrib/instrumentation/*"]
+    builders: ["golang:*"]
+    scopes: ["*/otelhttp", "*/otelgin", "*/otelmux", "*/otelecho", "*/otelchi"]
     variables: [GOMAXPROCS, GOMEMLIMIT, GIN_MODE]
     runtimes: [go]
 
@@ -271,12 +284,14 @@
   clients: {http: dotnet-http, sql: npgsql, redis: stackexchange-redis}
   recognise:
     commands: [dotnet]
+    images: ["dotnet/aspnet*"]
     scopes: ["Microsoft.AspNetCore*", OpenTelemetry.Instrumentation.AspNetCore]
     variables: ["ASPNETCORE_*", "ConnectionStrings__*"]
     runtimes: [dotnet, .NET]
 
 - name: grpc
   like: go
+  speaks: grpc
   title: gRPC server of Go or Java
   version: "1.85"
   source: grpc/grpc-go, server.go; grpc/grpc-java, NettyServerBuilder.java
@@ -302,8 +317,8 @@
   recognise:
     scopes: [io.opentelemetry.java-http-client]
   overrides:
-    - {key: timeout, properties: [spring.http.clients.read-timeout, spring.http.client.read-timeout], unit: ms}
-    - {key: connectTimeout, properties: [spring.http.clients.connect-timeout, spring.http.client.connect-timeout], unit: ms}
+    - {key: timeout, properties: [spring.http.clients.read-timeout, spring.http.client.read-timeout], unit: ms, zero: none}
+    - {key: connectTimeout, properties: [spring.http.clients.connect-timeout, spring.http.client.connect-timeout], unit: ms, zero: 3650d}
 
 - name: http-url-connection
   like: java-http-client
@@ -543,8 +558,9 @@
   overrides:
     - {key: connectionPool.maxConnections, properties: [spring.datasource.hikari.maximum-pool-size]}
     - {key: connectionPool.minIdle, properties: [spring.datasource.hikari.minimum-idle]}
-    - {key: connectionPool.pendingTimeout, properties: [spring.datasource.hikari.connection-timeout], unit: ms}
-    - {key: timeout, parameters: [socketTimeout], unit: s}
+    - {key: connectionPool.pendingTimeout, properties: [spring.datasource.hikari.connection-timeout], unit: ms, zero: 3650d}
+    - {key: timeout, parameters: [socketTimeout], unit: s, zero: none, product: postgres}
+    - {key: timeout, parameters: [socketTimeout], unit: ms, zero: none, product: mysql}
 
 - name: node-postgres
   role: client
@@ -563,6 +579,7 @@
   alternatives: {timeout: [2s], connectionPool.maxConnections: [50], connectionPool.exitOnBrokenConnection: [false]}
   recognise:
     scopes: ["@opentelemetry/instrumentation-pg"]
+    products: [postgres, cockroachdb]
 
 - name: sqlalchemy
   role: client
@@ -583,6 +600,9 @@
   recognise:
     scopes: [opentelemetry.instrumentation.sqlalchemy]
     variables: ["SQLALCHEMY_*"]
+  overrides:
+    - {key: connectionPool.maxConnections, variables: [SQLALCHEMY_POOL_SIZE], plus: 10, zero: "100000"} # with the default max_overflow
+    - {key: connectionPool.pendingTimeout, variables: [SQLALCHEMY_POOL_TIMEOUT], unit: s}
 
 - name: django
   role: client
@@ -662,10 +682,11 @@
   alternatives: {timeout: [2s], connectionPool.maxConnections: [10]}
   recognise:
     scopes: [Npgsql]
+    products: [postgres, cockroachdb]
   overrides:
     - {key: connectionPool.maxConnections, parameters: [Maximum Pool Size, MaxPoolSize]}
-    - {key: connectionPool.pendingTimeout, parameters: [Timeout], unit: s}
-    - {key: timeout, parameters: [Command Timeout, CommandTimeout], unit: s}
+    - {key: connectionPool.pendingTimeout, parameters: [Timeout], unit: s, zero: 3650d}
+    - {key: timeout, parameters: [Command Timeout, CommandTimeout], unit: s, zero: none}
 
 # ---- Redis clients
 
@@ -686,7 +707,7 @@
     scopes: ["io.opentelemetry.lettuce-*"]
     variables: ["SPRING_DATA_REDIS_*", "SPRING_REDIS_*"]
   overrides:
-    - {key: timeout, properties: [spring.data.redis.timeout, spring.redis.timeout], unit: ms}
+    - {key: timeout, properties: [spring.data.redis.timeout, spring.redis.timeout], unit: ms, zero: none}
 
 - name: jedis
   role: client
@@ -702,8 +723,8 @@
     scopes: ["io.opentelemetry.jedis-*"]
     variables: ["SPRING_DATA_REDIS_JEDIS_*"]
   overrides:
-    - {key: timeout, properties: [spring.data.redis.timeout], unit: ms}
-    - {key: connectionPool.maxConnections, properties: [spring.data.redis.jedis.pool.max-active]}
+    - {key: timeout, properties: [spring.data.redis.timeout], unit: ms, zero: none}
+    - {key: connectionPool.maxConnections, properties: [spring.data.redis.jedis.pool.max-active], zero: "100000"}
 
 - name: ioredis
   role: client
@@ -785,6 +806,35 @@
   overrides:
     - {key: timeout, parameters: [asyncTimeout, syncTimeout], unit: ms}
 
+# ---- databases
+
+- name: postgresql
+  role: database
+  title: PostgreSQL
+  version: "15"
+  source: postgres/postgres, postgresql.conf.sample
+  settings: {preset: postgresql, maxConnections: 100}
+  recognise:
+    products: [postgres]
+    arguments: [POSTGRESQL_EXTRA_FLAGS]
+    files: ["*.conf"]
+  overrides:
+    - {key: maxConnections, flags: [-N], variables: [POSTGRESQL_MAX_CONNECTIONS], properties: [max_connections]}
+    - {key: statementTimeout, properties: [statement_timeout], unit: ms, zero: 3650d}
+
+- name: innodb
+  role: database
+  title: MySQL and MariaDB
+  version: "8"
+  source: mysql/mysql-server, sql/sys_vars.cc
+  settings: {preset: innodb, maxConnections: 151}
+  recognise:
+    products: [mysql]
+    arguments: [MYSQL_EXTRA_FLAGS, MARIADB_EXTRA_FLAGS]
+    files: ["*.cnf"]
+  overrides:
+    - {key: maxConnections, flags: [--max-connections, --max_connections], variables: [MYSQL_MAX_CONNECTIONS], properties: [mysqld.max_connections, mariadb.max_connections]}
+
 # ---- workers
 
 - name: sidekiq
@@ -799,9 +849,10 @@
   clients: {http: net-http, grpc: grpc-client, sql: activerecord, redis: redis-rb}
   recognise:
     commands: [sidekiq]
+    files: ["sidekiq*"]
     scopes: ["OpenTelemetry::Instrumentation::Sidekiq"]
   overrides:
-    - {key: threads, flags: [--concurrency, -c], variables: [RAILS_MAX_THREADS], properties: [concurrency, ":concurrency"]}
+    - {key: threads, flags: [--concurrency, -c], variables: [RAILS_MAX_THREADS], properties: [production.concurrency, concurrency]}
 
 - name: celery
   role: worker
@@ -818,7 +869,7 @@
     commands: [celery worker]
     scopes: [opentelemetry.instrumentation.celery]
   overrides:
-    - {key: threads, flags: [--concurrency, -c], variables: [CELERY_WORKER_CONCURRENCY]}
+    - {key: threads, flags: [--concurrency, -c, --autoscale], variables: [CELERY_WORKER_CONCURRENCY]}
 
 # ---- proxies
 

@@ -181,6 +181,43 @@ class ImportTest {
   }
 
   @Test
+  void resultListsStacksAndSettings() {
+    String compose =
+        file(
+            "compose.yaml",
+            "services:\n  web: {image: acme/web, ports: [80], command: house -w 3}");
+    String stacks =
+        file("ours.yaml", "- {name: house, like: gunicorn, recognise: {commands: [house]}}");
+
+    assertThat(importing(compose, "--stacks", stacks).out())
+        .contains("web: house, 3 at once (read)");
+    assertThat(
+            OutputOptions.parse(
+                    importing(compose, "--stacks", stacks, "--force", "-o", "json").out())
+                .get("settings")
+                .valueStream())
+        .anyMatch(
+            setting ->
+                setting.get("service").asText().equals("web")
+                    && setting.get("name").asText().equals("slots")
+                    && setting.get("value").intValue() == 3
+                    && setting.get("origin").asText().equals("read")
+                    && setting.get("place").asText().endsWith("compose.yaml:2"));
+  }
+
+  @Test
+  void rejectsAnInvalidFileOfStacks() {
+    Cli.Said said =
+        importing(
+            file("shop.yaml", MANIFESTS),
+            "--stacks",
+            file("ours.yaml", "- {name: a, like: tomca}"));
+
+    assertThat(said.code()).isEqualTo(2);
+    assertThat(said.err()).contains("ours.yaml:1", "tomcat");
+  }
+
+  @Test
   void workerDoesNotFeedItsOwnQueue() {
     String compose =
         """

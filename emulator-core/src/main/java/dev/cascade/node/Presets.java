@@ -26,6 +26,8 @@ public @interface Presets {
     /** A program that runs the jobs of a queue. */
     WORKER,
     /** A program that forwards requests. */
-    PROXY
+    PROXY,
+    /** A program that answers queries. */
+    DATABASE
   }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.cascade.cli.importer.ImportText;
 import dev.cascade.cli.importer.Imported;
 import dev.cascade.cli.importer.Importer;
+import dev.cascade.cli.importer.stack.StackTable;
 import dev.cascade.cli.option.OutputOptions;
 import dev.cascade.cli.process.ExitCode;
 import dev.cascade.cli.process.Models;
@@ -17,6 +18,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -52,6 +54,12 @@ public final class ImportCommand implements Callable<Integer> {
       description = "Replaces scenario.yaml. Your values.yaml is always kept.")
   boolean force;
 
+  @Option(
+      names = "--stacks",
+      paramLabel = "FILE",
+      description = "Your own rows for the table of stacks; the scenario gets those that it uses.")
+  @Nullable Path stacks;
+
   @Mixin OutputOptions output = new OutputOptions();
 
   @Override
@@ -61,6 +69,7 @@ public final class ImportCommand implements Callable<Integer> {
         new Importer(
             out,
             new ScenarioReader(Models.catalog()),
+            stacks == null ? StackTable.BUNDLED : StackTable.with(stacks),
             stage -> {
               if (!output.quiet && screen.errIsTerminal()) {
                 screen.err().println("  " + stage + " …");
@@ -91,6 +100,7 @@ public final class ImportCommand implements Callable<Integer> {
         .put("values", imported.values().toString());
     json.set("services", RunJson.MAPPER.valueToTree(imported.services()));
     json.set("calls", RunJson.MAPPER.valueToTree(imported.calls()));
+    json.set("settings", RunJson.MAPPER.valueToTree(imported.settings()));
     json.set("notes", RunJson.MAPPER.valueToTree(imported.notes()));
     json.put("guesses", imported.guesses()).put("healthy", imported.isHealthy());
     json.put("requests", imported.requests()).put("failed", imported.failed());

@@ -25,7 +25,7 @@ final class Gaps {
   static final String REQUEST = "/request";
 
   /** The path of an operation that makes no calls; it ends a circle of services. */
-  private static final String CALLBACK = "/callback";
+  static final String CALLBACK = "/callback";
 
   /** The path of an operation with the configured calls that no trace shows. */
   private static final String UNTRACED = "/untraced";
@@ -33,7 +33,6 @@ final class Gaps {
   /** Requests that one guessed request may cause; beyond it, callees make no further calls. */
   private static final int MAX_VISITS = 50;
 
-  private static final int THREADS = 200;
   private static final Origin OWN_TIME = Origin.guessed("a small request; traces would measure it");
 
   private final Draft draft;
@@ -248,7 +247,7 @@ final class Gaps {
   }
 
   /**
-   * Gives each service the settings that its model requires.
+   * Gives each service its replicas, and a database room for its load.
    *
    * @param busyThreads the mean number of requests in each service at the scenario's load
    */
@@ -264,18 +263,6 @@ final class Gaps {
       Keys guesses = new Keys();
       leaveOutUnfit(draft, service);
       switch (Model.of(service)) {
-        case SERVICE ->
-            guesses
-                .put(
-                    "threads",
-                    Math.max(THREADS, needed),
-                    needed > THREADS ? forLoad : Origin.guessed("Tomcat's default"))
-                .put(
-                    "queue",
-                    Keys.map("capacity", 100),
-                    Origin.guessed("the listen queue of Tomcat and uWSGI"));
-        case WORKER ->
-            guesses.put("threads", 10, Origin.guessed("jobs that a worker runs at once"));
         case DATABASE -> {
           service.config.remove("queue");
           Keys.Setting threads = service.config.remove("threads");
@@ -290,7 +277,7 @@ final class Gaps {
             guesses.put("maxConnections", needed, forLoad);
           }
         }
-        case BALANCER, CACHE, QUEUE -> {}
+        case SERVICE, WORKER, BALANCER, CACHE, QUEUE -> {}
       }
       service.config.merge(guesses);
     }

@@ -1,16 +1,23 @@
 package dev.cascade.cli.importer;
 
 import dev.cascade.cli.importer.draft.Shown;
+import dev.cascade.cli.importer.stack.StackTable;
 import dev.cascade.cli.text.Figures;
 import dev.cascade.cli.text.Table;
 import dev.cascade.cli.text.Wrapping;
 import dev.cascade.run.Shell;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** The result of an import for a terminal. */
 public final class ImportText {
   private static final int MAX_NOTES = 12;
+  private static final int MAX_STACKS = 6;
   private static final int MAX_NAMES = 40;
 
   private final Imported imported;
@@ -24,6 +31,7 @@ public final class ImportText {
   public static String of(Imported imported, boolean isVerbose) {
     ImportText text = new ImportText(imported);
     text.system();
+    text.stacks(isVerbose ? Integer.MAX_VALUE : MAX_STACKS);
     text.notes(isVerbose ? Integer.MAX_VALUE : MAX_NOTES);
     text.latency();
     text.ending();
@@ -45,6 +53,77 @@ public final class ImportText {
                 names,
                 services.size() > MAX_NAMES ? " …" : ""),
         2);
+  }
+
+  /** Services with the same stacks share a line. */
+  private void stacks(int most) {
+    Map<String, List<String>> services = new LinkedHashMap<>();
+    List<String> unknown = new ArrayList<>();
+    imported.settings().stream()
+        .collect(
+            Collectors.groupingBy(
+                Imported.Setting::service, LinkedHashMap::new, Collectors.toList()))
+        .forEach(
+            (service, settings) -> {
+              String stacks = stacksOf(settings);
+              if (!stacks.isEmpty()) {
+                services.computeIfAbsent(stacks, any -> new ArrayList<>()).add(service);
+              }
+              if (own(settings, "preset").isEmpty()
+                  && own(settings, "slots")
+                      .filter(slots -> slots.origin().equals("guess"))
+                      .isPresent()) {
+                unknown.add(service);
+              }
+            });
+    if (services.isEmpty() && unknown.isEmpty()) {
+      return;
+    }
+    text.append("\n  STACKS\n");
+    services.entrySet().stream()
+        .limit(most)
+        .forEach(line -> paragraph("    " + some(line.getValue()) + ": " + line.getKey(), 6));
+    if (services.size() > most) {
+      text.append("    … and %d more; -v shows all.\n".formatted(services.size() - most));
+    }
+    if (!unknown.isEmpty()) {
+      paragraph("    Not recognised, so threads and queues are guesses: " + some(unknown), 6);
+    }
+  }
+
+  private static String some(List<String> names) {
+    return String.join(", ", names.subList(0, Math.min(MAX_NAMES, names.size())))
+        + (names.size() > MAX_NAMES ? " …" : "");
+  }
+
+  private static Optional<Imported.Setting> own(List<Imported.Setting> settings, String name) {
+    return settings.stream()
+        .filter(one -> one.target() == null && one.name().equals(name))
+        .findFirst();
+  }
+
+  private static String stacksOf(List<Imported.Setting> settings) {
+    List<String> parts = new ArrayList<>();
+    Optional<Imported.Setting> preset = own(settings, "preset");
+    preset.ifPresent(one -> parts.add(one.value().toString()));
+    own(settings, "slots")
+        .filter(slots -> preset.isPresent() || !slots.origin().equals("guess"))
+        .ifPresent(
+            slots ->
+                parts.add(
+                    slots.value().equals(StackTable.NO_LIMIT)
+                        ? "no limit"
+                        : "%s at once (%s)".formatted(slots.value(), slots.origin())));
+    String clients =
+        settings.stream()
+            .filter(one -> one.target() != null && one.name().equals("preset"))
+            .map(one -> one.value().toString())
+            .distinct()
+            .collect(Collectors.joining(", "));
+    String server = String.join(", ", parts);
+    return clients.isEmpty()
+        ? server
+        : (server.isEmpty() ? "" : server + "; ") + "calls by " + clients;
   }
 
   private void notes(int most) {

@@ -1,13 +1,16 @@
 package dev.cascade.cli.importer;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.cascade.cli.importer.draft.Draft;
 import dev.cascade.scenario.ScenarioProblem;
 import java.nio.file.Path;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The result of an import.
  *
+ * @param settings the limits of services and calls, with the user's values
  * @param guesses the number of places where the scenario uses a guess of import's
  * @param requests those that ended in a run of the scenario
  * @param failed those of them that failed
@@ -20,6 +23,7 @@ public record Imported(
     Path values,
     List<String> services,
     List<Edge> calls,
+    List<Setting> settings,
     List<Draft.Note> notes,
     int guesses,
     long requests,
@@ -29,4 +33,20 @@ public record Imported(
     List<ScenarioProblem> valuesProblems) {
   /** A service and one that it calls. */
   public record Edge(String from, String to) {}
+
+  /**
+   * A limit of a service, or of its calls.
+   *
+   * @param target that of the calls; null for a limit of the service itself
+   * @param value a count as a number, anything else as a scenario writes it
+   * @param origin read, measured, default or guess
+   * @param place the file and line that state it or reveal its stack, or the measured sample
+   */
+  public record Setting(
+      String service,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String target,
+      String name,
+      Object value,
+      String origin,
+      String place) {}
 }

@@ -11,6 +11,7 @@ import dev.cascade.cli.importer.draft.Shown;
 import dev.cascade.cli.importer.fit.Fit;
 import dev.cascade.cli.importer.fit.Fitting;
 import dev.cascade.cli.importer.manifest.Manifests;
+import dev.cascade.cli.importer.stack.StackTable;
 import dev.cascade.cli.importer.trace.TraceFiles;
 import dev.cascade.cli.importer.trace.Traces;
 import dev.cascade.run.WholeFiles;
@@ -23,6 +24,9 @@ import dev.cascade.scenario.ScenarioProblem;
 import dev.cascade.scenario.ScenarioReader;
 import dev.cascade.scenario.ScenarioSource;
 import dev.cascade.scenario.TopologyEntry;
+import dev.cascade.scenario.config.Problems;
+import dev.cascade.scenario.patch.PatchFormat;
+import dev.cascade.scenario.patch.ScenarioDocument;
 import dev.cascade.scenario.patch.ScenarioPatch;
 import java.io.File;
 import java.io.InputStream;
@@ -36,6 +40,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -47,10 +52,19 @@ public final class Importer {
 
   private final Path out;
   private final ScenarioReader reader;
+  private final StackTable table;
+  private final ValuesFile corrections;
   private final Consumer<String> progress;
 
-  /** Prepares an import into a folder; each stage is announced to the progress. */
+  /** Prepares an import with the bundled stacks. */
   public Importer(Path out, ScenarioReader reader, Consumer<String> progress) {
+    this(out, reader, StackTable.BUNDLED, progress);
+  }
+
+  /** Prepares an import into a folder; each stage is announced to the progress. */
+  public Importer(Path out, ScenarioReader reader, StackTable table, Consumer<String> progress) {
+    this.table = table;
+    this.corrections = ValuesFile.in(out);
     this.out = out;
     this.reader = reader;
     this.progress = progress;
@@ -98,12 +112,14 @@ public final class Importer {
     Fit fit = new Fit(new Draft(), List.of());
     Merge merge;
     Demand demand = Demand.NONE;
+    Overlaps overlaps;
     String folder;
     try (Inputs inputs = new Inputs()) {
       inputs.add(sources, standardInput, out);
       progress.accept("reading");
       if (!inputs.manifests.isEmpty()) {
-        deployed = Manifests.read(inputs.manifests);
+        deployed = Manifests.read(inputs.manifests, table);
+        StackLimits.findSlots(deployed, table);
       }
       List<Traces.Request> requests = List.of();
       if (!inputs.traces.isEmpty()) {
@@ -114,7 +130,9 @@ public final class Importer {
       merge = new Merge(deployed, fit.draft());
       Merge names = merge;
       Set<String> fitted = fit.draft().services.keySet();
-      demand = Demand.of(requests, name -> fitted.contains(name) ? names.tracedName(name) : "");
+      UnaryOperator<String> merged = name -> fitted.contains(name) ? names.tracedName(name) : "";
+      demand = Demand.of(requests, merged);
+      overlaps = new Overlaps(requests, merged);
       merge.draft().notes.addAll(inputs.notes);
       folder = commonFolder(inputs.manifests);
     }
@@ -128,7 +146,7 @@ public final class Importer {
                   .map(note -> "\n  " + note.place() + ": " + note.text())
                   .collect(Collectors.joining())));
     }
-    return completed(merge, fit, demand, folder);
+    return completed(merge, fit, demand, overlaps, folder);
   }
 
   private static String commonFolder(List<Input> inputs) {
@@ -142,7 +160,7 @@ public final class Importer {
     return folder;
   }
 
-  private Plan completed(Merge merge, Fit fit, Demand demand, String folder) {
+  private Plan completed(Merge merge, Fit fit, Demand demand, Overlaps overlaps, String folder) {
     Draft draft = merge.draft();
     Gaps.fillOperations(draft);
     Names names = new Names();
@@ -150,6 +168,7 @@ public final class Importer {
         .forEach(names::unique);
     List<Load> loads = Loads.of(draft, demand, names);
     double rate = loads.stream().mapToDouble(Load::perSecond).sum();
+    StackLimits.settle(draft, table, corrections, overlaps, rate);
     Gaps.fillSettings(
         draft, service -> rate * demand.busySeconds().getOrDefault(service.name, 0.0));
     if (draft.services.values().stream()
@@ -165,7 +184,14 @@ public final class Importer {
     Placement placement = new Placement(draft, loads, names);
     String name =
         Names.plain(String.valueOf(out.toAbsolutePath().normalize().getFileName()), "imported");
-    ScenarioText text = new ScenarioText(name, draft, placement, loads, demand, folder);
+    ScenarioText text =
+        new ScenarioText(
+            name,
+            draft,
+            placement,
+            loads,
+            demand,
+            new ScenarioText.Context(folder, corrections, table));
     return new Plan(merge, fit, demand, loads, placement, text);
   }
 
@@ -188,16 +214,20 @@ public final class Importer {
     Path values = out.resolve(ValuesFile.NAME);
     WholeFiles files = new WholeFiles(WholeFiles.OTHER_OUT).makingFolders();
     if (!Files.exists(values)) {
-      files.add(values, ValuesFile.template(draft, placement, loads));
+      files.add(values, ValuesFile.template(draft, placement, loads, table));
     }
     files.add(scenarioFile(), scenario).write();
 
+    ScenarioDocument document = ScenarioDocument.parse(SCENARIO, scenario);
     List<Accuracy> accuracy = List.of();
     List<ScenarioProblem> problems = List.of();
     try {
+      ScenarioFile corrected = reader.read(scenarioFile());
+      document = document.patched(PatchFormat.values(corrections.tree), new Problems());
+      corrected.warnings().forEach(warning -> note(draft, warning));
       accuracy =
           accuracy(
-              reader.read(scenarioFile()),
+              corrected,
               withoutEntryQueues(draft, loads, placement),
               plan.fit(),
               plan.merge(),
@@ -206,6 +236,8 @@ public final class Importer {
     } catch (ScenarioException invalid) {
       problems = invalid.problems();
     }
+    List<Imported.Setting> settings = ImportedSettings.of(document, draft, table);
+    ImportedSettings.noteThreads(settings, draft);
     List<Imported.Edge> calls =
         draft.services.values().stream()
             .flatMap(
@@ -221,6 +253,7 @@ public final class Importer {
         values,
         List.copyOf(draft.services.keySet()),
         calls,
+        settings,
         draft.notes.stream().distinct().toList(),
         guesses,
         requests,
@@ -228,6 +261,12 @@ public final class Importer {
         requests > 0 && demand.explains(failed, requests),
         accuracy,
         problems);
+  }
+
+  /** Passes on a warning of the scenario's checks, which quote only the scenario and the values. */
+  private static void note(Draft draft, ScenarioProblem warning) {
+    String place = warning.location().source() + ":" + warning.location().line();
+    draft.notes.add(0, Draft.Note.of(place, "%s", Shown.trusted(warning.message())));
   }
 
   /** Reads the text, and quotes the line that the scenario's checks refuse. */
@@ -284,15 +323,24 @@ public final class Importer {
     ScenarioPatch patch = ScenarioPatch.EMPTY;
     for (Load load : loads) {
       for (Service service : Calls.behind(draft, load.target())) {
-        Keys.Setting threads = service.config.get("threads");
-        if (threads != null
-            && threads.origin().kind() == Origin.Kind.MEASURED
-            && Model.of(service) == Model.SERVICE) {
-          patch = patch.set(placement.settingsPath(service) + ".threads", MANY_THREADS);
+        String path = placement.settingsPath(service);
+        if (isMeasured(service, "maxInFlight")) {
+          patch = patch.set(path + ".maxInFlight", StackTable.NO_LIMIT);
+        } else if (isMeasured(service, "workers")) {
+          patch = patch.set(path + ".workers", 1).set(path + ".threads", MANY_THREADS);
+        } else if (isMeasured(service, "threads")) {
+          patch = patch.set(path + ".threads", MANY_THREADS);
         }
       }
     }
     return patch;
+  }
+
+  private static boolean isMeasured(Service service, String key) {
+    Keys.Setting setting = service.config.get(key);
+    return setting != null
+        && setting.origin().kind() == Origin.Kind.MEASURED
+        && Model.of(service) == Model.SERVICE;
   }
 
   private List<Accuracy> accuracy(

@@ -6,6 +6,7 @@ import dev.cascade.cli.importer.draft.Shown;
 import dev.cascade.scenario.GuessedValue;
 import dev.cascade.scenario.config.YamlWriter;
 import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Lines of YAML that say where their values come from. Guesses refer to the configuration. */
 final class Lines {
@@ -22,13 +24,16 @@ final class Lines {
   static final Origin STRUCTURE = new Origin(Origin.Kind.READ, "");
 
   private static final int COMMENT_COLUMN = 64;
-  private static final int LONGEST_ITEM = 150;
+  private static final int LONGEST_ITEM = 175;
+  private static final String CONFIGURATION_INDENT = "    ";
 
-  private record Guess(String key, String value, String basis) {}
+  private record Guess(String name, String value, List<Object> alternatives, String basis) {}
 
   private final StringBuilder text = new StringBuilder();
   private final Map<Guess, String> guesses = new LinkedHashMap<>();
-  private final Names guessNames = new Names();
+  private final Map<List<String>, String> sharedNames = new LinkedHashMap<>();
+  private final StringBuilder shared = new StringBuilder();
+  private final Names names = new Names();
   private final String folder;
   private String subject = "";
 
@@ -53,35 +58,84 @@ final class Lines {
 
   private void block(int indent, String dash, Keys keys) {
     String lead = " ".repeat(indent - dash.length()) + dash;
-    for (Map.Entry<String, Keys.Setting> entry : keys.all().entrySet()) {
-      commented(lead + pair(entry.getKey(), entry.getValue()), List.of(entry.getValue()));
+    for (Keys group : groups(keys)) {
+      text.append(commented(lead + pairs(group), group.all().values()));
       lead = " ".repeat(indent);
     }
   }
 
   /** Writes an item of a list on one line, unless that would be too long to read. */
   void item(int indent, Keys keys) {
-    String line =
-        keys.all().entrySet().stream()
-            .map(entry -> pair(entry.getKey(), entry.getValue()))
-            .collect(Collectors.joining(", ", "- {", "}"));
+    String line = "- {" + pairs(keys) + "}";
     if (line.length() > LONGEST_ITEM) {
       blockItem(indent, keys);
     } else {
-      commented(" ".repeat(indent) + line, keys.all().values());
+      text.append(commented(" ".repeat(indent) + line, keys.all().values()));
     }
   }
 
-  private String pair(String key, Keys.Setting setting) {
-    String value = flow(setting.value());
-    if (setting.origin().kind() != Origin.Kind.GUESSED) {
-      return key + ": " + value;
+  /** The keys that have the same word before their first dot, together. */
+  private static Collection<Keys> groups(Keys keys) {
+    Map<String, Keys> groups = new LinkedHashMap<>();
+    keys.all()
+        .forEach(
+            (key, setting) ->
+                groups
+                    .computeIfAbsent(key.split("\\.", 2)[0], any -> new Keys())
+                    .put(key, setting.value(), setting.origin()));
+    return groups.values();
+  }
+
+  /** The keys below one, without its name and the dot. */
+  static Keys inside(Keys keys, String outer) {
+    Keys inner = new Keys();
+    keys.all()
+        .forEach(
+            (key, setting) -> {
+              if (key.startsWith(outer + ".")) {
+                inner.put(key.substring(outer.length() + 1), setting.value(), setting.origin());
+              }
+            });
+    return inner;
+  }
+
+  private String pairs(Keys keys) {
+    List<String> pairs = new ArrayList<>();
+    for (Keys group : groups(keys)) {
+      String key = group.all().keySet().iterator().next().split("\\.", 2)[0];
+      Keys.Setting whole = group.get(key);
+      pairs.add(whole == null ? key + ": {" + pairs(inside(group, key)) + "}" : pair(key, whole));
     }
+    return String.join(", ", pairs);
+  }
+
+  private String pair(String key, Keys.Setting setting) {
+    if (setting.origin().kind() != Origin.Kind.GUESSED) {
+      return key + ": " + flow(setting.value());
+    }
+    Keys.Guess given =
+        setting.value() instanceof Keys.Guess named
+            ? named
+            : new Keys.Guess(guessName(key), setting.value(), List.of());
     String name =
         guesses.computeIfAbsent(
-            new Guess(key, value, setting.origin().detail()),
-            guess -> guessNames.unique(GuessedValue.PREFIX + guessName(key)));
+            new Guess(
+                given.name(), flow(given.value()), given.alternatives(), setting.origin().detail()),
+            guess -> names.unique(GuessedValue.PREFIX + guess.name()));
     return "%s: $(%s)".formatted(key, name);
+  }
+
+  /** Puts a mapping under the configuration, once for each owner, and returns its reference. */
+  Object shared(List<String> owner, Keys keys, Origin origin) {
+    String name = sharedNames.get(owner);
+    if (name == null) {
+      name = names.unique(String.join("-", owner));
+      sharedNames.put(owner, name);
+      List<Keys.Setting> settings = new ArrayList<>(keys.all().values());
+      settings.add(new Keys.Setting(true, origin));
+      shared.append(commented(CONFIGURATION_INDENT + name + ": {" + pairs(keys) + "}", settings));
+    }
+    return new Written("$(" + name + ")");
   }
 
   private String guessName(String key) {
@@ -95,10 +149,7 @@ final class Lines {
 
   /** A mapping on one line whose guesses are named one by one. */
   Object mapping(Keys keys) {
-    return new Written(
-        keys.all().entrySet().stream()
-            .map(entry -> pair(entry.getKey(), entry.getValue()))
-            .collect(Collectors.joining(", ", "{", "}")));
+    return new Written("{" + pairs(keys) + "}");
   }
 
   private record Written(String text) {}
@@ -124,27 +175,27 @@ final class Lines {
         : value.toString();
   }
 
-  private void commented(String line, Collection<Keys.Setting> settings) {
+  private String commented(String line, Collection<Keys.Setting> settings) {
     Map<Origin.Kind, Set<String>> details = new TreeMap<>();
     for (Keys.Setting setting : settings) {
       Origin origin = setting.origin();
       if (origin.kind() != Origin.Kind.GUESSED && !origin.detail().isEmpty()) {
-        String detail = origin.detail();
+        String place = origin.place();
+        String evidence = origin.detail().substring(0, origin.detail().length() - place.length());
         details
             .computeIfAbsent(origin.kind(), kind -> new LinkedHashSet<>())
-            .add(detail.startsWith(folder) ? detail.substring(folder.length()) : detail);
+            .add(evidence + (place.startsWith(folder) ? place.substring(folder.length()) : place));
       }
     }
-    text.append(
-        withComment(
-            line,
-            details.entrySet().stream()
-                .map(
-                    entry ->
-                        entry.getKey().name().toLowerCase(Locale.ROOT)
-                            + ": "
-                            + String.join(", ", entry.getValue()))
-                .collect(Collectors.joining("; "))));
+    return withComment(
+        line,
+        details.entrySet().stream()
+            .map(
+                entry ->
+                    entry.getKey().name().toLowerCase(Locale.ROOT)
+                        + ": "
+                        + String.join(", ", entry.getValue()))
+            .collect(Collectors.joining("; ")));
   }
 
   static String withComment(String line, String comment) {
@@ -157,18 +208,40 @@ final class Lines {
             + "\n";
   }
 
-  /** The entries of the configuration for all guesses so far. */
-  String guesses(int indent) {
+  /** The entries of the configuration: all guesses so far, and the shared mappings. */
+  String configuration() {
     StringBuilder lines = new StringBuilder();
-    guesses.entrySet().stream()
-        .sorted(Map.Entry.comparingByValue())
+    sortedGuesses()
         .forEach(
             entry ->
                 lines.append(
                     withComment(
-                        " ".repeat(indent) + entry.getValue() + ": " + entry.getKey().value(),
+                        CONFIGURATION_INDENT + entry.getValue() + ": " + entry.getKey().value(),
                         "guessed: " + entry.getKey().basis())));
-    return lines.toString();
+    return lines.append(shared).toString();
+  }
+
+  /** The entries of the section alternatives. */
+  String alternatives() {
+    return sortedGuesses()
+        .filter(entry -> !entry.getKey().alternatives().isEmpty())
+        .map(
+            entry ->
+                CONFIGURATION_INDENT
+                    + entry.getValue()
+                    + ": "
+                    + flow(entry.getKey().alternatives())
+                    + "\n")
+        .collect(Collectors.joining());
+  }
+
+  private Stream<Map.Entry<Guess, String>> sortedGuesses() {
+    return guesses.entrySet().stream().sorted(Map.Entry.comparingByValue());
+  }
+
+  /** Whether the configuration has a guess of this name. */
+  boolean hasGuess(String name) {
+    return guesses.containsValue(name);
   }
 
   String text() {

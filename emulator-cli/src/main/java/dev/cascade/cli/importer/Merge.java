@@ -140,6 +140,8 @@ final class Merge {
     service.real = given.real;
     service.proxy = given.proxy == null ? null : given.proxy.renamed(this::deployedName);
     service.isExternal = given.isExternal;
+    service.slots = given.slots;
+    service.clues = given.clues.renamed(this::deployedName);
     service.deployment.merge(given.deployment);
     service.config.merge(given.config);
     given.dependencies.forEach(
@@ -358,7 +360,7 @@ final class Merge {
                     tracedName(call.target()),
                     call.path(),
                     call.origin(),
-                    call.keys(),
+                    new Keys().merge(call.keys()),
                     renamed(call.then()))));
     return renamed;
   }

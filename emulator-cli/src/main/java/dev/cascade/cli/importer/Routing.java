@@ -198,7 +198,7 @@ final class Routing {
             stated.get(0).origin().detail(),
             "The routes of %s differ in %s. That of its last route applies to all.",
             Shown.name(proxy.name),
-            key);
+            Shown.name(key));
       }
     }
     return common;

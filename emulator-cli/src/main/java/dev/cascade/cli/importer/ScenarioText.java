@@ -5,6 +5,7 @@ import dev.cascade.cli.importer.draft.Keys;
 import dev.cascade.cli.importer.draft.Origin;
 import dev.cascade.cli.importer.draft.Service;
 import dev.cascade.cli.importer.draft.Shown;
+import dev.cascade.cli.importer.stack.StackTable;
 import dev.cascade.random.DurationText;
 import dev.cascade.scenario.ScenarioReader;
 import java.math.BigDecimal;
@@ -12,6 +13,8 @@ import java.math.MathContext;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Writes the imported scenario. */
 final class ScenarioText {
@@ -27,22 +30,28 @@ final class ScenarioText {
   private final Placement placement;
   private final List<Load> loads;
   private final Demand demand;
-  private final String folder;
+  private final Context context;
 
-  /** Prepares a text; the folder is the one that all sources lie in. */
+  /**
+   * What the user gave beside the sources.
+   *
+   * @param folder the one that all sources lie in
+   */
+  record Context(String folder, ValuesFile values, StackTable table) {}
+
   ScenarioText(
       String name,
       Draft draft,
       Placement placement,
       List<Load> loads,
       Demand demand,
-      String folder) {
+      Context context) {
     this.name = name;
     this.draft = draft;
     this.placement = placement;
     this.loads = loads;
     this.demand = demand;
-    this.folder = folder;
+    this.context = context;
   }
 
   long warmupSeconds() {
@@ -51,7 +60,7 @@ final class ScenarioText {
 
   /** The text with these lines under properties; without any, it names no values file either. */
   String with(List<String> properties) {
-    Lines lines = new Lines(folder);
+    Lines lines = new Lines(context.folder());
     if (!draft.network.all().isEmpty()) {
       lines.about("network");
       lines.line(2, "network:");
@@ -68,7 +77,7 @@ final class ScenarioText {
             Math.min(MAX_SECONDS, Math.max(MIN_SECONDS, Math.ceil(MIN_REQUESTS / rate / 60) * 60));
     return """
         # Written by ./cascade import. Put corrections into %s: importing again replaces this file.
-        # A value is read from a file, measured in traces, or guessed: $(guessed-...).
+        # A value is read from a file, measured in traces, the default of a preset, or guessed: $(guessed-...).
         apiVersion: cascade/v1alpha1
         kind: Scenario
         metadata:
@@ -78,7 +87,7 @@ final class ScenarioText {
           warmup: %s
 
           configuration:
-        %s
+        %s%s%s
         %s%s"""
         .formatted(
             ValuesFile.NAME,
@@ -87,13 +96,41 @@ final class ScenarioText {
             properties.isEmpty() ? "" : ScenarioReader.VALUES_FILE + ": " + ValuesFile.NAME + "\n",
             DurationText.format(Duration.ofSeconds(warmupSeconds() + measured)),
             DurationText.format(Duration.ofSeconds(warmupSeconds())),
-            lines.guesses(4),
+            lines.configuration() + unusedGuesses(lines),
+            section(
+                "alternatives:  # other real values of the guesses; sensitivity and audit try them",
+                lines.alternatives()),
+            section("stacks:", context.table().ownRows(presets()).indent(4)),
             lines.text(),
             properties.isEmpty()
                 ? ""
                 : "\n  properties:  # guessed: limits well above what the undisturbed run shows\n    "
                     + String.join("\n    ", properties)
                     + "\n");
+  }
+
+  private static String section(String head, String body) {
+    return body.isEmpty() ? "" : "\n  " + head + "\n" + body;
+  }
+
+  private List<String> presets() {
+    return StackLimits.allKeys(draft)
+        .flatMap(keys -> Stream.ofNullable(keys.get("preset")))
+        .map(preset -> preset.value().toString())
+        .toList();
+  }
+
+  /** The user's values must fit, also if what they corrected is now read or a default. */
+  private String unusedGuesses(Lines lines) {
+    return context.values().configuration().keySet().stream()
+        .filter(
+            key -> key.matches("guessed-(threads|queue|timeout)(-[0-9]+)?") && !lines.hasGuess(key))
+        .map(
+            key ->
+                Lines.withComment(
+                    "    " + key + ": none",
+                    "only " + ValuesFile.NAME + " names it; remove it there"))
+        .collect(Collectors.joining());
   }
 
   private String workloads() {
@@ -106,7 +143,7 @@ final class ScenarioText {
         keys.put(target, real.value(), real.origin());
       }
     }
-    Lines lines = new Lines(folder);
+    Lines lines = new Lines(context.folder());
     lines.block(4, keys);
     return keys.all().isEmpty()
         ? ""
@@ -122,7 +159,7 @@ final class ScenarioText {
     }
     for (Service service : draft.services.values()) {
       if (!placement.isPod(service)) {
-        new ServiceText(lines, draft, placement, service).asEntry(4);
+        new ServiceText(lines, context.values(), placement, service).asEntry(4);
         lines.line(0, "");
       }
     }
@@ -188,7 +225,7 @@ final class ScenarioText {
     lines.about("");
     lines.line(8, "deployments:");
     for (Service service : placement.pods()) {
-      new ServiceText(lines, draft, placement, service).asDeployment(10);
+      new ServiceText(lines, context.values(), placement, service).asDeployment(10);
       lines.line(0, "");
     }
   }

@@ -1,7 +1,6 @@
 package dev.cascade.cli.importer;
 
 import dev.cascade.cli.importer.draft.Call;
-import dev.cascade.cli.importer.draft.Draft;
 import dev.cascade.cli.importer.draft.Keys;
 import dev.cascade.cli.importer.draft.Operation;
 import dev.cascade.cli.importer.draft.Origin;
@@ -18,23 +17,17 @@ import org.jspecify.annotations.Nullable;
 /** Writes one service: as a deployment of the cluster, or as an entry of the topology. */
 final class ServiceText {
   private static final List<String> PROBES = List.of("startupProbe", "readiness", "liveness");
-  private static final Keys TIMEOUT =
-      new Keys()
-          .put(
-              "timeout",
-              "15s",
-              Origin.guessed("Envoy's default; most clients wait for ever (none)"));
 
   private final Lines lines;
-  private final Draft draft;
+  private final ValuesFile values;
   private final Placement placement;
   private final Service service;
   private final Model model;
   private final Names callNames = new Names();
 
-  ServiceText(Lines lines, Draft draft, Placement placement, Service service) {
+  ServiceText(Lines lines, ValuesFile values, Placement placement, Service service) {
     this.lines = lines;
-    this.draft = draft;
+    this.values = values;
     this.placement = placement;
     this.service = service;
     this.model = Model.of(service);
@@ -194,7 +187,9 @@ final class ServiceText {
           Shown.name(address),
           call.origin().kind() == Origin.Kind.GUESSED ? Lines.STRUCTURE : call.origin());
       keys.put("path", call.path(), Lines.STRUCTURE).merge(call.keys());
-      keys.merge(draft.callsTo.getOrDefault(call.target(), new Keys())).merge(TIMEOUT);
+      if (service.pooledTargets.contains(call.target()) && !isOnly) {
+        sharePool(name, call.target(), keys);
+      }
       if (call.then().isEmpty()) {
         lines.item(indent + 2, keys);
       } else {
@@ -202,5 +197,24 @@ final class ServiceText {
         calls(indent + 4, "then", operation, call.then());
       }
     }
+  }
+
+  /** Calls that share a pool must agree on it. One whose pool the user corrects keeps its own. */
+  private void sharePool(String call, String target, Keys keys) {
+    if (values.correctsPool(service, call)) {
+      keys.put(CallLimits.POOL + ".name", Shown.name(call), Lines.STRUCTURE);
+      return;
+    }
+    Keys pool = Lines.inside(keys, CallLimits.POOL);
+    pool.all().keySet().forEach(key -> keys.remove(CallLimits.POOL + "." + key));
+    Keys.Setting preset = keys.get("preset");
+    Origin origin =
+        preset == null
+            ? Lines.STRUCTURE
+            : new Origin(Origin.Kind.DEFAULT, preset.value().toString());
+    keys.put(
+        CallLimits.POOL,
+        lines.shared(List.of(service.name, target, "pool"), pool, origin),
+        Lines.STRUCTURE);
   }
 }

@@ -8,8 +8,10 @@ import dev.cascade.cli.importer.draft.ImportException;
 import dev.cascade.cli.importer.draft.Keys;
 import dev.cascade.cli.importer.draft.Origin;
 import dev.cascade.cli.importer.draft.Words;
+import dev.cascade.cli.importer.stack.StackTable;
 import dev.cascade.cli.process.Models;
 import dev.cascade.scenario.ScenarioReader;
+import dev.cascade.scenario.patch.ScenarioDocument;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -42,8 +44,11 @@ class CredentialsTest {
         new Importer(folder.resolve("shop"), READER, stage -> {})
             .plan(List.of(file), InputStream.nullInputStream());
     Draft draft = plan.merge().draft();
-    return plan.text().with(List.of())
-        + ValuesFile.template(draft, plan.placement(), plan.loads())
+    String text = plan.text().with(List.of());
+    return text
+        + ImportedSettings.of(
+            ScenarioDocument.parse("scenario.yaml", text), draft, StackTable.BUNDLED)
+        + ValuesFile.template(draft, plan.placement(), plan.loads(), StackTable.BUNDLED)
         + draft.notes.stream().map(Draft.Note::toString).collect(Collectors.joining("\n"));
   }
 
@@ -84,9 +89,9 @@ class CredentialsTest {
       delimiter = '|',
       textBlock =
           """
-          kubernetes | path: /actuator/health/readiness; app=web,track=stable; OTEL_ENDPOINT; PAYMENT_URL; name: postgres; hpa:
+          kubernetes | path: /actuator/health/readiness; app=web,track=stable; OTEL_ENDPOINT; PAYMENT_URL; name: postgres; hpa:; threads: 40; maxConnections: 6; timeout: 800ms; timeout: 4s; keepAliveTimeout: 9s; capacity: 800
           istio      | end-user: for-web-v2; subsets:; outlierDetection:; Header values are replaced
-          compose    | target: cart; target: db; SEARCH_HOST; MAIL_URL; replicas: 2
+          compose    | target: cart; target: db; SEARCH_HOST; MAIL_URL; replicas: 2; workers: 3; capacity: 64; timeout: 750ms; preset: node; maxConnections: 4; maxConnections: 90
           jaeger     | path: /api/v1/cart; pay-example; path: /select; /shop.Cart/Add; target: stock
           otlp       | path: /carts/id; name: kafka; path: /orders; name: oracle; path: /send-mail
           zipkin     | path: /buy; name: memcache; name: tax; path: /invoices

@@ -16,7 +16,8 @@ public record Stack(
             "Earlier stack from which this one takes all keys that it omits, except recognise and switches.")
         @Nullable String like,
     @JsonPropertyDescription("Part of a system that the stack is.") Presets.Role role,
-    @JsonPropertyDescription("Kind of target that a client talks to: http, grpc, sql or redis.")
+    @JsonPropertyDescription(
+            "Kind of target that a client talks to: http, grpc, sql or redis. For a server, grpc if its callers use that.")
         @Nullable String speaks,
     @JsonPropertyDescription("Name of the product, in a few words.") String title,
     @JsonPropertyDescription("Version whose defaults these are.") String version,
@@ -46,6 +47,15 @@ public record Stack(
   public record Evidence(
       @JsonPropertyDescription("Words that a command has, all of them: gunicorn, or rails server.")
           List<String> commands,
+      @JsonPropertyDescription("Variables that hold further arguments of the command.")
+          List<String> arguments,
+      @JsonPropertyDescription(
+              "Names of its own mounted files; properties without a dot count only there.")
+          List<String> files,
+      @JsonPropertyDescription("Images of a Dockerfile's earlier stages.") List<String> builders,
+      @JsonPropertyDescription(
+              "Stores that a database is, or to which a client is limited: postgres, mysql.")
+          List<String> products,
       @JsonPropertyDescription("Images, without their registry: php:*fpm*.") List<String> images,
       @JsonPropertyDescription("Names of instrumentation scopes in traces.") List<String> scopes,
       @JsonPropertyDescription("Names of environment variables.") List<String> variables,
@@ -60,12 +70,31 @@ public record Stack(
       @JsonPropertyDescription("Flags of the command.") List<String> flags,
       @JsonPropertyDescription("Environment variables; the first that is set counts.")
           List<String> variables,
-      @JsonPropertyDescription("Keys in mounted configuration files, with dots.")
+      @JsonPropertyDescription(
+              "Keys in mounted configuration files. One with dots also counts as a variable, an argument or a -D option.")
           List<String> properties,
       @JsonPropertyDescription("Annotations of an Ingress.") List<String> annotations,
       @JsonPropertyDescription("Parameters of a connection string or URL.") List<String> parameters,
       @JsonPropertyDescription("Unit of a duration that is written as a bare number: s or ms.")
-          @Nullable String unit) {}
+          @Nullable String unit,
+      @JsonPropertyDescription("Number that is added to a count: -1 makes retries of attempts.")
+          @Nullable Integer plus,
+      @JsonPropertyDescription("Value that 0 or less stands for, such as none.")
+          @Nullable String zero,
+      @JsonPropertyDescription("Store to whose clients the place is limited.")
+          @Nullable String product) {
+    public Place {
+      if (unit != null && !unit.matches("m?s")) {
+        throw new IllegalArgumentException("The unit (%s) must be s or ms.".formatted(unit));
+      }
+    }
+
+    /** The meaning of a value that was found elsewhere. */
+    public static Place of(String key, @Nullable String unit, int plus, @Nullable String zero) {
+      return new Place(
+          key, List.of(), List.of(), List.of(), List.of(), List.of(), unit, plus, zero, null);
+    }
+  }
 
   public Stack {
     if (!name.matches("[a-z0-9]+([.-][a-z0-9]+)*")) {
@@ -76,9 +105,10 @@ public record Stack(
     if (!(settings instanceof Mapping values)) {
       throw new IllegalArgumentException("The settings must be a mapping. Maybe {threads: 8}?");
     }
-    if (speaks != null && role != Presets.Role.CLIENT) {
+    if (speaks != null && role != Presets.Role.CLIENT && role != Presets.Role.SERVER) {
       throw new IllegalArgumentException(
-          "The speaks (%s) applies only to a client. Maybe leave it out?".formatted(speaks));
+          "The speaks (%s) applies only to a client or server. Maybe leave it out?"
+              .formatted(speaks));
     }
     for (String key : Stream.of(guesses, alternatives).flatMap(m -> m.keySet().stream()).toList()) {
       if (values.at(key) == null) {

@@ -85,7 +85,10 @@ public final class StackGuide {
     kinds.put("image", signs.images());
     kinds.put("scope", signs.scopes());
     kinds.put("variable", signs.variables());
+    kinds.put("file", signs.files());
     kinds.put("probe", signs.probes());
+    kinds.put("build stage", signs.builders());
+    kinds.put("product", signs.products());
     kinds.put("runtime", signs.runtimes());
     kinds.put("class", signs.classes());
     return kinds.entrySet().stream()

@@ -9,6 +9,7 @@ import dev.cascade.node.DiskSpace;
 import dev.cascade.node.Guess;
 import dev.cascade.node.HostSpec.CpuDiscipline;
 import dev.cascade.node.MemoryUse;
+import dev.cascade.node.Presets;
 import dev.cascade.node.QueueSpec;
 import dev.cascade.node.Resources;
 import dev.cascade.random.DurationDistribution;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * apply its changes one after the other.
  */
 @RecordBuilder
+@Presets(Presets.Role.DATABASE)
 public record DatabaseConfig(
     @JsonProperty("maxConnections")
         @JsonPropertyDescription(

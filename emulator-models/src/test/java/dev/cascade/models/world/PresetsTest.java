@@ -234,6 +234,7 @@ class PresetsTest {
                   + target
                   + "}]}]}";
           case WORKER -> "worker, config: {preset: %s, queue: jobs}";
+          case DATABASE -> "database, config: {preset: %s, queries: [{name: a, path: /}]}";
           case PROXY -> "balancer, config: {preset: %s, target: api}";
         };
     return """

@@ -2,10 +2,13 @@ package dev.cascade.cli.importer.draft;
 
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Settings in the syntax of a scenario file, in order, each with its origin. */
+/**
+ * Settings in the syntax of a scenario file, in order, each with its origin. Keys may have dots.
+ */
 public final class Keys {
   /**
    * A setting.
@@ -15,11 +18,20 @@ public final class Keys {
    */
   public record Setting(Object value, Origin origin) {
     public Setting {
-      if (origin.kind() == Origin.Kind.READ && !origin.detail().isEmpty()) {
+      if (List.of(Origin.Kind.READ, Origin.Kind.DEFAULT).contains(origin.kind())
+          && !origin.detail().isEmpty()) {
         Shown.require(value);
       }
     }
   }
+
+  /**
+   * The value of a guessed setting that has a name of its own.
+   *
+   * @param name under the configuration, without the prefix of guesses
+   * @param alternatives the other values that real systems have
+   */
+  public record Guess(String name, Object value, List<Object> alternatives) {}
 
   private final Map<String, Setting> settings = new LinkedHashMap<>();
 

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -65,6 +66,20 @@ public final class Service {
 
   /** The paths of its operations that traces show with POST or PATCH. */
   public final Set<String> nonIdempotentPaths = new LinkedHashSet<>();
+
+  /** The texts of its files that may reveal its stack and limits. Never shown. */
+  public Clues clues = new Clues();
+
+  /** The targets whose calls share a pool of connections. */
+  public final Set<String> pooledTargets = new LinkedHashSet<>();
+
+  /** The value of {@link #slots()}; 0 if it is unknown. */
+  public int slots;
+
+  /** The requests that one replica serves at once, if manifests state them or reveal its stack. */
+  public OptionalInt slots() {
+    return slots == 0 ? OptionalInt.empty() : OptionalInt.of(slots);
+  }
 
   public Service(String name) {
     this.name = name;

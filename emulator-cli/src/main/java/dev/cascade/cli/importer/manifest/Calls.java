@@ -1,5 +1,6 @@
 package dev.cascade.cli.importer.manifest;
 
+import dev.cascade.cli.importer.draft.Clues.Clue;
 import dev.cascade.cli.importer.draft.Draft;
 import dev.cascade.cli.importer.draft.ImportException;
 import dev.cascade.cli.importer.draft.Origin;
@@ -28,6 +29,9 @@ final class Calls {
 
   /** Characters of settings that are searched in all; many programs may share large files. */
   private static final int MAX_SEARCHED = 64 << 20;
+
+  /** Addresses of one target that are kept; a file may repeat one on each line. */
+  private static final int MAX_ADDRESSES = 8;
 
   private static final Pattern NO_PEER =
       Pattern.compile(
@@ -116,8 +120,33 @@ final class Calls {
         target = target == null ? external(setting, address) : target;
         if (target != null) {
           caller.service.dependencies.putIfAbsent(target, setting.place().origin());
+          addAddress(caller, target, setting, address.host());
         }
       }
+    }
+  }
+
+  /** Keeps a variable with an address, or the first line with it: limits may stand beside it. */
+  private static void addAddress(Program caller, String target, Setting setting, String host) {
+    List<Clue> known =
+        caller.service.clues.addresses.computeIfAbsent(target, any -> new ArrayList<>());
+    if (known.size() >= MAX_ADDRESSES) {
+      return;
+    }
+    if (setting.kind() == Setting.Kind.VARIABLE) {
+      known.add(setting.clue(setting.key()));
+    } else {
+      setting
+          .clue("")
+          .known()
+          .lines()
+          .filter(
+              line ->
+                  line.contains("//" + host)
+                      || line.contains("@" + host)
+                      || line.contains("=" + host))
+          .findFirst()
+          .ifPresent(line -> known.add(setting.place().clue("", line)));
     }
   }
 
@@ -184,6 +213,7 @@ final class Calls {
                           || product.name().equals(other.product))
               .toList();
       if (fitting.size() == 1) {
+        addAddress(caller, fitting.get(0).name, setting, "");
         caller.service.dependencies.putIfAbsent(
             fitting.get(0).name,
             Origin.guessed(

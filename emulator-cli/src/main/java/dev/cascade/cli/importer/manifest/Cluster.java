@@ -2,6 +2,7 @@ package dev.cascade.cli.importer.manifest;
 
 import dev.cascade.cli.importer.draft.Draft;
 import dev.cascade.cli.importer.manifest.KubernetesObjects.Item;
+import dev.cascade.cli.importer.stack.StackTable;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -30,10 +31,10 @@ final class Cluster {
     this.real = new RealWorkloads(objects, found, names, notes);
   }
 
-  void read() {
+  void read(StackTable table) {
     mesh.read();
     mesh.exposed.forEach(this::expose);
-    readRoutes();
+    readRoutes(table);
     boolean hasRoutes = !draft.entries.isEmpty();
     for (ClusterNames.Backend backend : names.backends) {
       Node type = backend.item.spec("type");
@@ -60,8 +61,8 @@ final class Cluster {
     objects.noteTheRest();
   }
 
-  private void readRoutes() {
-    Ingresses known = new Ingresses(notes);
+  private void readRoutes(StackTable table) {
+    Ingresses known = new Ingresses(table, draft, notes);
     for (Item ingress : objects.all("Ingress")) {
       for (Node rule : ingress.spec("rules").items()) {
         rule.items("http", "paths")

@@ -53,6 +53,7 @@ final class Compose implements Calls.Directory {
         });
     files.services().forEach(this::add);
     programs.values().forEach(this::readSettings);
+    programs.values().forEach(program -> ComposeClues.read(files, program));
     Calls.find(programs.values(), this, draft, notes);
     programs.values().forEach(this::readOrder);
     programs.values().forEach(this::expose);

@@ -1,5 +1,6 @@
 package dev.cascade.cli.importer.manifest;
 
+import dev.cascade.cli.importer.draft.Clues.Clue;
 import dev.cascade.cli.importer.draft.Draft;
 import dev.cascade.cli.importer.draft.Keys;
 import dev.cascade.cli.importer.draft.Proxy;
@@ -7,9 +8,10 @@ import dev.cascade.cli.importer.draft.Proxy.Match;
 import dev.cascade.cli.importer.draft.Service;
 import dev.cascade.cli.importer.draft.Shown;
 import dev.cascade.cli.importer.manifest.KubernetesObjects.Item;
+import dev.cascade.cli.importer.stack.StackReader;
+import dev.cascade.cli.importer.stack.StackTable;
 import dev.cascade.node.Presets;
 import dev.cascade.scenario.config.Stack;
-import dev.cascade.scenario.config.Stacks;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,9 +28,13 @@ final class Ingresses {
   private record Controller(Stack stack, Node place, Routes routes) {}
 
   private final Map<String, Controller> controllers = new LinkedHashMap<>();
+  private final StackTable table;
+  private final List<Draft.Note> remarks;
   private final Notes notes;
 
-  Ingresses(Notes notes) {
+  Ingresses(StackTable table, Draft draft, Notes notes) {
+    this.table = table;
+    this.remarks = draft.notes;
     this.notes = notes;
   }
 
@@ -50,7 +56,10 @@ final class Ingresses {
                 name.text(),
                 unused -> new Controller(stack, name, new Routes(notes, Shown.name(stack.name()))))
             .routes();
-    Keys keys = new Keys();
+    Map<String, Clue> others = new LinkedHashMap<>();
+    annotations.entries().forEach((key, value) -> others.put(key, value.clue(key, value.text())));
+    others.keySet().removeIf(key -> key.startsWith(ANNOTATION + "proxy-"));
+    Keys keys = StackReader.annotated(table, stack, ingress.title(), others, remarks);
     new NginxLimits(notes, ingress.title()).putRoute(key -> annotation(annotations, key), keys);
     String written = path.text("path").isEmpty() ? "/" : path.text("path");
     Match match =
@@ -71,13 +80,16 @@ final class Ingresses {
   }
 
   /** A cluster may have several classes of one controller: nginx, nginx-internal. */
-  private static @Nullable Stack controller(String ingressClass) {
+  private @Nullable Stack controller(String ingressClass) {
     if (ingressClass.isEmpty()) {
       return null;
     }
     List<String> words = Product.words(ingressClass);
-    return Stacks.BUNDLED.of(Presets.Role.PROXY).stream()
-        .filter(stack -> stack.recognise().classes().stream().anyMatch(words::contains))
+    return table.of(Presets.Role.PROXY).stream()
+        .filter(
+            stack ->
+                stack.recognise().classes().stream()
+                    .anyMatch(one -> one.equals(ingressClass) || words.contains(one)))
         .findFirst()
         .orElse(null);
   }

@@ -2,6 +2,7 @@ package dev.cascade.cli.importer.manifest;
 
 import dev.cascade.cli.importer.draft.Draft;
 import dev.cascade.cli.importer.draft.Input;
+import dev.cascade.cli.importer.stack.StackTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -36,6 +37,11 @@ public final class Manifests {
    * @throws ImportException if one is broken, cut off, or has yet to be rendered
    */
   public static Draft read(List<Input> inputs) {
+    return read(inputs, StackTable.BUNDLED);
+  }
+
+  /** The same, with a table that may have further controllers of Ingresses. */
+  public static Draft read(List<Input> inputs, StackTable table) {
     Draft draft = new Draft();
     Notes notes = new Notes();
     KubernetesObjects objects = new KubernetesObjects(notes);
@@ -49,7 +55,7 @@ public final class Manifests {
       }
     }
     objects.checkKustomizations();
-    new Cluster(objects, draft, notes).read();
+    new Cluster(objects, draft, notes).read(table);
     if (!composeFiles.isEmpty()) {
       new Compose(new ComposeFiles(composeFiles, notes), draft, notes).read();
     }

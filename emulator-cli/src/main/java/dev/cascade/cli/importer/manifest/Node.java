@@ -1,5 +1,6 @@
 package dev.cascade.cli.importer.manifest;
 
+import dev.cascade.cli.importer.draft.Clues.Clue;
 import dev.cascade.cli.importer.draft.Origin;
 import dev.cascade.scenario.Location;
 import dev.cascade.scenario.config.Tree;
@@ -77,6 +78,11 @@ record Node(@Nullable Tree tree, Location location) {
 
   String place() {
     return location.source() + ":" + location.line();
+  }
+
+  /** A text that stands here. */
+  Clue clue(String name, @Nullable String text) {
+    return new Clue(name, text, location.source(), location.line());
   }
 
   Origin origin() {

@@ -1,5 +1,6 @@
 package dev.cascade.cli.importer.manifest;
 
+import dev.cascade.cli.importer.draft.Clues;
 import dev.cascade.cli.importer.draft.Shown;
 import dev.cascade.cli.importer.manifest.KubernetesObjects.Item;
 import java.nio.charset.StandardCharsets;
@@ -16,6 +17,8 @@ final class PodEnvironment {
   /** Files that hold no configuration of calls: dashboards, pages, data and certificates. */
   private static final Pattern NO_CONFIGURATION =
       Pattern.compile("(?i).*(dashboard.*|\\.(html?|css|md|sql|csv|crt|pem|key|svg))");
+
+  private static final Pattern GRPC_PROBE = Pattern.compile("grpc.health.probe");
 
   private final KubernetesObjects objects;
   private final Workload workload;
@@ -70,7 +73,28 @@ final class PodEnvironment {
     Node place = container.get("args").or(container.get("command"));
     texts.add(new Setting("the command", command, place, Setting.Kind.COMMAND));
     container.items("volumeMounts").forEach(mount -> texts.addAll(files(mount)));
-    texts.forEach(text -> settings.add(expanded(text, variables)));
+    texts.replaceAll(text -> expanded(text, variables));
+    settings.addAll(texts);
+    if (container.location().equals(workload.main().location()) && workload.program().hasStack()) {
+      addClues(container, own, texts);
+    }
+  }
+
+  /** Keeps what reveals the stack; the texts are the command, and then the mounted files. */
+  private void addClues(Node container, Map<String, Setting> variables, List<Setting> texts) {
+    Clues clues = workload.service().clues;
+    clues.images.add(container.get("image").clue("", container.text("image")));
+    variables.forEach((name, setting) -> clues.variables.put(name, setting.clue(name)));
+    clues.commands.add(texts.get(0).clue(""));
+    texts.stream().skip(1).forEach(file -> clues.files.add(file.clue(file.key())));
+    for (String key : List.of("readinessProbe", "livenessProbe", "startupProbe")) {
+      Node probe = container.get(key);
+      boolean isGrpc =
+          probe.get("grpc").exists()
+              || GRPC_PROBE.matcher(probe.get("exec", "command").words()).find();
+      clues.probes.add(
+          probe.clue("", isGrpc ? "/grpc.health.v1.Health/Check" : probe.text("httpGet", "path")));
+    }
   }
 
   private static Setting expanded(Setting setting, Variables variables) {

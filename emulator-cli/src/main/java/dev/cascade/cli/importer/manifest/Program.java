@@ -28,6 +28,8 @@ final class Program {
   /** Whether the files show that it accepts connections. */
   boolean listens;
 
+  private boolean isProxy;
+
   Program(Service service, String namespace, Node place) {
     this.service = service;
     this.namespace = namespace;
@@ -43,7 +45,7 @@ final class Program {
     String repository = Product.repository(image);
     listens |= !ports.isEmpty();
     isTelemetry = Product.isTelemetry(image);
-    boolean isProxy = PROXY.matcher(repository.substring(repository.lastIndexOf('/') + 1)).find();
+    isProxy = PROXY.matcher(repository.substring(repository.lastIndexOf('/') + 1)).find();
     Product product = Product.ofImage(image);
     if ((product == null || product.equals(Product.DATABASE)) && ports.size() == 1) {
       Product byPort = Product.ofPort(ports.get(0));
@@ -56,6 +58,11 @@ final class Program {
     if (product != null && !isClient && !isProxy && !isTelemetry) {
       product.applyTo(service);
     }
+  }
+
+  /** Whether its settings are its own. A proxy often gets the variables of its application. */
+  boolean hasStack() {
+    return !isProxy && !isTelemetry;
   }
 
   /** Whether it is a database, cache or broker. */

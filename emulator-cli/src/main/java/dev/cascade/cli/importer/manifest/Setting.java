@@ -1,5 +1,6 @@
 package dev.cascade.cli.importer.manifest;
 
+import dev.cascade.cli.importer.draft.Clues.Clue;
 import dev.cascade.cli.importer.draft.Shown;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +20,10 @@ record Setting(String key, @Nullable String value, Node place, Kind kind) {
   /** The key for notes. In a broken file it may be a piece of a value. */
   Shown title() {
     return Shown.ifName(key, Variables.UNUSUAL_NAME);
+  }
+
+  Clue clue(String name) {
+    return place.clue(name, value);
   }
 
   @Override
