@@ -1,5 +1,6 @@
 package dev.cascade.scenario;
 
+import dev.cascade.scenario.config.Preset;
 import dev.cascade.node.Address;
 import dev.cascade.node.HostInfo;
 import dev.cascade.node.Model;
@@ -186,8 +187,20 @@ final class TopologyCheck {
               fine[0] = false;
               tell(about, at, message);
             },
-            (about, at, message) -> problems.notice(locate(about, at), message)));
+            (about, at, message) -> {
+              if (!isIdleKeyOfPreset(about, at, message)) {
+                problems.notice(locate(about, at), message);
+              }
+            }));
     return fine[0];
+  }
+
+  /** A preset does not know its target, so a key of it without effect is no mistake of the user. */
+  private boolean isIdleKeyOfPreset(String name, String key, String message) {
+    String entry = Reference.owner(name);
+    return message.startsWith("The " + key + " has no effect")
+        && where.hasBelow(Preset.KEY, Section.TOPOLOGY.key, entry)
+        && !where.hasBelow(key, Section.TOPOLOGY.key, entry);
   }
 
   /** Reports an error at the location of a key or value of an entry. */

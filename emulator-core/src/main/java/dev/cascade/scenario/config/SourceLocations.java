@@ -96,6 +96,11 @@ public final class SourceLocations {
             .orElse(item.location());
   }
 
+  /** Whether a key is written at any depth below a path. */
+  public boolean hasBelow(String key, String... path) {
+    return find(path).stream().flatMap(SourceLocations::mappings).anyMatch(mapping -> mapping.get(key) != null);
+  }
+
   private static Stream<Mapping> mappings(Tree tree) {
     if (tree instanceof Mapping mapping) {
       return Stream.concat(

@@ -11,12 +11,15 @@ import java.util.stream.Collectors;
 
 /** Compares the pools of all callers, replicas times size, with the slots of their target. */
 public final class PoolBudget {
+  /** The size by which the table of stacks says that a pool has no limit. */
+  private static final int NO_LIMIT = 100_000;
+
   private PoolBudget() {}
 
   /** Returns the check of a name; empty if no pool keeps connections to it. */
   public static Optional<ResourceCheck> of(String target, Surroundings others) {
     SessionLimit limit = others.offer(target).sessions();
-    List<PoolClaim> pools = limit == null ? List.of() : others.pools(target);
+    List<PoolClaim> pools = limit == null ? List.of() : others.pools(target).stream().filter(PoolBudget::isLimited).toList();
     if (limit == null || pools.isEmpty()) {
       return Optional.empty();
     }
@@ -30,6 +33,11 @@ public final class PoolBudget {
                 limit.slots(),
                 pools.stream().map(PoolBudget::text).collect(Collectors.joining("; ")));
     return Optional.of(new ResourceCheck(target, "connections", fit, text));
+  }
+
+  /** A pool without a limit says as little about its connections as a call without a pool. */
+  private static boolean isLimited(PoolClaim pool) {
+    return pool.most() < NO_LIMIT || pool.least() > 0;
   }
 
   private static String text(PoolClaim pool) {
