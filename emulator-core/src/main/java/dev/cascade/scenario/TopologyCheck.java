@@ -1,11 +1,11 @@
 package dev.cascade.scenario;
 
-import dev.cascade.scenario.config.Preset;
 import dev.cascade.node.Address;
 import dev.cascade.node.HostInfo;
 import dev.cascade.node.Model;
 import dev.cascade.node.Reference;
 import dev.cascade.node.Suggestion;
+import dev.cascade.scenario.config.Preset;
 import dev.cascade.scenario.config.Problems;
 import dev.cascade.scenario.config.SourceLocations;
 import java.util.List;

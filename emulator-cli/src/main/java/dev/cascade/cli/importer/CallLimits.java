@@ -1,6 +1,5 @@
 package dev.cascade.cli.importer;
 
-import java.util.stream.Stream;
 import dev.cascade.cli.importer.draft.Call;
 import dev.cascade.cli.importer.draft.Draft;
 import dev.cascade.cli.importer.draft.Keys;
@@ -16,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Gives the calls from one service to one target their client and limits. */
@@ -71,7 +71,8 @@ final class CallLimits {
           .flatMap(call -> Stream.ofNullable(call.keys().get(TIMEOUT)))
           .filter(own -> own.origin().kind() == Origin.Kind.MEASURED)
           .findFirst()
-          .ifPresent(own -> keys.merge(new Keys().put(POOL_WAIT, Shown.name(wait), found.origin())));
+          .ifPresent(
+              own -> keys.merge(new Keys().put(POOL_WAIT, Shown.name(wait), found.origin())));
     }
     boolean hasPool = keys.all().keySet().stream().anyMatch(key -> key.startsWith(POOL + "."));
     boolean isShared = found != null && found.stack().values().at(POOL + ".name") != null;

@@ -1,6 +1,5 @@
 package dev.cascade.cli.importer;
 
-import java.util.Locale;
 import dev.cascade.cli.importer.draft.Call;
 import dev.cascade.cli.importer.draft.Draft;
 import dev.cascade.cli.importer.draft.Keys;
@@ -26,6 +25,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -196,12 +196,7 @@ final class ImportedSettings {
         settings.put(
             key,
             new Imported.Setting(
-                service,
-                target,
-                nameOf(key),
-                shown,
-                wordOf(origin.kind()),
-                origin.place()));
+                service, target, nameOf(key), shown, wordOf(origin.kind()), origin.place()));
       }
     }
     return settings;

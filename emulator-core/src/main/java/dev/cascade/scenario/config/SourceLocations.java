@@ -98,7 +98,9 @@ public final class SourceLocations {
 
   /** Whether a key is written at any depth below a path. */
   public boolean hasBelow(String key, String... path) {
-    return find(path).stream().flatMap(SourceLocations::mappings).anyMatch(mapping -> mapping.get(key) != null);
+    return find(path).stream()
+        .flatMap(SourceLocations::mappings)
+        .anyMatch(mapping -> mapping.get(key) != null);
   }
 
   private static Stream<Mapping> mappings(Tree tree) {

@@ -19,7 +19,10 @@ public final class PoolBudget {
   /** Returns the check of a name; empty if no pool keeps connections to it. */
   public static Optional<ResourceCheck> of(String target, Surroundings others) {
     SessionLimit limit = others.offer(target).sessions();
-    List<PoolClaim> pools = limit == null ? List.of() : others.pools(target).stream().filter(PoolBudget::isLimited).toList();
+    List<PoolClaim> pools =
+        limit == null
+            ? List.of()
+            : others.pools(target).stream().filter(PoolBudget::isLimited).toList();
     if (limit == null || pools.isEmpty()) {
       return Optional.empty();
     }

@@ -1,10 +1,10 @@
 package dev.cascade.cli.importer.draft;
 
-import java.util.function.UnaryOperator;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** The texts that may reveal a program's stack and limits. Any of them may hold a credential. */
