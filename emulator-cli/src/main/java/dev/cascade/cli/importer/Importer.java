@@ -125,7 +125,7 @@ public final class Importer {
       if (!inputs.traces.isEmpty()) {
         Traces traces = TraceFiles.read(inputs.traces, deployed.services.keySet());
         requests = traces.requests();
-        fit = Fitting.of(traces);
+        fit = Fitting.of(traces, Placement.slotsIn(deployed));
       }
       merge = new Merge(deployed, fit.draft());
       Merge names = merge;
@@ -169,6 +169,7 @@ public final class Importer {
     List<Load> loads = Loads.of(draft, demand, names);
     double rate = loads.stream().mapToDouble(Load::perSecond).sum();
     StackLimits.settle(draft, table, corrections, overlaps, rate);
+    Proxies.settleIdleTimeouts(draft, table);
     Gaps.fillSettings(
         draft, service -> rate * demand.busySeconds().getOrDefault(service.name, 0.0));
     if (draft.services.values().stream()

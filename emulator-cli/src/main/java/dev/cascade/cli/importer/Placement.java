@@ -3,11 +3,14 @@ package dev.cascade.cli.importer;
 import dev.cascade.cli.importer.draft.Draft;
 import dev.cascade.cli.importer.draft.Keys;
 import dev.cascade.cli.importer.draft.Service;
+import dev.cascade.cli.importer.fit.Slots;
 import dev.cascade.node.Quantity;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Decides which services run in the cluster, how large it is, and how each is addressed. */
@@ -121,6 +124,18 @@ final class Placement {
   static int replicas(Service service) {
     Object replicas = valueOf(service, "replicas");
     return replicas == null ? 1 : Math.max(1, Integer.parseInt(replicas.toString()));
+  }
+
+  /** Finds the slots of a deployed service by its name, or else by another that leads to it. */
+  static Function<String, @Nullable Slots> slotsIn(Draft deployed) {
+    return name ->
+        Stream.concat(
+                Stream.ofNullable(deployed.services.get(name)),
+                deployed.services.values().stream().filter(one -> one.aliases.contains(name)))
+            .findFirst()
+            .filter(service -> service.slots().isPresent())
+            .map(service -> new Slots(service.slots().getAsInt(), replicas(service)))
+            .orElse(null);
   }
 
   private static int mostReplicas(Service service) {

@@ -6,10 +6,12 @@ import dev.cascade.cli.importer.draft.Proxy;
 import dev.cascade.cli.importer.draft.Proxy.Route;
 import dev.cascade.cli.importer.draft.Service;
 import dev.cascade.cli.importer.draft.Shown;
+import dev.cascade.cli.importer.stack.StackTable;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 
 /** Decides which proxies become balancers: those without spans that users can reach. */
@@ -32,6 +34,26 @@ final class Proxies {
       }
     }
     draft.services.values().stream().filter(one -> one.proxy == null).forEach(proxies::bypass);
+  }
+
+  /** A balancer keeps connections to all its targets or to none, and some servers close each. */
+  static void settleIdleTimeouts(Draft draft, StackTable table) {
+    for (Service proxy : draft.services.values()) {
+      if (passing(proxy).stream()
+          .flatMap(route -> Calls.behind(draft, target(route)).stream())
+          .anyMatch(server -> !keepsConnections(server, table))) {
+        proxy.config.remove("upstreamIdleTimeout");
+      }
+    }
+  }
+
+  private static boolean keepsConnections(Service server, StackTable table) {
+    return server.proxy != null
+        || server.config.get("keepAliveTimeout") != null
+        || Optional.ofNullable(server.config.get("preset"))
+            .flatMap(preset -> table.find(preset.value().toString()))
+            .filter(stack -> stack.values().at("keepAliveTimeout") != null)
+            .isPresent();
   }
 
   static boolean isPublished(Draft draft, Service service) {

@@ -19,6 +19,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Loads enter through the published proxy, also if it has no spans (issue 47). */
 class ProxiesTest {
@@ -119,6 +121,18 @@ class ProxiesTest {
     ScenarioFile file = importing(PROJECT, LOCATIONS);
 
     assertThat(loads()).containsExactly("[edge] api/api/request", "[edge] web/request");
+    assertThat(file.warnings()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"uvicorn app:app, true", "gunicorn app:app, false"})
+  void keepsConnectionsOnlyIfTheServersDo(String command, boolean isKept) throws IOException {
+    ScenarioFile file =
+        importing(
+            PROJECT.replace("acme/web", "acme/web, command: '" + command + "'"),
+            "location / { proxy_pass http://pool; } } upstream pool { server web:80; ");
+
+    assertThat(text.contains("upstreamIdleTimeout")).isEqualTo(isKept);
     assertThat(file.warnings()).isEmpty();
   }
 

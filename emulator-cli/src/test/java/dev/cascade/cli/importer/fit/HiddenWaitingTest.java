@@ -80,6 +80,15 @@ class HiddenWaitingTest {
   }
 
   @Test
+  void theScenarioHasTheOwnTimeAtTheServerAndTheRestAtItsCaller() {
+    Draft draft = Fitting.of(queue(3, 2.1, 8000), service -> new Slots(3, 1)).draft();
+
+    assertThat(draft.service("web").operations.get(0).calls().get(0).keys().get("work"))
+        .isNotNull();
+    assertThat(draft.notes.toString()).containsPattern("of which (28|29|30|31|32)ms count");
+  }
+
+  @Test
   void changesNothingWhereNoCallWaits() {
     assertThat(new HiddenWaiting(queue(100, 3, 0), service -> null).isEmpty()).isTrue();
     assertThat(new HiddenWaiting(queue(100, 3, 0), service -> new Slots(100, 1)).isEmpty())
