@@ -112,6 +112,7 @@
   settings:
     workers: 1
     threads: 1
+    coresPerWorker: 1
     queue: {capacity: 3048} # worker_connections of one worker, and the backlog
     keepAliveTimeout: 2s
     startTime: 2s
@@ -177,6 +178,7 @@
   settings:
     workers: 1
     threads: 40
+    coresPerWorker: 1
     queue: {capacity: 100000}
     keepAliveTimeout: 5s
     startTime: 2s
@@ -192,6 +194,7 @@
   settings:
     workers: 1
     threads: 1
+    coresPerWorker: 1
     queue: {capacity: 100}
     startTime: 2s
   guesses: {startTime: importing a small application}
@@ -215,7 +218,9 @@
   settings:
     workers: 1
     threads: 5
+    coresPerWorker: 1
     queue: {capacity: 1024}
+    skipAbandoned: true
     keepAliveTimeout: 65s
     startTime: 5s
   guesses: {startTime: booting a small Rails application}
@@ -373,7 +378,7 @@
   source: reactor/reactor-netty, ConnectionProvider.java and TcpResources.java
   settings:
     connectTimeout: {value: 30s, atMost: timeout}
-    connectionPool: {maxConnections: 500, maxPendingRequests: 1000, pendingTimeout: {value: 45s, atMost: timeout}, idleTimeout: 3650d}
+    connectionPool: {maxConnections: 500, maxPendingRequests: 1000, pendingTimeout: 45s, idleTimeout: 3650d}
     retries: {max: 1, retryOn: [disconnect]}
   alternatives: {timeout: [2s], connectionPool.maxConnections: [16]}
   recognise:
@@ -514,7 +519,7 @@
     timeout: 30s
     totalTimeout: 3650d
     connectTimeout: {value: 2s, atMost: timeout}
-    connectionPool: {name: {sameAs: target}, maxConnections: 50, maxPendingRequests: 100000, pendingTimeout: {value: 10s, atMost: timeout}}
+    connectionPool: {name: {sameAs: target}, maxConnections: 50, maxPendingRequests: 100000, pendingTimeout: 10s}
     retries: {max: 3, backoff: {base: 100ms, max: 20s}}
   alternatives: {timeout: [2s]}
   recognise:
@@ -549,7 +554,7 @@
       maxConnections: 10
       minIdle: {sameAs: connectionPool.maxConnections}
       maxPendingRequests: 100000
-      pendingTimeout: {value: 30s, atMost: timeout}
+      pendingTimeout: 30s
       maxConnectionAge: 30m
   alternatives: {timeout: [2s], connectionPool.maxConnections: [50]}
   recognise:
@@ -594,7 +599,7 @@
       maxConnections: 15 # pool_size and max_overflow
       maxIdle: {value: 5, atMost: connectionPool.maxConnections}
       maxPendingRequests: 100000
-      pendingTimeout: {value: 30s, atMost: timeout}
+      pendingTimeout: 30s
       idleTimeout: 3650d
   alternatives: {timeout: [2s], connectionPool.maxConnections: [50]}
   recognise:
@@ -635,7 +640,7 @@
       name: {sameAs: target}
       maxConnections: 5
       maxPendingRequests: 100000
-      pendingTimeout: {value: 5s, atMost: timeout}
+      pendingTimeout: 5s
       idleTimeout: 300s
   alternatives: {timeout: [2s], connectionPool.maxConnections: [50]}
   recognise:
@@ -675,7 +680,7 @@
       name: {sameAs: target}
       maxConnections: 100
       maxPendingRequests: 100000
-      pendingTimeout: {value: 15s, atMost: timeout}
+      pendingTimeout: 15s
       idleTimeout: 300s
       maxConnectionAge: 1h
       cancelOnTimeout: true
@@ -845,6 +850,7 @@
   settings:
     threads: 5
     acknowledge: early
+    jobRetries: {max: 25, backoff: {base: 15s, max: 30d, growth: quartic, jitter: none, spread: 10s}}
   alternatives: {threads: [25]}
   clients: {http: net-http, grpc: grpc-client, sql: activerecord, redis: redis-rb}
   recognise:
@@ -861,6 +867,7 @@
   source: celery/celery, app/defaults.py and worker/worker.py
   settings:
     threads: 4
+    prefetch: {sameAs: threads, times: 4}
     acknowledge: early
   guesses: {threads: a process for each of the node's 4 cores}
   alternatives: {threads: [1, 32]}

@@ -93,7 +93,11 @@ public record Preset(Stack stack, Mapping values) {
   private static @Nullable Tree worked(Mapping value, Mapping whole) {
     String sameAs = value.text("sameAs");
     if (sameAs != null) {
-      return whole.at(sameAs);
+      Tree other = whole.at(sameAs);
+      double product = amount(other) * amount(value.get("times"));
+      return other instanceof Scalar count && count.scalarKind() == Tree.Kind.INTEGER && product > 0
+          ? Scalar.of(count.location(), Long.toString((long) product), Tree.Kind.INTEGER)
+          : other;
     }
     String atMost = value.text("atMost");
     if (atMost == null) {

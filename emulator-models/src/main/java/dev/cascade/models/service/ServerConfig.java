@@ -277,9 +277,11 @@ public record ServerConfig(
     return workers() * cpuLimitPerWorker();
   }
 
-  /** Returns a worker's CPU limit in cores: one per event loop if async, otherwise infinite. */
+  /** Returns a worker's CPU limit in cores: one per event loop if async, and its own limit. */
   double cpuLimitPerWorker() {
-    return style == Style.THREADS ? Double.POSITIVE_INFINITY : threads;
+    double byLoops = style == Style.THREADS ? Double.POSITIVE_INFINITY : threads;
+    Integer cores = extras.coresPerWorker();
+    return cores == null ? byLoops : Math.min(byLoops, cores);
   }
 
   /** All calls of all endpoints in their order, those that follow another call included. */

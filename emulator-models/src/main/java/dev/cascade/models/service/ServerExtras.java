@@ -15,6 +15,10 @@ record ServerExtras(
                 + " and clients of calls, with their pools, connections and breakers.")
         int workers,
     @JsonPropertyDescription(
+            "Cores that the threads of one worker can use together: 1 under the global lock of"
+                + " Python and Ruby. Only the host limits them if absent.")
+        @Nullable Integer coresPerWorker,
+    @JsonPropertyDescription(
             "Time for which a request may occupy a thread before its worker process is killed and"
                 + " replaced, as by gunicorn's --timeout for sync workers or uWSGI's harakiri. No"
                 + " limit if absent.")
@@ -46,6 +50,11 @@ record ServerExtras(
     if (workers < 1 || workers > MAX_WORKERS) {
       throw new IllegalArgumentException(
           "The workers (%d) must range from 1 to %d. Maybe 2?".formatted(workers, MAX_WORKERS));
+    }
+    if (coresPerWorker != null && coresPerWorker < 1) {
+      throw new IllegalArgumentException(
+          "The coresPerWorker (%d) must be at least 1. Maybe resources, for a part of a core?"
+              .formatted(coresPerWorker));
     }
     if (workerTimeout != null) {
       Durations.requirePositive("workerTimeout", workerTimeout);

@@ -55,6 +55,8 @@ class WorkersScenarioTest {
         "threads: 1, workers: 3 | hold | 5",
         "threads: 2, workers: 3 | hold | 3",
         "threads: 1, workers: 2, style: async, maxInFlight: 3 | hold | 3",
+        "threads: 6, workers: 2, coresPerWorker: 1 | cpu | 7",
+        "threads: 12, coresPerWorker: 1 | cpu | 13",
         "threads: 1, workers: 1, style: async, maxInFlight: 12 | cpu | 13",
         "threads: 1, workers: 2, style: async, maxInFlight: 6 | cpu | 7"
       })

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.cascade.models.queue.WorkerConfig;
 import dev.cascade.models.balancer.BalancerConfig;
 import dev.cascade.models.balancer.Preset;
 import dev.cascade.models.call.Call;
@@ -27,7 +28,6 @@ import dev.cascade.scenario.guide.FieldGuide;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -111,13 +111,14 @@ class PresetsTest {
   @Test
   void dependentValuesFollowTheWrittenOnes() {
     ConnectionPool usual = pool("preset: hikaricp");
-    ConnectionPool own = pool("preset: hikaricp, timeout: 2s, connectionPool: {maxConnections: 4}");
+    ConnectionPool own = pool("preset: hikaricp, connectionPool: {maxConnections: 4}");
 
     assertThat(usual.name()).isEqualTo("sql");
     assertThat(usual.minIdle()).isEqualTo(10);
-    assertThat(usual.pendingTimeout()).isEqualTo(Duration.ofSeconds(30));
     assertThat(own.minIdle()).isEqualTo(4);
-    assertThat(own.pendingTimeout()).isEqualTo(Duration.ofSeconds(2));
+    assertThat(pool("preset: sqlalchemy")).isEqualTo(pool("preset: sqlalchemy, connectionPool: {maxIdle: 5}"));
+    assertThat(pool("preset: sqlalchemy, connectionPool: {maxConnections: 3}")).isEqualTo(pool("preset: sqlalchemy, connectionPool: {maxConnections: 3, maxIdle: 3}"));
+    assertThat(Settings.of(WorkerConfig.class, "{preset: celery, queue: a, threads: 3}").prefetch()).isEqualTo(12);
   }
 
   @Test
