@@ -579,6 +579,7 @@
       name: {sameAs: target}
       maxConnections: 10
       maxPendingRequests: 100000
+      pendingTimeout: 3650d
       idleTimeout: 10s
       exitOnBrokenConnection: true # unless the code listens for the pool's errors
   alternatives: {timeout: [2s], connectionPool.maxConnections: [50], connectionPool.exitOnBrokenConnection: [false]}
@@ -662,6 +663,7 @@
       name: {sameAs: target}
       maxConnections: 100000
       maxPendingRequests: 100000
+      pendingTimeout: 3650d
       maxIdle: {value: 2, atMost: connectionPool.maxConnections}
       idleTimeout: 3650d
   alternatives: {timeout: [2s], connectionPool.maxConnections: [10]}
@@ -703,6 +705,7 @@
   source: redis/lettuce, RedisURI.java, ClientOptions.java and resource/DefaultClientResources.java
   settings:
     timeout: 60s
+    connectTimeout: {value: 10s, atMost: timeout}
     connectionPool:
       name: {sameAs: target}
       maxConnections: 100000 # one connection carries all commands
@@ -722,7 +725,7 @@
   source: redis/jedis, Protocol.java; apache/commons-pool, GenericObjectPoolConfig.java
   settings:
     timeout: 2s
-    connectionPool: {name: {sameAs: target}, maxConnections: 8, maxPendingRequests: 100000}
+    connectionPool: {name: {sameAs: target}, maxConnections: 8, maxPendingRequests: 100000, pendingTimeout: 3650d}
   alternatives: {timeout: [none], connectionPool.maxConnections: [128]}
   recognise:
     scopes: ["io.opentelemetry.jedis-*"]
@@ -739,6 +742,7 @@
   source: redis/ioredis, lib/redis/RedisOptions.ts
   settings:
     timeout: none
+    connectTimeout: {value: 10s, atMost: timeout}
     connectionPool:
       name: {sameAs: target}
       maxConnections: 100000 # one connection carries all commands
@@ -867,7 +871,7 @@
   source: celery/celery, app/defaults.py and worker/worker.py
   settings:
     threads: 4
-    prefetch: {sameAs: threads, times: 4}
+    prefetchPerThread: 4
     acknowledge: early
   guesses: {threads: a process for each of the node's 4 cores}
   alternatives: {threads: [1, 32]}

@@ -5,7 +5,6 @@ import dev.cascade.node.Presets;
 import dev.cascade.node.WorkloadConfig;
 import dev.cascade.random.DurationText;
 import dev.cascade.scenario.config.Preset;
-import dev.cascade.scenario.config.PresetLookup;
 import dev.cascade.scenario.config.Problems;
 import dev.cascade.scenario.config.RecordShape;
 import dev.cascade.scenario.config.RecordShape.RecordKey;

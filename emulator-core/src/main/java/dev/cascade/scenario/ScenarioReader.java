@@ -144,8 +144,8 @@ public final class ScenarioReader {
       tree =
           document.get("spec") instanceof Mapping spec
               ? document.with(
-                  "spec", document.keyLocation("spec"), Stacks.inlined(spec, source, problems))
-              : Stacks.inlined(document, source, problems);
+                  "spec", document.keyLocation("spec"), withStacks(spec, source, problems))
+              : withStacks(document, source, problems);
     }
     return tree == null ? null : new HdrLogs(source.directory(), problems).in(tree);
   }
@@ -195,18 +195,43 @@ public final class ScenarioReader {
           at, "The valuesFile must be the name of a file beside the scenario's own file.");
       return ScenarioPatch.EMPTY;
     }
+    ScenarioSource file = sibling(document, VALUES_FILE, source, directory, problems);
+    return file == null ? ScenarioPatch.EMPTY : values(file, problems);
+  }
+
+  /**
+   * Replaces the name of a file of stacks with its rows. They become part of the scenario and its
+   * run folder, so a replay does not need the file.
+   *
+   * @param spec a scenario's spec, or a values file
+   */
+  private static Mapping withStacks(Mapping spec, ScenarioSource source, Problems problems) {
+    Path directory = source.directory();
+    if (spec.text(Stacks.KEY) == null || directory == null) {
+      return spec;
+    }
+    ScenarioSource file = sibling(spec, Stacks.KEY, source, directory, problems);
+    Tree rows = file == null ? null : YamlParser.parse(file, problems);
+    return rows == null
+        ? spec.without(List.of(Stacks.KEY))
+        : spec.with(Stacks.KEY, spec.keyLocation(Stacks.KEY), rows);
+  }
+
+  /** Reads the file that a key names; null if that fails. */
+  private static @Nullable ScenarioSource sibling(
+      Mapping mapping, String key, ScenarioSource source, Path directory, Problems problems) {
+    String name = String.valueOf(mapping.text(key));
     try {
       String text = ScenarioSource.file(SiblingFile.of(name, directory)).text();
-      String shown = Path.of(source.name()).resolveSibling(name).toString();
-      return values(new ScenarioSource(shown, text, directory), problems);
+      return new ScenarioSource(Path.of(source.name()).resolveSibling(name).toString(), text, directory);
     } catch (IOException | IllegalArgumentException unusable) {
       String message = String.valueOf(unusable.getMessage());
       problems.error(
-          at,
+          mapping.valueLocation(key),
           message.endsWith("?")
               ? message
-              : message + " Maybe copy it there, or remove the key valuesFile?");
-      return ScenarioPatch.EMPTY;
+              : message + " Maybe copy it there, or remove the key " + key + "?");
+      return null;
     }
   }
 

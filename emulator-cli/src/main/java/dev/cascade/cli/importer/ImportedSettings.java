@@ -11,7 +11,7 @@ import dev.cascade.cli.importer.stack.StackTable;
 import dev.cascade.node.Presets.Role;
 import dev.cascade.scenario.Section;
 import dev.cascade.scenario.config.Preset;
-import dev.cascade.scenario.config.PresetLookup;
+import dev.cascade.scenario.PresetLookup;
 import dev.cascade.scenario.config.Problems;
 import dev.cascade.scenario.config.Stack;
 import dev.cascade.scenario.config.Substitution;

@@ -3,7 +3,6 @@ package dev.cascade.scenario.config;
 import dev.cascade.node.Presets;
 import dev.cascade.node.Suggestion;
 import dev.cascade.node.Timeout;
-import dev.cascade.scenario.Location;
 import dev.cascade.scenario.config.Tree.Mapping;
 import dev.cascade.scenario.config.Tree.Scalar;
 import java.util.ArrayList;
@@ -37,14 +36,13 @@ public record Preset(Stack stack, Mapping values) {
     if (role == null || name == null || shape.ownPresets().contains(name)) {
       return Optional.empty();
     }
-    Location at = written.valueLocation(KEY);
     Stack named = stacks.find(name).orElse(null);
     if (named == null || named.role() != role) {
       List<String> known = new ArrayList<>(shape.ownPresets());
       stacks.of(role).forEach(stack -> known.add(stack.name()));
       String hint = Suggestion.maybe(name, known);
       problems.error(
-          at,
+          written.valueLocation(KEY),
           (named == null
                   ? "The preset (%s) is unknown.".formatted(name)
                   : "The preset (%s) is a %s, not a %s."
@@ -54,7 +52,7 @@ public record Preset(Stack stack, Mapping values) {
     }
     Stack stack = switched(named, written, stacks);
     Mapping values = derived(stack.values(), written.over(stack.values()));
-    return Optional.of(new Preset(stack, (Mapping) Relocation.of(values, any -> at)));
+    return Optional.of(new Preset(stack, Relocation.to(values, written, KEY)));
   }
 
   /** The written keys, and this preset's values for all others. */
@@ -93,11 +91,7 @@ public record Preset(Stack stack, Mapping values) {
   private static @Nullable Tree worked(Mapping value, Mapping whole) {
     String sameAs = value.text("sameAs");
     if (sameAs != null) {
-      Tree other = whole.at(sameAs);
-      double product = amount(other) * amount(value.get("times"));
-      return other instanceof Scalar count && count.scalarKind() == Tree.Kind.INTEGER && product > 0
-          ? Scalar.of(count.location(), Long.toString((long) product), Tree.Kind.INTEGER)
-          : other;
+      return whole.at(sameAs);
     }
     String atMost = value.text("atMost");
     if (atMost == null) {

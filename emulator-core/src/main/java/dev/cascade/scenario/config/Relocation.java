@@ -34,6 +34,11 @@ public final class Relocation {
     return new Scalar(location, scalar.text(), scalar.scalarKind(), quotes);
   }
 
+  /** The same values, all at the place of one value of a mapping. */
+  static Mapping to(Mapping values, Mapping mapping, String key) {
+    return (Mapping) of(values, any -> mapping.valueLocation(key));
+  }
+
   /** The number of nodes of a tree. */
   static int nodes(Tree tree) {
     int nodes = 1;

@@ -44,7 +44,7 @@ public final class Stacks {
         if (file != null) {
           Problems problems = new Problems();
           String text = new String(file.readAllBytes(), UTF_8);
-          add(rows, YamlParser.parse(new ScenarioSource(RESOURCE, text), problems), problems);
+          add(rows, YamlParser.parse(RESOURCE, text, problems), problems);
           problems.throwIfAny();
         }
       } catch (IOException unreadable) {
@@ -70,32 +70,6 @@ public final class Stacks {
     Map<String, Row> rows = new LinkedHashMap<>(Bundled.ROWS);
     add(rows, list, problems);
     return new Stacks(rows);
-  }
-
-  /**
-   * Replaces the name of a file of stacks with its rows. They become part of the scenario and its
-   * run folder, so a replay does not need the file.
-   *
-   * @param spec a scenario's spec, or a values file
-   */
-  public static Mapping inlined(Mapping spec, ScenarioSource source, Problems problems) {
-    String name = spec.text(KEY);
-    Path directory = source.directory();
-    if (name == null || directory == null) {
-      return spec;
-    }
-    Tree rows = null;
-    try {
-      String text = ScenarioSource.file(SiblingFile.of(name, directory)).text();
-      String shown = Path.of(source.name()).resolveSibling(name).toString();
-      rows = YamlParser.parse(new ScenarioSource(shown, text, directory), problems);
-    } catch (IOException | IllegalArgumentException unusable) {
-      problems.error(spec.valueLocation(KEY), String.valueOf(unusable.getMessage()));
-    }
-    return spec.with(
-        KEY,
-        spec.keyLocation(KEY),
-        rows == null ? Scalar.of(spec.valueLocation(KEY), "", Kind.BROKEN) : rows);
   }
 
   private static void add(Map<String, Row> rows, @Nullable Tree list, Problems problems) {

@@ -80,6 +80,11 @@ public final class YamlParser {
     this.problems = problems;
   }
 
+  /** Parses a text that is no file. */
+  static @Nullable Tree parse(String name, String text, Problems problems) {
+    return parse(new ScenarioSource(name, text), problems);
+  }
+
   /** Parses the document; if it is unusable, reports a problem and returns null. */
   public static @Nullable Tree parse(ScenarioSource source, Problems problems) {
     List<Tree> documents = new YamlParser(source, problems, false).parse();

@@ -108,7 +108,7 @@ public final class StackGuide {
     if (!(tree instanceof Mapping mapping)) {
       values.put(path, YamlWriter.line(tree));
     } else if (mapping.text("sameAs") != null) {
-      values.put(path, (mapping.text("times") == null ? "as " : mapping.text("times") + " times ") + mapping.text("sameAs"));
+      values.put(path, "as " + mapping.text("sameAs"));
     } else if (mapping.text("atMost") != null) {
       values.put(path, String.valueOf(mapping.text("value")));
     } else {

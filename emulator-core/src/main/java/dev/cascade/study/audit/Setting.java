@@ -5,7 +5,7 @@ import dev.cascade.random.DurationText;
 import dev.cascade.scenario.GuessedValue;
 import dev.cascade.scenario.Section;
 import dev.cascade.scenario.config.Preset;
-import dev.cascade.scenario.config.PresetLookup;
+import dev.cascade.scenario.PresetLookup;
 import dev.cascade.scenario.config.Problems;
 import dev.cascade.scenario.config.RecordShape;
 import dev.cascade.scenario.config.RecordShape.RecordKey;

@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.cascade.models.queue.WorkerConfig;
 import dev.cascade.models.balancer.BalancerConfig;
 import dev.cascade.models.balancer.Preset;
 import dev.cascade.models.call.Call;
@@ -118,7 +117,6 @@ class PresetsTest {
     assertThat(own.minIdle()).isEqualTo(4);
     assertThat(pool("preset: sqlalchemy")).isEqualTo(pool("preset: sqlalchemy, connectionPool: {maxIdle: 5}"));
     assertThat(pool("preset: sqlalchemy, connectionPool: {maxConnections: 3}")).isEqualTo(pool("preset: sqlalchemy, connectionPool: {maxConnections: 3, maxIdle: 3}"));
-    assertThat(Settings.of(WorkerConfig.class, "{preset: celery, queue: a, threads: 3}").prefetch()).isEqualTo(12);
   }
 
   @Test
