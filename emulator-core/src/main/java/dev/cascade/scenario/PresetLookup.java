@@ -1,11 +1,11 @@
 package dev.cascade.scenario;
 
-import dev.cascade.scenario.config.Tree;
-import dev.cascade.scenario.config.Substitution;
-import dev.cascade.scenario.config.Stacks;
-import dev.cascade.scenario.config.RecordShape;
-import dev.cascade.scenario.config.Problems;
 import dev.cascade.scenario.config.Preset;
+import dev.cascade.scenario.config.Problems;
+import dev.cascade.scenario.config.RecordShape;
+import dev.cascade.scenario.config.Stacks;
+import dev.cascade.scenario.config.Substitution;
+import dev.cascade.scenario.config.Tree;
 import dev.cascade.scenario.config.Tree.Mapping;
 import org.jspecify.annotations.Nullable;
 

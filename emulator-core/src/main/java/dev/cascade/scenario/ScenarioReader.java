@@ -223,7 +223,8 @@ public final class ScenarioReader {
     String name = String.valueOf(mapping.text(key));
     try {
       String text = ScenarioSource.file(SiblingFile.of(name, directory)).text();
-      return new ScenarioSource(Path.of(source.name()).resolveSibling(name).toString(), text, directory);
+      return new ScenarioSource(
+          Path.of(source.name()).resolveSibling(name).toString(), text, directory);
     } catch (IOException | IllegalArgumentException unusable) {
       String message = String.valueOf(unusable.getMessage());
       problems.error(

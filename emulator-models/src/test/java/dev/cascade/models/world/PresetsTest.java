@@ -115,8 +115,10 @@ class PresetsTest {
     assertThat(usual.name()).isEqualTo("sql");
     assertThat(usual.minIdle()).isEqualTo(10);
     assertThat(own.minIdle()).isEqualTo(4);
-    assertThat(pool("preset: sqlalchemy")).isEqualTo(pool("preset: sqlalchemy, connectionPool: {maxIdle: 5}"));
-    assertThat(pool("preset: sqlalchemy, connectionPool: {maxConnections: 3}")).isEqualTo(pool("preset: sqlalchemy, connectionPool: {maxConnections: 3, maxIdle: 3}"));
+    assertThat(pool("preset: sqlalchemy"))
+        .isEqualTo(pool("preset: sqlalchemy, connectionPool: {maxIdle: 5}"));
+    assertThat(pool("preset: sqlalchemy, connectionPool: {maxConnections: 3}"))
+        .isEqualTo(pool("preset: sqlalchemy, connectionPool: {maxConnections: 3, maxIdle: 3}"));
   }
 
   @Test
