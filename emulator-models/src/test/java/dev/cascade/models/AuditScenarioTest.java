@@ -157,6 +157,30 @@ class AuditScenarioTest {
             "edge to orders waits 1s, but orders to recs may take for ever.");
   }
 
+  /** While store stands still, 225 requests wait in web; recs then needs 22 s for them. */
+  @Test
+  void namesThePartThatABacklogFloods() {
+    String system =
+        """
+        apiVersion: cascade/v1alpha1
+        kind: Scenario
+        metadata: {name: flood}
+        spec:
+          duration: 1m
+          topology:
+            - {name: store, model: service, config: {threads: 999, queue: {capacity: 9}, endpoints: [{path: /}]}}
+            - {name: web, model: service, config: {threads: 999, queue: {capacity: 9}, endpoints: [{path: /, calls: [{target: store, timeout: none}, {target: recs, timeout: none}]}]}}
+            - {name: recs, model: service, config: {threads: 2, queue: {capacity: 999}, endpoints: [{path: /, hold: 100ms}]}}
+          load:
+            - {name: users, executor: constant-arrival-rate, target: web, path: /, rate: 5/s, timeout: 2s}
+            - {name: others, executor: constant-arrival-rate, target: recs, path: /, rate: 5/s, timeout: 2s}
+        """;
+
+    Finding first = run(Audit.of(emulation(system)).remedies(0).budget(45)).findings().get(0);
+
+    assertThat(first.title()).contains("store").endsWith("spread through recs");
+  }
+
   @Test
   void staysWithinItsBudgetAndSaysWhatItLeftOut() {
     AuditReport report = run(Audit.of(emulation(SHOP)).budget(10));

@@ -345,7 +345,7 @@ final class AuditRun {
     List<Finding> findings = new ArrayList<>();
     guesses.forEach(
         (spot, check) -> {
-          FindingWords words = new FindingWords(spot, flows);
+          FindingWords words = new FindingWords(spot, flows, subject.outline);
           RemedySearch.Outcome outcome = new RemedySearch.Outcome(null, "No remedy was sought.");
           if (wanted.contains(spot) && wanted.indexOf(spot) < wishes.remedies()) {
             stage("a remedy for finding " + (findings.size() + 1));

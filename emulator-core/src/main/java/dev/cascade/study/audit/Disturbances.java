@@ -157,8 +157,8 @@ final class Disturbances {
   }
 
   /**
-   * Adds work that overloads the tightest limit. Where that takes longer than any delay, slots
-   * abound, and the delays show all that it would.
+   * Adds work that overloads the tightest limit. Where users would give up before that fills, or it
+   * takes longer than any delay, slots abound, and the other faults show all that it would.
    *
    * @param otherwise the seconds for a part whose rate is unknown, as behind a cache
    */
@@ -167,7 +167,9 @@ final class Disturbances {
         outline.perSecond(part) > 0
             ? OVERLOAD * Slack.seconds(outline, part, callers)
             : Math.min(MAX_DELAY_SECONDS, otherwise);
-    if (seconds <= MAX_DELAY_SECONDS) {
+    double patience =
+        outline.loads().stream().mapToDouble(CallSite::timeoutSeconds).max().orElse(0);
+    if (seconds <= Math.min(MAX_DELAY_SECONDS, OVERLOAD * patience)) {
       whole(part, "slow", Map.of("extra", Timetable.text(seconds)));
     }
   }

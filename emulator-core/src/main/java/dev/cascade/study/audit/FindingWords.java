@@ -1,11 +1,13 @@
 package dev.cascade.study.audit;
 
+import dev.cascade.run.result.Answer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 
 /** Tells a confirmed mechanism in words. */
 final class FindingWords {
@@ -13,8 +15,10 @@ final class FindingWords {
 
   private final Spot spot;
   private final List<Flow> flows;
+  private final Outline outline;
 
-  FindingWords(Spot spot, List<Flow> flows) {
+  FindingWords(Spot spot, List<Flow> flows, Outline outline) {
+    this.outline = outline;
     this.spot = spot;
     this.flows = flows;
   }
@@ -84,10 +88,9 @@ final class FindingWords {
     }
     Part part = spot.part();
     if (spot.resource() == null && spot.kind() != Kind.DIRECT && part != null) {
-      seen.saturated().stream()
-          .filter(one -> CallSite.label(one.entry()).equals(part.label()))
-          .findFirst()
-          .ifPresent(one -> sentences.add("Meanwhile %s %s.".formatted(part.label(), one.lack())));
+      lack("Meanwhile", seen.saturated(), part)
+          .or(() -> lack("When the fault ended,", seen.flooded(), part))
+          .ifPresent(sentences::add);
     }
     List<String> events =
         seen.events().stream()
@@ -114,7 +117,59 @@ final class FindingWords {
     sentences.add(
         "The cause is proved: %d seeds, each with and without the trigger."
             .formatted(spot.seeds().size()));
+    assumedNeed().ifPresent(sentences::add);
+    longerWork().ifPresent(sentences::add);
     return sentences;
+  }
+
+  private static Optional<String> lack(String when, List<Answer.Saturation> all, Part part) {
+    return all.stream()
+        .filter(one -> CallSite.label(one.entry()).equals(part.label()))
+        .findFirst()
+        .map(one -> "%s %s %s.".formatted(when, part.label(), one.lack()));
+  }
+
+  /** Where a call's time-out is a guess, nobody has read its code, which may have a fallback. */
+  private Optional<String> assumedNeed() {
+    Part part = spot.part();
+    if (spot.kind() != Kind.DIRECT
+        || spot.family() != Disturbance.Family.WHOLE
+        || !spot.needsPart()) {
+      return Optional.empty();
+    }
+    List<String> callers =
+        outline.calls.stream()
+            .filter(
+                site ->
+                    site.isCall()
+                        && outline.callees(site).stream().anyMatch(one -> one.equals(part)))
+            .filter(site -> site.call().get("timeout").isGuess())
+            .filter(site -> !site.call().get("fallback").isGiven())
+            .map(site -> CallSite.label(site.caller()))
+            .distinct()
+            .toList();
+    return callers.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "It assumes no fallback in %s, which traces without failures cannot show."
+                .formatted(list(callers)));
+  }
+
+  /** A larger trigger would hide how little longer work it takes to fail requests. */
+  private Optional<String> longerWork() {
+    for (Effect member : spot.members()) {
+      List<Trigger> triggers = member.disturbance().triggers();
+      List<Harm> failures = member.harmsAs(spot.kind()).stream().filter(Harm::isFailure).toList();
+      if (triggers.size() == 1
+          && triggers.get(0).action().equals("slow")
+          && !spot.smallest().disturbance().triggers().get(0).action().equals("slow")
+          && !failures.isEmpty()) {
+        return Optional.of(
+            "With the first seed, %s already if %s."
+                .formatted(harm(failures), member.disturbance().clauses()));
+      }
+    }
+    return Optional.empty();
   }
 
   private String harm(List<Harm> harms) {

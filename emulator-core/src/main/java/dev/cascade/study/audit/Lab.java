@@ -209,7 +209,10 @@ final class Lab {
                   Observation.class,
                   (variant, result) ->
                       Observation.of(
-                          result, times.start(), standards.get(variants.indexOf(variant)))))) {
+                          result,
+                          times.start(),
+                          begun.get(variants.indexOf(variant)).disturbance().seconds(),
+                          standards.get(variants.indexOf(variant)))))) {
         batch.forEach(finished -> seen.put(begun.get(finished.index()), finished.value()));
       }
     }

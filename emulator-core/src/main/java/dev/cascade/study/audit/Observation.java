@@ -1,6 +1,7 @@
 package dev.cascade.study.audit;
 
 import dev.cascade.analysis.AnswerSearch;
+import dev.cascade.analysis.SaturationSearch;
 import dev.cascade.metrics.CounterSeries;
 import dev.cascade.metrics.HistogramSeries;
 import dev.cascade.metrics.MetricIndex;
@@ -15,6 +16,7 @@ import dev.cascade.run.RunResult;
 import dev.cascade.run.result.Answer;
 import dev.cascade.run.result.Episode;
 import dev.cascade.run.result.Resource;
+import dev.cascade.scenario.graph.SystemGraph;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -31,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param problem why the run shows nothing; null if it was whole and its faults reached something
  * @param violated the names of the violated properties
  * @param saturated the parts that ran out of capacity in the worst episode, the earliest first
+ * @param flooded the parts that ran out of capacity when the triggers ended, as a backlog arrived
  * @param callSeconds the 99th percentile of each call, by its caller's label and its name
  * @param events the first kinds of events after the triggers, each with its pod's or service's name
  */
@@ -39,6 +42,7 @@ record Observation(
     List<Counts> flows,
     List<String> violated,
     List<Answer.Saturation> saturated,
+    List<Answer.Saturation> flooded,
     @Nullable Resource resource,
     List<Episode.Sustainer> sustainedBy,
     Map<String, Double> callSeconds,
@@ -87,15 +91,16 @@ record Observation(
 
   static Observation failed(String problem) {
     return new Observation(
-        problem, List.of(), List.of(), List.of(), null, List.of(), Map.of(), List.of());
+        problem, List.of(), List.of(), List.of(), List.of(), null, List.of(), Map.of(), List.of());
   }
 
   /**
    * Reduces a run.
    *
+   * @param seconds the time for which its triggers last
    * @param usual the undisturbed run that says what is slow; null if this is that run
    */
-  static Observation of(RunResult result, int start, @Nullable Observation usual) {
+  static Observation of(RunResult result, int start, int seconds, @Nullable Observation usual) {
     if (!result.end().ending().isWhole()) {
       return failed(CUT_SHORT + result.end().ending().word());
     }
@@ -128,6 +133,7 @@ record Observation(
       }
     }
     Answer answer = AnswerSearch.of(result);
+    Duration end = Duration.ofSeconds(start + seconds);
     Episode worst = answer.episodes().isEmpty() ? null : answer.episodes().get(0);
     return new Observation(
         null,
@@ -137,6 +143,10 @@ record Observation(
             .map(PropertyVerdict::name)
             .toList(),
         answer.saturated(),
+        seconds == 0 || worst == null
+            ? List.of()
+            : new SaturationSearch(store, metrics, result.scenario().timing().warmup().toNanos())
+                .find(end.minusSeconds(1), end, SystemGraph.of(result.scenario())),
         worst == null ? null : worst.resource(),
         worst == null ? List.of() : worst.sustainedBy(),
         calls,

@@ -176,9 +176,19 @@ final class WeakSpots {
     return part == null ? null : part.name();
   }
 
-  /** The deepest part that bystanders use and that was saturated; else one that calls the fault. */
+  /**
+   * The deepest part that bystanders use and that was saturated, during the fault or else by its
+   * backlog; else one that calls the fault.
+   */
   private @Nullable String meetingPoint(Effect effect) {
-    List<String> saturated = saturated(effect, Kind.SPREADS);
+    List<String> during = saturated(effect, Kind.SPREADS);
+    List<String> saturated =
+        !during.isEmpty()
+            ? during
+            : onVictimsPaths(
+                effect.observation().flooded().stream().map(Answer.Saturation::entry),
+                effect,
+                Kind.SPREADS);
     return deepest(
         !saturated.isEmpty()
             ? saturated
@@ -206,9 +216,16 @@ final class WeakSpots {
 
   /** The parts on the victims' paths that ran out of something. */
   private List<String> saturated(Effect effect, Kind kind) {
-    return Stream.concat(
+    return onVictimsPaths(
+        Stream.concat(
             effect.observation().saturated().stream().map(Answer.Saturation::entry),
-            Stream.ofNullable(bottleneck(effect)))
+            Stream.ofNullable(bottleneck(effect))),
+        effect,
+        kind);
+  }
+
+  private List<String> onVictimsPaths(Stream<String> entries, Effect effect, Kind kind) {
+    return entries
         .map(subject.outline::part)
         .filter(Objects::nonNull)
         .map(Part::name)
