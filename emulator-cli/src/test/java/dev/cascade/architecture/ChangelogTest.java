@@ -35,6 +35,9 @@ class ChangelogTest {
           "without harm to users, the episode",
           "for a metric with more than 200 series",
           // other commands, and the test kit
+          "`import` writes the limits",
+          "`import` makes a published proxy",
+          "for `import`, the spans of pools",
           "`import` could copy credentials",
           "`import` writes placeholders",
           "a traced host's labels",
