@@ -1,16 +1,18 @@
 # Generated from the model's configuration by SchemaFileTest: not to be edited.
-# balancer: A proxy that spreads requests over the hosts of an entry, and avoids unhealthy ones.
+# balancer: A proxy that routes requests, spreads them over hosts, and avoids unhealthy ones.
 # Defaults of the settings that a scenario omits. Keys in comments have no default. Mechanisms and
 # sources: docs/models/balancer.md.
-
-# Name of the topology entry behind the proxy. (a text; required)
-# target:
 
 # Product whose rules apply, and whose defaults omitted keys get. nginx: timeouts of 60s, retries at
 # each other host, maxFails 1, abortOnClose. haproxy: timeout 50s, connectTimeout 5s, 3 retries of a
 # failed connection at the same host, a queue. envoy: timeout 15s, connectTimeout 5s, a queue,
-# abortOnClose. If absent, Envoy's without those three. (one of nginx, haproxy, envoy)
+# abortOnClose. If absent, Envoy's without those three. Or a further stack whose defaults the
+# omitted keys get, required ones too; explain presets lists them. (a text)
 # preset:
+
+# Name of the topology entry behind the proxy. With routes it gets the requests that match none; if
+# absent, they are answered with 404. (a text)
+# target:
 
 # Load-balancing policy, which selects the host for each request: round-robin, least-request
 # (least_conn, leastconn) or random. (one of round-robin, least-request, random)
@@ -118,9 +120,9 @@ choiceCount: 2
 # does. If absent, 0% with nginx and haproxy, otherwise Envoy's 50%. (a ratio such as 5%)
 # healthyPanicThreshold:
 
-# Maximum number of requests that one proxy has open at all hosts together, with nginx and haproxy
-# also those that wait. If absent, 384 with nginx, 262144 with haproxy, otherwise 1024, as in
-# Envoy's circuit_breakers. (a whole number)
+# Maximum number of requests that one proxy has open at all hosts of a target; with nginx and
+# haproxy at all targets together, and also those that wait. If absent, 384 with nginx, 262144 with
+# haproxy, otherwise 1024, as in Envoy's circuit_breakers. (a whole number)
 # maxConnections:
 
 # Maximum number of requests that one proxy has open at one host; no limit if absent. (a whole
@@ -186,8 +188,8 @@ choiceCount: 2
 #   haproxy, otherwise Envoy's base of 25ms and max of 250ms. (a mapping)
 #   backoff:
 
-#     Maximum wait before the first retry; it doubles with each further retry. (a duration such as
-#     500ms; required)
+#     Wait before the first retry, without jitter; by default it doubles with each further retry. (a
+#     duration such as 500ms; required)
 #     base:
 
 #     Upper limit of every wait. (a duration such as 500ms; required)
@@ -199,6 +201,14 @@ choiceCount: 2
 
 #     Lower limit of every wait, whatever the jitter. (a duration such as 500ms)
 #     min: 0s
+
+#     The wait before retry n: exponential is base x 2^(n-1), linear is base x n, as in ioredis 5,
+#     and quartic is base + (n-1)^4 seconds, as in Sidekiq. (one of exponential, linear, quartic)
+#     growth: exponential
+
+#     Random addition to the wait before retry n, of up to n times this; Sidekiq has 10s. (a
+#     duration such as 500ms)
+#     spread: 0s
 
 #   Maximum number of requests that one proxy retries at once. If absent, unlimited with nginx and
 #   haproxy, otherwise 3, as Envoy's max_retries. (a whole number)
@@ -277,3 +287,26 @@ cores: 1
 #   Wait that a 429 asks for in its Retry-After header; none if absent, as with nginx and Envoy. (a
 #   duration such as 500ms)
 #   retryAfter:
+
+# Routes by path and host. The first that matches takes a request, and the target takes the rest. (a
+# list, each a mapping)
+routes: []
+
+#   Path or pattern of the requests, such as /orders/{id} or /orders/**. If it and the prefix are
+#   absent, all paths match. (a text)
+#   path:
+
+#   Text with which the path begins, as in nginx's location: /ship takes /ship/1 and /shipping. Set
+#   either path or prefix. (a text)
+#   prefix:
+
+#   Host header of the requests, compared without case and port; *.example.org takes all its
+#   subdomains. If absent, all hosts match. (a text)
+#   host:
+
+#   Name of the topology entry that gets these requests. (a text; required)
+#   target:
+
+#   Timeout of these requests, or none; the balancer's if absent. (a duration such as 500ms, or
+#   none)
+#   timeout:

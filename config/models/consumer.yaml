@@ -74,6 +74,10 @@ staticMembership: false
 # record fails if a call without a fallback fails. (a list, each a mapping)
 calls: []
 
+#   Real client whose defaults the omitted keys get, required ones too; explain presets lists them.
+#   (a text)
+#   preset:
+
 #   Name of the call in metrics and in the paths of overlays, unique in its server. The default is
 #   the value of target. (a text)
 #   name:
@@ -96,7 +100,7 @@ calls: []
 #   timeout: 15s
 
 #   Timeout of the whole call, retries and waits included; timeout of Envoy's routes. If absent,
-#   Envoy's 15s, or the timeout of an attempt if that is longer. (a duration such as 500ms)
+#   Envoy's 15s, or the time that one attempt may take if that is longer. (a duration such as 500ms)
 #   totalTimeout:
 
 #   Retry policy for failed attempts; they are never repeated if absent. (a mapping)
@@ -109,8 +113,8 @@ calls: []
 #     Wait before each retry; requests are repeated at once if absent. (a mapping)
 #     backoff:
 
-#       Maximum wait before the first retry; it doubles with each further retry. (a duration such as
-#       500ms; required)
+#       Wait before the first retry, without jitter; by default it doubles with each further retry.
+#       (a duration such as 500ms; required)
 #       base:
 
 #       Upper limit of every wait. (a duration such as 500ms; required)
@@ -122,6 +126,14 @@ calls: []
 
 #       Lower limit of every wait, whatever the jitter. (a duration such as 500ms)
 #       min: 0s
+
+#       The wait before retry n: exponential is base x 2^(n-1), linear is base x n, as in ioredis 5,
+#       and quartic is base + (n-1)^4 seconds, as in Sidekiq. (one of exponential, linear, quartic)
+#       growth: exponential
+
+#       Random addition to the wait before retry n, of up to n times this; Sidekiq has 10s. (a
+#       duration such as 500ms)
+#       spread: 0s
 
 #     Limit of all retries of a client in proportion to its requests; none if absent. (a mapping)
 #     budget:
@@ -151,7 +163,8 @@ calls: []
 #     maxPendingRequests: 1024
 
 #     Maximum time that a request waits for a connection; only the call's timeout limits it if
-#     absent. (a duration such as 500ms)
+#     absent. If it is longer than that timeout, the timeout starts after the wait, as a driver's
+#     does. (a duration such as 500ms)
 #     pendingTimeout:
 
 #     Name of a pool that several calls of a server share, all with the same settings; the call has
@@ -191,6 +204,54 @@ calls: []
 #     Whether a timeout also cancels the query at the database, as a driver's query timeout does. If
 #     not, it only closes the socket, and the query runs on. (true or false)
 #     cancelOnTimeout: false
+
+#     Maximum number of idle connections that the pool keeps open; it closes further ones at once.
+#     Go keeps 2, SQLAlchemy 5, Django 0. No limit if absent. (a whole number)
+#     maxIdle:
+
+#     Whether the process exits when an idle connection is reset, or closed by a database, as
+#     Node.js does if nothing handles the errors of node-postgres' pool. (true or false)
+#     exitOnBrokenConnection: false
+
+#     Makes the pool one connection for all requests, which wait while the client reconnects, as in
+#     ioredis and Lettuce. If absent, a request fails with its connection. (a mapping)
+#     offlineQueue:
+
+#       Wait before each attempt to connect again, whether or not commands wait. (a mapping;
+#       required)
+#       reconnect:
+
+#         Wait before the first retry, without jitter; by default it doubles with each further
+#         retry. (a duration such as 500ms; required)
+#         base:
+
+#         Upper limit of every wait. (a duration such as 500ms; required)
+#         max:
+
+#         Random reduction of each wait: none, by up to half (equal), or by up to all of it (full),
+#         as in Brooker, AWS Architecture Blog, 2015. (one of none, equal, full)
+#         jitter: full
+
+#         Lower limit of every wait, whatever the jitter. (a duration such as 500ms)
+#         min: 0s
+
+#         The wait before retry n: exponential is base x 2^(n-1), linear is base x n, as in ioredis
+#         5, and quartic is base + (n-1)^4 seconds, as in Sidekiq. (one of exponential, linear,
+#         quartic)
+#         growth: exponential
+
+#         Random addition to the wait before retry n, of up to n times this; Sidekiq has 10s. (a
+#         duration such as 500ms)
+#         spread: 0s
+
+#       Failed reconnects after which all waiting commands fail, and the count starts anew:
+#       maxRetriesPerRequest of ioredis, 20. If absent, commands wait until their timeout. (a whole
+#       number)
+#       maxReconnects:
+
+#       Maximum number of commands that wait; further ones fail at once. They also count toward the
+#       pool's maxConnections, the only limit if this is absent. (a whole number)
+#       capacity:
 
 #   Circuit breaker that blocks attempts while too many fail; none if absent. (a mapping)
 #   circuitBreaker:
@@ -398,6 +459,11 @@ calls: []
 #   Calls that follow this one as part of it: its share, parallel, repeat and await apply to the
 #   whole sequence. (a list, each a mapping)
 #   then: []
+
+#   Time after which the client gives up a connection that is not yet made, as to a dead machine or
+#   a full listen queue; retryOn counts it as a connect-failure. Only the timeout limits it if
+#   absent. Linux itself gives up after 131s. (a duration such as 500ms)
+#   connectTimeout:
 
 # Keys that the calls ask for, drawn for each record; they carry none if absent. (a mapping)
 # keys:

@@ -4,6 +4,11 @@
 # Defaults of the settings that a scenario omits. Keys in comments have no default. Mechanisms and
 # sources: docs/models/database.md.
 
+# Real database whose rules for locks and time-outs apply: postgresql or innodb (MySQL, MariaDB). If
+# absent, each lock has one queue, and each query one time-out in it. Or a further stack whose
+# defaults the omitted keys get, required ones too; explain presets lists them. (a text)
+# preset:
+
 # Number of connections that each host has at once: those with a query, and the idle ones of pools.
 # The default is max_connections: PostgreSQL's 100, or MySQL's 151 with the preset innodb. (a whole
 # number)
@@ -246,10 +251,6 @@ apply: 1ms
 
 #     Memory, such as 256Mi or 1G. (a quantity such as 500m or 256Mi)
 #     memory:
-
-# Real database whose rules for locks and time-outs apply: postgresql or innodb (MySQL, MariaDB). If
-# absent, each lock has one queue, and each query one time-out in it. (one of postgresql, innodb)
-# preset:
 
 # Timeout of a wait for a lock, for queries without a lock.timeout. With postgresql it is
 # lock_timeout, none by default, and starts again whenever a row changes hands. With innodb it is

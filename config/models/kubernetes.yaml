@@ -27,8 +27,12 @@ deployments: []
 #   Server that runs in each pod; omit it for an ingress or a model. (a mapping)
 #   server:
 
-#     Number of threads of one server, such as handler threads or uWSGI processes. Each serves one
-#     request at a time, or is an event loop with style: async. (a whole number; required)
+#     Real server whose defaults the omitted keys get, required ones too; explain presets lists
+#     them. (a text)
+#     preset:
+
+#     Number of threads of one server, or of each of its workers. Each serves one request at a time,
+#     or is an event loop with style: async. (a whole number; required)
 #     threads:
 
 #     Queue of the requests that wait for a thread. (a mapping; required)
@@ -82,6 +86,10 @@ deployments: []
 #       meanwhile, except with style: async. (a list, each a mapping)
 #       calls: []
 
+#         Real client whose defaults the omitted keys get, required ones too; explain presets lists
+#         them. (a text)
+#         preset:
+
 #         Name of the call in metrics and in the paths of overlays, unique in its server. The
 #         default is the value of target. (a text)
 #         name:
@@ -104,8 +112,8 @@ deployments: []
 #         timeout: 15s
 
 #         Timeout of the whole call, retries and waits included; timeout of Envoy's routes. If
-#         absent, Envoy's 15s, or the timeout of an attempt if that is longer. (a duration such as
-#         500ms)
+#         absent, Envoy's 15s, or the time that one attempt may take if that is longer. (a duration
+#         such as 500ms)
 #         totalTimeout:
 
 #         Retry policy for failed attempts; they are never repeated if absent. (a mapping)
@@ -118,8 +126,8 @@ deployments: []
 #           Wait before each retry; requests are repeated at once if absent. (a mapping)
 #           backoff:
 
-#             Maximum wait before the first retry; it doubles with each further retry. (a duration
-#             such as 500ms; required)
+#             Wait before the first retry, without jitter; by default it doubles with each further
+#             retry. (a duration such as 500ms; required)
 #             base:
 
 #             Upper limit of every wait. (a duration such as 500ms; required)
@@ -131,6 +139,15 @@ deployments: []
 
 #             Lower limit of every wait, whatever the jitter. (a duration such as 500ms)
 #             min: 0s
+
+#             The wait before retry n: exponential is base x 2^(n-1), linear is base x n, as in
+#             ioredis 5, and quartic is base + (n-1)^4 seconds, as in Sidekiq. (one of exponential,
+#             linear, quartic)
+#             growth: exponential
+
+#             Random addition to the wait before retry n, of up to n times this; Sidekiq has 10s. (a
+#             duration such as 500ms)
+#             spread: 0s
 
 #           Limit of all retries of a client in proportion to its requests; none if absent. (a
 #           mapping)
@@ -163,7 +180,8 @@ deployments: []
 #           maxPendingRequests: 1024
 
 #           Maximum time that a request waits for a connection; only the call's timeout limits it if
-#           absent. (a duration such as 500ms)
+#           absent. If it is longer than that timeout, the timeout starts after the wait, as a
+#           driver's does. (a duration such as 500ms)
 #           pendingTimeout:
 
 #           Name of a pool that several calls of a server share, all with the same settings; the
@@ -204,6 +222,54 @@ deployments: []
 #           Whether a timeout also cancels the query at the database, as a driver's query timeout
 #           does. If not, it only closes the socket, and the query runs on. (true or false)
 #           cancelOnTimeout: false
+
+#           Maximum number of idle connections that the pool keeps open; it closes further ones at
+#           once. Go keeps 2, SQLAlchemy 5, Django 0. No limit if absent. (a whole number)
+#           maxIdle:
+
+#           Whether the process exits when an idle connection is reset, or closed by a database, as
+#           Node.js does if nothing handles the errors of node-postgres' pool. (true or false)
+#           exitOnBrokenConnection: false
+
+#           Makes the pool one connection for all requests, which wait while the client reconnects,
+#           as in ioredis and Lettuce. If absent, a request fails with its connection. (a mapping)
+#           offlineQueue:
+
+#             Wait before each attempt to connect again, whether or not commands wait. (a mapping;
+#             required)
+#             reconnect:
+
+#               Wait before the first retry, without jitter; by default it doubles with each further
+#               retry. (a duration such as 500ms; required)
+#               base:
+
+#               Upper limit of every wait. (a duration such as 500ms; required)
+#               max:
+
+#               Random reduction of each wait: none, by up to half (equal), or by up to all of it
+#               (full), as in Brooker, AWS Architecture Blog, 2015. (one of none, equal, full)
+#               jitter: full
+
+#               Lower limit of every wait, whatever the jitter. (a duration such as 500ms)
+#               min: 0s
+
+#               The wait before retry n: exponential is base x 2^(n-1), linear is base x n, as in
+#               ioredis 5, and quartic is base + (n-1)^4 seconds, as in Sidekiq. (one of
+#               exponential, linear, quartic)
+#               growth: exponential
+
+#               Random addition to the wait before retry n, of up to n times this; Sidekiq has 10s.
+#               (a duration such as 500ms)
+#               spread: 0s
+
+#             Failed reconnects after which all waiting commands fail, and the count starts anew:
+#             maxRetriesPerRequest of ioredis, 20. If absent, commands wait until their timeout. (a
+#             whole number)
+#             maxReconnects:
+
+#             Maximum number of commands that wait; further ones fail at once. They also count
+#             toward the pool's maxConnections, the only limit if this is absent. (a whole number)
+#             capacity:
 
 #         Circuit breaker that blocks attempts while too many fail; none if absent. (a mapping)
 #         circuitBreaker:
@@ -418,6 +484,11 @@ deployments: []
 #         the whole sequence. (a list, each a mapping)
 #         then: []
 
+#         Time after which the client gives up a connection that is not yet made, as to a dead
+#         machine or a full listen queue; retryOn counts it as a connect-failure. Only the timeout
+#         limits it if absent. Linux itself gives up after 131s. (a duration such as 500ms)
+#         connectTimeout:
+
 #       Size of a response's body, which takes time on narrow links. The default is a guess: no
 #       source. (a size such as 512Mi)
 #       responseBody: 2kB
@@ -512,8 +583,9 @@ deployments: []
 #     uses CPU, as in event loops (async). (one of threads, async)
 #     style: threads
 
-#     Maximum number of requests in progress in one server, with style: async. If absent 1024, a
-#     guess far beyond most uses, or the number of threads if larger. (a whole number)
+#     Maximum number of requests in progress in one server, or in each of its workers, with style:
+#     async. If absent 1024, a guess far beyond most uses, or the number of threads if larger. (a
+#     whole number)
 #     maxInFlight:
 
 #     Limit of the requests that a server admits at once; only the queue limits them if absent. (a
@@ -649,6 +721,45 @@ deployments: []
 #       tcp_tw_reuse shortens it to 1s. (a duration such as 500ms)
 #       timeWait: 60s
 
+#     Number of worker processes behind the one queue. Each has its own threads, maxInFlight and
+#     clients of calls, with their pools, connections and breakers. (a whole number)
+#     workers: 1
+
+#     Cores that the threads of one worker can use together: 1 under the global lock of Python and
+#     Ruby. Only the host limits them if absent. (a whole number)
+#     coresPerWorker:
+
+#     Time for which a request may occupy a thread before its worker process is killed and replaced,
+#     as by gunicorn's --timeout for sync workers or uWSGI's harakiri. No limit if absent. (a
+#     duration such as 500ms)
+#     workerTimeout:
+
+#     Keeps a thread with its connection after the answer: until the next request or the close if
+#     the connection is kept, and otherwise until the client has closed too, for up to 2s, as the
+#     sync workers of gunicorn 26 do. (true or false)
+#     idleConnectionHoldsThread: false
+
+#     Does not serve a request whose client has closed the connection before a thread takes it, as
+#     Puma does. (true or false)
+#     skipAbandoned: false
+
+#     Time for which a server refuses connections after its start, and that a killed worker's
+#     replacement needs. Servers that the run begins with have started already. (a duration such as
+#     500ms)
+#     startTime: 0s
+
+#     Slowness of a server after its start; none if absent. Servers that the run begins with are
+#     warm. (a mapping)
+#     warmUp:
+
+#       Time from when the server listens until it has its usual speed. (a duration such as 500ms;
+#       required)
+#       duration:
+
+#       Factor, 1 to 1000, on the cpu and hold time of the first requests; it falls linearly to 1.
+#       (a number; required)
+#       slowdown:
+
 #   Reverse proxy that runs in each pod; omit it for a server or a model. (a mapping)
 #   ingress:
 
@@ -689,16 +800,17 @@ deployments: []
 #       (a duration such as 500ms)
 #       retryAfter:
 
-#   Probe that decides whether a pod receives requests. Without it, a pod receives them once it has
-#   started. (a mapping)
+#   Probe that decides whether a pod receives requests. Without it, a pod receives them as soon as
+#   its containers run and its startupProbe has passed, even if the program does not listen yet. (a
+#   mapping)
 #   readiness:
 
 #     Path that the probe requests; required for the type http. A grpc or exec probe with a path
 #     asks that endpoint. (a text)
 #     path:
 
-#     Minimum wait before the first probe; readiness after a startupProbe skips it. The default is
-#     Kubernetes' (V1Probe). (a duration such as 500ms)
+#     Minimum time from the container's start to the first probe, also after a startupProbe. The
+#     default is Kubernetes' (V1Probe). (a duration such as 500ms)
 #     initialDelay: 0s
 
 #     Interval between probes. The default is Kubernetes' (V1Probe). (a duration such as 500ms)
@@ -732,8 +844,8 @@ deployments: []
 #     asks that endpoint. (a text)
 #     path:
 
-#     Minimum wait before the first probe; readiness after a startupProbe skips it. The default is
-#     Kubernetes' (V1Probe). (a duration such as 500ms)
+#     Minimum time from the container's start to the first probe, also after a startupProbe. The
+#     default is Kubernetes' (V1Probe). (a duration such as 500ms)
 #     initialDelay: 0s
 
 #     Interval between probes. The default is Kubernetes' (V1Probe). (a duration such as 500ms)
@@ -1219,8 +1331,8 @@ deployments: []
 #     asks that endpoint. (a text)
 #     path:
 
-#     Minimum wait before the first probe; readiness after a startupProbe skips it. The default is
-#     Kubernetes' (V1Probe). (a duration such as 500ms)
+#     Minimum time from the container's start to the first probe, also after a startupProbe. The
+#     default is Kubernetes' (V1Probe). (a duration such as 500ms)
 #     initialDelay: 0s
 
 #     Interval between probes. The default is Kubernetes' (V1Probe). (a duration such as 500ms)
@@ -1247,8 +1359,8 @@ deployments: []
 #     uniform, exponential, lognormal, mixture, histogram, hdr-log)
 #     cpu:
 
-#   Time from a pod's deletion or a failed probe to the kill, preStop included. Without it, the
-#   node's podStop applies. (a duration such as 500ms)
+#   Time from a pod's deletion or a failed probe to the kill, preStop included, but at least 2 s
+#   after the SIGTERM. Without it, the node's podStop applies. (a duration such as 500ms)
 #   terminationGracePeriod:
 
 #   Limits on the number of pods that are replaced at once. (a mapping)
@@ -1360,6 +1472,10 @@ deployments: []
 #     omit it for none. (a mapping)
 #     until:
 
+#       Real client whose defaults the omitted keys get, required ones too; explain presets lists
+#       them. (a text)
+#       preset:
+
 #       Name of the call in metrics and in the paths of overlays, unique in its server. The default
 #       is the value of target. (a text)
 #       name:
@@ -1382,7 +1498,8 @@ deployments: []
 #       timeout: 15s
 
 #       Timeout of the whole call, retries and waits included; timeout of Envoy's routes. If absent,
-#       Envoy's 15s, or the timeout of an attempt if that is longer. (a duration such as 500ms)
+#       Envoy's 15s, or the time that one attempt may take if that is longer. (a duration such as
+#       500ms)
 #       totalTimeout:
 
 #       Retry policy for failed attempts; they are never repeated if absent. (a mapping)
@@ -1395,8 +1512,8 @@ deployments: []
 #         Wait before each retry; requests are repeated at once if absent. (a mapping)
 #         backoff:
 
-#           Maximum wait before the first retry; it doubles with each further retry. (a duration
-#           such as 500ms; required)
+#           Wait before the first retry, without jitter; by default it doubles with each further
+#           retry. (a duration such as 500ms; required)
 #           base:
 
 #           Upper limit of every wait. (a duration such as 500ms; required)
@@ -1408,6 +1525,15 @@ deployments: []
 
 #           Lower limit of every wait, whatever the jitter. (a duration such as 500ms)
 #           min: 0s
+
+#           The wait before retry n: exponential is base x 2^(n-1), linear is base x n, as in
+#           ioredis 5, and quartic is base + (n-1)^4 seconds, as in Sidekiq. (one of exponential,
+#           linear, quartic)
+#           growth: exponential
+
+#           Random addition to the wait before retry n, of up to n times this; Sidekiq has 10s. (a
+#           duration such as 500ms)
+#           spread: 0s
 
 #         Limit of all retries of a client in proportion to its requests; none if absent. (a
 #         mapping)
@@ -1440,7 +1566,8 @@ deployments: []
 #         maxPendingRequests: 1024
 
 #         Maximum time that a request waits for a connection; only the call's timeout limits it if
-#         absent. (a duration such as 500ms)
+#         absent. If it is longer than that timeout, the timeout starts after the wait, as a
+#         driver's does. (a duration such as 500ms)
 #         pendingTimeout:
 
 #         Name of a pool that several calls of a server share, all with the same settings; the call
@@ -1481,6 +1608,54 @@ deployments: []
 #         Whether a timeout also cancels the query at the database, as a driver's query timeout
 #         does. If not, it only closes the socket, and the query runs on. (true or false)
 #         cancelOnTimeout: false
+
+#         Maximum number of idle connections that the pool keeps open; it closes further ones at
+#         once. Go keeps 2, SQLAlchemy 5, Django 0. No limit if absent. (a whole number)
+#         maxIdle:
+
+#         Whether the process exits when an idle connection is reset, or closed by a database, as
+#         Node.js does if nothing handles the errors of node-postgres' pool. (true or false)
+#         exitOnBrokenConnection: false
+
+#         Makes the pool one connection for all requests, which wait while the client reconnects, as
+#         in ioredis and Lettuce. If absent, a request fails with its connection. (a mapping)
+#         offlineQueue:
+
+#           Wait before each attempt to connect again, whether or not commands wait. (a mapping;
+#           required)
+#           reconnect:
+
+#             Wait before the first retry, without jitter; by default it doubles with each further
+#             retry. (a duration such as 500ms; required)
+#             base:
+
+#             Upper limit of every wait. (a duration such as 500ms; required)
+#             max:
+
+#             Random reduction of each wait: none, by up to half (equal), or by up to all of it
+#             (full), as in Brooker, AWS Architecture Blog, 2015. (one of none, equal, full)
+#             jitter: full
+
+#             Lower limit of every wait, whatever the jitter. (a duration such as 500ms)
+#             min: 0s
+
+#             The wait before retry n: exponential is base x 2^(n-1), linear is base x n, as in
+#             ioredis 5, and quartic is base + (n-1)^4 seconds, as in Sidekiq. (one of exponential,
+#             linear, quartic)
+#             growth: exponential
+
+#             Random addition to the wait before retry n, of up to n times this; Sidekiq has 10s. (a
+#             duration such as 500ms)
+#             spread: 0s
+
+#           Failed reconnects after which all waiting commands fail, and the count starts anew:
+#           maxRetriesPerRequest of ioredis, 20. If absent, commands wait until their timeout. (a
+#           whole number)
+#           maxReconnects:
+
+#           Maximum number of commands that wait; further ones fail at once. They also count toward
+#           the pool's maxConnections, the only limit if this is absent. (a whole number)
+#           capacity:
 
 #       Circuit breaker that blocks attempts while too many fail; none if absent. (a mapping)
 #       circuitBreaker:
@@ -1693,6 +1868,11 @@ deployments: []
 #       whole sequence. (a list, each a mapping)
 #       then: []
 
+#       Time after which the client gives up a connection that is not yet made, as to a dead machine
+#       or a full listen queue; retryOn counts it as a connect-failure. Only the timeout limits it
+#       if absent. Linux itself gives up after 131s. (a duration such as 500ms)
+#       connectTimeout:
+
 #     Wait after each failure of that call. The default is a guess: the usual sleep in such scripts.
 #     (a duration such as 500ms)
 #     period: 2s
@@ -1868,10 +2048,10 @@ node: {}
 #   (nodeStatusUpdateFrequency). (a duration such as 500ms)
 #   statusInterval: 10s
 
-#   Time from a container's start until its process listens. The default is the median of
-#   Kubernetes' node tests, one pod at a time beside 50 others (test/e2e_node/density_test.go). (a
-#   duration such as 500ms, or a mapping by its distribution: constant, uniform, exponential,
-#   lognormal, mixture, histogram, hdr-log)
+#   Time that the node needs to start a container. The default is the median of Kubernetes' node
+#   tests, one pod at a time beside 50 others (test/e2e_node/density_test.go). (a duration such as
+#   500ms, or a mapping by its distribution: constant, uniform, exponential, lognormal, mixture,
+#   histogram, hdr-log)
 #   podStart: 5s
 
 #   Grace period that a container gets to end before it is killed. The default is Kubernetes'
@@ -1895,8 +2075,8 @@ node: {}
 #   kube-proxy's (iptables sync period). (a duration such as 500ms)
 #   proxyResync: 30s
 
-#   Minimum interval at which kube-proxy rewrites its rules. The default is a guess: no source. (a
-#   duration such as 500ms)
+#   Minimum time between two rewrites of kube-proxy's rules; an idle proxy begins at once. The
+#   default is kube-proxy's (iptables minSyncPeriod). (a duration such as 500ms)
 #   proxySyncMin: 1s
 
 #   Container daemon that all containers of the node share. Without it, each pod starts in podStart,
@@ -1983,6 +2163,11 @@ node: {}
 #     Space that is in use when the host is launched. Only the action disk-free frees it. (a size
 #     such as 512Mi)
 #     used: 0B
+
+#   Time that kube-proxy needs to rewrite its rules, which grows with the cluster
+#   (kubeproxy_sync_proxy_rules_duration_seconds). Until then connections follow the old rules. (a
+#   duration such as 500ms)
+#   proxySyncTime: 0s
 
 # Whether the initial pods are ready on the entry's own nodes when the run begins. Without it, they
 # are scheduled and started in the first seconds. (true or false)

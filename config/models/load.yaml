@@ -72,8 +72,8 @@ timeout: 60s
 #   Wait before each retry; requests are repeated at once if absent. (a mapping)
 #   backoff:
 
-#     Maximum wait before the first retry; it doubles with each further retry. (a duration such as
-#     500ms; required)
+#     Wait before the first retry, without jitter; by default it doubles with each further retry. (a
+#     duration such as 500ms; required)
 #     base:
 
 #     Upper limit of every wait. (a duration such as 500ms; required)
@@ -85,6 +85,14 @@ timeout: 60s
 
 #     Lower limit of every wait, whatever the jitter. (a duration such as 500ms)
 #     min: 0s
+
+#     The wait before retry n: exponential is base x 2^(n-1), linear is base x n, as in ioredis 5,
+#     and quartic is base + (n-1)^4 seconds, as in Sidekiq. (one of exponential, linear, quartic)
+#     growth: exponential
+
+#     Random addition to the wait before retry n, of up to n times this; Sidekiq has 10s. (a
+#     duration such as 500ms)
+#     spread: 0s
 
 #   Limit of all retries of a client in proportion to its requests; none if absent. (a mapping)
 #   budget:

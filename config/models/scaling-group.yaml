@@ -30,10 +30,10 @@ node: {}
 #   (nodeStatusUpdateFrequency). (a duration such as 500ms)
 #   statusInterval: 10s
 
-#   Time from a container's start until its process listens. The default is the median of
-#   Kubernetes' node tests, one pod at a time beside 50 others (test/e2e_node/density_test.go). (a
-#   duration such as 500ms, or a mapping by its distribution: constant, uniform, exponential,
-#   lognormal, mixture, histogram, hdr-log)
+#   Time that the node needs to start a container. The default is the median of Kubernetes' node
+#   tests, one pod at a time beside 50 others (test/e2e_node/density_test.go). (a duration such as
+#   500ms, or a mapping by its distribution: constant, uniform, exponential, lognormal, mixture,
+#   histogram, hdr-log)
 #   podStart: 5s
 
 #   Grace period that a container gets to end before it is killed. The default is Kubernetes'
@@ -57,8 +57,8 @@ node: {}
 #   kube-proxy's (iptables sync period). (a duration such as 500ms)
 #   proxyResync: 30s
 
-#   Minimum interval at which kube-proxy rewrites its rules. The default is a guess: no source. (a
-#   duration such as 500ms)
+#   Minimum time between two rewrites of kube-proxy's rules; an idle proxy begins at once. The
+#   default is kube-proxy's (iptables minSyncPeriod). (a duration such as 500ms)
 #   proxySyncMin: 1s
 
 #   Container daemon that all containers of the node share. Without it, each pod starts in podStart,
@@ -145,6 +145,11 @@ node: {}
 #     Space that is in use when the host is launched. Only the action disk-free frees it. (a size
 #     such as 512Mi)
 #     used: 0B
+
+#   Time that kube-proxy needs to rewrite its rules, which grows with the cluster
+#   (kubeproxy_sync_proxy_rules_duration_seconds). Until then connections follow the old rules. (a
+#   duration such as 500ms)
+#   proxySyncTime: 0s
 
 # Load balancers that register every instance in all their target groups (AWS: Attach an Elastic
 # Load Balancing load balancer to your Auto Scaling group). (a list, each a text)

@@ -3,8 +3,12 @@
 # Defaults of the settings that a scenario omits. Keys in comments have no default. Mechanisms and
 # sources: docs/models/service.md.
 
-# Number of threads of one server, such as handler threads or uWSGI processes. Each serves one
-# request at a time, or is an event loop with style: async. (a whole number; required)
+# Real server whose defaults the omitted keys get, required ones too; explain presets lists them. (a
+# text)
+# preset:
+
+# Number of threads of one server, or of each of its workers. Each serves one request at a time, or
+# is an event loop with style: async. (a whole number; required)
 # threads:
 
 # Queue of the requests that wait for a thread. (a mapping; required)
@@ -57,6 +61,10 @@ endpoints: []
 #   except with style: async. (a list, each a mapping)
 #   calls: []
 
+#     Real client whose defaults the omitted keys get, required ones too; explain presets lists
+#     them. (a text)
+#     preset:
+
 #     Name of the call in metrics and in the paths of overlays, unique in its server. The default is
 #     the value of target. (a text)
 #     name:
@@ -79,7 +87,8 @@ endpoints: []
 #     timeout: 15s
 
 #     Timeout of the whole call, retries and waits included; timeout of Envoy's routes. If absent,
-#     Envoy's 15s, or the timeout of an attempt if that is longer. (a duration such as 500ms)
+#     Envoy's 15s, or the time that one attempt may take if that is longer. (a duration such as
+#     500ms)
 #     totalTimeout:
 
 #     Retry policy for failed attempts; they are never repeated if absent. (a mapping)
@@ -92,8 +101,8 @@ endpoints: []
 #       Wait before each retry; requests are repeated at once if absent. (a mapping)
 #       backoff:
 
-#         Maximum wait before the first retry; it doubles with each further retry. (a duration such
-#         as 500ms; required)
+#         Wait before the first retry, without jitter; by default it doubles with each further
+#         retry. (a duration such as 500ms; required)
 #         base:
 
 #         Upper limit of every wait. (a duration such as 500ms; required)
@@ -105,6 +114,15 @@ endpoints: []
 
 #         Lower limit of every wait, whatever the jitter. (a duration such as 500ms)
 #         min: 0s
+
+#         The wait before retry n: exponential is base x 2^(n-1), linear is base x n, as in ioredis
+#         5, and quartic is base + (n-1)^4 seconds, as in Sidekiq. (one of exponential, linear,
+#         quartic)
+#         growth: exponential
+
+#         Random addition to the wait before retry n, of up to n times this; Sidekiq has 10s. (a
+#         duration such as 500ms)
+#         spread: 0s
 
 #       Limit of all retries of a client in proportion to its requests; none if absent. (a mapping)
 #       budget:
@@ -135,7 +153,8 @@ endpoints: []
 #       maxPendingRequests: 1024
 
 #       Maximum time that a request waits for a connection; only the call's timeout limits it if
-#       absent. (a duration such as 500ms)
+#       absent. If it is longer than that timeout, the timeout starts after the wait, as a driver's
+#       does. (a duration such as 500ms)
 #       pendingTimeout:
 
 #       Name of a pool that several calls of a server share, all with the same settings; the call
@@ -175,6 +194,54 @@ endpoints: []
 #       Whether a timeout also cancels the query at the database, as a driver's query timeout does.
 #       If not, it only closes the socket, and the query runs on. (true or false)
 #       cancelOnTimeout: false
+
+#       Maximum number of idle connections that the pool keeps open; it closes further ones at once.
+#       Go keeps 2, SQLAlchemy 5, Django 0. No limit if absent. (a whole number)
+#       maxIdle:
+
+#       Whether the process exits when an idle connection is reset, or closed by a database, as
+#       Node.js does if nothing handles the errors of node-postgres' pool. (true or false)
+#       exitOnBrokenConnection: false
+
+#       Makes the pool one connection for all requests, which wait while the client reconnects, as
+#       in ioredis and Lettuce. If absent, a request fails with its connection. (a mapping)
+#       offlineQueue:
+
+#         Wait before each attempt to connect again, whether or not commands wait. (a mapping;
+#         required)
+#         reconnect:
+
+#           Wait before the first retry, without jitter; by default it doubles with each further
+#           retry. (a duration such as 500ms; required)
+#           base:
+
+#           Upper limit of every wait. (a duration such as 500ms; required)
+#           max:
+
+#           Random reduction of each wait: none, by up to half (equal), or by up to all of it
+#           (full), as in Brooker, AWS Architecture Blog, 2015. (one of none, equal, full)
+#           jitter: full
+
+#           Lower limit of every wait, whatever the jitter. (a duration such as 500ms)
+#           min: 0s
+
+#           The wait before retry n: exponential is base x 2^(n-1), linear is base x n, as in
+#           ioredis 5, and quartic is base + (n-1)^4 seconds, as in Sidekiq. (one of exponential,
+#           linear, quartic)
+#           growth: exponential
+
+#           Random addition to the wait before retry n, of up to n times this; Sidekiq has 10s. (a
+#           duration such as 500ms)
+#           spread: 0s
+
+#         Failed reconnects after which all waiting commands fail, and the count starts anew:
+#         maxRetriesPerRequest of ioredis, 20. If absent, commands wait until their timeout. (a
+#         whole number)
+#         maxReconnects:
+
+#         Maximum number of commands that wait; further ones fail at once. They also count toward
+#         the pool's maxConnections, the only limit if this is absent. (a whole number)
+#         capacity:
 
 #     Circuit breaker that blocks attempts while too many fail; none if absent. (a mapping)
 #     circuitBreaker:
@@ -385,6 +452,11 @@ endpoints: []
 #     whole sequence. (a list, each a mapping)
 #     then: []
 
+#     Time after which the client gives up a connection that is not yet made, as to a dead machine
+#     or a full listen queue; retryOn counts it as a connect-failure. Only the timeout limits it if
+#     absent. Linux itself gives up after 131s. (a duration such as 500ms)
+#     connectTimeout:
+
 #   Size of a response's body, which takes time on narrow links. The default is a guess: no source.
 #   (a size such as 512Mi)
 #   responseBody: 2kB
@@ -479,8 +551,9 @@ deadlines: false
 # CPU, as in event loops (async). (one of threads, async)
 style: threads
 
-# Maximum number of requests in progress in one server, with style: async. If absent 1024, a guess
-# far beyond most uses, or the number of threads if larger. (a whole number)
+# Maximum number of requests in progress in one server, or in each of its workers, with style:
+# async. If absent 1024, a guess far beyond most uses, or the number of threads if larger. (a whole
+# number)
 # maxInFlight:
 
 # Limit of the requests that a server admits at once; only the queue limits them if absent. (a
@@ -615,6 +688,45 @@ jobs: []
 #   Time for which a closed connection keeps its port. The default is Linux's TCP_TIMEWAIT_LEN;
 #   tcp_tw_reuse shortens it to 1s. (a duration such as 500ms)
 #   timeWait: 60s
+
+# Number of worker processes behind the one queue. Each has its own threads, maxInFlight and clients
+# of calls, with their pools, connections and breakers. (a whole number)
+workers: 1
+
+# Cores that the threads of one worker can use together: 1 under the global lock of Python and Ruby.
+# Only the host limits them if absent. (a whole number)
+# coresPerWorker:
+
+# Time for which a request may occupy a thread before its worker process is killed and replaced, as
+# by gunicorn's --timeout for sync workers or uWSGI's harakiri. No limit if absent. (a duration such
+# as 500ms)
+# workerTimeout:
+
+# Keeps a thread with its connection after the answer: until the next request or the close if the
+# connection is kept, and otherwise until the client has closed too, for up to 2s, as the sync
+# workers of gunicorn 26 do. (true or false)
+idleConnectionHoldsThread: false
+
+# Does not serve a request whose client has closed the connection before a thread takes it, as Puma
+# does. (true or false)
+skipAbandoned: false
+
+# Time for which a server refuses connections after its start, and that a killed worker's
+# replacement needs. Servers that the run begins with have started already. (a duration such as
+# 500ms)
+startTime: 0s
+
+# Slowness of a server after its start; none if absent. Servers that the run begins with are warm.
+# (a mapping)
+# warmUp:
+
+#   Time from when the server listens until it has its usual speed. (a duration such as 500ms;
+#   required)
+#   duration:
+
+#   Factor, 1 to 1000, on the cpu and hold time of the first requests; it falls linearly to 1. (a
+#   number; required)
+#   slowdown:
 
 # Number of CPU cores of each host. The default is a guess: a small instance. (a whole number)
 cores: 4

@@ -71,6 +71,7 @@ public final class StackGuide {
                         place.annotations(),
                         place.parameters()))
             .flatMap(List::stream)
+            .distinct()
             .collect(joining(", "));
     if (!places.isEmpty()) {
       sentences.add("Import reads " + places + ".");
