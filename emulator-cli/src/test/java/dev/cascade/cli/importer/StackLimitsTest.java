@@ -2,6 +2,11 @@ package dev.cascade.cli.importer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.cascade.scenario.patch.ScenarioPatch;
+import dev.cascade.cli.importer.draft.Clues.Clue;
+import dev.cascade.cli.importer.draft.Origin;
+import dev.cascade.cli.importer.draft.Service;
+import org.junit.jupiter.api.Tag;
 import dev.cascade.cli.importer.draft.Draft;
 import dev.cascade.cli.importer.stack.StackTable;
 import dev.cascade.cli.process.Models;
@@ -326,6 +331,7 @@ class StackLimitsTest {
     assertThat(imported(compose(keys)).notes()).contains(note);
   }
 
+  @Tag("incident")
   @Test
   void generatedValuesNeverMakeAnInvalidScenario() {
     List<String> pieces =
@@ -394,6 +400,44 @@ class StackLimitsTest {
         .anyMatch(one -> one.matches("app slots [12][0-9] guess"));
     assertThat(imported(compose("command: gunicorn -w 6"), traces).settings())
         .contains("app slots 6 read");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          gunicorn             | workers 8
+          gunicorn --threads 4 | threads 4, workers 2
+          gunicorn -w 3        | workers 3
+          puma -w 2            | workers 2, threads 4
+          node                 | maxInFlight 8
+          go run               | maxInFlight 8, threads 8
+          """)
+  void eightFittedSlotsGoToTheKeyThatScalesTheStackUnlessItIsStated(String command, String expected) {
+    Draft draft = new Draft();
+    Service app = draft.service("app");
+    app.clues.commands.add(new Clue("", command, "compose.yaml", 1));
+    app.config.put("threads", 8, Origin.measured("waiting"));
+
+    StackLimits.settle(draft, table, ValuesFile.NONE, new Overlaps(List.of(), name -> name), 1);
+
+    app.config.remove("preset");
+    assertThat(app.config.all().entrySet().stream().map(one -> one.getKey() + " " + one.getValue().value()))
+        .containsExactly(expected.split(", "));
+  }
+
+  @Test
+  void onlyAWrittenKeyWithoutEffectAndALimitedPoolGetAWarning() {
+    String text = COMPOSE.formatted("command: go run, environment: {DB_POOL_SIZE: 0}");
+    Result result = imported(write("compose.yaml", text));
+    String calls = "topology.app.endpoints.request.calls.";
+
+    assertThat(result.file().warnings()).isEmpty();
+    assertThat(result.file().patched(ScenarioPatch.EMPTY.set(calls + "api.connectionPool.idleTimeout", "9s")).warnings())
+        .anyMatch(warning -> warning.message().contains("has no effect"));
+    assertThat(imported(write("compose.yaml", text.replace("SIZE: 0", "SIZE: 98"))).file().warnings())
+        .anyMatch(warning -> warning.message().contains("may run out"));
   }
 
   @Test
