@@ -2,12 +2,10 @@ package dev.cascade.cli.importer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.cascade.scenario.patch.ScenarioPatch;
 import dev.cascade.cli.importer.draft.Clues.Clue;
+import dev.cascade.cli.importer.draft.Draft;
 import dev.cascade.cli.importer.draft.Origin;
 import dev.cascade.cli.importer.draft.Service;
-import org.junit.jupiter.api.Tag;
-import dev.cascade.cli.importer.draft.Draft;
 import dev.cascade.cli.importer.stack.StackTable;
 import dev.cascade.cli.process.Models;
 import dev.cascade.scenario.GuessedValue;
@@ -18,6 +16,7 @@ import dev.cascade.scenario.ScenarioSource;
 import dev.cascade.scenario.config.Problems;
 import dev.cascade.scenario.patch.PatchFormat;
 import dev.cascade.scenario.patch.ScenarioDocument;
+import dev.cascade.scenario.patch.ScenarioPatch;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -28,6 +27,7 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -414,7 +414,8 @@ class StackLimitsTest {
           node                 | maxInFlight 8
           go run               | maxInFlight 8, threads 8
           """)
-  void eightFittedSlotsGoToTheKeyThatScalesTheStackUnlessItIsStated(String command, String expected) {
+  void eightFittedSlotsGoToTheKeyThatScalesTheStackUnlessItIsStated(
+      String command, String expected) {
     Draft draft = new Draft();
     Service app = draft.service("app");
     app.clues.commands.add(new Clue("", command, "compose.yaml", 1));
@@ -423,7 +424,9 @@ class StackLimitsTest {
     StackLimits.settle(draft, table, ValuesFile.NONE, new Overlaps(List.of(), name -> name), 1);
 
     app.config.remove("preset");
-    assertThat(app.config.all().entrySet().stream().map(one -> one.getKey() + " " + one.getValue().value()))
+    assertThat(
+            app.config.all().entrySet().stream()
+                .map(one -> one.getKey() + " " + one.getValue().value()))
         .containsExactly(expected.split(", "));
   }
 
@@ -434,9 +437,14 @@ class StackLimitsTest {
     String calls = "topology.app.endpoints.request.calls.";
 
     assertThat(result.file().warnings()).isEmpty();
-    assertThat(result.file().patched(ScenarioPatch.EMPTY.set(calls + "api.connectionPool.idleTimeout", "9s")).warnings())
+    assertThat(
+            result
+                .file()
+                .patched(ScenarioPatch.EMPTY.set(calls + "api.connectionPool.idleTimeout", "9s"))
+                .warnings())
         .anyMatch(warning -> warning.message().contains("has no effect"));
-    assertThat(imported(write("compose.yaml", text.replace("SIZE: 0", "SIZE: 98"))).file().warnings())
+    assertThat(
+            imported(write("compose.yaml", text.replace("SIZE: 0", "SIZE: 98"))).file().warnings())
         .anyMatch(warning -> warning.message().contains("may run out"));
   }
 
