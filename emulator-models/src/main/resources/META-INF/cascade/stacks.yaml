@@ -295,14 +295,20 @@
     runtimes: [dotnet, .NET]
 
 - name: grpc
-  like: go
+  role: server
   speaks: grpc
   title: gRPC server of Go or Java
   version: "1.85"
   source: grpc/grpc-go, server.go; grpc/grpc-java, NettyServerBuilder.java
-  settings: {deadlines: true}
+  settings:
+    style: async
+    threads: 64 # so that only the cores limit its CPU
+    maxInFlight: 100000
+    queue: {capacity: 4096}
+    keepAliveTimeout: 3650d
+    deadlines: true
   alternatives: {maxInFlight: [100]} # Python's server has a thread pool
-  clients: {http: go-http, sql: database-sql, redis: go-redis}
+  clients: {grpc: grpc-client} # its other clients depend on the language
   recognise:
     scopes: ["io.opentelemetry.grpc-*", "*/otelgrpc"]
     probes: [/grpc.health.v1.Health/Check]

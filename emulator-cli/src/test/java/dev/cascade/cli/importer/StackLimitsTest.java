@@ -434,15 +434,12 @@ class StackLimitsTest {
   void onlyAWrittenKeyWithoutEffectAndALimitedPoolGetAWarning() {
     String text = COMPOSE.formatted("command: go run, environment: {DB_POOL_SIZE: 0}");
     Result result = imported(write("compose.yaml", text));
-    String calls = "topology.app.endpoints.request.calls.";
+    String call = "topology.app.endpoints.request.calls.api.";
+    ScenarioPatch pool = ScenarioPatch.EMPTY.set(call + "preset", "hikaricp");
 
-    assertThat(result.file().warnings()).isEmpty();
-    assertThat(
-            result
-                .file()
-                .patched(ScenarioPatch.EMPTY.set(calls + "api.connectionPool.idleTimeout", "9s"))
-                .warnings())
-        .anyMatch(warning -> warning.message().contains("has no effect"));
+    assertThat(result.file().patched(pool).warnings()).isEmpty();
+    assertThat(result.file().patched(pool.set(call + "connectionPool.minIdle", 2)).warnings())
+        .anyMatch(warning -> warning.message().contains("minIdle has no effect"));
     assertThat(
             imported(write("compose.yaml", text.replace("SIZE: 0", "SIZE: 98"))).file().warnings())
         .anyMatch(warning -> warning.message().contains("may run out"));
