@@ -324,6 +324,7 @@
   settings:
     timeout: none
     connectionPool: {name: {sameAs: target}, maxConnections: 100000, idleTimeout: 30s}
+    retries: {max: 1, retryOn: {value: [connect-failure, disconnect], unless: retries.max}}
   alternatives: {timeout: [2s]}
   recognise:
     scopes: [io.opentelemetry.java-http-client]
@@ -347,7 +348,7 @@
   settings:
     timeout: 3m
     connectionPool: {maxConnections: 5, maxPendingRequests: 100000, idleTimeout: 3m}
-    retries: {max: 1, retryOn: [disconnect]}
+    retries: {max: 1, retryOn: {value: [disconnect], unless: retries.max}}
   alternatives: {timeout: [2s], connectionPool.maxConnections: [200]}
   recognise:
     scopes: ["io.opentelemetry.apache-httpclient-*"]
@@ -385,7 +386,7 @@
   settings:
     connectTimeout: {value: 30s, atMost: timeout}
     connectionPool: {maxConnections: 500, maxPendingRequests: 1000, pendingTimeout: 45s, idleTimeout: 3650d}
-    retries: {max: 1, retryOn: [disconnect]}
+    retries: {max: 1, retryOn: {value: [disconnect], unless: retries.max}}
   alternatives: {timeout: [2s], connectionPool.maxConnections: [16]}
   recognise:
     scopes: ["io.opentelemetry.reactor-netty-*", "io.opentelemetry.netty-4*"]
@@ -458,7 +459,7 @@
   settings:
     timeout: 60s
     totalTimeout: 120s
-    retries: {max: 1, retryOn: [timeout, disconnect]} # max_retries, for idempotent requests
+    retries: {max: 1, retryOn: {value: [timeout, disconnect], unless: retries.max}} # max_retries, for idempotent requests
   alternatives: {timeout: [2s]}
   recognise:
     scopes: ["OpenTelemetry::Instrumentation::Net::HTTP", "OpenTelemetry::Instrumentation::Faraday"]
@@ -485,6 +486,7 @@
       maxConnections: 100000
       maxIdle: {value: 2, atMost: connectionPool.maxConnections}
       idleTimeout: 90s
+    retries: {max: 1, retryOn: {value: [disconnect], unless: retries.max}} # on a connection that the server had closed
   alternatives: {timeout: [2s]}
   recognise:
     scopes: ["*/otelhttp"]
@@ -607,7 +609,6 @@
       maxIdle: {value: 5, atMost: connectionPool.maxConnections}
       maxPendingRequests: 100000
       pendingTimeout: 30s
-      idleTimeout: 3650d
   alternatives: {timeout: [2s], connectionPool.maxConnections: [50]}
   recognise:
     scopes: [opentelemetry.instrumentation.sqlalchemy]
@@ -671,7 +672,6 @@
       maxPendingRequests: 100000
       pendingTimeout: 3650d
       maxIdle: {value: 2, atMost: connectionPool.maxConnections}
-      idleTimeout: 3650d
   alternatives: {timeout: [2s], connectionPool.maxConnections: [10]}
   recognise:
     scopes: ["*/otelsql"]
@@ -766,7 +766,7 @@
   settings:
     timeout: 3s
     connectionPool: {name: {sameAs: target}, maxConnections: 40, maxPendingRequests: 100000}
-    retries: {max: 3, backoff: {base: 8ms, max: 512ms}, retryOn: [reset]}
+    retries: {max: 3, backoff: {base: 8ms, max: 512ms}, retryOn: {value: [reset], unless: retries.max}}
   guesses: {connectionPool.maxConnections: 10 for each of 4 cores}
   alternatives: {timeout: [200ms]}
   recognise:
@@ -794,7 +794,7 @@
   title: redis-rb
   version: "5"
   source: redis-rb/redis-client, lib/redis_client/config.rb; redis/redis-rb, lib/redis.rb
-  settings: {timeout: 1s, retries: {max: 1, retryOn: [reset]}}
+  settings: {timeout: 1s, retries: {max: 1, retryOn: {value: [reset], unless: retries.max}}}
   alternatives: {timeout: [5s]}
   recognise:
     scopes: ["OpenTelemetry::Instrumentation::Redis"]

@@ -33,7 +33,7 @@ public record Preset(Stack stack, Mapping values) {
     RecordShape shape = RecordShape.of(type);
     Presets.Role role = shape.role();
     String name = written.text(KEY);
-    if (role == null || name == null || shape.ownPresets().contains(name)) {
+    if (role == null || name == null || (shape.ownPresets().contains(name) && !stacks.isUsers(name))) {
       return Optional.empty();
     }
     Stack named = stacks.find(name).orElse(null);
@@ -51,7 +51,7 @@ public record Preset(Stack stack, Mapping values) {
       return Optional.empty();
     }
     Stack stack = switched(named, written, stacks);
-    Mapping values = derived(stack.values(), written.over(stack.values()));
+    Mapping values = derived(stack.values(), written, written.over(stack.values()));
     return Optional.of(new Preset(stack, Relocation.to(values, written, KEY)));
   }
 
@@ -72,14 +72,14 @@ public record Preset(Stack stack, Mapping values) {
         .orElse(stack);
   }
 
-  private static Mapping derived(Mapping values, Mapping whole) {
+  private static Mapping derived(Mapping values, Mapping written, Mapping whole) {
     Map<String, Mapping.Entry> entries = new LinkedHashMap<>();
     values
         .entries()
         .forEach(
             (key, entry) -> {
               Tree value =
-                  entry.value() instanceof Mapping inner ? worked(inner, whole) : entry.value();
+                  entry.value() instanceof Mapping inner ? worked(inner, written, whole) : entry.value();
               if (value != null) {
                 entries.put(key, new Mapping.Entry(entry.key(), value));
               }
@@ -88,14 +88,18 @@ public record Preset(Stack stack, Mapping values) {
   }
 
   /** A value that depends on another key, or a mapping with such values; null to leave it out. */
-  private static @Nullable Tree worked(Mapping value, Mapping whole) {
+  private static @Nullable Tree worked(Mapping value, Mapping written, Mapping whole) {
+    String unless = value.text("unless");
+    if (unless != null) {
+      return written.at(unless) == null ? value.get("value") : null;
+    }
     String sameAs = value.text("sameAs");
     if (sameAs != null) {
       return whole.at(sameAs);
     }
     String atMost = value.text("atMost");
     if (atMost == null) {
-      return derived(value, whole);
+      return derived(value, written, whole);
     }
     Tree limit = whole.at(atMost);
     return amount(limit) < amount(value.get("value")) ? limit : value.get("value");

@@ -24,7 +24,7 @@ public record Stack(
     @JsonPropertyDescription("Repository and files, or page, where the defaults stand.")
         String source,
     @JsonPropertyDescription(
-            "Settings of the server, call, worker or balancer. A value may be {sameAs: KEY}, or {value: 30s, atMost: KEY}.")
+            "Settings of the server, call, worker or balancer. A value may be {sameAs: KEY}, {value: 30s, atMost: KEY}, or {value: 30s, unless: KEY}, which a file that writes that key does not get.")
         Tree settings,
     @JsonPropertyDescription("Basis of each setting that the source does not state, by its key.")
         Map<String, String> guesses,

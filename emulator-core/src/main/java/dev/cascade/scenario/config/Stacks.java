@@ -2,6 +2,7 @@ package dev.cascade.scenario.config;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.util.Objects;
 import dev.cascade.node.Presets;
 import dev.cascade.node.Suggestion;
 import dev.cascade.scenario.config.Tree.Mapping;
@@ -109,6 +110,11 @@ public final class Stacks {
   /** The stacks of a role, in the order of the table. */
   public List<Stack> of(Presets.Role role) {
     return all().stream().filter(stack -> stack.role() == role).toList();
+  }
+
+  /** Whether a user has added or replaced the stack of this name. */
+  boolean isUsers(String name) {
+    return own != null && !Objects.equals(own.get(name), Bundled.ROWS.get(name));
   }
 
   /** Finds a stack by its name. */

@@ -2,6 +2,7 @@ package dev.cascade.scenario.guide;
 
 import static java.util.stream.Collectors.joining;
 
+import java.util.Objects;
 import dev.cascade.node.Presets;
 import dev.cascade.scenario.config.RecordShape;
 import dev.cascade.scenario.config.Stack;
@@ -110,8 +111,8 @@ public final class StackGuide {
       values.put(path, YamlWriter.line(tree));
     } else if (mapping.text("sameAs") != null) {
       values.put(path, "as " + mapping.text("sameAs"));
-    } else if (mapping.text("atMost") != null) {
-      values.put(path, String.valueOf(mapping.text("value")));
+    } else if (mapping.get("value") != null) {
+      values.put(path, YamlWriter.line(Objects.requireNonNull(mapping.get("value"))));
     } else {
       mapping
           .entries()

@@ -16,6 +16,9 @@ import java.util.stream.Stream;
 
 /** The usual changes at the places to which a mechanism points. */
 final class Changes {
+  /** The number by which the table of stacks says that nothing limits requests. */
+  private static final int NO_LIMIT = 100_000;
+
   /** A short time-out is this many times a call's usual 99th percentile, and no less than 50 ms. */
   private static final double TIMEOUT_FACTOR = 3;
 
@@ -163,7 +166,8 @@ final class Changes {
     List<Setting> endpoints =
         leaving.stream().map(CallSite::endpoint).filter(Objects::nonNull).distinct().toList();
     boolean isAsync = meeting.config().get("style").text().equals("async");
-    int threads = (int) meeting.config().get(isAsync ? "maxInFlight" : "threads").number(0);
+    int given = (int) meeting.config().get(isAsync ? "maxInFlight" : "threads").number(0);
+    int threads = given < NO_LIMIT ? given : ample(leaving);
     List<CallSite> pooled =
         outline.calls.stream()
             .filter(
@@ -198,10 +202,29 @@ final class Changes {
         add("connection pools %d times as large in %s".formatted(STEP, meeting.label()));
     pooled.stream()
         .map(site -> site.call().get("connectionPool").get("maxConnections"))
+        .filter(size -> size.number(1) < NO_LIMIT)
         .forEach(size -> larger.set(size, (int) (STEP * size.number(1))));
     caches();
     queue(meeting);
     capacity(meeting);
+  }
+
+  /** A number of open requests far above that of some calls without a fault, by Little's law. */
+  private int ample(List<CallSite> sites) {
+    double open =
+        sites.stream()
+            .mapToDouble(
+                site ->
+                    outline.perSecond(site)
+                        * usual.callSeconds().getOrDefault(CallSite.label(site.caller()) + " " + site.callName(), 0.0))
+            .sum();
+    return (int) Math.min(NO_LIMIT, STEP * STEP * Math.max(1, Math.ceil(open)));
+  }
+
+  /** Whether a call shares a pool that limits it. */
+  private static boolean sharesALimit(CallSite site) {
+    Setting pool = site.call().get("connectionPool");
+    return pool.get("name").isGiven() && pool.get("maxConnections").number(0) < NO_LIMIT;
   }
 
   private void timeouts(Change change, List<CallSite> sites) {
@@ -238,7 +261,7 @@ final class Changes {
     List<CallSite> own =
         sites.stream()
             .filter(
-                site -> site.isCall() && !site.call().get("connectionPool").get("name").isGiven())
+                site -> site.isCall() && !sharesALimit(site))
             .toList();
     Change change =
         add("at most %d open calls, and none waiting, for %s".formatted(size, callers(own)));

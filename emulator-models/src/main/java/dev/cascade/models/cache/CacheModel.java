@@ -111,6 +111,7 @@ public final class CacheModel implements Workload<CacheConfig> {
     Origin origin = config.origin();
     if (origin != null) {
       new AskedPath(origin.call().target(), origin.call().path()).warn(entry, others);
+      origin.call().checkReuse(entry, origin.call().target(), others);
     }
   }
 

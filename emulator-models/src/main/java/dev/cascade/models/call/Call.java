@@ -169,8 +169,16 @@ public record Call(
   /** Checks a call for which each replica has this many processes, each with its own pool. */
   public void check(String entry, int processes, Surroundings others) {
     new AskedPath(target, path).check(entry, others);
+    checkReuse(entry, target, others);
     if (connectionPool != null) {
       connectionPool.check(entry, this, processes, others);
+    }
+  }
+
+  /** Warns if the target, by its full name, closes the connections that the call would keep. */
+  public void checkReuse(String entry, String called, Surroundings others) {
+    if (connectionPool != null) {
+      connectionPool.reuse().check(entry, called, others);
     }
   }
 

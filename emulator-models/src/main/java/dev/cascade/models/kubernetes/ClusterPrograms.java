@@ -78,6 +78,8 @@ record ClusterPrograms(ClusterConfig config) {
               "connectionPool",
               "The deployment (%s) runs the model (%s), which keeps no connections of an init container. Maybe leave the connectionPool out?"
                   .formatted(called.name(), called.model()));
+        } else {
+          call.checkReuse(cluster, target, others);
         }
       }
     }

@@ -238,11 +238,11 @@ final class QueueServer extends AbstractBehavior<WireMessage> {
       case STARTED -> started(settle);
       case DONE -> done(settle.id(), settle.receipt());
       case FAILED -> {
-        if (running.remove(settle.id()) != null
-            || messages.fail(settle.id(), settle.receipt(), now)) {
+        if (messages.fail(settle.id(), settle.receipt(), now)) {
           meter.dropped.increment();
         }
       }
+      case DROPPED -> dropped(settle.id(), settle.receipt());
       case EXTEND -> messages.extend(settle.id(), settle.receipt(), now);
     }
     env.reply(settle.replyTo(), new Wire.Settled());
@@ -262,6 +262,15 @@ final class QueueServer extends AbstractBehavior<WireMessage> {
     running.put(settle.id(), new Runner(worker, session));
     if (known == null) {
       listen(worker, session); // the news of its death may have come first
+    }
+  }
+
+  private void dropped(QueuedMessage.Id id, int receipt) {
+    if (running.remove(id) != null) {
+      meter.dropped.increment();
+    } else if (messages.delete(id, receipt)) {
+      meter.deleted.increment();
+      meter.dropped.increment();
     }
   }
 

@@ -70,6 +70,8 @@ final class Wire {
     DONE,
     /** It has failed: basic.nack with requeue, or Celery's reject without. SQS ignores it. */
     FAILED,
+    /** It has failed after an early acknowledgement, which this report may overtake. */
+    DROPPED,
     /** It takes longer: ChangeMessageVisibility. */
     EXTEND
   }

@@ -113,7 +113,7 @@ public record ServerConfig(
               + ".");
     }
     long places = (long) extras.workers() * places(threads, style, maxInFlight);
-    if (extras.workers() > 1 && places > MAX_PLACES) {
+    if (places > MAX_PLACES) {
       throw new IllegalArgumentException(
           "The workers (%d) times their threads (%d) must not exceed %d."
               .formatted(extras.workers(), threads, MAX_PLACES));

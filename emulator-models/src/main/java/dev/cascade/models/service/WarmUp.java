@@ -1,5 +1,6 @@
 package dev.cascade.models.service;
 
+import dev.cascade.node.Slowdown;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.node.Cost;
 import dev.cascade.node.Durations;
@@ -31,10 +32,6 @@ record WarmUp(
     if (coldShare <= 0) {
       return usual;
     }
-    double factor = 1 + (slowdown - 1) * coldShare;
-    return new Cost(
-        Math.round(usual.workNanos() * factor),
-        Math.round(usual.holdNanos() * factor),
-        usual.diskNanos());
+    return new Slowdown(1 + (slowdown - 1) * coldShare, 0).stretch(usual);
   }
 }

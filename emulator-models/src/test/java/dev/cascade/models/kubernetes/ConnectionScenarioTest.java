@@ -233,9 +233,12 @@ class ConnectionScenarioTest {
   }
 
   @Test
-  void callWithAnIdleTimeoutConnectsAnewToAServerThatKeepsNoConnection() {
+  void warnsOfAnIdleTimeoutThatTheServerDefeats() {
     try (Emulation run = start("{target: api, connectionPool: {idleTimeout: 1h}}", "", "")) {
-      assertThat(run.file().warnings()).isEmpty();
+      assertThat(run.file().warnings())
+          .singleElement()
+          .asString()
+          .contains("The idleTimeout has no effect", "keepAliveTimeout");
       assertThat(value(run.advanceTo(ofSeconds(5)), OPENED)).isBetween(99.0, 101.0);
     }
   }

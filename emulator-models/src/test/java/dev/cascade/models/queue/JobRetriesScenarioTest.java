@@ -60,6 +60,20 @@ class JobRetriesScenarioTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({"sqs", "rabbitmq"})
+  void countsEachDroppedJobAlsoIfItsReportOvertakesTheAcknowledgement(String protocol) {
+    try (Emulation run =
+        start(
+            SPEC,
+            WORKERS + "acknowledge=early",
+            "topology.jobs.protocol=" + protocol,
+            "links=[{from: workers, to: jobs, latency: 50ms, jitter: 40ms}]")) {
+      assertThat(run.advanceTo(ofSeconds(20)).counter(FAILED)).isEqualTo(12);
+      assertThat(run.counter("queue_messages_dropped_total")).isEqualTo(12);
+    }
+  }
+
   /** The jobs fail at 1 s, and again after 15, 16 and 31 s. */
   @ParameterizedTest
   @CsvSource({"early, sqs", "early, rabbitmq", "early, celery-redis", "late, celery-redis"})

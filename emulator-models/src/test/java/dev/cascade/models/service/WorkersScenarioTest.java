@@ -307,6 +307,7 @@ class WorkersScenarioTest {
       delimiter = '|',
       value = {
         "threads: 1, workers: 0 | The workers (0) must range from 1 to 1000",
+        "threads: 2147483647 | The workers (1) times their threads (2147483647)",
         "threads: 2000000, workers: 100 | The workers (100) times their threads (2000000)",
         "threads: 1, workerTimeout: 0s | The workerTimeout (0s) must be longer than zero",
         "threads: 1, warmUp: {duration: 1s, slowdown: 0.5} | The slowdown (0.5) of a warmUp",

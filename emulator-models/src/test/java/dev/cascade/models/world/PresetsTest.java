@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.cascade.models.http.Retries;
 import dev.cascade.models.balancer.BalancerConfig;
 import dev.cascade.models.balancer.Preset;
 import dev.cascade.models.call.Call;
@@ -119,6 +120,22 @@ class PresetsTest {
         .isEqualTo(pool("preset: sqlalchemy, connectionPool: {maxIdle: 5}"));
     assertThat(pool("preset: sqlalchemy, connectionPool: {maxConnections: 3}"))
         .isEqualTo(pool("preset: sqlalchemy, connectionPool: {maxConnections: 3, maxIdle: 3}"));
+  }
+
+  @Test
+  void ownRetriesAreNotLimitedToTheFailuresThatThePresetRepeats() {
+    String call = "{target: a, preset: go-http%s}";
+
+    assertThat(requireNonNull(Settings.of(Call.class, call.formatted("")).retries()).retryOn()).hasSize(1);
+    assertThat(Settings.of(Call.class, call.formatted(", retries: {max: 3}")).retries()).isEqualTo(Retries.atOnce(3));
+  }
+
+  @Test
+  void usersRowReplacesAPresetThatIsAlsoASetOfRules() {
+    String row = "stacks=[{name: postgresql, like: postgresql, settings: {maxConnections: 20}}]";
+
+    assertThat(file(SCENARIO, row).scenario().entry("sql").orElseThrow().config())
+        .isEqualTo(file(SCENARIO, "topology.sql.maxConnections=20").scenario().entry("sql").orElseThrow().config());
   }
 
   @Test
