@@ -33,7 +33,9 @@ public record Preset(Stack stack, Mapping values) {
     RecordShape shape = RecordShape.of(type);
     Presets.Role role = shape.role();
     String name = written.text(KEY);
-    if (role == null || name == null || (shape.ownPresets().contains(name) && !stacks.isUsers(name))) {
+    if (role == null
+        || name == null
+        || (shape.ownPresets().contains(name) && !stacks.isUsers(name))) {
       return Optional.empty();
     }
     Stack named = stacks.find(name).orElse(null);
@@ -79,7 +81,9 @@ public record Preset(Stack stack, Mapping values) {
         .forEach(
             (key, entry) -> {
               Tree value =
-                  entry.value() instanceof Mapping inner ? worked(inner, written, whole) : entry.value();
+                  entry.value() instanceof Mapping inner
+                      ? worked(inner, written, whole)
+                      : entry.value();
               if (value != null) {
                 entries.put(key, new Mapping.Entry(entry.key(), value));
               }

@@ -2,7 +2,6 @@ package dev.cascade.scenario.config;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.util.Objects;
 import dev.cascade.node.Presets;
 import dev.cascade.node.Suggestion;
 import dev.cascade.scenario.config.Tree.Mapping;
@@ -14,6 +13,7 @@ import java.io.UncheckedIOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

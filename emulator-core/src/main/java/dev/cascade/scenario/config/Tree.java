@@ -200,7 +200,8 @@ public sealed interface Tree {
 
     /** Whether it is a distribution or a derived value, whose keys only make sense together. */
     private boolean isOneValue() {
-      return Stream.of("distribution", "p50", "sameAs", "atMost", "unless").anyMatch(entries::containsKey);
+      return Stream.of("distribution", "p50", "sameAs", "atMost", "unless")
+          .anyMatch(entries::containsKey);
     }
 
     public Mapping only(Collection<String> keys) {

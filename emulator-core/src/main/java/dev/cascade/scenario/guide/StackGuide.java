@@ -2,7 +2,6 @@ package dev.cascade.scenario.guide;
 
 import static java.util.stream.Collectors.joining;
 
-import java.util.Objects;
 import dev.cascade.node.Presets;
 import dev.cascade.scenario.config.RecordShape;
 import dev.cascade.scenario.config.Stack;
@@ -15,6 +14,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /** Describes the table of stacks, for {@code explain} and for the manual. */

@@ -216,7 +216,10 @@ final class Changes {
             .mapToDouble(
                 site ->
                     outline.perSecond(site)
-                        * usual.callSeconds().getOrDefault(CallSite.label(site.caller()) + " " + site.callName(), 0.0))
+                        * usual
+                            .callSeconds()
+                            .getOrDefault(
+                                CallSite.label(site.caller()) + " " + site.callName(), 0.0))
             .sum();
     return (int) Math.min(NO_LIMIT, STEP * STEP * Math.max(1, Math.ceil(open)));
   }
@@ -259,10 +262,7 @@ final class Changes {
 
   private void pool(List<CallSite> sites, int size) {
     List<CallSite> own =
-        sites.stream()
-            .filter(
-                site -> site.isCall() && !sharesALimit(site))
-            .toList();
+        sites.stream().filter(site -> site.isCall() && !sharesALimit(site)).toList();
     Change change =
         add("at most %d open calls, and none waiting, for %s".formatted(size, callers(own)));
     own.stream()

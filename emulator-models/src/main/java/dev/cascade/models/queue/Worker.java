@@ -247,7 +247,8 @@ final class Worker extends AbstractBehavior<WireMessage> {
       long delay = retrier.waitNanos(delivery.retries() + 1, null);
       report(replyTo -> new Wire.Retry(delivery, delay, replyTo), 1);
     } else {
-      Wire.Verdict failed = config.extras().acknowledgesEarly() ? Wire.Verdict.DROPPED : Wire.Verdict.FAILED;
+      Wire.Verdict failed =
+          config.extras().acknowledgesEarly() ? Wire.Verdict.DROPPED : Wire.Verdict.FAILED;
       settle(delivery, done ? Wire.Verdict.DONE : failed);
     }
     unstarted.remove(delivery); // a job without duration can overtake the end of the one before it

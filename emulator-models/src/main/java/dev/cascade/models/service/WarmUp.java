@@ -1,9 +1,9 @@
 package dev.cascade.models.service;
 
-import dev.cascade.node.Slowdown;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.node.Cost;
 import dev.cascade.node.Durations;
+import dev.cascade.node.Slowdown;
 import java.time.Duration;
 
 /** The slowness of a server that has just started: cold code, caches and connections. */

@@ -431,7 +431,8 @@ class CallScenarioTest {
                       .filter(name -> !FIRST_USE_METRICS.contains(name))
                       .filter(name -> !name.startsWith("cache_")) // CacheScenarioTest has those
                       .filter(name -> !name.startsWith("log_")) // and LogScenarioTest these
-                      .filter(name -> !name.startsWith("offline_queue_")) // OfflineQueueScenarioTest
+                      .filter(
+                          name -> !name.startsWith("offline_queue_")) // OfflineQueueScenarioTest
                       .filter(name -> !name.startsWith("service_workers_")) // WorkersScenarioTest
                       .filter(name -> !name.startsWith("dns_")) // DnsScenarioTest
                       .toList());

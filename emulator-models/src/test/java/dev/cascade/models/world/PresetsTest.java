@@ -4,11 +4,11 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.cascade.models.http.Retries;
 import dev.cascade.models.balancer.BalancerConfig;
 import dev.cascade.models.balancer.Preset;
 import dev.cascade.models.call.Call;
 import dev.cascade.models.call.ConnectionPool;
+import dev.cascade.models.http.Retries;
 import dev.cascade.models.service.ServerConfig;
 import dev.cascade.models.service.ServiceConfig;
 import dev.cascade.node.QueueSpec;
@@ -126,8 +126,10 @@ class PresetsTest {
   void ownRetriesAreNotLimitedToTheFailuresThatThePresetRepeats() {
     String call = "{target: a, preset: go-http%s}";
 
-    assertThat(requireNonNull(Settings.of(Call.class, call.formatted("")).retries()).retryOn()).hasSize(1);
-    assertThat(Settings.of(Call.class, call.formatted(", retries: {max: 3}")).retries()).isEqualTo(Retries.atOnce(3));
+    assertThat(requireNonNull(Settings.of(Call.class, call.formatted("")).retries()).retryOn())
+        .hasSize(1);
+    assertThat(Settings.of(Call.class, call.formatted(", retries: {max: 3}")).retries())
+        .isEqualTo(Retries.atOnce(3));
   }
 
   @Test
@@ -135,7 +137,12 @@ class PresetsTest {
     String row = "stacks=[{name: postgresql, like: postgresql, settings: {maxConnections: 20}}]";
 
     assertThat(file(SCENARIO, row).scenario().entry("sql").orElseThrow().config())
-        .isEqualTo(file(SCENARIO, "topology.sql.maxConnections=20").scenario().entry("sql").orElseThrow().config());
+        .isEqualTo(
+            file(SCENARIO, "topology.sql.maxConnections=20")
+                .scenario()
+                .entry("sql")
+                .orElseThrow()
+                .config());
   }
 
   @Test
