@@ -40,6 +40,9 @@ interface Procedure {
         versions.add(software.version());
       }
     }
+    if (setup.application() != null) {
+      versions.addAll(setup.application().versions());
+    }
     return versions;
   }
 

@@ -70,6 +70,9 @@ final class Processes implements AutoCloseable {
         program.software().start(entry.getKey() + (number == 0 ? "" : "-" + number), program, this);
       }
     }
+    if (setup.application() != null) {
+      setup.application().start(this);
+    }
   }
 
   /** Returns the port that belongs to a name, a free one the first time. */
@@ -127,7 +130,17 @@ final class Processes implements AutoCloseable {
 
   /** Runs a command to its end. */
   void run(String name, List<String> command) throws IOException, InterruptedException {
-    if (launch(name, command).waitFor() != 0) {
+    finish(name, command, launch(name, command));
+  }
+
+  /** Runs a command to its end as the user, whose settings and caches a package manager needs. */
+  void install(String name, List<String> command) throws IOException, InterruptedException {
+    finish(name, command, logged(name, new ProcessBuilder(command)));
+  }
+
+  private void finish(String name, List<String> command, Process process)
+      throws IOException, InterruptedException {
+    if (process.waitFor() != 0) {
       throw new IOException(command.get(0) + " failed. See " + log(name).toAbsolutePath());
     }
   }
@@ -138,10 +151,15 @@ final class Processes implements AutoCloseable {
       whole.addAll(List.of("setpriv", "--reuid=nobody", "--regid=65534", "--clear-groups"));
     }
     command.forEach(word -> whole.add(filled(word)));
-    ProcessBuilder builder = new ProcessBuilder(whole).directory(folder.toFile());
+    ProcessBuilder builder = new ProcessBuilder(whole);
     builder.environment().clear(); // the user's PGPORT, ETCD_NAME or http_proxy would count
     builder.environment().put("PATH", "/usr/bin:/bin");
+    return logged(name, builder);
+  }
+
+  private Process logged(String name, ProcessBuilder builder) throws IOException {
     return builder
+        .directory(folder.toFile())
         .redirectInput(new File("/dev/null"))
         .redirectErrorStream(true)
         .redirectOutput(ProcessBuilder.Redirect.appendTo(log(name).toFile()))

@@ -15,6 +15,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
@@ -94,13 +95,16 @@ class RealProgramsIT {
   }
 
   private static void checkInstalled(List<Case> cases) {
-    List<String> missing =
+    Stream<String> programs =
         cases.stream()
             .flatMap(one -> one.procedure().software(one.setup()).stream())
             .filter(software -> software.find().isEmpty())
-            .map(software -> software.packages)
-            .distinct()
-            .toList();
+            .map(software -> software.packages);
+    Stream<String> applications =
+        cases.stream()
+            .flatMap(one -> Stream.ofNullable(one.setup().application()))
+            .flatMap(application -> application.missingPackages().stream());
+    List<String> missing = Stream.concat(programs, applications).distinct().toList();
     if (!missing.isEmpty()) {
       throw new AssertionError(
           "Programs are missing. On Debian: apt-get install " + String.join(" ", missing));

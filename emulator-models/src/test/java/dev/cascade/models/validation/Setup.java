@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param alone whether the case needs the machine's cores for itself
  * @param values replacements for {@code $(name)} in the programs' settings, beside the programs'
  *     ports
+ * @param application what starts after the programs; none, if absent
  * @param misses the figures that are known to lie outside the aims
  */
 record Setup(
@@ -27,6 +28,7 @@ record Setup(
     boolean alone,
     Map<String, String> values,
     Map<String, Program> programs,
+    @Nullable Application application,
     Map<String, Load> loads,
     List<Step> steps,
     List<String> misses) {
