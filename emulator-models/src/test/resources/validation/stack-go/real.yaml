@@ -1,4 +1,5 @@
 runs: 3
+alone: true # a process of PostgreSQL starts for most requests
 duration: 80
 warmup: 10
 trigger: 12
