@@ -199,7 +199,7 @@ final class PoolQueue<R> extends AbstractBehavior<PoolQueue.Command> {
 
   private void report() {
     service.inFlight(inFlight());
-    if (spec.overflow() != QueueSpec.WhenFull.REJECT) {
+    if (spec.overflow() != QueueSpec.WhenFull.REJECT && !service.acceptsWhenFull()) {
       socket.listenQueueFull(line.isFull() && !slots.hasIdle());
     }
   }

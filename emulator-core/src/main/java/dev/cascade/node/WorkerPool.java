@@ -144,6 +144,11 @@ public record WorkerPool<R>(
       return true;
     }
 
+    /** Whether the program accepts connections also while the pool is full, to turn them away. */
+    default boolean acceptsWhenFull() {
+      return false;
+    }
+
     /** Reports that a worker has done this work; called in the queue's actor. */
     default void finished(R work) {}
 

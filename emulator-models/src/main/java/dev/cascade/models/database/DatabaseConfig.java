@@ -71,7 +71,8 @@ public record DatabaseConfig(
     @JsonPropertyDescription(
             "Disk space that writes take, if there is a diskSpace; the defaults if absent.")
         @Nullable DiskUse diskUse,
-    @JsonUnwrapped SessionConfig sessions) {
+    @JsonUnwrapped SessionConfig sessions,
+    @JsonUnwrapped DatabaseExtras extras) {
   /** Default of max_connections in PostgreSQL 15. */
   private static final int POSTGRESQL_CONNECTIONS = 100;
 
@@ -109,6 +110,44 @@ public record DatabaseConfig(
       throw new IllegalArgumentException(
           "The diskUse has no effect on a disk without a size. Maybe add diskSpace: {size: 100Gi}?");
     }
+  }
+
+  /** A database without a listen backlog. */
+  public DatabaseConfig(
+      @Nullable Integer givenMaxConnections,
+      QueueSpec queue,
+      List<Query> queries,
+      int cores,
+      CpuDiscipline cpuDiscipline,
+      DurationDistribution apply,
+      @Nullable ReplicationConfig replication,
+      @Nullable MemoryUse memory,
+      @Nullable Resources resources,
+      @Nullable Preset preset,
+      @Nullable Duration lockTimeout,
+      @Nullable Duration metadataLockTimeout,
+      @Nullable Duration statementTimeout,
+      @Nullable DiskSpace diskSpace,
+      @Nullable DiskUse diskUse,
+      SessionConfig sessions) {
+    this(
+        givenMaxConnections,
+        queue,
+        queries,
+        cores,
+        cpuDiscipline,
+        apply,
+        replication,
+        memory,
+        resources,
+        preset,
+        lockTimeout,
+        metadataLockTimeout,
+        statementTimeout,
+        diskSpace,
+        diskUse,
+        sessions,
+        DatabaseExtras.NONE);
   }
 
   /** A database without a preset. */

@@ -16,6 +16,7 @@ import dev.cascade.node.Env;
 import dev.cascade.node.MemoryAccount;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Metrics;
+import dev.cascade.node.Overflow;
 import dev.cascade.node.ProcessSpec;
 import dev.cascade.node.TcpRequest;
 import dev.cascade.node.WorkerPool;
@@ -56,6 +57,7 @@ final class DatabaseServer implements WorkerPool.Service<HttpRequest> {
   private final Sessions sessions;
   private final Sessions kept; // before a queue they hold no slot, as at a pooler
   private final boolean hasQueue;
+  private final boolean hasBacklog;
   private final @Nullable Address pooler; // a child through which all clients go
   private boolean wasWriter;
 
@@ -79,6 +81,7 @@ final class DatabaseServer implements WorkerPool.Service<HttpRequest> {
             peers,
             request -> config.sessions().cancelAtNanos(request, env.monotonicNanos()));
     this.hasQueue = config.queue().capacity() > 0;
+    this.hasBacklog = config.extras().listenBacklog() != null;
     this.sessions = sessions(env, config, config.slots(), meter(env, database));
     this.kept = hasQueue ? sessions(env, config, Integer.MAX_VALUE, UNMEASURED) : sessions;
     this.pooler = front == null ? null : env.self().child(POOLER);
@@ -140,12 +143,16 @@ final class DatabaseServer implements WorkerPool.Service<HttpRequest> {
       Member.Peers peers) {
     PoolerConfig front = config.hasPooler() ? config.pooler(database) : null;
     DatabaseConfig server = front == null ? config : config.behindPooler();
-    return new WorkerPool<HttpRequest>(
-            server.slots(),
-            server.queue(),
-            new WorkerPool.Names("database", "query", List.of("database", database)),
-            env -> new DatabaseServer(env, database, server, rows, role, peers, front))
-        .spec();
+    ProcessSpec<HttpRequest> spec =
+        new WorkerPool<HttpRequest>(
+                server.slots(),
+                server.queue(),
+                new WorkerPool.Names("database", "query", List.of("database", database)),
+                env -> new DatabaseServer(env, database, server, rows, role, peers, front))
+            .spec();
+    Integer backlog = config.extras().listenBacklog();
+    // A pool's new connection is two messages: its Connect, and its first query.
+    return backlog == null ? spec : spec.mailbox(2 * backlog, Overflow.DROP_NEWEST);
   }
 
   static List<MetricInfo> metrics() {
@@ -209,6 +216,11 @@ final class DatabaseServer implements WorkerPool.Service<HttpRequest> {
   @Override
   public boolean hasRoom(HttpRequest request) {
     return hasQueue || sessions.hasSlot(request);
+  }
+
+  @Override
+  public boolean acceptsWhenFull() {
+    return hasBacklog;
   }
 
   @Override

@@ -51,6 +51,42 @@ class SessionsScenarioTest {
     }
   }
 
+  /** 30 connections meet 10 slots, at a server that is frozen from 4 s on. */
+  @ParameterizedTest
+  @CsvSource({"topology.db.cores=4, true", "topology.db.listenBacklog=8, false"})
+  void frozenServerWithABacklogRefusesNothing(String setting, boolean refuses) {
+    try (Emulation run =
+        start(
+            BURST.replace(
+                "action: crash, target: app/server",
+                "action: pause, target: db/database"),
+            setting,
+            POOL + "maxConnections=30",
+            POOL + "idleTimeout=1m",
+            "method.fault.enabled=true",
+            "method.fault.at=4s")) {
+      assertThat(failed(run.advanceTo(Duration.ofSeconds(6)), "cron") > 0).isEqualTo(refuses);
+    }
+  }
+
+  /** Ten queries of 20 s have all slots. Five more at 10 s fail long before any timeout. */
+  @Test
+  void fullServerWithABacklogStillRefuses() {
+    try (Emulation run =
+        start(
+            BURST.replace("crash, target: app/server", "send, target: cron, count: 5"),
+            "topology.db.listenBacklog=8",
+            "method.burst.count=10",
+            "method.fault.enabled=true",
+            CALL + "path=/slow",
+            CALL + "timeout=30s",
+            CALL + "connectTimeout=5s",
+            POOL + "maxConnections=30",
+            POOL + "idleTimeout=1m")) {
+      assertThat(failed(run.advanceTo(Duration.ofSeconds(11)), "cron")).isEqualTo(5);
+    }
+  }
+
   @Test
   void answerNamesConnectionsThatAreIdle() {
     try (Emulation run =

@@ -1,0 +1,23 @@
+package dev.cascade.models.database;
+
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import org.jspecify.annotations.Nullable;
+
+/** The settings that {@link DatabaseConfig} gained after its release. */
+record DatabaseExtras(
+    @JsonPropertyDescription(
+            "Connections that the kernel accepts while the server is frozen; further SYNs are lost, and come again. PostgreSQL 15 has 2 x (max_connections + 22). If absent, a frozen server refuses what its maxConnections and queue cannot hold.")
+        @Nullable Integer listenBacklog) {
+  static final DatabaseExtras NONE = new DatabaseExtras(null);
+
+  /** Linux allows 4096 unless somaxconn is raised, and few raise it beyond this. */
+  private static final int MAX_BACKLOG = 65_535;
+
+  DatabaseExtras {
+    if (listenBacklog != null && (listenBacklog < 1 || listenBacklog > MAX_BACKLOG)) {
+      throw new IllegalArgumentException(
+          "The listenBacklog (%d) must be 1 to %d. Maybe twice the maxConnections?"
+              .formatted(listenBacklog, MAX_BACKLOG));
+    }
+  }
+}
