@@ -16,5 +16,6 @@ loads:
 variants:
   overload: {}
   frozen:
+    misses: [items_failed, items_p50]
     loads: {items: {timeout: 60}} # so that only the server fails them
     steps: [{at: 12, action: freeze, program: db}, {at: 50, action: thaw, program: db}]

@@ -7,7 +7,8 @@ spec:
   duration: 80s
   warmup: 10s
   topology:
-    - {name: db, model: database, config: {preset: postgresql, queries: [{path: /read, hold: 3s}]}}
+    # The blind prediction had no listenBacklog. This one is PostgreSQL's default.
+    - {name: db, model: database, config: {preset: postgresql, listenBacklog: 244, queries: [{path: /read, hold: 3s}]}}
     - name: app
       model: service
       config:

@@ -13,7 +13,7 @@ loads:
   home: {target: app, path: /, timeout: 5}
   items: {target: app, path: /item, timeout: 5}
 variants:
-  overload: {}
+  overload: {misses: [home_p50]}
   frozen:
     loads: {items: {timeout: 60}} # so that only the server fails them
     steps: [{at: 12, action: freeze, program: db}, {at: 50, action: thaw, program: db}]

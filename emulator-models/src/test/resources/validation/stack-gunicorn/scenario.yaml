@@ -6,15 +6,17 @@ metadata:
 spec:
   duration: 80s
   warmup: 10s
+  # The times are those of 100 requests, one after the other, with Django's work and the login.
+  # The blind prediction had only the sleeps, of 200 and 20 ms.
   topology:
-    - {name: db, model: database, config: {preset: postgresql, queries: [{path: /read, hold: 200ms}]}}
+    - {name: db, model: database, config: {preset: postgresql, queries: [{path: /read, hold: 230ms}]}}
     - name: app
       model: service
       config:
         preset: gunicorn
         workers: 4
         endpoints:
-          - {path: /, hold: 20ms}
+          - {path: /, hold: 24ms}
           - {path: /item, calls: [{target: db, path: /read, preset: django}]}
   load:
     - {name: home, executor: constant-arrival-rate, target: app, path: /, rate: 10/s, timeout: 5s}
