@@ -58,8 +58,7 @@ class SessionsScenarioTest {
     try (Emulation run =
         start(
             BURST.replace(
-                "action: crash, target: app/server",
-                "action: pause, target: db/database"),
+                "action: crash, target: app/server", "action: pause, target: db/database"),
             setting,
             POOL + "maxConnections=30",
             POOL + "idleTimeout=1m",
