@@ -1,0 +1,29 @@
+# The programs of both systems, but for Java, Maven, Node.js, Go and PostgreSQL. See docs/real-systems.md.
+name: real-systems
+channels: [conda-forge]
+dependencies:
+  - python=3.12
+  - pyyaml
+  - nginx
+  - redis-server
+  - gunicorn
+  - uvicorn
+  - uwsgi
+  - django
+  - fastapi
+  - flask
+  - httpx
+  - psycopg2
+  - redis-py
+  - requests
+  - sqlalchemy
+  - opentelemetry-distro
+  - opentelemetry-exporter-otlp-proto-http
+  - opentelemetry-instrumentation-django
+  - opentelemetry-instrumentation-fastapi
+  - opentelemetry-instrumentation-flask
+  - opentelemetry-instrumentation-httpx
+  - opentelemetry-instrumentation-psycopg2
+  - opentelemetry-instrumentation-redis
+  - opentelemetry-instrumentation-requests
+  - opentelemetry-instrumentation-sqlalchemy

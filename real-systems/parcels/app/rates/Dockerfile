@@ -1,0 +1,5 @@
+FROM golang:1.19
+WORKDIR /app
+COPY . .
+RUN go mod tidy && go build -o rates .
+CMD ["./rates"]

@@ -1,0 +1,49 @@
+# How the rig runs app/compose.yaml. The keys are described in rig.py.
+build:
+  - cd rates && GO111MODULE=off GOPATH=/usr/share/gocode go build -o rates .
+tracer: [opentelemetry-instrument]
+environment:
+  OTEL_EXPORTER_OTLP_PROTOCOL: http/protobuf
+parts:
+  postgres:
+    port: 5432
+    setup: initdb -D {tmp}/pg -U parcels -A trust --no-sync
+    command: postgres -D {tmp}/pg -k {tmp} -h {address}
+    user: nobody
+    init: createdb -h {address} -U parcels parcels && psql -h {address} -U parcels -f db/init.sql
+    switch: psql -h {address} -U parcels -c 'update fault set ms = {millis}'
+  redis:
+    port: 6379
+    command: redis-server --bind {address} --protected-mode no --dir {tmp}
+    switch: proxy
+  rates: {port: 8080, command: ./rates}
+  tracking: {port: 8000}
+  bookings: {port: 8000}
+  api: {port: 8000}
+paths:
+  /quotes/:id: {rate: 8, uses: [api, redis, rates, postgres], slow: 0.3}
+  /shipments: {method: POST, rate: 4, uses: [api, bookings, rates, tracking, postgres], slow: 0.6}
+  /shipments/:id: {rate: 6, uses: [api, bookings, tracking, postgres], slow: 0.3}
+  /track/:id: {rate: 8, uses: [api, tracking, postgres], slow: 0.25}
+  /depots: {rate: 4, uses: [api, bookings, redis], slow: 0.2}
+  /scans/:id: {method: POST, rate: 5, uses: [tracking, postgres], slow: 0.2}
+experiments:
+  - api-down-0-45
+  - api-pause-0-45
+  - api-slow-1000-45
+  - bookings-down-0-45
+  - bookings-pause-0-45
+  - bookings-slow-1000-45
+  - tracking-down-0-45
+  - tracking-pause-0-45
+  - tracking-slow-1000-45
+  - rates-down-0-45
+  - rates-pause-0-45
+  - rates-slow-1000-45
+  - postgres-down-0-45
+  - postgres-pause-0-45
+  - postgres-slow-1000-45
+  - redis-down-0-45
+  - redis-pause-0-45
+  - redis-slow-1000-45
+  - none-load-2-45
