@@ -2,7 +2,7 @@
 name: real-systems
 channels: [conda-forge]
 dependencies:
-  - python=3.12
+  - python=3.12.12 # the one that uwsgi 2.0.31 embeds
   - pyyaml
   - nginx
   - redis-server
@@ -17,13 +17,5 @@ dependencies:
   - redis-py
   - requests
   - sqlalchemy
-  - opentelemetry-distro
+  - opentelemetry-sdk
   - opentelemetry-exporter-otlp-proto-http
-  - opentelemetry-instrumentation-django
-  - opentelemetry-instrumentation-fastapi
-  - opentelemetry-instrumentation-flask
-  - opentelemetry-instrumentation-httpx
-  - opentelemetry-instrumentation-psycopg2
-  - opentelemetry-instrumentation-redis
-  - opentelemetry-instrumentation-requests
-  - opentelemetry-instrumentation-sqlalchemy

@@ -23,3 +23,8 @@ def measured(system, name):
                "real_failed_or_slow_worst_10s_percent": round(100 * max(sum(window) / len(window) for window in windows if len(window) >= 10)),
                "real_recovery_s": max([0] + [round(request.start - length, 1) for request in requests if request.failed or request.seconds > 1]),
                "real_lost_s": round(sum(request.failed for request in requests) / settings["rate"], 1)}
+
+
+def compare(system, rows, audit):
+    for row in rows:
+        print(*row.values())

@@ -22,6 +22,7 @@ SYSTEM/system.yaml adds what Docker, the images and the users would provide:
 """
 import asyncio
 import base64
+import collections
 import contextlib
 import csv
 import dataclasses
@@ -110,7 +111,7 @@ class Part:
     async def spawn(self, words, as_user):
         user = self.settings.get("user") if as_user else None
         return await asyncio.create_subprocess_exec(*words, cwd=self.tmp if user else self.folder, user=user, env=self.environment,
-                                                    stdin=subprocess.DEVNULL, stdout=self.log, stderr=self.log)
+                                                    stdin=subprocess.DEVNULL, stdout=self.log, stderr=self.log, start_new_session=True)
 
     async def shell(self, command, as_user=False):
         return await (await self.spawn(["sh", "-c", self.fill(command)], as_user)).wait() == 0
@@ -197,8 +198,8 @@ class Part:
 class Users:
     """An open loop with Poisson arrivals. Each request has a connection of its own."""
 
-    def __init__(self, system):
-        self.system, self.factor, self.requests, self.tasks = system, 1, [], set()
+    def __init__(self, system, log):
+        self.system, self.log, self.factor, self.requests, self.tasks = system, log, 1, [], set()
         for path in system.paths:
             self.keep(self.arrive(path))
 
@@ -233,8 +234,11 @@ class Users:
         while True:
             await asyncio.sleep(1)
             recent = [row for row in self.requests if 1 < monotonic() - row["start"] < 6]
-            if len(recent) > 100 and all(row["status"] == "200" and row["seconds"] < 1 for row in recent):
+            harmed = collections.Counter(f"{row['path']}: {'slow' if row['status'] in (None, '200') else row['status']}"
+                                         for row in recent if row["status"] != "200" or row["seconds"] > 1)
+            if len(recent) > 100 and not harmed:
                 return
+            print(f"rig: waiting for health, {len(recent)} requests, harmed: {dict(harmed)}", file=self.log, flush=True)
 
 
 class Collector(http.server.BaseHTTPRequestHandler):
@@ -274,7 +278,7 @@ async def run(system, name, tmp, log):
                 experiment.fault == "delay" or experiment.fault == "slow" and settings.get("switch") == "proxy")
             parts[part] = Part(system, part, tmp, log, not experiment, proxied)
             await parts[part].boot()
-        users = Users(system)
+        users = Users(system, log)
         await users.healthy()
         await asyncio.sleep(10 if experiment else 30)  # for caches and JIT compilers
         await users.healthy()

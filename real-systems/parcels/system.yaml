@@ -1,9 +1,9 @@
 # How the rig runs app/compose.yaml. The keys are described in rig.py.
 build:
   - cd rates && GO111MODULE=off GOPATH=/usr/share/gocode go build -o rates .
-tracer: [opentelemetry-instrument]
+tracer: ["http://otel-collector:4318"]
 environment:
-  OTEL_EXPORTER_OTLP_PROTOCOL: http/protobuf
+  PYTHONPATH: .. # for telemetry.py
 parts:
   postgres:
     port: 5432

@@ -1,7 +1,8 @@
 services:
   api:
     build: ./api
-    command: opentelemetry-instrument uvicorn main:app --host 0.0.0.0 --port 8000
+    volumes: ["./telemetry.py:/app/telemetry.py:ro"]
+    command: uvicorn main:app --host 0.0.0.0 --port 8000
     ports: ["80:8000"]
     environment:
       BOOKINGS_URL: http://bookings:8000
@@ -15,7 +16,8 @@ services:
     restart: unless-stopped
   bookings:
     build: ./bookings
-    command: opentelemetry-instrument gunicorn --workers 2 --threads 4 --bind 0.0.0.0:8000 views:application
+    volumes: ["./telemetry.py:/app/telemetry.py:ro"]
+    command: gunicorn --workers 2 --threads 4 --bind 0.0.0.0:8000 views:application
     environment:
       DJANGO_SETTINGS_MODULE: settings
       DB_HOST: postgres
@@ -31,8 +33,9 @@ services:
     restart: unless-stopped
   tracking:
     build: ./tracking
+    volumes: ["./telemetry.py:/app/telemetry.py:ro"]
     command: >-
-      opentelemetry-instrument uwsgi --http 0.0.0.0:8000 --module app:app --master --processes 2 --threads 3
+      uwsgi --http 0.0.0.0:8000 --module app:app --master --processes 2 --threads 3
       --harakiri 20 --lazy-apps --die-on-term --add-header Connection:close
     ports: ["8081:8000"] # for the scanners in the depots
     environment:

@@ -7,6 +7,8 @@ import httpx
 import redis.asyncio
 from fastapi import Depends, FastAPI, HTTPException
 
+from telemetry import calling, querying, serving
+
 BOOKINGS, TRACKING, RATES = (os.environ[name + "_URL"] for name in ("BOOKINGS", "TRACKING", "RATES"))
 
 
@@ -24,9 +26,18 @@ client = httpx.AsyncClient()
 cache = redis.asyncio.from_url(os.environ["REDIS_URL"])
 
 
+@app.middleware("http")
+async def traced(request, call_next):
+    with serving(request.method, request.url.path, request.headers) as answered:
+        response = await call_next(request)
+        answered(getattr(request.scope.get("route"), "path", ""), response.status_code)
+        return response
+
+
 async def call(method, url):
     try:
-        return (await client.request(method, url)).raise_for_status().json()
+        with calling(method, url) as (headers, checked):
+            return checked(await client.request(method, url, headers=headers))
     except httpx.HTTPError as error:
         raise HTTPException(502, type(error).__name__) from error
 
@@ -34,10 +45,12 @@ async def call(method, url):
 @app.get("/quotes/{postcode}")
 async def quote(postcode: int):
     zone = postcode % 50
-    cents = await cache.get(f"quote:{zone}")
+    with querying("redis", "redis", "GET ?"):
+        cents = await cache.get(f"quote:{zone}")
     if cents is None:
         cents = (await call("GET", f"{RATES}/rates/{zone}"))["cents"]
-        await cache.set(f"quote:{zone}", cents, ex=int(os.environ["QUOTE_TTL_SECONDS"]))
+        with querying("redis", "redis", "SET ? ? EX ?"):
+            await cache.set(f"quote:{zone}", cents, ex=int(os.environ["QUOTE_TTL_SECONDS"]))
     return {"cents": int(cents)}
 
 

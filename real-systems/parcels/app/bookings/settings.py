@@ -2,7 +2,7 @@ import os
 
 ALLOWED_HOSTS = ["*"]
 ROOT_URLCONF = "views"
-MIDDLEWARE = ["views.fault"]
+MIDDLEWARE = ["views.traced", "views.fault"]
 DATABASES = {"default": {"ENGINE": "django.db.backends.postgresql", "HOST": os.environ["DB_HOST"],
                          "NAME": os.environ["DB_NAME"], "USER": os.environ["DB_USER"]}}
 CACHES = {"default": {"BACKEND": "django.core.cache.backends.redis.RedisCache", "LOCATION": os.environ["REDIS_URL"]}}

@@ -11,6 +11,17 @@ from django.db import connection
 from django.http import HttpResponse, JsonResponse
 from django.urls import path
 
+from telemetry import calling, querying, serving
+
+
+def traced(get_response):
+    def middleware(request):
+        with serving(request.method, request.path, request.headers) as answered:
+            response = get_response(request)
+            answered(getattr(request.resolver_match, "route", ""), response.status_code)
+            return response
+    return middleware
+
 
 def fault(get_response):
     """The rig's switch: a file with "error", or with a delay in milliseconds."""
@@ -24,17 +35,21 @@ def fault(get_response):
 
 
 def query(sql, *values):
-    with connection.cursor() as cursor:
+    with connection.cursor() as cursor, querying("postgresql", os.environ["DB_HOST"], sql):
         cursor.execute(sql, values)
         return cursor.fetchone()[0]
 
 
+def call(method, url, timeout=None):
+    with calling(method, url) as (headers, checked):
+        return checked(requests.request(method, url, headers=headers, timeout=timeout))
+
+
 def book(request):
-    rate = requests.get(f"{os.environ['RATES_URL']}/rates/{random.randrange(50)}", timeout=float(os.environ["RATES_TIMEOUT"]))
-    rate.raise_for_status()
-    number = query("insert into bookings (cents) values (%s + work(25)) returning id", rate.json()["cents"])
+    rate = call("GET", f"{os.environ['RATES_URL']}/rates/{random.randrange(50)}", timeout=float(os.environ["RATES_TIMEOUT"]))
+    number = query("insert into bookings (cents) values (%s + work(25)) returning id", rate["cents"])
     time.sleep(0.04 * random.lognormvariate(0, 0.3))  # prints the label
-    requests.post(f"{os.environ['TRACKING_URL']}/events/{number}").raise_for_status()
+    call("POST", f"{os.environ['TRACKING_URL']}/events/{number}")
     return JsonResponse({"number": number})
 
 
@@ -43,7 +58,8 @@ def booking(request, number):
 
 
 def depots(request):
-    return JsonResponse({"depots": cache.get_or_set("depots", ["north", "south", "harbour"])})
+    with querying("redis", "redis", "GET ?"):
+        return JsonResponse({"depots": cache.get_or_set("depots", ["north", "south", "harbour"])})
 
 
 urlpatterns = [path("bookings", book), path("bookings/<int:number>", booking), path("depots", depots)]

@@ -3,10 +3,21 @@ import os
 import time
 from pathlib import Path
 
-from flask import Flask, abort
+from flask import Flask, abort, request
 from sqlalchemy import create_engine, text
 
-app = Flask(__name__)
+from telemetry import querying, serving
+
+
+class TracedFlask(Flask):
+    def full_dispatch_request(self):
+        with serving(request.method, request.path, request.headers) as answered:
+            response = super().full_dispatch_request()
+            answered(str(request.url_rule), response.status_code)
+            return response
+
+
+app = TracedFlask(__name__)
 engine = create_engine(os.environ["DATABASE_URL"])
 
 
@@ -19,16 +30,19 @@ def fault():
     time.sleep(int(switch or 0) / 1000)
 
 
+def query(sql, **values):
+    with engine.begin() as db, querying("postgresql", engine.url.host, sql):
+        return db.scalar(text(sql), values)
+
+
 def record(number, kind):
-    with engine.begin() as db:
-        db.execute(text("insert into events (parcel, kind, cost) values (:number, :kind, work(15))"), {"number": number, "kind": kind})
+    query("insert into events (parcel, kind, cost) values (:number, :kind, work(15)) returning parcel", number=number, kind=kind)
     return {"recorded": kind}
 
 
 @app.get("/events/<int:number>")
 def events(number):
-    with engine.connect() as db:
-        return {"events": db.scalar(text("select count(*), work(20) from events where parcel = :number"), {"number": number})}
+    return {"events": query("select count(*), work(20) from events where parcel = :number", number=number)}
 
 
 @app.post("/events/<int:number>")
