@@ -6,6 +6,7 @@ import globals from 'globals';
 export default [
   {ignores: ['**/target/', '**/*.min.js', 'runs/']},
   js.configs.recommended,
+  {files: ['real-systems/**/*.js'], languageOptions: {sourceType: 'commonjs', globals: globals.node}},
   {
     files: ['emulator-cli/src/main/resources/**/*.js'],
     languageOptions: {sourceType: 'script', globals: {...globals.browser, uPlot: 'readonly'}},

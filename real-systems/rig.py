@@ -8,6 +8,7 @@ An experiment is `traces`, which records 60 s of them, or PART-FAULT-VALUE-SECON
     down    SIGKILL, and a new start at the end     slow    VALUE ms more work for each request or query
     pause   SIGSTOP                                 delay   a proxy holds answers back for VALUE ms
     error   status 500, or an SQL error             load    VALUE times the load; PART is `none`
+    silent  as down, and packets from and to its address are dropped
 
 SYSTEM/system.yaml adds what Docker, the images and the users would provide:
 
@@ -59,7 +60,7 @@ class Experiment:
 
     @staticmethod
     def parse(name, system):
-        match = re.fullmatch(r"(.+)-(down|pause|error|slow|delay|load)-(\d+)-([1-9]\d*)", name)
+        match = re.fullmatch(r"(.+)-(down|silent|pause|error|slow|delay|load)-(\d+)-([1-9]\d*)", name)
         if not match or match[1] not in (["none"] if match[2] == "load" else system.parts):
             sys.exit(f"There is no experiment ({name}) for {system.name}. Maybe traces, or one like {system.experiments[0]}?")
         switch = system.parts.get(match[1], {}).get("switch")
@@ -150,12 +151,15 @@ class Part:
     async def fault(self, experiment, on):
         value, switch = experiment.value if on else 0, self.settings.get("switch")
         error = on and experiment.fault == "error"
+        if experiment.fault == "silent":
+            rules = f"chain in {{ type filter hook input priority 0; ip daddr {self.address} drop; ip saddr {self.address} drop; }}"
+            subprocess.run(["nft", f"table ip rig {{ {rules}; }}" if on else "delete table ip rig"], check=True)
         if experiment.fault == "pause":
             self.signal(signal.SIGSTOP if on else signal.SIGCONT)
-        elif experiment.fault == "down" and on:
+        elif experiment.fault in ("down", "silent") and on:
             self.supervisor.cancel()
             self.signal(signal.SIGKILL)
-        elif experiment.fault == "down":
+        elif experiment.fault in ("down", "silent"):
             self.start()
         elif experiment.fault == "delay":
             self.delay_seconds = value / 1000

@@ -23,6 +23,7 @@ services:
       DB_HOST: postgres
       DB_NAME: parcels
       DB_USER: parcels
+      DB_CONN_MAX_AGE: "60"
       REDIS_URL: redis://redis:6379/1
       RATES_URL: http://rates:8080
       RATES_TIMEOUT: "3"

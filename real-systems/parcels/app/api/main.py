@@ -26,12 +26,20 @@ client = httpx.AsyncClient()
 cache = redis.asyncio.from_url(os.environ["REDIS_URL"])
 
 
-@app.middleware("http")
-async def traced(request, call_next):
-    with serving(request.method, request.url.path, request.headers) as answered:
-        response = await call_next(request)
-        answered(getattr(request.scope.get("route"), "path", ""), response.status_code)
-        return response
+def traced(app):
+    async def middleware(scope, receive, send):
+        if scope["type"] != "http":
+            return await app(scope, receive, send)
+        with serving(scope["method"], scope["path"], {}) as answered:
+            async def report(message):
+                if message["type"] == "http.response.start":
+                    answered(getattr(scope.get("route"), "path", ""), message["status"])
+                await send(message)
+            await app(scope, receive, report)
+    return middleware
+
+
+app.add_middleware(traced)
 
 
 async def call(method, url):

@@ -1,4 +1,4 @@
-"""Books shipments. Django's connections and requests are at their defaults, but for one time-out."""
+"""Books shipments. Django keeps its connections for a minute; requests is at its defaults, but for one time-out."""
 import os
 import random
 import time
