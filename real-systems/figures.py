@@ -60,11 +60,11 @@ def compare(system, rows, audit):
         is_predicted = bool(harm) and harm["isFailure"] and 100 * harm["worstShare"] >= OUTAGE_PERCENT
         verdict = {(True, True): "found", (True, False): "missed", (False, True): "invented"}.get((is_real, is_predicted), "no outage")
         if name not in predictions:
-            verdict = "not tried" if is_real else None
-        if (is_real or is_predicted) and name.rsplit("-", 3)[0] not in ["none", *system.paths[path]["uses"]]:
+            verdict = "not tried" if is_real and audit else ""
+        if audit and (is_real or is_predicted) and name.rsplit("-", 3)[0] not in ["none", *system.paths[path]["uses"]]:
             verdict += " (spreads)"
         verdicts[verdict] += 1
         if is_real or harm:
             prediction = f"{100 * harm['worstShare']:3.0f} % {'fail' if harm['isFailure'] else 'slow'}" if harm else ""
             print(f"{name:26}{path:16}{failed:>11} %{harmed:>7} %  {prediction:14}{verdict}")
-    print(", ".join(f"{verdict}: {count}" for verdict, count in sorted(verdicts.items(), key=str) if verdict))
+    print(", ".join(f"{verdict}: {count}" for verdict, count in sorted(verdicts.items()) if verdict))

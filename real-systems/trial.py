@@ -3,7 +3,8 @@
 usage: trial.py [SYSTEM [EXPERIMENT...]]      by default all systems, each with new traces and all its experiments
 
 AT_ONCE is the number of experiments side by side (2). RECORD=true keeps the figures and a sample of the traces in the
-system's folder. ONLY=real leaves Cascade out, and ONLY=recorded the real programs. Logs go to target/SYSTEM.
+system's folder. ONLY=real leaves Cascade out, and ONLY=recorded the real programs. AUDIT names the JSON of an audit to
+compare with, instead of a new one. Logs go to target/SYSTEM.
 """
 import concurrent.futures
 import csv
@@ -68,6 +69,9 @@ def record(system, rows):
 
 
 def audit(system, traces):
+    if "AUDIT" in os.environ:
+        with open(os.environ["AUDIT"]) as file:
+            return json.load(file)
     cascade, imported = HERE.parent / "cascade", system.out / "imported"
     subprocess.run([cascade, "import", system.folder / "app", traces, "--force", "--out", imported], check=True)
     return json.loads(subprocess.run([cascade, "audit", imported / "scenario.yaml", "--budget", "200", "--remedies", "0", "-o", "json",

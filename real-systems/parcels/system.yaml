@@ -27,23 +27,31 @@ paths:
   /track/:id: {rate: 8, uses: [api, tracking, postgres], slow: 0.25}
   /depots: {rate: 4, uses: [api, bookings, redis], slow: 0.2}
   /scans/:id: {method: POST, rate: 5, uses: [tracking, postgres], slow: 0.2}
-experiments:
+experiments: # longer work is as in the first audit, or 1 s where that did not try it
   - api-down-0-45
   - api-pause-0-45
   - api-slow-1000-45
   - bookings-down-0-45
   - bookings-pause-0-45
-  - bookings-slow-1000-45
+  - bookings-slow-1500-45
   - tracking-down-0-45
   - tracking-pause-0-45
-  - tracking-slow-1000-45
+  - tracking-slow-580-45
   - rates-down-0-45
   - rates-pause-0-45
   - rates-slow-1000-45
   - postgres-down-0-45
   - postgres-pause-0-45
-  - postgres-slow-1000-45
+  - postgres-slow-580-45
   - redis-down-0-45
   - redis-pause-0-45
-  - redis-slow-1000-45
+  - redis-slow-9000-45
   - none-load-2-45
+  # the triggers of the first audit's findings
+  - postgres-delay-1000-20
+  - api-silent-0-10
+  - bookings-silent-0-10
+  - tracking-down-0-10
+  - rates-down-0-10
+  - postgres-down-0-10
+  - redis-down-0-10
