@@ -57,7 +57,7 @@ final class CallLimits {
       keys.put("preset", Shown.name(found.stack().name()), found.origin());
     }
     keys.merge(client.stated());
-    addMesh(keys);
+    addMesh(keys, found);
     if (found == null || need.longestSeconds() > seconds(found.usual(TIMEOUT))) {
       keys.merge(new Keys().put(TIMEOUT, NO_TIMEOUT, NO_TIMEOUT_BASIS));
     }
@@ -118,7 +118,7 @@ final class CallLimits {
   }
 
   /** Adds the mesh's policy. Where the program has a limit too, the lower one decides. */
-  private void addMesh(Keys keys) {
+  private void addMesh(Keys keys, @Nullable Found client) {
     draft
         .callsTo
         .getOrDefault(target, new Keys())
@@ -128,9 +128,9 @@ final class CallLimits {
               if (key.equals(POOL) && mesh.value() instanceof Map<?, ?> pool) {
                 pool.forEach(
                     (inner, value) ->
-                        putLower(keys, POOL + "." + inner, new Keys.Setting(value, mesh.origin())));
+                        putLower(keys, client, POOL + "." + inner, new Keys.Setting(value, mesh.origin())));
               } else if (!key.equals("retries") || keys.get("retries.max") == null) {
-                putLower(keys, key, mesh);
+                putLower(keys, client, key, mesh);
               } else if (mesh.origin().kind() == Origin.Kind.READ) {
                 draft.note(
                     mesh.origin().detail(),
@@ -141,9 +141,12 @@ final class CallLimits {
             });
   }
 
-  private static void putLower(Keys keys, String key, Keys.Setting mesh) {
+  private static void putLower(Keys keys, @Nullable Found client, String key, Keys.Setting mesh) {
     Keys.Setting own = keys.get(key);
-    if (own == null || amount(mesh.value()) < amount(own.value())) {
+    String usual = client == null ? null : client.usual(key);
+    if (own == null
+        ? usual == null || !(amount(usual) < amount(mesh.value()))
+        : amount(mesh.value()) < amount(own.value())) {
       keys.put(key, mesh.value(), mesh.origin());
     }
   }

@@ -124,8 +124,9 @@ final class ValuesFile {
         .ifPresent(
             service -> {
               String path = placement.settingsPath(service);
+              Map<String, String> endpoints = Names.ofPaths(service);
               String endpoint =
-                  path + ".endpoints." + Names.ofPaths(service).values().iterator().next();
+                  path + ".endpoints." + endpoints.getOrDefault(loads.get(0).path(), endpoints.values().iterator().next());
               Keys.Setting preset = service.config.get("preset");
               String key =
                   Stream.ofNullable(preset)

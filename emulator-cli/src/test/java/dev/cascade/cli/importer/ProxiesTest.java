@@ -117,6 +117,28 @@ class ProxiesTest {
   }
 
   @Test
+  void routeToAProbeGetsNoLoad() throws IOException {
+    importing(
+        PROJECT.replace("acme/web", "acme/web, healthcheck: {test: 'curl http://localhost/up'}"),
+        LOCATIONS + "location = /up { proxy_pass http://web; }");
+
+    assertThat(loads()).containsExactly("[edge] api/api/request", "[edge] web/request");
+  }
+
+  @Test
+  void guessedLoadsLeaveAServerOfOneWorkerHealthy() throws IOException {
+    String calls = IntStream.range(0, 6).mapToObj(i -> "s" + i).collect(Collectors.joining(", "));
+    String project =
+        PROJECT.replace("acme/web", "acme/web, command: 'gunicorn a:b', links: [" + calls + "]")
+            + IntStream.range(0, 6).mapToObj("  s%d: {image: acme/s, expose: [80]}\n"::formatted).collect(Collectors.joining());
+
+    assertHealthy(
+        importing(
+            project,
+            IntStream.range(0, 10).mapToObj("location /p%d/ { proxy_pass http://web; }\n"::formatted).collect(Collectors.joining())));
+  }
+
+  @Test
   void withoutTracesEachRouteGetsALoad() throws IOException {
     ScenarioFile file = importing(PROJECT, LOCATIONS);
 
@@ -203,17 +225,18 @@ class ProxiesTest {
     assertHealthy(file);
   }
 
-  @Test
-  void aPodOfNginxIsReadWithItsConfigMap() throws IOException {
+  @ParameterizedTest
+  @CsvSource({"''", "', nginx.conf: \"http { include /etc/nginx/conf.d/*.conf; }\"'"})
+  void aPodOfNginxIsReadWithItsConfigMap(String main) throws IOException {
     String proxy =
         deployment("edge", "nginx", "volumes: [{name: conf, configMap: {name: site}}]")
             + """
             ---
             {apiVersion: v1, kind: Service, metadata: {name: edge}, spec: {type: NodePort, selector: {app: edge}, ports: [{port: 80}]}}
             ---
-            {apiVersion: v1, kind: ConfigMap, metadata: {name: site}, data: {site.conf: "server { %s }"}}
+            {apiVersion: v1, kind: ConfigMap, metadata: {name: site}, data: {site.conf: "server { %s }"%s}}
             """
-                .formatted(LOCATIONS.replace('\n', ' '));
+                .formatted(LOCATIONS.replace('\n', ' '), main);
 
     ScenarioFile file = importing(cluster() + proxy, "");
 

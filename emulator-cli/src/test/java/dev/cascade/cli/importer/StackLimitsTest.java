@@ -249,6 +249,10 @@ class StackLimitsTest {
           environment: {ConnectionStrings__Main: "Host=db;Maximum Pool Size=12;Command Timeout=0"} | app>db pool 12 read; app>db timeout none read
           environment: {STOCK_SERVICE_URL: "http://api", STOCK_TIMEOUT_SECONDS: 1.5, STOCK_MAX_ATTEMPTS: 3} | app>api timeout 1s500ms read; app>api retries 2 read
           environment: {API_TIMEOUT_MS: 0, API_RETRIES: 4, DB_POOL_SIZE: 8} | app>api timeout none read; app>api retries 4 read; app>db pool 8 read
+          command: uv run --no-sync gunicorn -w 4 a:b | app slots 4 read
+          command: "bash -ce 'gunicorn -w 3 a:b'" | app slots 3 read
+          environment: {DJANGO_SETTINGS_MODULE: a, UWSGI_PROCESSES: 8} | app preset uwsgi default; app slots 8 read
+          command: node a.js, environment: {POSTGRESQL_HOST: db, POSTGRESQL_MAX_CONNECTIONS: 200} | app>db pool 10 default
           command: node main.js | app slots 100000 default; app>db pool 10 default; app>cache preset ioredis default
           """)
   void readsEachForm(String keys, String expected) {
@@ -276,6 +280,39 @@ class StackLimitsTest {
 
     assertThat(imported(compose("volumes: ['./%s:/etc/%1$s:ro']".formatted(name))).settings())
         .contains(expected);
+  }
+
+  @Test
+  void applicationNamedGatewayHasAStack() {
+    String text = COMPOSE.formatted("command: gunicorn -w 2 a:b").replace("acme/app", "acme/pay-gateway");
+
+    assertThat(imported(write("compose.yaml", text)).settings()).contains("app slots 2 read");
+  }
+
+  @Test
+  void laterStageThanTheBuildsTargetMakesNoProxy() {
+    write("Dockerfile", "FROM node AS dev\nCMD node a.js\nFROM nginx\n");
+
+    assertThat(imported(compose("build: {context: ., target: dev}")).text()).doesNotContain("balancer");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"30s, desk>rooms timeout 5s default", "1s, desk>rooms timeout 1s read"})
+  void lowerOfTheMeshsTimeoutAndTheClientsDefaultCounts(String mesh, String expected) {
+    String text =
+        CLUSTER.replace("[gunicorn, -w, $(COUNT), --timeout=25,", "[uvicorn,").replace("ROOMS_TIMEOUT_MS", "OTHER")
+            + """
+            ---
+            {apiVersion: v1, kind: Service, metadata: {name: rooms}, spec: {selector: {app: rooms}, ports: [{port: 8080}]}}
+            ---
+            apiVersion: networking.istio.io/v1
+            kind: VirtualService
+            metadata: {name: rooms}
+            spec: {hosts: [rooms], http: [{timeout: %s, route: [{destination: {host: rooms}}]}]}
+            """
+                .formatted(mesh);
+
+    assertThat(imported(write("all.yaml", text)).settings()).contains(expected);
   }
 
   @Test

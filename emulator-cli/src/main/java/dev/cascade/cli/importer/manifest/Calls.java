@@ -1,5 +1,6 @@
 package dev.cascade.cli.importer.manifest;
 
+import java.util.LinkedHashSet;
 import dev.cascade.cli.importer.draft.Clues.Clue;
 import dev.cascade.cli.importer.draft.Draft;
 import dev.cascade.cli.importer.draft.ImportException;
@@ -92,6 +93,7 @@ final class Calls {
   }
 
   private void connect(Program caller) {
+    Set<List<String>> located = new LinkedHashSet<>(); // a file is searched once for each host
     for (Mention mention : mentions.getOrDefault(caller.service.name, List.of())) {
       Address address = mention.address();
       Setting setting = mention.setting();
@@ -120,7 +122,9 @@ final class Calls {
         target = target == null ? external(setting, address) : target;
         if (target != null) {
           caller.service.dependencies.putIfAbsent(target, setting.place().origin());
-          addAddress(caller, target, setting, address.host());
+          if (located.add(List.of(setting.place().place(), setting.key(), address.host()))) {
+            addAddress(caller, target, setting, address.host());
+          }
         }
       }
     }

@@ -30,7 +30,7 @@ final class ComposeImage {
     return program.place.get("build").or(program.place.get("image"));
   }
 
-  /** The words of each line of a Dockerfile from its last FROM on, without options. */
+  /** The words of each line of the Dockerfile's stage that is built, without options. */
   private List<List<String>> lastStage(Node build) {
     String name = build.text("dockerfile").isEmpty() ? "Dockerfile" : build.text("dockerfile");
     Input file = build.exists() ? files.file(build, inContext(build, name)) : null;
@@ -40,6 +40,9 @@ final class ComposeImage {
         List<String> words =
             Arrays.stream(line.strip().split("\\s+")).filter(one -> !one.startsWith("--")).toList();
         boolean isFirst = words.size() > 1 && words.get(0).equalsIgnoreCase("FROM");
+        if (isFirst && isTarget(stage, build)) {
+          break;
+        }
         if (isFirst) {
           stage.clear();
         }
@@ -53,9 +56,15 @@ final class ComposeImage {
     return stage;
   }
 
+  private static boolean isTarget(List<List<String>> stage, Node build) {
+    return !stage.isEmpty()
+        && stage.get(0).size() == 4
+        && stage.get(0).get(3).equalsIgnoreCase(build.text("target"));
+  }
+
   private static String inContext(Node build, String path) {
     String context = build.get("context").or(build).text();
-    return (context.isEmpty() ? "." : context) + "/" + path;
+    return (context.matches("[./].*") ? "" : "./") + (context.isEmpty() ? "" : context + "/") + path;
   }
 
   /** Mounts hide what the image has at their paths, so they come last. */

@@ -77,6 +77,7 @@ final class NginxFiles {
 
   private boolean isConfiguration(String path) {
     return path.contains("nginx")
+        && !path.startsWith("/usr/share/nginx/html")
         && CONFIGURATION.matcher(path).matches()
         && files.size() < MAX_FILES;
   }

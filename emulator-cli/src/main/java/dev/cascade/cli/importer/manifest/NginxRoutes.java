@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds where the locations of nginx's servers pass their requests. */
 final class NginxRoutes {
+  /** Servers of one upstream that are read; further ones are replicas of the same services. */
+  private static final int MAX_SERVERS = 100;
+
   private static final Pattern PASS = Pattern.compile("(proxy|fastcgi|uwsgi|scgi|grpc)_pass");
   private static final Pattern ADDRESS =
       Pattern.compile(
@@ -209,7 +212,7 @@ final class NginxRoutes {
     }
     List<Directive> used = new ArrayList<>(upstream.all("server"));
     used.removeIf(one -> Stream.of("down", "backup").anyMatch(one.arguments()::contains));
-    for (Directive server : used) {
+    for (Directive server : used.subList(0, Math.min(used.size(), MAX_SERVERS))) {
       Keys own = new Keys().merge(keys);
       limits.putUpstream(upstream, server, own);
       if (keepsConnections(upstream, module, scope)) {

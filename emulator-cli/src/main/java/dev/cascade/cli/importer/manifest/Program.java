@@ -14,8 +14,10 @@ final class Program {
       Pattern.compile("(redis|valkey)-server|mongod\\b|mysqld\\b|entrypoint|\\bserver\\b|/run\\b");
   private static final Pattern PROXY =
       Pattern.compile(
-          "nginx|openresty|caddy|traefik|haproxy|envoy|httpd|varnish|kong|proxy|gateway|pgbouncer"
-              + "|pgpool|pgcat");
+          "nginx|openresty|caddy|traefik|haproxy|envoy|httpd|varnish|kong|pgbouncer|pgpool|pgcat");
+
+  /** Words of proxies that applications have in their names too. */
+  private static final Pattern GO_BETWEEN = Pattern.compile("proxy|gateway");
 
   final Service service;
   final String namespace;
@@ -45,7 +47,8 @@ final class Program {
     String repository = Product.repository(image);
     listens |= !ports.isEmpty();
     isTelemetry = Product.isTelemetry(image);
-    isProxy = PROXY.matcher(repository.substring(repository.lastIndexOf('/') + 1)).find();
+    String name = repository.substring(repository.lastIndexOf('/') + 1);
+    isProxy = PROXY.matcher(name).find();
     Product product = Product.ofImage(image);
     if ((product == null || product.equals(Product.DATABASE)) && ports.size() == 1) {
       Product byPort = Product.ofPort(ports.get(0));
@@ -55,7 +58,7 @@ final class Program {
     }
     boolean isClient =
         !listens && CLIENT.matcher(command).find() && !SERVER.matcher(command).find();
-    if (product != null && !isClient && !isProxy && !isTelemetry) {
+    if (product != null && !isClient && !isProxy && !GO_BETWEEN.matcher(name).find() && !isTelemetry) {
       product.applyTo(service);
     }
   }

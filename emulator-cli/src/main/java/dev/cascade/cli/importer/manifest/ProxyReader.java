@@ -60,7 +60,8 @@ final class ProxyReader {
   private static void addMounted(Program program, NginxFiles files) {
     for (Setting file : program.settings) {
       if (file.kind() == Setting.Kind.FILE) {
-        files.add("/etc/nginx/conf.d/" + file.key(), file.place());
+        String folder = file.key().startsWith("nginx.conf") ? "/etc/nginx/" : "/etc/nginx/conf.d/";
+        files.add(folder + file.key(), file.place());
       }
     }
   }

@@ -16,7 +16,7 @@ record Command(List<Clue> words) {
   private static final Pattern SPACE = Pattern.compile("\\s++");
 
   /** A program follows these flags: a shell's -c, Python's -m, and the end of a wrapper's flags. */
-  private static final Pattern BEFORE_PROGRAM = Pattern.compile("-[a-z]{0,4}c|-m|--|--.*=.*");
+  private static final Pattern BEFORE_PROGRAM = Pattern.compile("-[a-z]{0,4}c[eux]{0,3}|-m|--|--.*=.*");
 
   /** The commands of a text, in order. */
   static List<Command> in(Clue line) {
@@ -37,15 +37,17 @@ record Command(List<Clue> words) {
   /** The words from a program's name on, if this command starts it. */
   Optional<Command> from(String program) {
     String before = "";
+    boolean isWrapped = false; // by uv run or bundle exec, whose flags seldom have a value
     for (int i = 0; i < words.size(); i++) {
       String word = words.get(i).known();
       boolean isValue =
           word.contains("=")
               || word.contains("://")
-              || (before.startsWith("-") && !BEFORE_PROGRAM.matcher(before).matches());
+              || (!isWrapped && before.startsWith("-") && !BEFORE_PROGRAM.matcher(before).matches());
       if (!isValue && Wildcard.matches(program, word.substring(word.lastIndexOf('/') + 1))) {
         return Optional.of(new Command(words.subList(i, words.size())));
       }
+      isWrapped = word.matches("run|exec") || (isWrapped && word.startsWith("-"));
       before = word;
     }
     return Optional.empty();

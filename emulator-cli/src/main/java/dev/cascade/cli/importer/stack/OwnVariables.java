@@ -27,9 +27,11 @@ final class OwnVariables {
   private final Sources sources;
   private final Stated stated;
   private final List<Draft.Note> notes;
+  private final List<String> foreign;
   private final Set<String> prefixes = new LinkedHashSet<>();
 
-  private OwnVariables(Sources sources, Stated stated, List<Draft.Note> notes) {
+  private OwnVariables(Sources sources, List<String> foreign, Stated stated, List<Draft.Note> notes) {
+    this.foreign = foreign;
     this.sources = sources;
     this.stated = stated;
     this.notes = notes;
@@ -39,10 +41,11 @@ final class OwnVariables {
    * Adds the settings that begin as the variable with the target's address does.
    *
    * @param names further beginnings, such as the target's name
+   * @param foreign variables that set a database's own limits, which a shared file gives to all
    */
   static void read(
-      Sources sources, String target, List<String> names, Stated stated, List<Draft.Note> notes) {
-    OwnVariables own = new OwnVariables(sources, stated, notes);
+      Sources sources, String target, List<String> names, List<String> foreign, Stated stated, List<Draft.Note> notes) {
+    OwnVariables own = new OwnVariables(sources, foreign, stated, notes);
     sources
         .clues
         .addresses
@@ -105,6 +108,7 @@ final class OwnVariables {
             .forEach(unit -> sources.property(prefix + ending + unit).ifPresent(found::add));
       }
     }
+    found.removeIf(clue -> foreign.contains(clue.name()));
     return found;
   }
 }

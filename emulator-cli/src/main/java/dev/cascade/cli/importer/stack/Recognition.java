@@ -17,6 +17,7 @@ final class Recognition {
   /** The kinds of evidence, the strongest first. */
   enum Strength {
     COMMAND("command"),
+    OWN_LIMIT("variable"),
     SCOPE("scope"),
     IMAGE("image"),
     VARIABLE("variable"),
@@ -67,6 +68,7 @@ final class Recognition {
     String runtime = service.runtime;
     return Stream.of(
             signs.commands().stream().flatMap(pattern -> commands(stack, pattern)),
+            ownLimits(stack),
             scopes(stack, Strength.SCOPE, service.scopes),
             matching(
                 stack, Strength.IMAGE, signs.images(), images(service.clues.images), Clue::known),
@@ -134,13 +136,21 @@ final class Recognition {
         ? Stream.empty()
         : Stream.of(
             new Sign(
-                stack, Strength.VARIABLE, MANY, configured.words().get(0).place(), Command.NONE));
+                stack, Strength.OWN_LIMIT, MANY, configured.words().get(0).place(), Command.NONE));
   }
 
   private static Stream<Sign> scopes(Stack stack, Strength strength, Collection<String> scopes) {
     return scopes.stream()
         .filter(scope -> Wildcard.matchesAny(stack.recognise().scopes(), scope))
         .map(scope -> new Sign(stack, strength, 0, "traces", Command.NONE));
+  }
+
+  /** A limit under a variable that is also a sign of the stack. A framework shows less. */
+  private Stream<Sign> ownLimits(Stack stack) {
+    return stack.overrides().stream()
+        .flatMap(place -> sources.variables(place.variables()))
+        .filter(clue -> Wildcard.matchesAny(stack.recognise().variables(), clue.name()))
+        .map(clue -> new Sign(stack, Strength.OWN_LIMIT, 0, clue.place(), Command.NONE));
   }
 
   /** A limit that is set under one of the stack's own names. */

@@ -173,7 +173,12 @@ public final class StackReader {
     Shown owner =
         Shown.of("the calls from %s to %s", Shown.name(service.name), Shown.name(target.name()));
     Stated stated = new Stated(table, Role.CLIENT, stack, owner, notes);
-    OwnVariables.read(sources, target.name(), target.names(), stated, notes);
+    List<String> foreign =
+        table.of(Role.DATABASE).stream()
+            .flatMap(database -> database.overrides().stream())
+            .flatMap(place -> place.variables().stream())
+            .toList();
+    OwnVariables.read(sources, target.name(), target.names(), foreign, stated, notes);
     if (stack == null) {
       return new Client(null, stated.keys);
     }
