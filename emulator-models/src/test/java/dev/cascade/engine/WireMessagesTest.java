@@ -29,8 +29,8 @@ class WireMessagesTest {
   /**
    * Whether a message is never sent over the network. Many actors use {@link WireMessage} for
    * messages to themselves, too: the outcome of a request, code to run later, one of their actors,
-   * a connection that they keep open, an answer to send later, or the state of a request in a
-   * proxy.
+   * a connection that they keep open, an answer to send later, or the state of a request or a
+   * target in a proxy.
    */
   private static boolean staysOnItsHost(Class<?> type) {
     return type.isRecord()
@@ -45,6 +45,7 @@ class WireMessagesTest {
                         || component == Runnable.class
                         || component == WireMessage.class
                         || component.getName().equals("dev.cascade.models.balancer.Exchange")
+                        || component.getName().equals("dev.cascade.models.balancer.Proxy$Backend")
                         || component.getPackageName().equals("java.util.function"));
   }
 
