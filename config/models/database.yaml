@@ -315,3 +315,8 @@ apply: 1ms
 
 #   Unanswered probes after which the connection ends: tcp_keepalives_count. (a whole number)
 #   count: 9
+
+# Connections that the kernel accepts while the server is frozen; further SYNs are lost, and come
+# again. PostgreSQL 15 has 2 x (max_connections + 22). If absent, a frozen server refuses what its
+# maxConnections and queue cannot hold. (a whole number)
+# listenBacklog:

@@ -128,7 +128,11 @@ final class CallLimits {
               if (key.equals(POOL) && mesh.value() instanceof Map<?, ?> pool) {
                 pool.forEach(
                     (inner, value) ->
-                        putLower(keys, client, POOL + "." + inner, new Keys.Setting(value, mesh.origin())));
+                        putLower(
+                            keys,
+                            client,
+                            POOL + "." + inner,
+                            new Keys.Setting(value, mesh.origin())));
               } else if (!key.equals("retries") || keys.get("retries.max") == null) {
                 putLower(keys, client, key, mesh);
               } else if (mesh.origin().kind() == Origin.Kind.READ) {

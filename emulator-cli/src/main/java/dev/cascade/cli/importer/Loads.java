@@ -35,6 +35,7 @@ final class Loads {
 
   /** The time of a guessed request without its calls: its CPU time, and a round trip of 1 ms. */
   private static final double VISIT_SECONDS = CPU_SECONDS + 0.001;
+
   private static final Origin LIGHT =
       Origin.guessed("a light load; the files do not tell the real one");
 
@@ -175,10 +176,15 @@ final class Loads {
           servers.stream()
               .flatMap(server -> server.clues.probes.stream())
               .anyMatch(probe -> probe.known().equals(path));
-      if (!isProbe && servers.stream().allMatch(one -> one.proxy == null && one.role == Role.SERVER)) {
+      if (!isProbe
+          && servers.stream().allMatch(one -> one.proxy == null && one.role == Role.SERVER)) {
         servers.forEach(server -> Gaps.alsoServe(server, path));
-        if (!path.equals(Gaps.REQUEST) && routed.stream().noneMatch(asked -> asked.target().equals(target))) {
-          draft.note("", "The loads of %s ask for copies of its endpoint request, one for each route. Correct those.", Shown.name(target));
+        if (!path.equals(Gaps.REQUEST)
+            && routed.stream().noneMatch(asked -> asked.target().equals(target))) {
+          draft.note(
+              "",
+              "The loads of %s ask for copies of its endpoint request, one for each route. Correct those.",
+              Shown.name(target));
         }
         routed.add(new Asked(target, path, true));
       }
@@ -198,11 +204,17 @@ final class Loads {
         factor = Math.min(factor, MAX_CPU_SHARE * cores / (one.getValue() * CPU_SECONDS));
       }
       Service service = one.getKey();
-      if (service.role == Role.SERVER && service.slots().isPresent() && !service.operations.isEmpty()) {
+      if (service.role == Role.SERVER
+          && service.slots().isPresent()
+          && !service.operations.isEmpty()) {
         Map<Service, Double> below = new LinkedHashMap<>();
         ask(service.name, Gaps.mainPath(service), 1, below);
-        double busy = one.getValue() * VISIT_SECONDS * below.values().stream().mapToDouble(n -> n).sum();
-        factor = Math.min(factor, MAX_CPU_SHARE * service.slots().getAsInt() * Placement.replicas(service) / busy);
+        double busy =
+            one.getValue() * VISIT_SECONDS * below.values().stream().mapToDouble(n -> n).sum();
+        factor =
+            Math.min(
+                factor,
+                MAX_CPU_SHARE * service.slots().getAsInt() * Placement.replicas(service) / busy);
       }
     }
     return factor;

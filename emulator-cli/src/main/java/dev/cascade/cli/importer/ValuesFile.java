@@ -126,7 +126,10 @@ final class ValuesFile {
               String path = placement.settingsPath(service);
               Map<String, String> endpoints = Names.ofPaths(service);
               String endpoint =
-                  path + ".endpoints." + endpoints.getOrDefault(loads.get(0).path(), endpoints.values().iterator().next());
+                  path
+                      + ".endpoints."
+                      + endpoints.getOrDefault(
+                          loads.get(0).path(), endpoints.values().iterator().next());
               Keys.Setting preset = service.config.get("preset");
               String key =
                   Stream.ofNullable(preset)

@@ -130,12 +130,16 @@ class ProxiesTest {
     String calls = IntStream.range(0, 6).mapToObj(i -> "s" + i).collect(Collectors.joining(", "));
     String project =
         PROJECT.replace("acme/web", "acme/web, command: 'gunicorn a:b', links: [" + calls + "]")
-            + IntStream.range(0, 6).mapToObj("  s%d: {image: acme/s, expose: [80]}\n"::formatted).collect(Collectors.joining());
+            + IntStream.range(0, 6)
+                .mapToObj("  s%d: {image: acme/s, expose: [80]}\n"::formatted)
+                .collect(Collectors.joining());
 
     assertHealthy(
         importing(
             project,
-            IntStream.range(0, 10).mapToObj("location /p%d/ { proxy_pass http://web; }\n"::formatted).collect(Collectors.joining())));
+            IntStream.range(0, 10)
+                .mapToObj("location /p%d/ { proxy_pass http://web; }\n"::formatted)
+                .collect(Collectors.joining())));
   }
 
   @Test

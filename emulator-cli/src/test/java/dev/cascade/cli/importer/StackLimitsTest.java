@@ -284,7 +284,8 @@ class StackLimitsTest {
 
   @Test
   void applicationNamedGatewayHasAStack() {
-    String text = COMPOSE.formatted("command: gunicorn -w 2 a:b").replace("acme/app", "acme/pay-gateway");
+    String text =
+        COMPOSE.formatted("command: gunicorn -w 2 a:b").replace("acme/app", "acme/pay-gateway");
 
     assertThat(imported(write("compose.yaml", text)).settings()).contains("app slots 2 read");
   }
@@ -293,14 +294,17 @@ class StackLimitsTest {
   void laterStageThanTheBuildsTargetMakesNoProxy() {
     write("Dockerfile", "FROM node AS dev\nCMD node a.js\nFROM nginx\n");
 
-    assertThat(imported(compose("build: {context: ., target: dev}")).text()).doesNotContain("balancer");
+    assertThat(imported(compose("build: {context: ., target: dev}")).text())
+        .doesNotContain("balancer");
   }
 
   @ParameterizedTest
   @CsvSource({"30s, desk>rooms timeout 5s default", "1s, desk>rooms timeout 1s read"})
   void lowerOfTheMeshsTimeoutAndTheClientsDefaultCounts(String mesh, String expected) {
     String text =
-        CLUSTER.replace("[gunicorn, -w, $(COUNT), --timeout=25,", "[uvicorn,").replace("ROOMS_TIMEOUT_MS", "OTHER")
+        CLUSTER
+                .replace("[gunicorn, -w, $(COUNT), --timeout=25,", "[uvicorn,")
+                .replace("ROOMS_TIMEOUT_MS", "OTHER")
             + """
             ---
             {apiVersion: v1, kind: Service, metadata: {name: rooms}, spec: {selector: {app: rooms}, ports: [{port: 8080}]}}

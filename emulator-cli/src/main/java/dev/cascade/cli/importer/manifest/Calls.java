@@ -1,6 +1,5 @@
 package dev.cascade.cli.importer.manifest;
 
-import java.util.LinkedHashSet;
 import dev.cascade.cli.importer.draft.Clues.Clue;
 import dev.cascade.cli.importer.draft.Draft;
 import dev.cascade.cli.importer.draft.ImportException;
@@ -11,6 +10,7 @@ import dev.cascade.cli.importer.draft.Shown;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -64,7 +64,9 @@ final class ComposeImage {
 
   private static String inContext(Node build, String path) {
     String context = build.get("context").or(build).text();
-    return (context.matches("[./].*") ? "" : "./") + (context.isEmpty() ? "" : context + "/") + path;
+    return (context.matches("[./].*") ? "" : "./")
+        + (context.isEmpty() ? "" : context + "/")
+        + path;
   }
 
   /** Mounts hide what the image has at their paths, so they come last. */

@@ -58,7 +58,11 @@ final class Program {
     }
     boolean isClient =
         !listens && CLIENT.matcher(command).find() && !SERVER.matcher(command).find();
-    if (product != null && !isClient && !isProxy && !GO_BETWEEN.matcher(name).find() && !isTelemetry) {
+    if (product != null
+        && !isClient
+        && !isProxy
+        && !GO_BETWEEN.matcher(name).find()
+        && !isTelemetry) {
       product.applyTo(service);
     }
   }

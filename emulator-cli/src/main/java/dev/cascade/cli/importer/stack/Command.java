@@ -16,7 +16,8 @@ record Command(List<Clue> words) {
   private static final Pattern SPACE = Pattern.compile("\\s++");
 
   /** A program follows these flags: a shell's -c, Python's -m, and the end of a wrapper's flags. */
-  private static final Pattern BEFORE_PROGRAM = Pattern.compile("-[a-z]{0,4}c[eux]{0,3}|-m|--|--.*=.*");
+  private static final Pattern BEFORE_PROGRAM =
+      Pattern.compile("-[a-z]{0,4}c[eux]{0,3}|-m|--|--.*=.*");
 
   /** The commands of a text, in order. */
   static List<Command> in(Clue line) {
@@ -43,7 +44,9 @@ record Command(List<Clue> words) {
       boolean isValue =
           word.contains("=")
               || word.contains("://")
-              || (!isWrapped && before.startsWith("-") && !BEFORE_PROGRAM.matcher(before).matches());
+              || (!isWrapped
+                  && before.startsWith("-")
+                  && !BEFORE_PROGRAM.matcher(before).matches());
       if (!isValue && Wildcard.matches(program, word.substring(word.lastIndexOf('/') + 1))) {
         return Optional.of(new Command(words.subList(i, words.size())));
       }

@@ -30,7 +30,8 @@ final class OwnVariables {
   private final List<String> foreign;
   private final Set<String> prefixes = new LinkedHashSet<>();
 
-  private OwnVariables(Sources sources, List<String> foreign, Stated stated, List<Draft.Note> notes) {
+  private OwnVariables(
+      Sources sources, List<String> foreign, Stated stated, List<Draft.Note> notes) {
     this.foreign = foreign;
     this.sources = sources;
     this.stated = stated;
@@ -44,7 +45,12 @@ final class OwnVariables {
    * @param foreign variables that set a database's own limits, which a shared file gives to all
    */
   static void read(
-      Sources sources, String target, List<String> names, List<String> foreign, Stated stated, List<Draft.Note> notes) {
+      Sources sources,
+      String target,
+      List<String> names,
+      List<String> foreign,
+      Stated stated,
+      List<Draft.Note> notes) {
     OwnVariables own = new OwnVariables(sources, foreign, stated, notes);
     sources
         .clues
