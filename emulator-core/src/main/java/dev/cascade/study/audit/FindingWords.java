@@ -129,7 +129,7 @@ final class FindingWords {
         .map(one -> "%s %s %s.".formatted(when, part.label(), one.lack()));
   }
 
-  /** Where a call's time-out is a guess, nobody has read its code, which may have a fallback. */
+  /** A guessed time-out shows that the call's code is unknown, so it may have a fallback. */
   private Optional<String> assumedNeed() {
     Part part = spot.part();
     if (spot.kind() != Kind.DIRECT

@@ -88,7 +88,7 @@ class OfflineQueueScenarioTest {
     }
   }
 
-  /** Of the 52 commands of the 5.25 s, 20 are younger than 2 s, or find room. */
+  /** The 5.25 s bring 52 commands; 20 of them are younger than 2 s, or find room. */
   @ParameterizedTest
   @CsvSource({CALL + "timeout=2s, timeout", POOL + "offlineQueue.capacity=20, refused"})
   void timeoutAndCapacityLimitTheQueue(String limit, String outcome) {

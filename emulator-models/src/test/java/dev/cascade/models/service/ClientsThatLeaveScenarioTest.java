@@ -43,7 +43,7 @@ class ClientsThatLeaveScenarioTest {
     }
   }
 
-  /** Of ten requests of 1 s, three begin within the 2.5 s after which the proxy closes. */
+  /** Three of ten requests of 1 s begin before the proxy closes them after 2.5 s. */
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

@@ -57,7 +57,7 @@ final class HiddenWaiting {
     }
   }
 
-  /** By the visit's value; those without hops are cheap to compare. */
+  /** The parts of each visit. Keys compare by value, which is cheap for a visit without hops. */
   private final Map<Visit, Parts> parts = new LinkedHashMap<>();
 
   HiddenWaiting(Traces traces, Function<String, @Nullable Slots> known) {

@@ -47,7 +47,7 @@ final class Recognition {
     }
   }
 
-  /** Of equal signs, the first in the table wins. */
+  /** Orders signs by strength, then by weight; the earlier row of the table wins a tie. */
   static final Comparator<Sign> BEST =
       Comparator.comparing(Sign::strength).thenComparing(sign -> -sign.weight());
 

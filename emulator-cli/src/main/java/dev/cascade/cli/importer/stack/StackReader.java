@@ -115,7 +115,7 @@ public final class StackReader {
         .findFirst();
   }
 
-  /** What the clients of a store speak. A database of an unknown make most often takes SQL. */
+  /** Returns the protocol of a store's clients; SQL for a database of an unknown product. */
   public static String kindOfStore(StackTable table, @Nullable String product, boolean isDatabase) {
     if (product == null) {
       return isDatabase ? "sql" : "";
