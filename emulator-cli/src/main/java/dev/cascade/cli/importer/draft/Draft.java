@@ -1,8 +1,10 @@
 package dev.cascade.cli.importer.draft;
 
+import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -31,10 +33,32 @@ public final class Draft {
    * @param place a file and line, a file, or empty
    * @param text a sentence
    */
-  public record Note(String place, String text) {
-    /** A note of a literal and parts that may be {@link Shown}. */
+  public record Note(String place, String text, Kind kind) {
+    /** The kinds of notes, the most important first. */
+    public enum Kind {
+      /** Which of several deployments was taken, or how to import another. */
+      CHOICE,
+      /** A mistake in the user's files. */
+      DEFECT,
+      /** A part, call or limit that is missing or assumed, and can change a result. */
+      GAP,
+      /** Anything else; only the file of notes has it. */
+      DETAIL;
+
+      @JsonValue
+      String word() {
+        return name().toLowerCase(Locale.ROOT);
+      }
+    }
+
+    /** A detail, of a literal and parts that may be {@link Shown}. */
     public static Note of(String place, String format, Object... parts) {
-      return new Note(Shown.printable(place), Shown.of(format, parts).toString());
+      return of(Kind.DETAIL, place, format, parts);
+    }
+
+    /** The same for any kind. */
+    public static Note of(Kind kind, String place, String format, Object... parts) {
+      return new Note(Shown.printable(place), Shown.of(format, parts).toString(), kind);
     }
   }
 
@@ -60,5 +84,10 @@ public final class Draft {
   /** Adds a note of a literal and parts that may be {@link Shown}. */
   public void note(String place, String format, Object... parts) {
     notes.add(Note.of(place, format, parts));
+  }
+
+  /** The same for a note that is more than a detail. */
+  public void note(Note.Kind kind, String place, String format, Object... parts) {
+    notes.add(Note.of(kind, place, format, parts));
   }
 }

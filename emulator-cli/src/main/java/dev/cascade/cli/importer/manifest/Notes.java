@@ -13,17 +13,33 @@ final class Notes {
   private static final int MAX_LISTED = 8;
   private static final int LONGEST_SUBJECT = 100;
 
-  private final Map<String, Map<String, Location>> subjects = new LinkedHashMap<>();
+  private record Topic(Draft.Note.Kind kind, String text) {}
+
+  private final Map<Topic, Map<String, Location>> subjects = new LinkedHashMap<>();
 
   /**
-   * Adds a note.
+   * Adds a detail.
    *
    * @param text a literal sentence without its period
    */
   void add(Node place, String text, Shown subject) {
+    add(Draft.Note.Kind.DETAIL, place, text, subject);
+  }
+
+  /** Adds a note on something missing or assumed that can change a result. */
+  void gap(Node place, String text, Shown subject) {
+    add(Draft.Note.Kind.GAP, place, text, subject);
+  }
+
+  /** Adds a note on a mistake in the files. */
+  void defect(Node place, String text, Shown subject) {
+    add(Draft.Note.Kind.DEFECT, place, text, subject);
+  }
+
+  private void add(Draft.Note.Kind kind, Node place, String text, Shown subject) {
     String whole = subject.toString();
     subjects
-        .computeIfAbsent(text, key -> new LinkedHashMap<>())
+        .computeIfAbsent(new Topic(kind, text), key -> new LinkedHashMap<>())
         .putIfAbsent(
             whole.substring(0, Math.min(whole.length(), LONGEST_SUBJECT)), place.location());
   }
@@ -44,7 +60,7 @@ final class Notes {
 
   void writeTo(Draft draft) {
     subjects.forEach(
-        (text, places) -> {
+        (topic, places) -> {
           Location first = places.values().iterator().next();
           List<String> listed = new ArrayList<>();
           places.entrySet().stream()
@@ -55,7 +71,12 @@ final class Notes {
                   ? Shown.of(" and %d more", places.size() - MAX_LISTED)
                   : Shown.of("");
           draft.note(
-              first.source() + ":" + first.line(), "%s: %s%s.", text, Shown.names(listed), rest);
+              topic.kind(),
+              first.source() + ":" + first.line(),
+              "%s: %s%s.",
+              topic.text(),
+              Shown.names(listed),
+              rest);
         });
   }
 
