@@ -427,7 +427,7 @@ calls: []
 #     successRateStdevFactor: 1.9
 
 #   Headers that the call sets, for the routes of a service. It also passes on those of the request
-#   that it serves. (a mapping by name, each a text)
+#   that it serves, except Host. (a mapping by name, each a text)
 #   headers: {}
 
 #   Number of times that a request makes the call, or the mean: 2.3 is 3 times for 30% of the

@@ -193,6 +193,6 @@ pick: random
 #   duration such as 500ms)
 #   silenceTimeout:
 
-# Headers of each request, for the routes of a service. Servers pass them on in their calls. (a
-# mapping by name, each a text)
+# Headers of each request, for the routes of a service. Servers pass them on in their calls, except
+# Host. (a mapping by name, each a text)
 headers: {}

@@ -1,6 +1,8 @@
 package dev.cascade.node;
 
 import java.util.List;
+import java.util.function.BiPredicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A component type that scenarios can place. Models are discovered by {@link
@@ -218,6 +220,18 @@ public interface Model<C> {
   /** The Host header of the requests that an entry itself generates; empty if they have none. */
   default String requestHost(C config) {
     return "";
+  }
+
+  /**
+   * The Host header of the calls that it makes for a request.
+   *
+   * @param askedPath the path of that request
+   * @param isCall selects the calls by their target, as the settings have it, and their path
+   * @return empty if they have none; null if it is unknown, or differs between them
+   */
+  default @Nullable String callHost(
+      C config, String askedPath, BiPredicate<String, String> isCall) {
+    return null;
   }
 
   /** Its estimates for the phases of a timeline and for memory, for {@code cascade plan}. */

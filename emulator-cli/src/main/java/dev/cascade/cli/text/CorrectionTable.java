@@ -525,6 +525,11 @@ public final class CorrectionTable {
                       .restoredBy(CorrectionTable::readyWhenListening)),
           new Row(
               THIRD,
+              "the header Host",
+              "A call does not inherit the Host header of the request that it serves.",
+              run -> run.settings().having("headers.Host", "headers.host").noSetting()),
+          new Row(
+              THIRD,
               "autoscaler",
               "An hpa counts the CPU time of a ready pod's startup work.",
               run -> run.deployments().having("startup").having("hpa").noSetting()),

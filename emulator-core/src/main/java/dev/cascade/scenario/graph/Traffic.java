@@ -1,12 +1,16 @@
 package dev.cascade.scenario.graph;
 
 import dev.cascade.node.Demand;
+import dev.cascade.node.Deployed;
 import dev.cascade.node.Reference;
 import dev.cascade.node.Router;
 import dev.cascade.node.Surroundings;
+import dev.cascade.node.WorkloadConfig;
 import dev.cascade.scenario.TopologyEntry;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,16 +22,18 @@ public record Traffic(Demand demand, @Nullable String host) {
 
   /** The router behind the name of an entry or of one of its workloads; null if it is none. */
   public static @Nullable Router router(TopologyEntry<?> entry, String name) {
-    String service = Reference.service(name);
     Object config =
-        service == null
+        Reference.service(name) == null
             ? entry.config()
-            : entry.deployed().stream()
-                .filter(inside -> inside.name().equals(service))
-                .<Object>map(inside -> inside.workload().config())
-                .findFirst()
-                .orElse(null);
+            : deployed(entry, name).<Object>map(WorkloadConfig::config).orElse(null);
     return config instanceof Router router ? router : null;
+  }
+
+  private static Optional<WorkloadConfig<?>> deployed(TopologyEntry<?> entry, String name) {
+    return entry.deployed().stream()
+        .filter(inside -> inside.name().equals(Reference.service(name)))
+        .findFirst()
+        .map(Deployed::workload);
   }
 
   /** The Host header of the requests that an entry generates. */
@@ -40,14 +46,11 @@ public record Traffic(Demand demand, @Nullable String host) {
     List<Demand> demands = entry.model().demandsOnBehalf(entry.config(), demand, others);
     Router router = host == null ? null : router(entry, demand.target());
     if (router == null) {
-      // Proxies pass a request on unchanged; a call for another path may set a header of its own.
-      return demands.stream()
-          .map(next -> new Traffic(next, next.path().equals(demand.path()) ? host : null))
-          .toList();
+      return demands.stream().map(next -> new Traffic(next, nextHost(entry, next))).toList();
     }
     int shares = demands.size();
     return router.ways(host, demand.path()).stream()
-        .flatMap(way -> demands.stream().filter(next -> leadsTo(way, next, entry)))
+        .flatMap(way -> demands.stream().filter(next -> leadsTo(way.target(), next, entry)))
         .map(
             next ->
                 new Demand(
@@ -59,10 +62,26 @@ public record Traffic(Demand demand, @Nullable String host) {
         .toList();
   }
 
+  /** A program's call has a header of its own; a cluster's services pass a request on unchanged. */
+  private <C> @Nullable String nextHost(TopologyEntry<C> entry, Demand next) {
+    BiPredicate<String, String> isCall =
+        (target, path) -> leadsTo(target, next, entry) && path.equals(next.path());
+    if (Reference.service(demand.target()) == null) {
+      return entry.model().callHost(entry.config(), demand.path(), isCall);
+    }
+    WorkloadConfig<?> program = deployed(entry, demand.target()).orElse(null);
+    return program == null ? host : callHost(program, isCall);
+  }
+
+  private <C> @Nullable String callHost(
+      WorkloadConfig<C> program, BiPredicate<String, String> isCall) {
+    return program.model().callHost(program.config(), demand.path(), isCall);
+  }
+
   /** Pods name the services of their cluster without its name. */
-  private static boolean leadsTo(Router.Way way, Demand next, TopologyEntry<?> entry) {
-    return next.target().equals(way.target())
-        || next.target().equals(Reference.name(entry.name(), way.target()));
+  private static boolean leadsTo(String target, Demand next, TopologyEntry<?> entry) {
+    return next.target().equals(target)
+        || next.target().equals(Reference.name(entry.name(), target));
   }
 
   /** A text that is equal for traffic that may be added up. */

@@ -24,6 +24,7 @@ import dev.cascade.node.Workload;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -128,6 +129,12 @@ public final class ConsumerModel implements Workload<ConsumerConfig> {
   }
 
   /** If all calls fail, each record is tried as often as the error handler allows. */
+  @Override
+  public @Nullable String callHost(
+      ConsumerConfig config, String askedPath, BiPredicate<String, String> isCall) {
+    return new CallList(config.calls()).host(isCall);
+  }
+
   @Override
   public List<Demand> demandsOnBehalf(ConsumerConfig config, Demand records) {
     double atWorst = records.perSecondIfAllFail() * config.errorHandler().maxAttempts();

@@ -91,7 +91,7 @@ public record Call(
             "Ejection of the replicas or pods whose requests fail, by each calling process for itself; it implies lbPolicy: round-robin unless another is set. None if absent.")
         @Nullable OutlierDetection outlierDetection,
     @JsonPropertyDescription(
-            "Headers that the call sets, for the routes of a service. It also passes on those of the request that it serves.")
+            "Headers that the call sets, for the routes of a service. It also passes on those of the request that it serves, except Host.")
         Map<String, String> headers,
     @JsonUnwrapped Flow flow,
     @JsonUnwrapped CallExtras extras) {

@@ -123,7 +123,8 @@ public final class CallClient extends AbstractBehavior<CallClient.Command> {
       this.deadlineNanos = make.deadlineNanos() < 0 ? Long.MAX_VALUE : make.deadlineNanos();
       this.limitNanos = Math.min(deadlineNanos, startNanos + config.timeLimit().toNanos());
       this.key = make.key();
-      SortedMap<String, String> given = Headers.overriding(make.headers(), config.headers());
+      SortedMap<String, String> given =
+          Headers.overriding(Headers.passedOn(make.headers()), config.headers());
       boolean cancels =
           config.connectionPool() != null && config.connectionPool().cancelOnTimeout();
       this.headers =

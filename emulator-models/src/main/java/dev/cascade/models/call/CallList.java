@@ -1,5 +1,6 @@
 package dev.cascade.models.call;
 
+import dev.cascade.models.http.Headers;
 import dev.cascade.node.Demand;
 import dev.cascade.node.Facility;
 import dev.cascade.node.Reference;
@@ -9,8 +10,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiPredicate;
 import java.util.function.ToDoubleBiFunction;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The calls that a program makes for one request or job: their checks, and their estimates. */
 public record CallList(List<Call> calls) {
@@ -26,6 +29,17 @@ public record CallList(List<Call> calls) {
     return calls.stream()
         .flatMap(call -> Stream.concat(Stream.of(call), following(call).all().stream()))
         .toList();
+  }
+
+  /** Returns the Host header of the calls with some target and path; null if they differ in it. */
+  public @Nullable String host(BiPredicate<String, String> isCall) {
+    List<String> hosts =
+        all().stream()
+            .filter(call -> isCall.test(call.target(), call.path()))
+            .map(call -> call.headers().getOrDefault(Headers.HOST, ""))
+            .distinct()
+            .toList();
+    return hosts.size() == 1 ? hosts.get(0) : null;
   }
 
   /** Returns those of {@link #all} that a request waits for. */

@@ -31,6 +31,16 @@ public final class Headers {
     return Collections.unmodifiableSortedMap(headers);
   }
 
+  /** Returns the headers of a request that its server's calls pass on: all but the host. */
+  public static SortedMap<String, String> passedOn(SortedMap<String, String> received) {
+    if (!received.containsKey(HOST)) {
+      return received;
+    }
+    SortedMap<String, String> headers = new TreeMap<>(received);
+    headers.remove(HOST);
+    return Collections.unmodifiableSortedMap(headers);
+  }
+
   /** Returns the headers that a caller has received, with its own added or in their place. */
   public static SortedMap<String, String> overriding(
       SortedMap<String, String> received, Map<String, String> own) {

@@ -94,7 +94,7 @@ public record LoadConfig(
             "Settings by which each host keeps its connections open; omit them for a connection per attempt.")
         @Nullable ConnectionReuse connections,
     @JsonPropertyDescription(
-            "Headers of each request, for the routes of a service. Servers pass them on in their calls.")
+            "Headers of each request, for the routes of a service. Servers pass them on in their calls, except Host.")
         Map<String, String> headers) {
   /** Default limit of open requests per host. */
   public static final int DEFAULT_MAX_VUS = 100_000;

@@ -28,6 +28,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -156,6 +157,12 @@ public final class WorkerModel implements Workload<WorkerConfig> {
   public List<Subscription> subscriptions(String entry, WorkerConfig config, Surroundings others) {
     return List.of(
         new Subscription(entry, config.queue(), QueueServer.PATH, "", others.replicas(entry)));
+  }
+
+  @Override
+  public @Nullable String callHost(
+      WorkerConfig config, String askedPath, BiPredicate<String, String> isCall) {
+    return new CallList(config.calls()).host(isCall);
   }
 
   @Override

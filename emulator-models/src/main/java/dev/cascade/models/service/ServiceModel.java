@@ -27,7 +27,9 @@ import dev.cascade.node.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Servers on hosts of their own. */
 public final class ServiceModel implements Workload<ServiceConfig> {
@@ -180,6 +182,17 @@ public final class ServiceModel implements Workload<ServiceConfig> {
     ServerConfig server = config.server();
     return new Offer(server.paths())
         .closingConnections(server.keepAliveTimeout() == null && server.maxConnectionAge() == null);
+  }
+
+  @Override
+  public @Nullable String callHost(
+      ServiceConfig config, String askedPath, BiPredicate<String, String> isCall) {
+    return new CallList(
+            config.endpoints().stream()
+                .filter(one -> config.server().serves(one, askedPath))
+                .flatMap(one -> one.calls().stream())
+                .toList())
+        .host(isCall);
   }
 
   @Override

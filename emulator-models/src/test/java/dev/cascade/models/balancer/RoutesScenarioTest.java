@@ -82,6 +82,31 @@ class RoutesScenarioTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "'', '', web",
+    "'', 'Host: admin.example', admin",
+    "cluster/, '', web",
+    "cluster/, 'Host: admin.example', admin"
+  })
+  void aCallHasItsOwnHostInTheRunAndInTheGraph(String cluster, String header, String reached) {
+    String calling = "{path: /, calls: [{target: edge, path: /, headers: {" + header + "}}]}";
+    String routes =
+        "routes: [{host: shop.example, target: orders}, {host: admin.example, target: admin}]";
+    String spec =
+        (cluster.isEmpty() ? onHosts("target: web, " + ROUTES, "") : IN_PODS)
+            .replace(ROUTES, routes)
+            .replaceFirst("\\{path: \"/orders/\\{id}[^}]*}", calling)
+            .replace("path: /orders/1", "headers: {Host: shop.example}");
+    // The buyers' 20/s, beside the visitors' 10/s or the clerks' 5/s.
+    double rate = reached.equals("web") ? 30 : 25;
+    try (Emulation run = Scenarios.start(spec).advanceTo(ofSeconds(5))) {
+      assertThat(served(run, reached)).isCloseTo(5 * rate, within(2.0));
+      assertThat(Demand.total(SystemGraph.of(run.scenario()).demandsOn(cluster + reached)))
+          .isEqualTo(rate);
+    }
+  }
+
   @Test
   void answers404WithoutARouteOrATarget() {
     try (Emulation run = Scenarios.start(onHosts(ROUTES, "")).advanceTo(ofSeconds(10))) {
