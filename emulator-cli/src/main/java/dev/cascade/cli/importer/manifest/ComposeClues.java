@@ -36,13 +36,7 @@ final class ComposeClues {
   }
 
   private void read(Program program) {
-    Node build = node.get("build");
-    String context = build.get("context").or(build).text();
-    String name = build.get("dockerfile").exists() ? build.text("dockerfile") : "Dockerfile";
-    Dockerfile built =
-        file(build, build.exists() ? (context.isEmpty() ? "." : context) + "/" + name : "", "")
-            .map(file -> Dockerfile.read(file, build.text("target")))
-            .orElseGet(Dockerfile::new);
+    Dockerfile built = Dockerfile.of(files, node.get("build"));
     clues.variables.putAll(built.variables);
     program.settings.stream()
         .filter(setting -> setting.kind() == Setting.Kind.VARIABLE)

@@ -1,7 +1,10 @@
 package dev.cascade.cli.importer.manifest;
 
 import dev.cascade.cli.importer.draft.Clues.Clue;
+import dev.cascade.cli.importer.draft.ImportException;
+import dev.cascade.cli.importer.draft.Input;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -10,10 +13,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** One stage of a Dockerfile: its base image, variables and command. */
+/** One stage of a Dockerfile: its base image, variables, copied files and command. */
 final class Dockerfile {
+  /** A file or folder of the build's context, and its path in the image. */
+  record Copy(String source, String target) {}
+
   private static final Pattern INSTRUCTION =
-      Pattern.compile("(?is)\\s*+(FROM|ENV|CMD|ENTRYPOINT)\\s++(.*+)");
+      Pattern.compile("(?is)\\s*+(FROM|ENV|CMD|ENTRYPOINT|COPY|ADD)\\s++(.*+)");
   private static final Pattern FROM =
       Pattern.compile("(?i)(?:--platform=\\S++\\s++)?(\\S++)(?:\\s++AS\\s++(\\S++))?\\s*+");
   private static final Pattern PAIR =
@@ -25,12 +31,40 @@ final class Dockerfile {
   /** The base images of the stages before this one. */
   final List<Clue> builders = new ArrayList<>();
 
+  final List<Copy> copies = new ArrayList<>();
+
   @Nullable Clue image;
   @Nullable Clue entrypoint;
   @Nullable Clue command;
 
+  /** The stage that a compose service builds; empty if its Dockerfile cannot be read. */
+  static Dockerfile of(ComposeFiles files, Node build) {
+    Node inline = build.get("dockerfile_inline");
+    if (inline.exists()) {
+      return read(inline.clue("", inline.text()), build.text("target"));
+    }
+    String name = build.text("dockerfile").isEmpty() ? "Dockerfile" : build.text("dockerfile");
+    Input file =
+        build.exists() ? files.file(build.get("context").or(build), inContext(build, name)) : null;
+    try {
+      return file == null
+          ? new Dockerfile()
+          : read(new Clue("", Documents.text(file), file.name(), 0), build.text("target"));
+    } catch (ImportException noText) {
+      return new Dockerfile();
+    }
+  }
+
+  /** A path of the build's context, as the compose file would write it. */
+  static String inContext(Node build, String path) {
+    String context = build.get("context").or(build).text();
+    return (context.matches("[./].*") ? "" : "./")
+        + (context.isEmpty() ? "" : context + "/")
+        + path;
+  }
+
   /** Reads the stage of this name, or the last one. */
-  static Dockerfile read(Clue file, String target) {
+  private static Dockerfile read(Clue file, String target) {
     Map<String, Dockerfile> stages = new LinkedHashMap<>();
     Dockerfile stage = new Dockerfile();
     List<String> lines = file.known().lines().toList();
@@ -50,6 +84,7 @@ final class Dockerfile {
         Clue clue = file.part("", instruction.group(2).strip(), first + 1);
         switch (instruction.group(1).toUpperCase(Locale.ROOT)) {
           case "FROM" -> stage = stage.next(clue, stages);
+          case "COPY", "ADD" -> stage.copy(clue.known());
           case "ENV" -> stage.set(clue);
           case "CMD" -> stage.command = words(clue);
           default -> stage.entrypoint = words(clue);
@@ -71,6 +106,7 @@ final class Dockerfile {
       next.image = base == null ? line.part("", from.group(1), 0) : base.image;
       if (base != null) {
         next.variables.putAll(base.variables);
+        next.copies.addAll(base.copies);
         next.entrypoint = base.entrypoint;
         next.command = base.command;
       }
@@ -79,6 +115,20 @@ final class Dockerfile {
       }
     }
     return next;
+  }
+
+  /** Files from another stage or image are not those of the context. */
+  private void copy(String line) {
+    if (line.contains("--from=")) {
+      return;
+    }
+    List<String> paths =
+        Arrays.stream(line.split("[\\s\\[\\]\",]++", -1))
+            .filter(word -> !word.isEmpty() && !word.startsWith("--"))
+            .toList();
+    for (int i = 0; i < paths.size() - 1; i++) {
+      copies.add(new Copy(paths.get(i), paths.get(paths.size() - 1)));
+    }
   }
 
   private void set(Clue line) {

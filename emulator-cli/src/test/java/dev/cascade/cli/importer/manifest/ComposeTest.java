@@ -62,6 +62,20 @@ class ComposeTest {
   }
 
   @Test
+  void stageInheritsTheImageAndTheFilesOfItsBase() {
+    Draft draft =
+        Texts.readFirst(
+            "compose.yaml",
+            "services: {edge: {build: {target: live}, ports: [80]}, web: {image: a/web}}",
+            "Dockerfile",
+            "FROM nginx AS base\nCOPY --chown=1 site.conf \\\n /etc/nginx/conf.d/\nFROM base AS live\nFROM node",
+            "site.conf",
+            "server { location / { proxy_pass http://web; } }");
+
+    assertThat(calls(draft)).containsExactly("edge>web");
+  }
+
+  @Test
   void dependsOnIsACallUnlessItCanOnlyBeAnOrder() {
     Draft draft =
         read(
