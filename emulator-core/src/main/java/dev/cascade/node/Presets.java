@@ -14,6 +14,9 @@ import java.lang.annotation.Target;
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)
 public @interface Presets {
+  /** The size by which a row says that nothing limits its requests or connections. */
+  int NO_LIMIT = 100_000;
+
   /** The role of the rows that fit this record. */
   Role value();
 

@@ -53,6 +53,11 @@ public interface Surroundings {
   /** Like {@link #problem}, but the scenario can still be run. */
   default void warning(String entry, String where, String message) {}
 
+  /** Warns of a setting without effect, unless a preset gave it. */
+  default void warning(String entry, IdleKey idle) {
+    warning(entry, idle.key(), idle.message());
+  }
+
   /** Declares, during {@link Model#check}, a pool that keeps connections open. */
   default void claim(PoolClaim pool) {}
 

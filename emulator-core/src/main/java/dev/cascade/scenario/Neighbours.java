@@ -1,5 +1,6 @@
 package dev.cascade.scenario;
 
+import dev.cascade.node.IdleKey;
 import dev.cascade.node.Offer;
 import dev.cascade.node.PoolClaim;
 import dev.cascade.node.Reference;
@@ -11,6 +12,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** The entries of a scenario, as models see them. */
@@ -18,6 +20,7 @@ final class Neighbours implements Surroundings {
   private final SortedMap<String, TopologyEntry<?>> entries;
   private final Complaints complaints;
   private final Complaints warnings;
+  private final BiConsumer<String, IdleKey> idleKeys;
 
   /** Queries in progress, to break cycles between entries. */
   private final TreeSet<String> asking = new TreeSet<>();
@@ -45,11 +48,15 @@ final class Neighbours implements Surroundings {
    * @param entries entries by name; not copied, since each of thousands may need its own view
    */
   Neighbours(SortedMap<String, TopologyEntry<?>> entries, Complaints complaints) {
-    this(entries, complaints, (entry, where, message) -> {});
+    this(entries, complaints, (entry, where, message) -> {}, (entry, idle) -> {});
   }
 
   Neighbours(
-      SortedMap<String, TopologyEntry<?>> entries, Complaints complaints, Complaints warnings) {
+      SortedMap<String, TopologyEntry<?>> entries,
+      Complaints complaints,
+      Complaints warnings,
+      BiConsumer<String, IdleKey> idleKeys) {
+    this.idleKeys = idleKeys;
     this.entries = entries;
     this.warnings = warnings;
     this.complaints = complaints;
@@ -172,6 +179,11 @@ final class Neighbours implements Surroundings {
   @Override
   public void warning(String entry, String where, String message) {
     warnings.hear(entry, where, message);
+  }
+
+  @Override
+  public void warning(String entry, IdleKey idle) {
+    idleKeys.accept(entry, idle);
   }
 
   @Override

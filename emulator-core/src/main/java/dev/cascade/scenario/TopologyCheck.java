@@ -2,6 +2,7 @@ package dev.cascade.scenario;
 
 import dev.cascade.node.Address;
 import dev.cascade.node.HostInfo;
+import dev.cascade.node.IdleKey;
 import dev.cascade.node.Model;
 import dev.cascade.node.Reference;
 import dev.cascade.node.Suggestion;
@@ -187,20 +188,30 @@ final class TopologyCheck {
               fine[0] = false;
               tell(about, at, message);
             },
-            (about, at, message) -> {
-              if (!isIdleKeyOfPreset(about, at, message)) {
-                problems.notice(locate(about, at), message);
-              }
-            }));
+            (about, at, message) -> problems.notice(locate(about, at), message),
+            this::warnUnlessOfPreset));
     return fine[0];
   }
 
-  /** A preset does not know its target, so a key of it without effect is no mistake of the user. */
-  private boolean isIdleKeyOfPreset(String name, String key, String message) {
-    String entry = Reference.owner(name);
-    return message.startsWith("The " + key + " has no effect")
-        && where.hasBelow(Preset.KEY, Section.TOPOLOGY.key, entry)
-        && !where.hasBelow(key, Section.TOPOLOGY.key, entry);
+  private void warnUnlessOfPreset(String name, IdleKey idle) {
+    SourceLocations entry =
+        where.part(Reference.service(name), Section.TOPOLOGY.key, Reference.owner(name));
+    String target = idle.target();
+    // A proxy has its keys once, for the targets of all its routes.
+    List<List<SourceLocations>> scopes =
+        List.of(target == null ? List.of() : entry.callsTo(target), List.of(entry));
+    for (List<SourceLocations> owners : scopes) {
+      List<Location> written =
+          owners.stream().flatMap(owner -> owner.ofOwn(idle.key()).stream()).toList();
+      if (!written.isEmpty()) {
+        problems.notice(written.get(0), idle.message());
+        return;
+      }
+      if (owners.stream().anyMatch(owner -> owner.ofOwn(Preset.KEY).isPresent())) {
+        return;
+      }
+    }
+    problems.notice(locate(name, idle.key()), idle.message());
   }
 
   /** Reports an error at the location of a key or value of an entry. */

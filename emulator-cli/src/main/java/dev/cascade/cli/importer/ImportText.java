@@ -1,10 +1,10 @@
 package dev.cascade.cli.importer;
 
 import dev.cascade.cli.importer.draft.Shown;
-import dev.cascade.cli.importer.stack.StackTable;
 import dev.cascade.cli.text.Figures;
 import dev.cascade.cli.text.Table;
 import dev.cascade.cli.text.Wrapping;
+import dev.cascade.node.Presets;
 import dev.cascade.run.Shell;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -111,7 +111,7 @@ public final class ImportText {
         .ifPresent(
             slots ->
                 parts.add(
-                    slots.value().equals(StackTable.NO_LIMIT)
+                    slots.value().equals(Presets.NO_LIMIT)
                         ? "no limit"
                         : "%s at once (%s)".formatted(slots.value(), slots.origin())));
     String clients =

@@ -8,6 +8,7 @@ import dev.cascade.cli.importer.draft.Proxy;
 import dev.cascade.cli.importer.draft.Service;
 import dev.cascade.cli.importer.draft.Shown;
 import dev.cascade.cli.importer.stack.StackTable;
+import dev.cascade.node.Presets;
 import dev.cascade.node.Presets.Role;
 import dev.cascade.scenario.PresetLookup;
 import dev.cascade.scenario.Section;
@@ -106,7 +107,7 @@ final class ImportedSettings {
                 slots ->
                     draft.notes.add(
                         0,
-                        slots.value().equals(StackTable.NO_LIMIT)
+                        slots.value().equals(Presets.NO_LIMIT)
                             ? Draft.Note.of(
                                 threads.place(),
                                 "The threads of %s are event loops, and do not limit its requests. Maybe maxInFlight?",
@@ -246,7 +247,7 @@ final class ImportedSettings {
     Imported.Setting source = each;
     if (workers != null
         && workers.value() instanceof Integer processes
-        && slots < StackTable.NO_LIMIT) {
+        && slots < Presets.NO_LIMIT) {
       slots *= processes;
       source =
           Stream.of(each, workers).min(Comparator.comparing(ImportedSettings::rank)).orElseThrow();
@@ -256,7 +257,7 @@ final class ImportedSettings {
             service,
             null,
             "slots",
-            (int) Math.min(StackTable.NO_LIMIT, slots),
+            (int) Math.min(Presets.NO_LIMIT, slots),
             source.origin(),
             source.place()));
   }

@@ -14,6 +14,7 @@ import dev.cascade.cli.importer.manifest.Manifests;
 import dev.cascade.cli.importer.stack.StackTable;
 import dev.cascade.cli.importer.trace.TraceFiles;
 import dev.cascade.cli.importer.trace.Traces;
+import dev.cascade.node.Presets;
 import dev.cascade.run.WholeFiles;
 import dev.cascade.run.WriteException;
 import dev.cascade.scenario.GuessedValue;
@@ -326,7 +327,7 @@ public final class Importer {
       for (Service service : Calls.behind(draft, load.target())) {
         String path = placement.settingsPath(service);
         if (isMeasured(service, "maxInFlight")) {
-          patch = patch.set(path + ".maxInFlight", StackTable.NO_LIMIT);
+          patch = patch.set(path + ".maxInFlight", Presets.NO_LIMIT);
         } else if (isMeasured(service, "workers")) {
           patch = patch.set(path + ".workers", 1).set(path + ".threads", MANY_THREADS);
         } else if (isMeasured(service, "threads")) {

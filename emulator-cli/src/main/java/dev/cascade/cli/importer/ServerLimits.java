@@ -95,7 +95,7 @@ final class ServerLimits {
     } else {
       // A worker that takes its jobs from a cache is a server here, and keeps only its slots.
       Keys.Setting stated = program.stated().get(program.slotsKey());
-      if (program.slots() < StackTable.NO_LIMIT) {
+      if (program.slots() < Presets.NO_LIMIT) {
         config.merge(
             new Keys()
                 .put(
@@ -158,7 +158,7 @@ final class ServerLimits {
     int others =
         found.factors().stream().filter(factor -> !factor.equals(key)).mapToInt(found::count).sum();
     long each = Math.max(1, Math.round((double) slots / others));
-    return (int) Math.min(each, key.equals("workers") ? MAX_WORKERS : StackTable.NO_LIMIT);
+    return (int) Math.min(each, key.equals("workers") ? MAX_WORKERS : Presets.NO_LIMIT);
   }
 
   /** A server cannot have more event loops than requests in flight. */

@@ -487,6 +487,27 @@ class StackLimitsTest {
   }
 
   @Test
+  void aKeyWithoutEffectIsLookedUpInItsOwnCall() {
+    Result result =
+        imported(
+            write(
+                "compose.yaml",
+                COMPOSE.formatted("command: go run, environment: {DB_POOL_SIZE: 5}")));
+    String calls = "topology.app.endpoints.request.calls.";
+    ScenarioPatch pool = ScenarioPatch.EMPTY.set(calls + "api.preset", "hikaricp");
+
+    assertThat(result.file().patched(pool.set(calls + "db.connectionPool.minIdle", 2)).warnings())
+        .isEmpty();
+    assertThat(
+            result
+                .file()
+                .patched(pool.set(calls + "api.connectionPool.cancelOnTimeout", true))
+                .warnings())
+        .singleElement()
+        .matches(warning -> warning.message().contains("cancelOnTimeout has no effect"));
+  }
+
+  @Test
   void oneValueCorrectsAPoolThatCallsShare() {
     write("out/values.yaml", "configuration.app-db-pool.maxConnections: 30\n");
 

@@ -76,13 +76,7 @@ public final class SourceLocations {
    * back to the item, then to the path.
    */
   public Location inItem(String name, String word, String... path) {
-    Mapping item =
-        find(path).stream()
-            .flatMap(SourceLocations::mappings)
-            .skip(1)
-            .filter(mapping -> name.equals(mapping.text("name")))
-            .max(Comparator.comparing(mapping -> mapping.get("replicas") != null))
-            .orElse(null);
+    Mapping item = item(name, path);
     if (item == null) {
       return ofWord(word, path);
     }
@@ -96,11 +90,44 @@ public final class SourceLocations {
             .orElse(item.location());
   }
 
-  /** Whether a key is written at any depth below a path. */
-  public boolean hasBelow(String key, String... path) {
+  private @Nullable Mapping item(String name, String... path) {
     return find(path).stream()
         .flatMap(SourceLocations::mappings)
-        .anyMatch(mapping -> mapping.get(key) != null);
+        .skip(1)
+        .filter(mapping -> name.equals(mapping.text("name")))
+        .max(Comparator.comparing(mapping -> mapping.get("replicas") != null))
+        .orElse(null);
+  }
+
+  /** The locations below a path, or only those of the named item there. */
+  public SourceLocations part(@Nullable String item, String... path) {
+    if (!has(path)) {
+      return new SourceLocations(fallback, null);
+    }
+    return new SourceLocations(fallback, item == null ? find(path).orElse(null) : item(item, path));
+  }
+
+  /** The mappings with this target, which a pod may write without the name of its cluster. */
+  public List<SourceLocations> callsTo(String target) {
+    return find().stream()
+        .flatMap(SourceLocations::mappings)
+        .filter(
+            call ->
+                call.text("target") != null && ("/" + target).endsWith("/" + call.text("target")))
+        .map(SourceLocations::in)
+        .toList();
+  }
+
+  /** The location of a key's value at any depth, but not in lists, whose items are other parts. */
+  public Optional<Location> ofOwn(String key) {
+    if (!(spec instanceof Mapping mapping)) {
+      return Optional.empty();
+    }
+    return mapping.get(key) != null
+        ? Optional.of(mapping.valueLocation(key))
+        : mapping.entries().values().stream()
+            .flatMap(entry -> in(entry.value()).ofOwn(key).stream())
+            .findFirst();
   }
 
   private static Stream<Mapping> mappings(Tree tree) {

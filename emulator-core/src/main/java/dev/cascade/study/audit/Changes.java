@@ -1,5 +1,6 @@
 package dev.cascade.study.audit;
 
+import dev.cascade.node.Presets;
 import dev.cascade.run.result.Answer;
 import dev.cascade.run.result.Resource;
 import java.math.BigDecimal;
@@ -16,9 +17,6 @@ import java.util.stream.Stream;
 
 /** The usual changes at the places to which a mechanism points. */
 final class Changes {
-  /** The number by which the table of stacks says that nothing limits requests. */
-  private static final int NO_LIMIT = 100_000;
-
   /** A short time-out is this many times a call's usual 99th percentile, and no less than 50 ms. */
   private static final double TIMEOUT_FACTOR = 3;
 
@@ -167,7 +165,7 @@ final class Changes {
         leaving.stream().map(CallSite::endpoint).filter(Objects::nonNull).distinct().toList();
     boolean isAsync = meeting.config().get("style").text().equals("async");
     int given = (int) meeting.config().get(isAsync ? "maxInFlight" : "threads").number(0);
-    int threads = given < NO_LIMIT ? given : ample(leaving);
+    int threads = given < Presets.NO_LIMIT ? given : ample(leaving);
     List<CallSite> pooled =
         outline.calls.stream()
             .filter(
@@ -202,7 +200,7 @@ final class Changes {
         add("connection pools %d times as large in %s".formatted(STEP, meeting.label()));
     pooled.stream()
         .map(site -> site.call().get("connectionPool").get("maxConnections"))
-        .filter(size -> size.number(1) < NO_LIMIT)
+        .filter(size -> size.number(1) < Presets.NO_LIMIT)
         .forEach(size -> larger.set(size, (int) (STEP * size.number(1))));
     caches();
     queue(meeting);
@@ -221,13 +219,13 @@ final class Changes {
                             .getOrDefault(
                                 CallSite.label(site.caller()) + " " + site.callName(), 0.0))
             .sum();
-    return (int) Math.min(NO_LIMIT, STEP * STEP * Math.max(1, Math.ceil(open)));
+    return (int) Math.min(Presets.NO_LIMIT, STEP * STEP * Math.max(1, Math.ceil(open)));
   }
 
   /** Whether a call shares a pool that limits it. */
   private static boolean sharesALimit(CallSite site) {
     Setting pool = site.call().get("connectionPool");
-    return pool.get("name").isGiven() && pool.get("maxConnections").number(0) < NO_LIMIT;
+    return pool.get("name").isGiven() && pool.get("maxConnections").number(0) < Presets.NO_LIMIT;
   }
 
   private void timeouts(Change change, List<CallSite> sites) {

@@ -8,6 +8,7 @@ import dev.cascade.node.EphemeralPorts;
 import dev.cascade.node.EventInfo;
 import dev.cascade.node.Facility;
 import dev.cascade.node.HostSpec;
+import dev.cascade.node.IdleKey;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Offer;
 import dev.cascade.node.PathPattern;
@@ -147,31 +148,39 @@ public final class BalancerModel implements Workload<BalancerConfig> {
         && config.selectionMethod() == SelectionMethod.FULL_SCAN) {
       others.warning(
           entry,
-          "choiceCount",
-          "The choiceCount has no effect: this preset compares all hosts. Maybe selectionMethod: n-choices?");
+          new IdleKey(
+              "choiceCount",
+              null,
+              "The choiceCount has no effect: this preset compares all hosts. Maybe selectionMethod: n-choices?"));
     }
     if (config.lbPolicy() != LbPolicy.LEAST_REQUEST
         && config.selectionMethod() != config.usualSelectionMethod()) {
       others.warning(
           entry,
-          "selectionMethod",
-          "The selectionMethod has no effect: only least-request compares hosts. Maybe lbPolicy: least-request?");
+          new IdleKey(
+              "selectionMethod",
+              null,
+              "The selectionMethod has no effect: only least-request compares hosts. Maybe lbPolicy: least-request?"));
     }
     Duration perTry = config.retries() == null ? null : config.retries().perTryTimeout();
     if (perTry != null
         && config.ways().stream().allMatch(way -> perTry.compareTo(way.timeout()) >= 0)) {
       others.warning(
           entry,
-          "perTryTimeout",
-          "The perTryTimeout has no effect: the timeout of all tries comes first. Maybe shorten it?");
+          new IdleKey(
+              "perTryTimeout",
+              null,
+              "The perTryTimeout has no effect: the timeout of all tries comes first. Maybe shorten it?"));
     }
     if (config.preset() == Preset.HAPROXY
         && config.queue() != null
         && config.maxConnectionsPerHost() == null) {
       others.warning(
           entry,
-          "queue",
-          "The queue has no effect: HAProxy queues only above a server's maxconn. Maybe set maxConnectionsPerHost?");
+          new IdleKey(
+              "queue",
+              null,
+              "The queue has no effect: HAProxy queues only above a server's maxconn. Maybe set maxConnectionsPerHost?"));
     }
   }
 

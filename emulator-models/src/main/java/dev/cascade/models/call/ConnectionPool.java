@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.cascade.models.http.ConnectionReuse;
+import dev.cascade.node.IdleKey;
 import dev.cascade.node.Offer;
 import dev.cascade.node.PoolClaim;
 import dev.cascade.node.Reference;
@@ -208,18 +209,25 @@ public record ConnectionPool(
         && (effectiveReuse().keeps() || minIdle != null || target.isKeptByPools());
   }
 
+  private static IdleKey needsSessions(String key, Call call) {
+    return new IdleKey(
+        key,
+        call.target(),
+        "The %s has no effect: it needs a database or a pooler as the target, not (%s). Maybe leave it out?"
+            .formatted(key, call.target()));
+  }
+
   /** Reports settings that a call's target does not allow, and declares the slots that it holds. */
   void check(String entry, Call call, int processes, Surroundings others) {
     Offer offer = others.offer(call.target());
     SessionLimit limit = offer.sessions();
-    if ((minIdle != null && !keepsSessions(limit)) || (cancelOnTimeout && limit == null)) {
-      String key = minIdle != null ? "minIdle" : "cancelOnTimeout";
-      others.warning(
-          entry,
-          key,
-          "The %s has no effect: it needs a database or a pooler as the target, not (%s). Maybe leave it out?"
-              .formatted(key, call.target()));
-    } else if (extras.offlineQueue() != null && keepsSessions(limit)) {
+    if (minIdle != null && !keepsSessions(limit)) {
+      others.warning(entry, needsSessions("minIdle", call));
+    }
+    if (cancelOnTimeout && limit == null) {
+      others.warning(entry, needsSessions("cancelOnTimeout", call));
+    }
+    if (extras.offlineQueue() != null && keepsSessions(limit)) {
       others.problem(
           entry,
           "offlineQueue",

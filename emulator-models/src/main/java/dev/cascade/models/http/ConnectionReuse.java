@@ -3,6 +3,7 @@ package dev.cascade.models.http;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.node.Durations;
+import dev.cascade.node.IdleKey;
 import dev.cascade.node.Offer;
 import dev.cascade.node.Reference;
 import dev.cascade.node.Surroundings;
@@ -116,9 +117,11 @@ public record ConnectionReuse(
     if (keeps() && !multiplexes() && offer.closesConnections() && offer.sessions() == null) {
       others.warning(
           entry,
-          key,
-          "The %s has no effect: (%s) closes each connection after one request. Maybe give it a keepAliveTimeout?"
-              .formatted(key, target));
+          new IdleKey(
+              key,
+              target,
+              "The %s has no effect: (%s) closes each connection after one request. Maybe give it a keepAliveTimeout?"
+                  .formatted(key, target)));
     }
   }
 

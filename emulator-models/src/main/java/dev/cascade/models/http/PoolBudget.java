@@ -1,6 +1,7 @@
 package dev.cascade.models.http;
 
 import dev.cascade.node.PoolClaim;
+import dev.cascade.node.Presets;
 import dev.cascade.node.ResourceCheck;
 import dev.cascade.node.ResourceCheck.Fit;
 import dev.cascade.node.SessionLimit;
@@ -11,9 +12,6 @@ import java.util.stream.Collectors;
 
 /** Compares the pools of all callers, replicas times size, with the slots of their target. */
 public final class PoolBudget {
-  /** The size by which the table of stacks says that a pool has no limit. */
-  private static final int NO_LIMIT = 100_000;
-
   private PoolBudget() {}
 
   /** Returns the check of a name; empty if no pool keeps connections to it. */
@@ -40,7 +38,7 @@ public final class PoolBudget {
 
   /** A pool without a limit says as little about its connections as a call without a pool. */
   private static boolean isLimited(PoolClaim pool) {
-    return pool.most() < NO_LIMIT || pool.least() > 0;
+    return pool.most() < Presets.NO_LIMIT || pool.least() > 0;
   }
 
   private static String text(PoolClaim pool) {

@@ -14,6 +14,7 @@ import dev.cascade.node.EventInfo;
 import dev.cascade.node.Facility;
 import dev.cascade.node.Forecast;
 import dev.cascade.node.HostSpec;
+import dev.cascade.node.IdleKey;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Offer;
 import dev.cascade.node.Placement;
@@ -172,8 +173,10 @@ public final class ServiceModel implements Workload<ServiceConfig> {
     if (server.extras().idleConnectionHoldsThread() && server.style() == Style.ASYNC) {
       others.warning(
           entry,
-          "idleConnectionHoldsThread",
-          "The idleConnectionHoldsThread has no effect with style async, where nothing that waits holds a thread. Maybe set it to false?");
+          new IdleKey(
+              "idleConnectionHoldsThread",
+              null,
+              "The idleConnectionHoldsThread has no effect with style async, where nothing that waits holds a thread. Maybe set it to false?"));
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.cascade.models.workload;
 
+import dev.cascade.node.IdleKey;
 import dev.cascade.node.Offer;
 import dev.cascade.node.PoolClaim;
 import dev.cascade.node.Reference;
@@ -67,6 +68,11 @@ record PodSurroundings(WorkloadPods<?> pods, String cluster, Surroundings others
   @Override
   public void warning(String entry, String where, String message) {
     others.warning(full(entry), where, message);
+  }
+
+  @Override
+  public void warning(String entry, IdleKey idle) {
+    others.warning(full(entry), idle);
   }
 
   @Override

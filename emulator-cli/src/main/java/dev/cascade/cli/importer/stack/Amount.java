@@ -1,6 +1,7 @@
 package dev.cascade.cli.importer.stack;
 
 import dev.cascade.cli.importer.draft.Shown;
+import dev.cascade.node.Presets;
 import dev.cascade.random.DurationText;
 import java.time.Duration;
 import java.util.Locale;
@@ -67,6 +68,6 @@ record Amount(double value, boolean isMillis) {
   @Nullable Integer count(int plus) {
     return isMillis || value != Math.rint(value)
         ? null
-        : Integer.valueOf((int) Math.min(StackTable.NO_LIMIT, value + plus));
+        : Integer.valueOf((int) Math.min(Presets.NO_LIMIT, value + plus));
   }
 }

@@ -2,6 +2,7 @@ package dev.cascade.cli.importer.stack;
 
 import dev.cascade.cli.importer.draft.Keys;
 import dev.cascade.cli.importer.draft.Origin;
+import dev.cascade.node.Presets;
 import dev.cascade.scenario.config.Stack;
 import dev.cascade.scenario.config.Tree;
 import java.util.List;
@@ -46,7 +47,7 @@ public record Found(Stack stack, Origin origin, Keys stated) {
   /** The requests or jobs that one replica serves at once. */
   public int slots() {
     long product = factors().stream().mapToLong(this::count).reduce(1, (a, b) -> a * b);
-    return (int) Math.min(StackTable.NO_LIMIT, product);
+    return (int) Math.min(Presets.NO_LIMIT, product);
   }
 
   /** The key by which users of this stack change its slots: the one that has alternatives. */

@@ -4,6 +4,7 @@ import dev.cascade.cli.importer.draft.Clues.Clue;
 import dev.cascade.cli.importer.draft.Draft;
 import dev.cascade.cli.importer.draft.Keys;
 import dev.cascade.cli.importer.draft.Shown;
+import dev.cascade.node.Presets;
 import dev.cascade.scenario.config.Stack;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -68,7 +69,7 @@ final class OwnVariables {
     own.count(
         "connectionPool.maxConnections",
         0,
-        String.valueOf(StackTable.NO_LIMIT),
+        String.valueOf(Presets.NO_LIMIT),
         "pool_size max_pool_size pool_max_size pool_max pool max_connections max_conns max_open_conns");
     own.duration("connectionPool.pendingTimeout", "3650d", "pool_timeout");
   }

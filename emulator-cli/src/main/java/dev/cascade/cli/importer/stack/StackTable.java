@@ -35,9 +35,6 @@ import java.util.TreeSet;
 
 /** The table of stacks, as an import sees it: a user's own rows come first. */
 public final class StackTable {
-  /** The table's number for "no limit". */
-  public static final int NO_LIMIT = 100_000;
-
   private static final Location NOWHERE = Location.of("import");
 
   /** The table without rows of a user. */
