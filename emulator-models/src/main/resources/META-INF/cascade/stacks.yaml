@@ -468,7 +468,8 @@
   like: requests
   title: PHP's Guzzle
   version: "7"
-  source: guzzle/guzzle, src/RequestOptions.php
+  source: guzzle/guzzle, src/RequestOptions.php and src/Handler/CurlFactory.php
+  settings: {timeout: none, connectTimeout: {value: 300s, atMost: timeout}}
   recognise:
     scopes: [io.opentelemetry.contrib.php.guzzle]
 
@@ -632,7 +633,8 @@
   like: django
   title: PHP's PDO, which connects anew for each request
   version: "8.4"
-  source: php.net, PDO, Connections and Connection management
+  source: php/php-src, ext/pdo_pgsql/pgsql_driver.c and ext/pdo_mysql/mysql_driver.c
+  settings: {timeout: none, connectTimeout: {value: 30s, atMost: timeout}} # PDO::ATTR_TIMEOUT
   recognise:
     scopes: [io.opentelemetry.contrib.php.pdo]
 
@@ -779,10 +781,10 @@
   role: client
   speaks: redis
   title: redis-py
-  version: "5.0"
+  version: "5.0" # 6.0 adds 3 retries; 8.0 has 10, a time-out of 5 s and 100 connections
   source: redis/redis-py, client.py and connection.py
   settings: {timeout: none}
-  alternatives: {timeout: [2s]}
+  alternatives: {timeout: [2s, 5s]}
   recognise:
     scopes: [opentelemetry.instrumentation.redis]
   overrides:
