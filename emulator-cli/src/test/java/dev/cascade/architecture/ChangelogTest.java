@@ -37,6 +37,7 @@ class ChangelogTest {
           // other commands, and the test kit
           "`import` writes the limits",
           "`import` makes a published proxy",
+          "the edge of a recording",
           "for `import`, the spans of pools",
           "`import` could copy credentials",
           "`import` writes placeholders",

@@ -64,11 +64,6 @@ final class Rates {
 
   /** Returns the number of requests that these traces stand for. */
   private static double weight(List<Request> requests) {
-    double sum = 0;
-    for (Request request : requests) {
-      Double share = request.sampledShare();
-      sum += share == null || !(share > 0) ? 1 : 1 / share;
-    }
-    return sum;
+    return requests.stream().mapToDouble(Request::weight).sum();
   }
 }

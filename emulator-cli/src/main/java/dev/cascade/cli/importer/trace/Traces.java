@@ -19,5 +19,11 @@ public record Traces(List<Request> requests, double keptShare, Draft draft) {
    * @param file the name of the input that has its root
    * @param sampledShare the share of requests that the tracer recorded; null if it does not say
    */
-  public record Request(long hash, String file, @Nullable Double sampledShare, Visit root) {}
+  public record Request(long hash, String file, @Nullable Double sampledShare, Visit root) {
+
+    /** The number of requests that it stands for. */
+    public double weight() {
+      return sampledShare == null || !(sampledShare > 0) ? 1 : 1 / sampledShare;
+    }
+  }
 }

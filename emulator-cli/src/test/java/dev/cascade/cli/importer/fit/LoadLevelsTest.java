@@ -13,6 +13,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class LoadLevelsTest {
   private final Random random = new Random(1);
@@ -24,7 +26,7 @@ class LoadLevelsTest {
     for (double at = from; at < to; at -= StrictMath.log(random.nextDouble()) / (rate * share)) {
       Visit root =
           new Visit("a", null, Role.SERVER, path, (long) (at * 1e6), 1, false, true, List.of());
-      requests.add(new Request(0, file.isEmpty() ? "file" + at : file, share, root));
+      requests.add(new Request(requests.size(), file.isEmpty() ? "file" + at : file, share, root));
     }
     return requests.size() - before;
   }
@@ -72,6 +74,34 @@ class LoadLevelsTest {
   void filesOfOneTimeAreOneLoadIfTheyHaveOtherOperations() {
     int all = add("a", "/x", 0, 60, 20, 1) + add("b", "/y", 0, 60, 40, 1);
     assertThat(sizes()).containsExactly(all);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"/x, 5, 60", "/x, 0, 55", "/y, 4, 56", "/y, 25, 60", "/y, 0, 30", "/y, 15, 45"})
+  void theEdgeWhereOnlySomeProcessesReportIsNoLoad(String path, int from, int to) {
+    for (int seed = 0; seed < 10; seed++) {
+      random.setSeed(seed);
+      requests.clear();
+      int unused = add("a", "/x", 0, 60, 10, 1) + add("a", path, from, to, 40, 1);
+
+      assertThat(sizes()).hasSize(1);
+      List<Request> level = LoadLevels.split(new Traces(requests, 1, new Draft())).get(0);
+      List<Request> entry = level.stream().filter(r -> r.root().operation().equals(path)).toList();
+      // Three standard errors of at least 1,200 arrivals.
+      assertThat(Rates.perSecond(entry, level, 1))
+          .isCloseTo(path.equals("/x") ? 50 : 40, withinPercentage(9));
+    }
+  }
+
+  @Test
+  void twoLoadsAreFoundBetweenRaggedEdges() {
+    int unused = add("a", "/", 0, 5, 3, 1) + add("a", "/", 125, 130, 3, 1);
+    int low = add("a", "/", 5, 65, 20, 1);
+    int high = add("a", "/", 65, 125, 40, 1);
+
+    assertThat(sizes()).hasSize(2);
+    assertThat(sizes().get(0)).isCloseTo(low, withinPercentage(3));
+    assertThat(sizes().get(1)).isCloseTo(high, withinPercentage(3));
   }
 
   @Test
