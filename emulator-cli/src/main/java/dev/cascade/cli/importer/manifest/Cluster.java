@@ -54,11 +54,9 @@ final class Cluster {
     ProxyReader proxies = new ProxyReader(programs, names, draft, notes);
     workloads.forEach(proxies::read);
     Calls.findWorkers(programs, draft);
-    List<Item> autoscalers = objects.all("HorizontalPodAutoscaler");
-    List<Item> budgets = objects.all("PodDisruptionBudget");
-    workloads.forEach(workload -> new PodSettings(workload, notes).read(autoscalers, budgets));
+    PodSettings.read(workloads, objects, names, notes);
     workloads.forEach(workload -> real.describe(workload, mesh.hasSidecar(workload)));
-    objects.noteTheRest();
+    objects.noteTheRest(workloads, draft);
   }
 
   private void readRoutes(StackTable table) {
@@ -79,7 +77,6 @@ final class Cluster {
         continue;
       }
       for (Node rule : route.spec("rules").items()) {
-        notes.leftOut(rule, route.title(), "timeouts", "retry");
         List<Node> backends = rule.items("backendRefs");
         String split = backends.size() > 1 ? mesh.split(route, backends) : null;
         if (split == null) {

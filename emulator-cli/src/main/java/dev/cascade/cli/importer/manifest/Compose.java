@@ -57,6 +57,7 @@ final class Compose implements Calls.Directory {
     Calls.find(programs.values(), this, draft, notes);
     programs.values().forEach(this::readOrder);
     programs.values().forEach(this::expose);
+    notes.unread.addServices(programs.values(), draft);
     ProxyReader proxies = new ProxyReader(programs.values(), this, draft, notes);
     for (Program program : programs.values()) {
       ComposeImage image = new ComposeImage(files, program);

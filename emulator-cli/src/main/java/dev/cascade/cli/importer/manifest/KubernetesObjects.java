@@ -1,9 +1,11 @@
 package dev.cascade.cli.importer.manifest;
 
+import dev.cascade.cli.importer.draft.Draft;
 import dev.cascade.cli.importer.draft.ImportException;
 import dev.cascade.cli.importer.draft.Shown;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -32,13 +34,12 @@ final class KubernetesObjects {
   /** Matching selectors takes quadratic time. */
   private static final int MAX_OBJECTS = 20_000;
 
-  /** Kinds that have no effect on requests, or that other objects bring about. */
-  private static final Pattern WITHOUT_EFFECT =
+  /**
+   * Such an object is a service of the draft, or belongs to one, or has a note that it is left out.
+   */
+  private static final Pattern WITH_PODS =
       Pattern.compile(
-          "ServiceAccount|(Cluster)?Role(Binding)?|Namespace|ConfigMap|Secret|Endpoints|Event|Node"
-              + "|EndpointSlice|PersistentVolume(Claim)?|(Storage|Ingress|Gateway|Priority)Class"
-              + "|CustomResourceDefinition|ControllerRevision|(Service|Pod)Monitor|PrometheusRule"
-              + "|Certificate|(Cluster)?Issuer|PodSecurityPolicy|Gateway|ReferenceGrant|Lease");
+          "Deployment(Config)?|(Stateful|Daemon|Replica)Set|Rollout|ReplicationController|(Cron)?Job|Pod");
 
   private static final List<String> SYSTEM = List.of("kube-system", "kube-public", "istio-system");
 
@@ -80,7 +81,7 @@ final class KubernetesObjects {
             "This object lacks its kind, its name or a container's image. Maybe the file is cut"
                 + " off, or is a patch that kubectl kustomize has yet to apply?");
       }
-      notes.add(
+      notes.gap(
           node,
           "Documents that are no whole objects are left out",
           Shown.of("line %d", node.location().line()));
@@ -99,9 +100,15 @@ final class KubernetesObjects {
       String namespace = metadata.name("namespace");
       namespaces.add(kind.equals("Namespace") ? name : namespace);
       String known = node.text("apiVersion").contains("knative") ? "Knative " + kind : kind;
-      byKind
-          .computeIfAbsent(known, key -> new LinkedHashMap<>())
-          .put(namespace + "/" + name, new Item(known, namespace, name, node));
+      Item item = new Item(known, namespace, name, node);
+      Item earlier =
+          byKind
+              .computeIfAbsent(known, key -> new LinkedHashMap<>())
+              .put(namespace + "/" + name, item);
+      if (earlier != null && !Harmless.BUNDLED.hasKind(kind)) {
+        notes.add(
+            earlier.node(), "Objects are replaced by later ones of the same name", item.title());
+      }
     }
   }
 
@@ -153,18 +160,32 @@ final class KubernetesObjects {
             .orElse(null);
   }
 
-  /** Notes the objects of the kinds that nobody has asked for. */
-  void noteTheRest() {
+  /**
+   * Notes the kinds that nobody has asked for, and the fields of the others that nobody has read.
+   */
+  void noteTheRest(List<Workload> workloads, Draft draft) {
+    Set<Node> emulated = new LinkedHashSet<>();
+    workloads.stream()
+        .filter(one -> draft.services.containsKey(one.service().name))
+        .forEach(one -> emulated.addAll(List.of(one.item().node(), one.pod())));
     byKind.forEach(
         (kind, items) -> {
-          if (!asked.contains(kind) && !WITHOUT_EFFECT.matcher(kind).matches()) {
-            Item first = items.values().iterator().next();
-            notes.add(
-                first.node(),
-                "Kinds that are not emulated are left out",
-                items.size() == 1
-                    ? first.title()
-                    : Shown.of("%d of %s", items.size(), Shown.name(kind)));
+          if (Harmless.BUNDLED.hasKind(kind)) {
+            return;
+          }
+          for (Item item : items.values()) {
+            if (!asked.contains(kind)) {
+              notes.gap(
+                  item.node(),
+                  "Kinds that are not emulated are left out",
+                  items.values().stream().filter(one -> one.name().equals(item.name())).count() > 1
+                      ? Shown.of("%s in %s", item.title(), Shown.name(item.namespace()))
+                      : item.title());
+            } else if (!WITH_PODS.matcher(kind).matches()
+                || emulated.contains(item.node())
+                || emulated.contains(item.spec("template"))) {
+              notes.unread.add(kind, item.node(), item.title());
+            }
           }
         });
   }

@@ -25,7 +25,7 @@ final class Mesh {
   private final ClusterNames names;
   private final Draft draft;
   private final Notes notes;
-  private final List<Item> rules;
+  private final MeshRules rules;
 
   /**
    * The placeholders of each header by its real values; a request keeps a header across services.
@@ -40,23 +40,16 @@ final class Mesh {
     this.names = names;
     this.draft = draft;
     this.notes = notes;
-    this.rules = objects.all("DestinationRule");
+    this.rules = new MeshRules(objects, names, notes);
   }
 
   void read() {
     Map<Backend, Node> routes = new LinkedHashMap<>();
     List<Item> services = objects.all("VirtualService");
-    for (Item service : services) {
-      List<Node> gateways = service.spec("gateways").items();
-      if (gateways.isEmpty() || gateways.stream().anyMatch(one -> one.text().equals("mesh"))) {
-        for (Node host : service.spec("hosts").items()) {
-          Backend backend = names.backend(service.namespace(), host.text());
-          if (backend != null && !backend.members.isEmpty()) {
-            routes.put(backend, route(service, backend));
-          } else if (gateways.isEmpty()) {
-            notes.add(host, NO_TARGET, service.title());
-          }
-        }
+    for (Backend backend : names.backends) {
+      Item service = backend.members.isEmpty() ? null : rules.virtualService(backend);
+      if (service != null) {
+        routes.put(backend, route(service, backend));
       }
     }
     services.stream()
@@ -66,59 +59,60 @@ final class Mesh {
                     .anyMatch(one -> !one.text().equals("mesh")))
         .forEach(service -> expose(service, routes.keySet()));
     for (Backend backend : names.backends) {
-      Item rule = rule(backend);
+      boolean hasRule = rules.hasRule(backend);
       Node route = routes.get(backend);
       boolean isMeshed =
-          rule != null || route != null || backend.members.stream().anyMatch(this::hasSidecar);
+          hasRule || route != null || backend.members.stream().anyMatch(this::hasSidecar);
       String target = backend.target;
       // A second Service of the same pods must not replace the rules of the first by defaults.
       if (isMeshed
           && target != null
           && !target.isEmpty()
-          && (rule != null || route != null || !draft.callsTo.containsKey(target))) {
+          && (hasRule || route != null || !draft.callsTo.containsKey(target))) {
         MeshPolicy policy = new MeshPolicy(backend, notes);
         Node none = new Node(null, backend.item.node().location());
-        Keys keys =
-            policy.read(
-                route == null ? none : route, rule == null ? none : rule.spec("trafficPolicy"));
+        Keys keys = policy.read(route == null ? none : route, rules.policy(backend));
         if (!keys.all().isEmpty()) {
           draft.callsTo.put(target, keys);
         }
       }
     }
-    for (Item rule : rules) {
-      if (names.backend(rule.namespace(), rule.spec("host").text()) == null) {
-        notes.add(
-            rule.node(),
-            "Rules for hosts that are no Service of the files are left out",
-            rule.title());
-      }
-      rule.spec("subsets")
-          .items()
-          .forEach(
-              one ->
-                  notes.leftOut(
-                      one, Shown.of("a subset of %s", Shown.name(rule.name())), "trafficPolicy"));
-    }
+    rules.noteUnknownHosts();
   }
 
   boolean hasSidecar(Workload workload) {
     Node metadata = workload.pod().get("metadata");
     String key = "sidecar.istio.io/inject";
     Node own = metadata.get("labels", key).or(metadata.get("annotations", key));
-    Item namespace = objects.find("Namespace", "", workload.item().namespace());
-    if (own.exists() || namespace == null) {
+    String name = workload.item().namespace();
+    List<Item> given = objects.all("Namespace");
+    Item namespace =
+        name.isEmpty() && given.size() == 1
+            ? given.get(0)
+            : objects.find("Namespace", "", name.isEmpty() ? "default" : name);
+    if (workload.running().stream().anyMatch(one -> one.get("name").is("istio-proxy"))) {
+      return true;
+    }
+    if (namespace != null) {
+      Node labels = namespace.node().get("metadata", "labels");
+      Node injection = labels.get("istio-injection");
+      return !own.is("false")
+          && !injection.is("disabled")
+          && (own.is("true") || injection.is("enabled") || labels.get("istio.io/rev").exists());
+    }
+    if (own.exists()) {
       return own.text().equals("true");
     }
-    Node labels = namespace.node().get("metadata", "labels");
-    return labels.text("istio-injection").equals("enabled") || labels.get("istio.io/rev").exists();
-  }
-
-  private @Nullable Item rule(Backend backend) {
-    return rules.stream()
-        .filter(rule -> backend.equals(names.backend(rule.namespace(), rule.spec("host").text())))
-        .findFirst()
-        .orElse(null);
+    boolean isAssumed = rules.configure(name);
+    if (isAssumed || !objects.all("VirtualService").isEmpty()) {
+      notes.gap(
+          workload.item().node(),
+          isAssumed
+              ? "Istio's sidecars are assumed. To be sure, add the output of kubectl get namespace -o yaml for"
+              : "No sidecars of Istio are assumed. To be sure, add the output of kubectl get namespace -o yaml for",
+          name.isEmpty() ? Shown.of("your namespace") : Shown.name(name));
+    }
+    return isAssumed;
   }
 
   private void expose(Item service, Set<Backend> routed) {
@@ -130,22 +124,14 @@ final class Mesh {
           destinations.size() > 1
               || destinations.stream().anyMatch(one -> one.get("destination", "subset").exists());
       String split = isChoice && !isRouted ? split(service, destinations) : null;
-      if (!isRouted) {
-        notes.leftOut(
-            route,
-            Shown.of("the gateway's %s", service.title()),
-            "timeout",
-            "retries",
-            "fault",
-            "mirror");
-      }
+
       for (Node destination : destinations) {
         String target =
             split != null
                 ? split
                 : names.find(service.namespace(), destination.text("destination", "host"));
         if (target == null) {
-          notes.add(destination, NO_TARGET, service.title());
+          notes.gap(destination, NO_TARGET, service.title());
         } else {
           exposed.putIfAbsent(target, destination);
         }
@@ -170,7 +156,6 @@ final class Mesh {
     List<Node> routes = new ArrayList<>();
     Node usual = service.spec("http");
     for (Node route : service.spec("http").items()) {
-      notes.leftOut(route, service.title(), "fault", "mirror", "mirrors", "delegate");
       if (route.items("match").isEmpty()
           || route.items("match").stream().anyMatch(Mesh::matchesAll)) {
         usual = route;
@@ -178,14 +163,12 @@ final class Mesh {
       }
       routes.add(route);
     }
-    notes.leftOut(service.spec(), service.title(), "tcp", "tls");
     Set<Workload> members = new LinkedHashSet<>(backend.members);
     Stream.concat(routes.stream(), Stream.of(usual))
         .flatMap(route -> route.items("route").stream())
         .forEach(destination -> members.addAll(members(service, destination)));
     if (members.size() < 2 || members.stream().anyMatch(one -> one.program().isStore())) {
-      routes.forEach(
-          route -> notes.leftOut(route, conditionalRouteOf(service), "timeout", "retries"));
+
       return usual;
     }
     Draft.Group group = backend.target == null ? null : draft.groups.get(backend.target);
@@ -204,12 +187,8 @@ final class Mesh {
     return usual;
   }
 
-  private static Shown conditionalRouteOf(Item service) {
-    return Shown.of("a conditional route of %s", Shown.name(service.name()));
-  }
-
   private static boolean matchesAll(Node match) {
-    return match.text("uri", "prefix").equals("/")
+    return match.get("uri", "prefix").is("/")
         && List.of("uri", "name").containsAll(match.entries().keySet());
   }
 
@@ -237,7 +216,6 @@ final class Mesh {
   private void routeByHeaders(Draft.Group group, Item service, List<Node> routes) {
     List<Object> written = new ArrayList<>();
     for (Node route : routes) {
-      notes.leftOut(route, conditionalRouteOf(service), "timeout", "retries");
       for (Node match : route.items("match")) {
         Map<String, String> headers = new TreeMap<>();
         match
@@ -259,7 +237,8 @@ final class Mesh {
               "Header values are replaced by placeholders. To take such a route, a load must send the placeholder",
               service.title());
         } else if (!isExact) {
-          notes.add(
+          match.accept();
+          notes.gap(
               match,
               "Conditional routes are left out, unless exact headers with ordinary names lead to one subset",
               service.title());
@@ -293,7 +272,7 @@ final class Mesh {
     List<Shown> members =
         members(owner, destination).stream().map(one -> Shown.name(one.service().name)).toList();
     if (members.isEmpty()) {
-      notes.add(destination, NO_TARGET, owner.title());
+      notes.gap(destination, NO_TARGET, owner.title());
       return null;
     }
     if (members.size() == 1) {
@@ -331,13 +310,20 @@ final class Mesh {
     if (backend == null || subset.isEmpty()) {
       return backend == null ? List.of() : backend.members;
     }
-    Item rule = rule(backend);
-    return (rule == null ? List.<Node>of() : rule.spec("subsets").items())
-        .stream()
-            .filter(one -> one.text("name").equals(subset))
-            .limit(1)
-            .flatMap(
-                one -> backend.members.stream().filter(member -> member.has(one.get("labels"))))
-            .toList();
+    Node declared =
+        rules.subsets(backend).stream()
+            .filter(one -> one.get("name").is(subset))
+            .findFirst()
+            .orElse(null);
+    if (declared == null) {
+      if (rules.hasRule(backend)) {
+        notes.defect(
+            destination,
+            "Routes lead to a subset that the host's DestinationRule lacks, and answer 503",
+            owner.title());
+      }
+      return List.of();
+    }
+    return backend.members.stream().filter(member -> member.has(declared.get("labels"))).toList();
   }
 }

@@ -46,8 +46,6 @@ final class MeshPolicy {
   /** Reads a route of a VirtualService and a trafficPolicy; either may be missing. */
   Keys read(Node route, Node policy) {
     if (backend.members.stream().anyMatch(member -> !member.program().takesLoad())) {
-      notes.leftOut(route, name, "timeout", "retries");
-      notes.leftOut(policy, name, "connectionPool", "outlierDetection");
       return keys;
     }
     timeouts(route);
@@ -55,7 +53,6 @@ final class MeshPolicy {
     balancing(policy.get("loadBalancer"));
     pool(policy.get("connectionPool"));
     outliers(policy.get("outlierDetection"));
-    notes.leftOut(policy, name, "portLevelSettings", "retryBudget");
     return keys;
   }
 
@@ -95,12 +92,27 @@ final class MeshPolicy {
         case "429" -> failures.add("429");
         case "gateway-error", "500", "502", "503", "504" -> {
           failures.add(condition.contains("gateway") ? "5xx" : "5xx-answer");
-          notes.add(retries, "Retries after some statuses from 500 apply to all of them", name);
+          notes.gap(retries, "Retries after some statuses from 500 apply to all of them", name);
         }
-        case "refused-stream", "unavailable", "cancelled", "retriable-status-codes" -> {
-          // These defaults concern HTTP/2 streams and gRPC's statuses, which calls do not have.
+        case "unavailable", "cancelled", "internal", "resource-exhausted", "deadline-exceeded" -> {
+          // Envoy finds these in the header grpc-status of an answer, which plain HTTP lacks.
+          if (hasProtocol("(grpc|http2).*")) {
+            failures.add("5xx-answer");
+            notes.gap(
+                retries, "Retries after some statuses of gRPC apply to all failed answers", name);
+          } else if (!hasProtocol("http.*")) {
+            notes.gap(
+                retries,
+                "Retries after statuses of gRPC are left out, as no port is named grpc",
+                name);
+          } else {
+            notes.add(retries, "Retries after statuses of gRPC have no effect on HTTP", name);
+          }
         }
-        default -> notes.add(retries, "Some conditions of retryOn are not emulated", name);
+        case "refused-stream", "retriable-status-codes" -> {
+          // No emulated server refuses a stream, and the codes are conditions of their own.
+        }
+        default -> notes.gap(retries, "Some conditions of retryOn are not emulated", name);
       }
     }
     int attempts = retries.get("attempts").count(0);
@@ -116,8 +128,6 @@ final class MeshPolicy {
   }
 
   private void balancing(Node balancer) {
-    notes.leftOut(
-        balancer, name, "consistentHash", "localityLbSetting", "warmup", "warmupDurationSecs");
     switch (balancer.text("simple")) {
       case "ROUND_ROBIN" -> keys.put("lbPolicy", "round-robin", balancer.origin());
       case "RANDOM", "PASSTHROUGH" -> keys.put("lbPolicy", "random", balancer.origin());
@@ -128,16 +138,13 @@ final class MeshPolicy {
   }
 
   private void pool(Node pool) {
+    Node connect = pool.get("tcp", "connectTimeout");
+    if (millis(connect) > 0) {
+      keys.put("connectTimeout", text(millis(connect)), connect.origin());
+    }
     // One HTTP/2 connection carries any number of requests.
     boolean isMultiplexed =
-        pool.text("http", "h2UpgradePolicy").equals("UPGRADE")
-            || backend.item.spec("ports").items().stream()
-                .anyMatch(
-                    port ->
-                        port.get("appProtocol")
-                            .or(port.get("name"))
-                            .text()
-                            .matches("(grpc|http2).*"));
+        pool.text("http", "h2UpgradePolicy").equals("UPGRADE") || hasProtocol("(grpc|http2).*");
     int connections = isMultiplexed ? UNLIMITED : limit(pool.get("tcp", "maxConnections"));
     int pending = limit(pool.get("http", "http1MaxPendingRequests"));
     int requests = limit(pool.get("http", "http2MaxRequests"));
@@ -152,9 +159,13 @@ final class MeshPolicy {
           Keys.map("maxConnections", connections, "maxPendingRequests", pending),
           pool.origin());
     } else if (pending < UNLIMITED || pool.get("tcp", "maxConnections").exists()) {
-      notes.add(pool, "Pools that do not limit the open requests are left out", name);
+      notes.gap(pool, "Pools that do not limit the open requests are left out", name);
     }
-    notes.leftOut(pool.get("http"), name, "maxRetries");
+  }
+
+  private boolean hasProtocol(String pattern) {
+    return backend.item.spec("ports").items().stream()
+        .anyMatch(port -> port.get("appProtocol").or(port.get("name")).text().matches(pattern));
   }
 
   private static int limit(Node value) {
@@ -168,16 +179,16 @@ final class MeshPolicy {
     Node errors = detection.get("consecutive5xxErrors");
     int gatewayErrors =
         detection.get("consecutiveGatewayErrors").or(detection.get("consecutiveErrors")).count(0);
-    int consecutive = errors.count(5);
-    if (gatewayErrors > 0
-        && (!errors.exists() || consecutive == 0 || gatewayErrors < consecutive)) {
+    // The default of 5 applies beside gateway errors, but not beside the deprecated
+    // consecutiveErrors.
+    int consecutive = errors.count(detection.get("consecutiveErrors").exists() ? 0 : 5);
+    if (gatewayErrors > 0 && (consecutive == 0 || gatewayErrors < consecutive)) {
       consecutive = gatewayErrors;
-      notes.add(detection, "Ejections after gateway errors count all statuses from 500", name);
+      notes.gap(detection, "Ejections after gateway errors count all statuses from 500", name);
     }
     if (consecutive == 0) {
       return;
     }
-    notes.leftOut(detection, name, "minHealthPercent", "consecutiveLocalOriginFailures");
     long interval = millis(detection.get("interval"));
     long ejection = millis(detection.get("baseEjectionTime"));
     int percent = Math.min(100, detection.get("maxEjectionPercent").count(0));
@@ -216,7 +227,7 @@ final class MeshPolicy {
     return Math.round(millis);
   }
 
-  private static String text(long millis) {
+  static String text(long millis) {
     return millis % 1000 == 0 ? millis / 1000 + "s" : millis + "ms";
   }
 }

@@ -3,6 +3,7 @@ package dev.cascade.cli.importer.manifest;
 import dev.cascade.cli.importer.draft.Draft;
 import dev.cascade.cli.importer.draft.Shown;
 import dev.cascade.scenario.Location;
+import dev.cascade.scenario.config.Tree;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,12 +11,16 @@ import java.util.Map;
 
 /** Collects notes, so that those with the same text become one that lists their subjects. */
 final class Notes {
-  private static final int MAX_LISTED = 8;
+  /** Characters of a note for the screen: two lines of 80 columns, less the indent. */
+  static final int SHORT = 150;
+
   private static final int LONGEST_SUBJECT = 100;
 
   private record Topic(Draft.Note.Kind kind, String text) {}
 
   private final Map<Topic, Map<String, Location>> subjects = new LinkedHashMap<>();
+
+  final Unread unread = new Unread();
 
   /**
    * Adds a detail.
@@ -44,43 +49,55 @@ final class Notes {
             whole.substring(0, Math.min(whole.length(), LONGEST_SUBJECT)), place.location());
   }
 
-  /** Notes each of these keys that a node has. */
-  void leftOut(Node parent, Shown owner, String... keys) {
-    for (String key : keys) {
-      Node value = parent.get(key);
-      if (!value.items().isEmpty() || !value.entries().isEmpty()) {
-        add(value, "Settings that are not emulated are left out", Shown.of("%s of %s", key, owner));
-      }
-    }
-  }
-
   void invalid(Node value, String key, Shown owner) {
-    add(value, "Values that are not valid are left out", Shown.of("%s of %s", key, owner));
+    if (value.tree() instanceof Tree.Scalar) {
+      value.accept();
+    }
+    gap(value, "Values that are not valid are left out", Shown.of("%s of %s", key, owner));
   }
 
+  /**
+   * Writes each note whole. One that is too long for the screen becomes a detail, after a short
+   * form.
+   */
   void writeTo(Draft draft) {
     subjects.forEach(
         (topic, places) -> {
           Location first = places.values().iterator().next();
+          String place = first.source() + ":" + first.line();
           List<String> listed = new ArrayList<>();
-          places.entrySet().stream()
-              .limit(MAX_LISTED)
-              .forEach(entry -> listed.add(entry.getKey() + beside(first, entry.getValue())));
-          Shown rest =
-              places.size() > MAX_LISTED
-                  ? Shown.of(" and %d more", places.size() - MAX_LISTED)
-                  : Shown.of("");
-          draft.note(
-              topic.kind(),
-              first.source() + ":" + first.line(),
-              "%s: %s%s.",
-              topic.text(),
-              Shown.names(listed),
-              rest);
+          places.forEach((subject, own) -> listed.add(subject + beside(first, own)));
+          Shown all = Shown.names(listed);
+          int room = SHORT - topic.text().length() - ": .".length();
+          Draft.Note.Kind kind = topic.kind();
+          if (kind != Draft.Note.Kind.DETAIL
+              && listed.size() > 1
+              && all.toString().length() > room) {
+            draft.note(
+                kind, place, "%s: %s.", topic.text(), fitting(List.copyOf(places.keySet()), room));
+            kind = Draft.Note.Kind.DETAIL;
+          }
+          draft.note(kind, place, "%s: %s.", topic.text(), all);
         });
+    unread.writeTo(draft);
   }
 
-  private static String beside(Location first, Location other) {
+  /**
+   * The first names that fit into so many characters, at least one, and the number of the others.
+   */
+  static Shown fitting(List<String> names, int room) {
+    for (int count = Math.min(names.size(), SHORT); ; count--) {
+      Shown first = Shown.names(names.subList(0, count));
+      Shown text =
+          count == names.size() ? first : Shown.of("%s and %d more", first, names.size() - count);
+      if (count <= 1 || text.toString().length() <= room) {
+        return text;
+      }
+    }
+  }
+
+  /** The place of a further subject, as far as it differs from that of the note. */
+  static String beside(Location first, Location other) {
     if (!other.source().equals(first.source())) {
       return " (" + other.source() + ":" + other.line() + ")";
     }

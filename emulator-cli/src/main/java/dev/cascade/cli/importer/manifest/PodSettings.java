@@ -2,7 +2,6 @@ package dev.cascade.cli.importer.manifest;
 
 import dev.cascade.cli.importer.draft.Keys;
 import dev.cascade.cli.importer.draft.Origin;
-import dev.cascade.cli.importer.draft.Role;
 import dev.cascade.cli.importer.draft.Shown;
 import dev.cascade.cli.importer.manifest.KubernetesObjects.Item;
 import dev.cascade.node.Resources;
@@ -11,33 +10,65 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the settings of a workload as those of a deployment in a scenario. */
 final class PodSettings {
-  /** Percent of the CPU request for an autoscaler without metrics (autoscaling/v2). */
-  private static final int DEFAULT_UTILIZATION = 80;
-
-  private static final Pattern SLEEP = Pattern.compile("\\bsleep ([0-9]{1,6})s?\\b");
+  /** The terminationGracePeriodSeconds of a pod that has none (core/v1). */
+  private static final int DEFAULT_GRACE_SECONDS = 30;
 
   private final Workload workload;
   private final Notes notes;
   private final Shown name;
   private final Keys keys;
-  private final Map<String, Shown> replacedPaths = new LinkedHashMap<>();
-  private double requestedCores;
 
-  PodSettings(Workload workload, Notes notes) {
+  private PodSettings(Workload workload, Notes notes) {
     this.workload = workload;
     this.notes = notes;
     this.name = Shown.name(workload.service().name);
     this.keys = workload.service().deployment;
   }
 
-  void read(List<Item> autoscalers, List<Item> budgets) {
+  /** Reads the settings of all workloads, also those that other objects give them. */
+  static void read(
+      List<Workload> workloads, KubernetesObjects objects, ClusterNames names, Notes notes) {
+    Autoscalers autoscalers = new Autoscalers(objects, notes);
+    for (Workload workload : workloads) {
+      PodResources resources = new PodResources(workload, objects.all("LimitRange"), notes);
+      new PodSettings(workload, notes).read(resources, names);
+      autoscalers.read(workload, resources);
+    }
+    autoscalers.noteTheRest();
+    Budgets.read(objects.all("PodDisruptionBudget"), workloads, notes);
+    names.backends.forEach(backend -> readService(backend, notes));
+  }
+
+  private static void readService(ClusterNames.Backend backend, Notes notes) {
+    Item service = backend.item;
+    Node policy = service.spec("externalTrafficPolicy");
+    // A scenario's service over several deployments has no such setting.
+    if (backend.members.size() == 1 && policy.is("Local")) {
+      backend
+          .members
+          .get(0)
+          .service()
+          .deployment
+          .put("externalTrafficPolicy", "local", policy.origin());
+    }
+    for (Node port : Workload.ports(service.spec())) {
+      Node target = port.get("targetPort");
+      if (Probes.isPortName(target)
+          && !backend.members.isEmpty()
+          && backend.members.stream().noneMatch(one -> one.hasPort(target.text()))) {
+        notes.defect(
+            target,
+            "No pod has a port with the name in targetPort, so that port leads nowhere",
+            service.title());
+      }
+    }
+  }
+
+  private void read(PodResources resources, ClusterNames names) {
     Item item = workload.item();
     Node main = workload.main();
     if (item.kind().equals("StatefulSet")) {
@@ -51,29 +82,21 @@ final class PodSettings {
         item.kind().equals("DaemonSet")
             ? Origin.guessed("a DaemonSet has a pod on each node")
             : item.spec("replicas").origin());
-    put("resources", resources(main), main.get("resources"));
-    sidecars(main);
-    probe("readiness", main.get("readinessProbe"));
-    probe("liveness", main.get("livenessProbe"));
-    probe("startupProbe", main.get("startupProbe"));
+    resources.read();
+    new Probes(workload, names, notes).read();
     stop(main.get("lifecycle", "preStop"));
     strategy(item);
-    autoscalers.stream().filter(this::scales).forEach(this::autoscaler);
-    budgets.stream()
-        .filter(budget -> budget.isIn(item.namespace()) && budget.spec("selector").exists())
-        .filter(budget -> workload.matches(budget.spec("selector")))
-        .forEach(this::budget);
-    Node spec = workload.pod().get("spec");
-    if (Stream.of("affinity", "topologySpreadConstraints", "nodeSelector")
-        .anyMatch(key -> !spec.get(key).entries().isEmpty() || !spec.items(key).isEmpty())) {
-      notes.add(spec, "Rules for the placement of pods are left out", name);
-    }
-    if (spec.items("initContainers").stream()
-        .anyMatch(init -> !init.get("restartPolicy").exists())) {
-      notes.add(
-          spec.get("initContainers"),
-          "Init containers are left out, as their duration is unknown",
-          name);
+    // Only their addresses are read, as their duration is unknown.
+    workload.pod().items("spec", "initContainers").stream()
+        .filter(init -> !workload.running().contains(init))
+        .forEach(Node::drop);
+    // Their parts would otherwise be named one by one.
+    item.spec("volumeClaimTemplates").items().forEach(Node::drop);
+    if (!workload.matches(item.spec("selector"))) {
+      notes.defect(
+          item.spec("selector"),
+          "Kubernetes refuses a selector that does not match the labels of its template",
+          item.title());
     }
   }
 
@@ -81,24 +104,6 @@ final class PodSettings {
     if (!value.isEmpty()) {
       keys.put(key, value, place.origin());
     }
-  }
-
-  private Map<String, Object> resources(Node container) {
-    Node requests = container.get("resources", "requests");
-    Node limits = container.get("resources", "limits");
-    Map<String, Object> resources =
-        resources(
-            List.of(
-                requests.text("cpu"),
-                requests.text("memory"),
-                limits.text("cpu"),
-                limits.text("memory")),
-            container.get("resources"),
-            name,
-            notes);
-    String cpu = requests.get("cpu").or(limits.get("cpu")).text();
-    requestedCores += resources.isEmpty() ? 0 : cores(cpu);
-    return resources;
   }
 
   /**
@@ -135,106 +140,40 @@ final class PodSettings {
     }
   }
 
-  private static double cores(String quantity) {
-    try {
-      Resources.Amounts amounts = Resources.Amounts.of(quantity, null);
-      return new Resources(amounts, null).cpuRequestCores();
-    } catch (IllegalArgumentException refused) {
-      return 0;
-    }
-  }
-
-  /** Keeps the sidecars that have resources, since they count for the scheduler and the HPA. */
-  private void sidecars(Node main) {
-    List<Node> others = new ArrayList<>(workload.containers());
-    others.remove(main);
-    workload.pod().items("spec", "initContainers").stream()
-        .filter(init -> init.text("restartPolicy").equals("Always"))
-        .forEach(others::add);
-    Map<String, Object> sidecars = new LinkedHashMap<>();
-    for (Node other : others) {
-      String own = other.text("name").equals("startup") ? "startup-sidecar" : other.text("name");
-      Map<String, Object> resources =
-          own.matches("[a-z0-9]([a-z0-9-]*[a-z0-9])?") ? resources(other) : Map.of();
-      if (!resources.isEmpty()) {
-        sidecars.put(own, Keys.map("name", Shown.name(own), "resources", resources));
-      }
-    }
-    if (!sidecars.isEmpty()) {
-      keys.put("sidecars", List.copyOf(sidecars.values()), others.get(0).origin());
-    }
-  }
-
-  private void probe(String key, Node probe) {
-    String type =
-        Stream.of("httpGet", "grpc", "tcpSocket", "exec")
-            .filter(one -> probe.get(one).exists())
-            .findFirst()
-            .orElse("");
-    if (type.isEmpty()) {
-      return;
-    }
-    // Only servers answer HTTP in a scenario, and workers accept no connections.
-    if (workload.service().role == Role.WORKER) {
-      type = "exec";
-    } else if (type.equals("tcpSocket") || (workload.program().isStore() && !type.equals("exec"))) {
-      type = "tcp";
-    }
-    Map<String, Object> settings = new LinkedHashMap<>();
-    if (type.equals("httpGet")) {
-      settings.put("path", probePath(probe.get("httpGet", "path")));
-    } else {
-      settings.put("type", type);
-    }
-    settings.putAll(
-        Keys.map(
-            "initialDelay", seconds(unlessDefault(probe.get("initialDelaySeconds"), 0)),
-            "period", seconds(unlessDefault(probe.get("periodSeconds"), 10)),
-            "timeout", seconds(unlessDefault(probe.get("timeoutSeconds"), 1)),
-            "successThreshold", unlessDefault(probe.get("successThreshold"), 1),
-            "failureThreshold", unlessDefault(probe.get("failureThreshold"), 3)));
-    put(key, settings, probe);
-  }
-
-  /** Paths that differ stay different, since each becomes an endpoint. */
-  private Shown probePath(Node written) {
-    String own = written.text().split("[?#]", 2)[0];
-    Shown path = Shown.probePath(own);
-    if (path.toString().equals(own.startsWith("/") ? own : "/" + own)) {
-      return path;
-    }
-    notes.add(written, "Parts of probe paths that may be credentials are replaced", name);
-    return replacedPaths.computeIfAbsent(
-        own,
-        unused ->
-            replacedPaths.containsValue(path)
-                ? Shown.of("%s-%d", path, replacedPaths.size() + 1)
-                : path);
-  }
-
-  /** The number, or null for Kubernetes' default, which 0 also stands for. */
-  private static @Nullable Integer unlessDefault(Node value, int usual) {
-    int number = value.count(0);
-    return number == 0 || number == usual ? null : number;
-  }
-
-  private static @Nullable String seconds(@Nullable Integer number) {
-    return number == null ? null : number + "s";
-  }
-
   private void stop(Node preStop) {
-    Matcher sleep = SLEEP.matcher(preStop.get("exec", "command").words());
-    int seconds =
-        sleep.find() ? Integer.parseInt(sleep.group(1)) : preStop.get("sleep", "seconds").count(-1);
-    if (seconds >= 0) {
-      keys.put("preStop", seconds + "s", preStop.origin());
-    } else if (preStop.exists()) {
-      notes.add(preStop, "Hooks (preStop) that do not sleep are left out", name);
-    }
     Node grace = workload.pod().get("spec", "terminationGracePeriodSeconds");
+    int seconds = preStop.get("sleep", "seconds").count(-1);
+    long millis = seconds >= 0 ? seconds * 1000L : slept(preStop.get("exec", "command"));
+    if (millis > 0) {
+      keys.put("preStop", MeshPolicy.text(millis), preStop.origin());
+    }
+    if (millis > grace.count(DEFAULT_GRACE_SECONDS) * 1000L) {
+      notes.defect(
+          preStop,
+          "preStop sleeps longer than the grace period, which leaves the program 2 s to stop",
+          name);
+    }
     if (grace.count(-1) >= 0) {
       keys.put("terminationGracePeriod", grace.count(0) + "s", grace.origin());
     }
+  }
+
+  private long slept(Node command) {
+    Map<String, String> variables = new LinkedHashMap<>();
+    workload.service().clues.variables.forEach((key, clue) -> variables.put(key, clue.known()));
+    workload.main().items("env").stream()
+        .filter(one -> one.get("value").exists())
+        .forEach(one -> variables.put(one.text("name"), one.text("value")));
+    Sleeps sleeps = new Sleeps(command.items().stream().map(Node::text).toList(), variables);
+    if (sleeps.isBroken()) {
+      notes.defect(
+          command,
+          "The sleep of preStop fails, as its command is split into the wrong words",
+          name);
+    } else if (sleeps.doesMore()) {
+      notes.gap(command, "Only the plain sleeps of preStop count, not its other commands", name);
+    }
+    return sleeps.millis();
   }
 
   private void strategy(Item item) {
@@ -248,18 +187,16 @@ final class PodSettings {
     if (item.kind().equals("StatefulSet")) {
       return;
     }
-    if (strategy.text("type").equals("Recreate")) {
+    if (strategy.get("type").is("Recreate")) {
       keys.put(
           "rollingUpdate",
           Keys.map("maxSurge", 0, "maxUnavailable", "100%"),
           Origin.guessed("closest to Recreate, %s", Shown.name(strategy.place())));
       return;
     }
-    notes.leftOut(strategy, name, "blueGreen");
-    notes.leftOut(strategy.get("canary"), name, "steps");
     Node limits = strategy.get("rollingUpdate").or(strategy.get("canary"));
-    Object surge = amount(limits, "maxSurge");
-    Object unavailable = amount(limits, "maxUnavailable");
+    Object surge = amount(limits, "maxSurge", name, notes);
+    Object unavailable = amount(limits, "maxUnavailable", name, notes);
     if ((surge + " " + unavailable).matches("0%? 0%?")) {
       notes.invalid(limits, "rollingUpdate", name);
     } else if (!("25%".equals(surge) && "25%".equals(unavailable))) {
@@ -268,7 +205,7 @@ final class PodSettings {
   }
 
   /** A number of pods or a percentage. */
-  private @Nullable Object amount(Node parent, String key) {
+  static @Nullable Object amount(Node parent, String key, Shown name, Notes notes) {
     Node value = parent.get(key);
     if (value.count(-1) >= 0) {
       return value.count(0);
@@ -280,86 +217,5 @@ final class PodSettings {
       notes.invalid(value, key, name);
     }
     return null;
-  }
-
-  private boolean scales(Item autoscaler) {
-    Node target = autoscaler.spec("scaleTargetRef");
-    return autoscaler.isIn(workload.item().namespace())
-        && target.text("name").equals(workload.item().name())
-        && target.text("kind").equals(workload.item().kind());
-  }
-
-  private void autoscaler(Item autoscaler) {
-    int min = Math.max(1, autoscaler.spec("minReplicas").count(1));
-    int max = autoscaler.spec("maxReplicas").count(0);
-    if (max < min) {
-      notes.invalid(autoscaler.node(), "maxReplicas", autoscaler.title());
-      return;
-    }
-    int replicas = Math.min(max, Math.max(min, workload.replicas()));
-    if (replicas != workload.replicas()) {
-      keys.put(
-          "replicas",
-          replicas,
-          autoscaler.spec(replicas == min ? "minReplicas" : "maxReplicas").origin());
-    }
-    List<Node> metrics = autoscaler.spec("metrics").items();
-    long percent =
-        autoscaler
-            .spec("targetCPUUtilizationPercentage")
-            .count(metrics.isEmpty() ? DEFAULT_UTILIZATION : 0);
-    for (Node metric : metrics) {
-      Node resource = metric.get("resource").or(metric.get("containerResource"));
-      if (!resource.text("name").equals("cpu")) {
-        notes.add(metric, "Autoscaling by other metrics than CPU is left out", name);
-      } else if (resource.get("target", "averageValue").exists()) {
-        percent = Math.round(100 * cores(resource.text("target", "averageValue")) / requestedCores);
-      } else {
-        percent =
-            resource
-                .get("target", "averageUtilization")
-                .or(resource.get("targetAverageUtilization"))
-                .count(0);
-      }
-    }
-    if (percent > 0 && requestedCores == 0) {
-      notes.add(
-          autoscaler.node(),
-          "Autoscalers have no effect without a CPU request, and are left out",
-          name);
-    } else if (percent > 0) {
-      Node behavior = autoscaler.spec("behavior");
-      int window = behavior.get("scaleDown", "stabilizationWindowSeconds").count(-1);
-      notes.leftOut(behavior, name, "scaleUp");
-      notes.leftOut(behavior.get("scaleDown"), name, "policies");
-      put(
-          "hpa",
-          Keys.map(
-              "minReplicas",
-              min,
-              "maxReplicas",
-              max,
-              "averageUtilization",
-              percent + "%",
-              "downscaleStabilization",
-              window < 0 ? null : window + "s"),
-          autoscaler.spec());
-    }
-  }
-
-  private void budget(Item budget) {
-    Object available = amount(budget.spec(), "minAvailable");
-    Object unavailable = amount(budget.spec(), "maxUnavailable");
-    if (available != null && unavailable != null) {
-      notes.add(
-          budget.node(),
-          "Kubernetes refuses a budget with both minAvailable and maxUnavailable; maxUnavailable is kept",
-          name);
-      available = null;
-    }
-    put(
-        "disruptionBudget",
-        Keys.map("minAvailable", available, "maxUnavailable", unavailable),
-        budget.spec());
   }
 }

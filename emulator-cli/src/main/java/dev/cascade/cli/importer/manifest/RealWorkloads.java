@@ -65,7 +65,7 @@ final class RealWorkloads {
   /** Leaves a workload out if no selector tells its pods from all others in the files. */
   void describe(Workload workload, boolean isMeshed) {
     Item item = workload.item();
-    Node main = workload.main();
+    Node main = workload.main().peek();
     String limit = main.text("resources", "limits", "cpu");
     try {
       RealWorkload real =
@@ -94,7 +94,11 @@ final class RealWorkloads {
   }
 
   private static boolean hasProxy(Workload workload) {
-    return workload.pod().text("metadata", "annotations", "linkerd.io/inject").equals("enabled")
+    return workload
+            .pod()
+            .peek()
+            .text("metadata", "annotations", "linkerd.io/inject")
+            .equals("enabled")
         || workload.containers().stream()
             .anyMatch(container -> container.text("name").matches("(istio|linkerd)-proxy"));
   }
@@ -164,20 +168,20 @@ final class RealWorkloads {
             .toList();
     List<Integer> serving =
         (ports.isEmpty() ? Workload.ports(workload.main()) : ports)
-            .stream().map(port -> number(workload, port)).distinct().toList();
+            .stream().map(workload::portNumber).distinct().toList();
     if (serving.size() != 1 || serving.get(0) == 0) {
       return null;
     }
     int port = serving.get(0);
     List<String> signs = new ArrayList<>();
     Stream.concat(ports.stream(), workload.main().items("ports").stream())
-        .filter(one -> number(workload, one) == port)
+        .filter(one -> workload.portNumber(one) == port)
         .forEach(one -> signs.addAll(List.of(one.text("name"), one.text("appProtocol"))));
     for (String key : List.of("readinessProbe", "livenessProbe", "startupProbe")) {
-      Node probe = workload.main().get(key);
-      if (number(workload, probe.get("httpGet")) == port) {
+      Node probe = workload.main().peek().get(key);
+      if (workload.portNumber(probe.get("httpGet")) == port) {
         signs.add(probe.text("httpGet", "scheme").equals("HTTPS") ? "https" : "http");
-      } else if (number(workload, probe.get("grpc")) == port) {
+      } else if (workload.portNumber(probe.get("grpc")) == port) {
         signs.add("grpc");
       }
     }
@@ -185,17 +189,5 @@ final class RealWorkloads {
             && signs.stream().noneMatch(sign -> sign.matches(".*(grpc|https|http2|h2|tls).*"))
         ? port
         : null;
-  }
-
-  /** The pod's port that a port of a Service, a container or a probe means; 0 if none. */
-  private static int number(Workload workload, Node port) {
-    Node given = port.get("targetPort").or(port.get("containerPort")).or(port.get("port"));
-    return workload.containers().stream()
-        .flatMap(container -> container.items("ports").stream())
-        .filter(own -> given.exists() && own.text("name").equals(given.text()))
-        .map(own -> own.get("containerPort"))
-        .findFirst()
-        .orElse(given)
-        .count(0);
   }
 }

@@ -46,7 +46,7 @@ final class Routes {
       Node place,
       Keys keys) {
     if (++count > MAX_ROUTES) {
-      notes.add(place, "Routes beyond the first 200 are left out", owner);
+      notes.gap(place, "Routes beyond the first 200 are left out", owner);
       return;
     }
     String shown = match == Match.UNKNOWN ? "/" : shown(path, match);

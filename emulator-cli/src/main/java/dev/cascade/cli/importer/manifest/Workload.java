@@ -1,10 +1,12 @@
 package dev.cascade.cli.importer.manifest;
 
+import dev.cascade.cli.importer.draft.Keys;
 import dev.cascade.cli.importer.draft.Service;
 import dev.cascade.cli.importer.manifest.KubernetesObjects.Item;
 import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A set of equal pods.
@@ -25,6 +27,33 @@ record Workload(Item item, Node pod, int replicas, Program program) {
 
   List<Node> containers() {
     return pod.items("spec", "containers");
+  }
+
+  /** The containers that run as long as the pod, native sidecars included. */
+  List<Node> running() {
+    return Stream.concat(
+            containers().stream(),
+            pod.items("spec", "initContainers").stream()
+                .filter(init -> init.get("restartPolicy").is("Always")))
+        .toList();
+  }
+
+  /** The pod's port that a port of a Service, a container or a probe means; 0 if none. */
+  int portNumber(Node port) {
+    Node given = port.get("targetPort").or(port.get("containerPort")).or(port.get("port"));
+    return running().stream()
+        .flatMap(container -> container.items("ports").stream())
+        .filter(own -> given.exists() && own.text("name").equals(given.text()))
+        .map(own -> own.get("containerPort"))
+        .findFirst()
+        .orElse(given)
+        .count(0);
+  }
+
+  /** The pods at the start of the scenario, once an autoscaler has bounded them. */
+  int pods() {
+    Keys.Setting set = service().deployment.get("replicas");
+    return set != null && set.value() instanceof Integer number ? number : Math.max(1, replicas);
   }
 
   /** The container of the program; the others are sidecars. */
@@ -52,7 +81,7 @@ record Workload(Item item, Node pod, int replicas, Program program) {
   }
 
   boolean hasPort(String name) {
-    return containers().stream()
+    return running().stream()
         .flatMap(container -> container.items("ports").stream())
         .anyMatch(port -> port.text("name").equals(name));
   }

@@ -97,7 +97,10 @@ class ClusterTest {
     assertThat(draft.notes).hasSize(3);
     assertThat(draft.notes)
         .contains(
-            Draft.Note.of("in.yaml:14", "Values that are not valid are left out: memory of web."));
+            new Draft.Note(
+                "in.yaml:14",
+                "Values that are not valid are left out: memory of web.",
+                Draft.Note.Kind.GAP));
   }
 
   @Test

@@ -57,6 +57,10 @@ final class Texts {
         .toList();
   }
 
+  static List<String> notesOf(Draft draft, Draft.Note.Kind kind) {
+    return draft.notes.stream().filter(note -> note.kind() == kind).map(Draft.Note::text).toList();
+  }
+
   static List<String> entries(Draft draft) {
     return draft.entries.stream().map(Draft.Entry::target).toList();
   }

@@ -1,0 +1,102 @@
+# What import may ignore without a note. Every other kind and field that no reader takes gets one.
+#
+# Spaces part the patterns of a line. * is any text, (a|b) a choice, and (?!a) excludes a.
+# A field is a path of keys, without the numbers of list items, and covers all below it.
+# With =value it is harmless only with that value: a default, or what the scenario does anyway.
+
+kinds:
+  # Permissions, certificates and secrets
+  - ServiceAccount (Cluster|)Role(Binding|) PodSecurityPolicy SecurityContextConstraints ReferenceGrant
+  - (Managed|)Certificate (Cluster|)Issuer PeerAuthentication
+  - (External|Sealed)Secret (Cluster|)SecretStore SecretProviderClass
+  # Read where another object refers to them
+  - Namespace ConfigMap Secret Gateway (Storage|Ingress|Gateway|Priority|Runtime)Class
+  # Written by the cluster, or part of it
+  - Endpoints EndpointSlice Event Node Lease ControllerRevision CustomResourceDefinition PersistentVolume(Claim|)
+  # Monitoring
+  - (Service|Pod)Monitor PodMonitoring PrometheusRule AlertmanagerConfig Grafana* Telemetry
+
+# A section is a kind, or: any, metadata (also of templates), pod (a pod's spec), compose (a service).
+fields:
+  any:
+    - apiVersion kind status
+    # Of controllers of pods
+    - spec.(selector|revisionHistoryLimit|progressDeadlineSeconds) spec.paused=false
+    - spec.(strategy|updateStrategy).type=RollingUpdate
+
+  metadata:
+    - name generateName namespace labels uid resourceVersion generation selfLink
+    - creationTimestamp managedFields ownerReferences finalizers
+    # Tools that deploy
+    - annotations.(meta.|)helm.sh/* annotations.*(argoproj.io|fluxcd.io|stakater.com|kompose.|keel.sh)*
+    - annotations.(kubectl|deployment|app|config|internal.config).kubernetes.io/* annotations.deprecated.daemonset.*
+    - annotations.*(checksum|change-cause|description)* annotations.rollme
+    # Monitoring, linters, certificates, DNS and permissions
+    - annotations.*(prometheus.io|datadoghq.com|fluentbit.io|co.elastic.|opentelemetry.io|kube-linter.io|checkov.io)*
+    - annotations.*(cert-manager.io|external-dns.|tls-acme|apparmor|seccomp|iam.amazonaws.com)*
+    - annotations.*(ingress|service.beta).kubernetes.io/*(ssl|cors|certificate|body-size|buffer-size|source-range)*
+    - annotations.alb.ingress.kubernetes.io/(scheme|tags|listen-ports|load-balancer-name|group.*|subnets|security-groups)
+    - annotations.sidecar.istio.io/rewriteAppHTTPProbers
+
+  pod:
+    - serviceAccount(Name|) automountServiceAccountToken securityContext imagePullSecrets
+    - enableServiceLinks hostname subdomain nodeName os shareProcessNamespace host(PID|IPC|Users)
+    - restartPolicy=Always dnsPolicy=ClusterFirst schedulerName=default-scheduler hostNetwork=false
+    - priority=0 preemptionPolicy=PreemptLowerPriority
+    # Mounted configuration is read through the mounts. A claim ties a pod to a node or zone, and is noted.
+    - volumes.(name|configMap|secret|projected|downwardAPI|hostPath|csi) volumes.emptyDir.medium
+    # The scenario's nodes are equal and have no taints, and its scheduler prefers to spread pods.
+    - tolerations.(key|operator|value|effect) tolerations.tolerationSeconds=300 nodeSelector.*kubernetes.io/(os|arch)
+    - affinity.podAntiAffinity.preferredDuringSchedulingIgnoredDuringExecution
+    - (c|initC)ontainers.(name|image|imagePullPolicy|securityContext|workingDir|terminationMessage*|stdin|tty|resizePolicy)
+    # Searched for addresses and limits, except in containers for telemetry
+    - (c|initC)ontainers.(command|args|env|envFrom|volumeMounts)
+    - (c|initC)ontainers.ports.(name|containerPort|protocol)
+    - containers.*Probe.httpGet.(scheme|httpHeaders) containers.*Probe.grpc.service
+
+  StatefulSet:
+    - spec.(serviceName|persistentVolumeClaimRetentionPolicy)
+    - spec.podManagementPolicy=OrderedReady spec.updateStrategy.rollingUpdate.partition=0
+  Rollout:
+    - spec.workloadRef.(apiVersion|kind)
+  CronJob:
+    - spec.(successful|failed)JobsHistoryLimit spec.timeZone spec.suspend=false
+    - spec.jobTemplate.spec.ttlSecondsAfterFinished
+  Service:
+    - spec.(ports|clusterIP|clusterIPs|ipFamilies|ipFamilyPolicy|healthCheckNodePort)
+    - spec.loadBalancer(IP|Class|SourceRanges) spec.allocateLoadBalancerNodePorts
+    - spec.sessionAffinity=None spec.(in|ex)ternalTrafficPolicy=Cluster spec.publishNotReadyAddresses=false
+  HorizontalPodAutoscaler:
+    - spec.scaleTargetRef.apiVersion
+    - spec.behavior.scale(Up|Down).selectPolicy=Max spec.behavior.scaleUp.stabilizationWindowSeconds=0
+  PodDisruptionBudget:
+    - spec.unhealthyPodEvictionPolicy=IfHealthyBudget
+
+  # A load goes to the route's service, whatever its host and port.
+  Ingress:
+    - spec.tls spec.rules.host spec.*ackend.(service.port|servicePort)
+    - spec.rules.http.paths.pathType spec.rules.http.paths.path=/
+  HTTPRoute: &route
+    - spec.(parentRefs|hostnames) spec.rules.name spec.rules.backendRefs.(port|group) spec.rules.backendRefs.kind=Service
+    - spec.rules.backendRefs.weight=1 spec.rules.matches.path.type spec.rules.matches.path.value=/
+  GRPCRoute: *route
+  Route:
+    - spec.(host|port|tls|wildcardPolicy) spec.to.kind spec.to.weight=100
+  IngressRoute:
+    - spec.(entryPoints|tls) spec.routes.kind spec.routes.services.(port|scheme)
+  VirtualService:
+    - spec.(hosts|gateways) spec.http.(name|corsPolicy) spec.http.match.name spec.http.(route.|)headers.response
+    - spec.http.route.destination.port spec.http.route.weight=100 spec.http.match.uri.prefix=/
+  DestinationRule:
+    - spec.subsets.(name|labels) spec.*rafficPolicy.(portLevelSettings.|)tls
+
+  compose:
+    # How the image is built and the project is put together
+    - image build platform pull_policy develop extends profiles x-* container_name hostname domainname
+    # Searched for addresses and limits
+    - command entrypoint environment env_file volumes volumes_from configs secrets links depends_on
+    - ports expose networks network_mode=(bridge|host) deploy.mode=replicated
+    - user group_add working_dir cap_(add|drop) privileged security_opt read_only tmpfs shm_size init tty stdin_open attach
+    - logging annotations (deploy.|)labels.(?!traefik.*(middlewares|loadbalancer.(?!server)))*
+    # A crashed program starts again in the scenario. Compose neither restarts nor avoids an unhealthy container.
+    - restart=(always|unless-stopped|on-failure) deploy.restart_policy.condition=(any|on-failure) healthcheck
