@@ -1,38 +1,32 @@
 package dev.cascade.cli.importer;
 
 import dev.cascade.cli.importer.draft.Draft;
+import dev.cascade.cli.importer.draft.FileInput;
 import dev.cascade.cli.importer.draft.ImportException;
 import dev.cascade.cli.importer.draft.Input;
 import dev.cascade.cli.importer.draft.Shown;
 import dev.cascade.cli.importer.manifest.Manifests;
 import dev.cascade.cli.importer.trace.TraceFiles;
 import dev.cascade.run.WriteException;
-import dev.cascade.scenario.config.FileText;
-import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import java.util.zip.GZIPInputStream;
-import org.jspecify.annotations.Nullable;
 
 /** The files that the user named, sorted by what they contain. */
 final class Inputs implements AutoCloseable {
   private static final String STANDARD_INPUT = "-";
   private static final String COPY = "cascade-import";
-  private static final int HEAD_BYTES = 64 << 10;
+
   private static final int MAX_FILES = 200_000;
   private static final Pattern DATA_FILE =
       Pattern.compile("(?i).*\\.(ya?ml|json|jsonl|ndjson)(\\.gz)?");
@@ -46,52 +40,6 @@ final class Inputs implements AutoCloseable {
 
   private final Set<Path> seen = new LinkedHashSet<>();
   private final List<Path> copies = new ArrayList<>();
-
-  private record FileInput(String name, Path path, boolean hasFolder) implements Input {
-    @Override
-    public InputStream open() throws IOException {
-      InputStream bytes = new BufferedInputStream(Files.newInputStream(path), HEAD_BYTES);
-      try {
-        bytes.mark(2);
-        boolean isPacked = (bytes.read() | bytes.read() << 8) == GZIPInputStream.GZIP_MAGIC;
-        bytes.reset();
-        return isPacked ? new GZIPInputStream(bytes, HEAD_BYTES) : bytes;
-      } catch (IOException unreadable) {
-        bytes.close();
-        throw unreadable;
-      }
-    }
-
-    @Override
-    public @Nullable Input sibling(String other) {
-      try {
-        Path file = path.resolveSibling(other).normalize();
-        return hasFolder && Files.isRegularFile(file)
-            ? new FileInput(file.toString(), file, true)
-            : null;
-      } catch (InvalidPathException noPath) {
-        return null;
-      }
-    }
-
-    @Override
-    public Map<String, Input> folder(String other) {
-      Map<String, Input> files = new TreeMap<>();
-      try (Stream<Path> all = Files.walk(path.resolveSibling(other).normalize(), 2)) {
-        Path top = path.resolveSibling(other).normalize();
-        all.limit(hasFolder ? MAX_FILES : 0)
-            .filter(file -> !file.equals(top) && Files.isRegularFile(file))
-            .forEach(
-                file ->
-                    files.put(
-                        top.relativize(file).toString().replace('\\', '/'),
-                        new FileInput(file.toString(), file, true)));
-      } catch (IOException | UncheckedIOException | InvalidPathException noFolder) {
-        return Map.of();
-      }
-      return files;
-    }
-  }
 
   /**
    * Adds files, folders and, for a hyphen, the standard input.
@@ -134,7 +82,7 @@ final class Inputs implements AutoCloseable {
   }
 
   /** Keeps a stream in a file that only the user can read, since readers open an input twice. */
-  private Input copy(String name, InputStream stream) {
+  private FileInput copy(String name, InputStream stream) {
     Path copy = Path.of(System.getProperty("java.io.tmpdir"), COPY);
     try {
       copy = Files.createTempFile(COPY, null);
@@ -201,8 +149,8 @@ final class Inputs implements AutoCloseable {
   }
 
   /** An unknown file is an error if the user named it, and a note if it only lies in a folder. */
-  private void sort(Input input, boolean isNamed) throws IOException {
-    String head = head(input);
+  private void sort(FileInput input, boolean isNamed) throws IOException {
+    String head = input.head();
     if (SCENARIO.matcher(head).find()) {
       if (isNamed) {
         throw new ImportException(input.name(), "This is a scenario already. Maybe ./cascade run?");
@@ -224,12 +172,6 @@ final class Inputs implements AutoCloseable {
       throw new ImportException(
           input.name(),
           "A file .env is read with the compose file beside it. Maybe name only that?");
-    }
-  }
-
-  private static String head(Input input) throws IOException {
-    try (InputStream bytes = input.open()) {
-      return FileText.ofStart(bytes.readNBytes(HEAD_BYTES));
     }
   }
 

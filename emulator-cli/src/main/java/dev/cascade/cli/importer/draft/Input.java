@@ -16,6 +16,11 @@ public interface Input {
   /** A file of this name, relative to this one's folder; null if there is none. */
   @Nullable Input sibling(String name);
 
+  /** The name of the folder that holds it; empty if there is none. */
+  default String folderName() {
+    return "";
+  }
+
   /** The files in a folder of this name and its subfolders, by their paths within it, sorted. */
   default Map<String, Input> folder(String name) {
     return Map.of();

@@ -3,9 +3,13 @@ package dev.cascade.cli.importer.manifest;
 import dev.cascade.cli.importer.draft.Draft;
 import dev.cascade.cli.importer.draft.ImportException;
 import dev.cascade.cli.importer.draft.Input;
+import dev.cascade.cli.importer.draft.Keys;
 import dev.cascade.cli.importer.draft.Origin;
 import dev.cascade.cli.importer.draft.Service;
 import dev.cascade.cli.importer.draft.Shown;
+import dev.cascade.cli.importer.draft.Words;
+import dev.cascade.scenario.config.Tree;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,6 +31,9 @@ final class Compose implements Calls.Directory {
   private static final Pattern NAME_SERVER = Pattern.compile("unbound|coredns|dnsmasq|bind9");
   private static final Pattern MEMORY = Pattern.compile("(?i)([0-9.]{1,20}) ?([kmgt])i?b?");
 
+  /** The default of cpu_period (Linux, Documentation/scheduler/sched-bwc.rst). */
+  private static final int CFS_PERIOD_MICROS = 100_000;
+
   private final ComposeFiles files;
   private final Draft draft;
   private final Notes notes;
@@ -42,16 +49,19 @@ final class Compose implements Calls.Directory {
   }
 
   void read() {
-    files.variables.unset.forEach(
-        (name, place) -> {
-          if (Address.isHostKey(name)) {
-            notes.add(
-                place,
-                "Calls may be missing, as no .env file sets",
-                Shown.ifName(name, Variables.UNUSUAL_NAME));
-          }
-        });
+    files
+        .unset()
+        .forEach(
+            (name, place) -> {
+              if (Address.isHostKey(name)) {
+                notes.gap(
+                    place,
+                    "Calls may be missing, as no .env file sets",
+                    Shown.ifName(name, Variables.UNUSUAL_NAME));
+              }
+            });
     files.services().forEach(this::add);
+    shareAliases();
     programs.values().forEach(this::readSettings);
     programs.values().forEach(program -> ComposeClues.read(files, program));
     Calls.find(programs.values(), this, draft, notes);
@@ -76,7 +86,7 @@ final class Compose implements Calls.Directory {
     }
     Node replicas = node.get("deploy", "replicas").or(node.get("scale"));
     String reason = null;
-    if (!isActive(node)) {
+    if (!files.isActive(node)) {
       reason = "Services of profiles that COMPOSE_PROFILES in .env does not name are left out";
     } else if (replicas.count(1) == 0) {
       reason = "Services without replicas are left out";
@@ -125,20 +135,45 @@ final class Compose implements Calls.Directory {
     readResources(service, node);
   }
 
+  /** An alias that several servers have in one network names them all. */
+  private void shareAliases() {
+    Map<List<String>, List<Program>> owners = new LinkedHashMap<>();
+    for (Program program : programs.values()) {
+      program
+          .place
+          .get("networks")
+          .entries()
+          .forEach(
+              (network, settings) ->
+                  settings.items("aliases").stream()
+                      .map(alias -> List.of(network, lower(alias.name())))
+                      .distinct()
+                      .forEach(
+                          key ->
+                              owners.computeIfAbsent(key, any -> new ArrayList<>()).add(program)));
+    }
+    owners.forEach(
+        (key, members) -> {
+          String alias = key.get(1);
+          if (members.size() > 1
+              && members.stream().allMatch(Program::takesLoad)
+              && Words.isName(alias)
+              && !alias.isEmpty()
+              && !draft.services.containsKey(alias)) {
+            List<String> names = members.stream().map(member -> member.service.name).toList();
+            draft.groups.putIfAbsent(
+                alias, new Draft.Group(alias, names, members.get(0).place.origin(), new Keys()));
+            hosts.put(alias, alias);
+          }
+        });
+  }
+
   private static String lower(String host) {
     return host.toLowerCase(Locale.ROOT);
   }
 
   private static String command(Node node) {
     return node.get("entrypoint").words() + " " + node.get("command").words();
-  }
-
-  private boolean isActive(Node node) {
-    List<String> active =
-        List.of(files.variables.values.getOrDefault("COMPOSE_PROFILES", "").split(" *, *", -1));
-    return node.items("profiles").isEmpty()
-        || active.contains("*")
-        || node.items("profiles").stream().anyMatch(profile -> active.contains(profile.text()));
   }
 
   private boolean isOneShot(String name, Node node) {
@@ -171,7 +206,7 @@ final class Compose implements Calls.Directory {
         List.of(
             resources.get("reservations", "cpus"),
             resources.get("reservations", "memory").or(node.get("mem_reservation")),
-            resources.get("limits", "cpus").or(node.get("cpus")),
+            resources.get("limits", "cpus").or(node.get("cpus")).or(quota(node)),
             resources.get("limits", "memory").or(node.get("mem_limit")));
     Node place = amounts.stream().filter(Node::exists).findFirst().orElse(node);
     Map<String, Object> valid =
@@ -183,6 +218,20 @@ final class Compose implements Calls.Directory {
     if (!valid.isEmpty()) {
       service.deployment.put("resources", valid, place.origin());
     }
+  }
+
+  /** The CPUs that cpu_quota allows. */
+  private static Node quota(Node service) {
+    Node quota = service.get("cpu_quota");
+    int period = service.get("cpu_period").count(0);
+    long millis = 1000L * quota.count(0) / (period == 0 ? CFS_PERIOD_MICROS : period);
+    return millis == 0
+        ? new Node(null, quota.location())
+        : Node.of(
+            Tree.Scalar.of(
+                quota.location(),
+                BigDecimal.valueOf(millis, 3).stripTrailingZeros().toPlainString(),
+                Tree.Kind.TEXT));
   }
 
   /** Docker's units of memory are binary: 512m is 512Mi. */
@@ -201,27 +250,15 @@ final class Compose implements Calls.Directory {
         hosts.putIfAbsent(program.service.name + " " + lower(pair[1]), pair[0]);
       }
     }
-    Map<String, Node> environment = new LinkedHashMap<>();
-    for (Node entry : node.items("env_file")) {
-      Input file = files.file(entry, entry.get("path").or(entry).text());
-      if (file != null) {
-        environment.putAll(files.variables.read(file));
-      } else if (!entry.text("required").equals("false")) {
-        notes.add(
-            entry,
-            "Calls may be missing, as an env_file is not there",
-            Shown.name(program.service.name));
-      }
-    }
-    environment.putAll(node.get("environment").entries());
     Variables own = new Variables();
-    environment.forEach(
-        (name, value) -> {
-          String text =
-              value.exists() ? value.text() : files.variables.values.getOrDefault(name, "");
-          own.values.put(name, text);
-          program.settings.add(new Setting(name, text, value, Setting.Kind.VARIABLE));
-        });
+    files
+        .environment(program.service.name, node)
+        .forEach(
+            (name, value) -> {
+              String text = value.text();
+              own.values.put(name, text);
+              program.settings.add(new Setting(name, text, value, Setting.Kind.VARIABLE));
+            });
     Node command = node.get("command").or(node.get("entrypoint"));
     program.settings.add(
         new Setting(

@@ -5,7 +5,6 @@ import dev.cascade.cli.importer.draft.Input;
 import dev.cascade.scenario.Location;
 import dev.cascade.scenario.config.Tree;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -22,8 +21,9 @@ final class Variables {
   private static final Pattern NAME = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*+");
   private static final Pattern USUAL_NAME = Pattern.compile("[A-Z][A-Z0-9_]{3,}");
   private static final Pattern OPERATOR = Pattern.compile(":?[-+?=]|:");
-  private static final Pattern LINE =
-      Pattern.compile("\\s*+(?:export\\s++)?([A-Za-z_][\\w.-]*+)\\s*+[=:]\\s*+(.*+)");
+  private static final Pattern ASSIGNMENT =
+      Pattern.compile("(?m)^\\h*+(?:export\\h++)?([A-Za-z_][\\w.-]*+)\\h*+(?:([=:])\\h*+|$)");
+  private static final Pattern REST_OF_LINE = Pattern.compile(".*+");
 
   final Map<String, String> values = new LinkedHashMap<>();
 
@@ -32,36 +32,74 @@ final class Variables {
 
   private long added;
 
-  /** Reads a file of variables. Its values may use these variables, and its own earlier ones. */
-  Map<String, Node> read(Input file) {
+  /** Whether $(A) is a variable, as in a container's arguments but not in compose files. */
+  private boolean hasParentheses = true;
+
+  /** Variables for the files of a compose project, which begin with these values. */
+  static Variables ofCompose(Map<String, String> values) {
+    Variables variables = new Variables();
+    variables.hasParentheses = false;
+    variables.values.putAll(values);
+    return variables;
+  }
+
+  /**
+   * Adds a file of variables to those read so far (compose-go e70e961, dotenv/parser.go). Its
+   * values may use these variables, and else the earlier ones.
+   */
+  void read(Input file, Map<String, Node> read) {
     Map<String, String> before = new LinkedHashMap<>(values);
-    Map<String, Node> read = new LinkedHashMap<>();
-    List<String> lines = Documents.text(file).lines().toList();
-    for (int i = 0; i < lines.size(); i++) {
-      Matcher line = LINE.matcher(lines.get(i));
-      if (line.matches()) {
-        Location location = Location.of(file.name(), i + 1, 1);
-        String written = line.group(2);
-        String value =
-            written.startsWith("'")
-                ? unquoted(written)
-                : expand(unquoted(written), new Node(null, location));
-        values.put(line.group(1), value);
-        read.put(line.group(1), Node.of(Tree.Scalar.of(location, value, Tree.Kind.TEXT)));
+    read.forEach((name, value) -> values.putIfAbsent(name, value.text()));
+    String text = Documents.text(file);
+    Matcher assignment = ASSIGNMENT.matcher(text);
+    int line = 1;
+    int counted = 0;
+    int at = 0;
+    while (assignment.find(at)) {
+      line +=
+          (int)
+              text.substring(counted, assignment.start())
+                  .chars()
+                  .filter(one -> one == '\n')
+                  .count();
+      counted = assignment.start();
+      Location location = Location.of(file.name(), line, 1);
+      String name = assignment.group(1);
+      StringBuilder written = new StringBuilder();
+      at = unquote(text, assignment.end(), written);
+      String value =
+          assignment.group(2) == null
+              ? before.get(name)
+              : expand(written.toString(), new Node(null, location));
+      if (value != null) {
+        values.put(name, before.getOrDefault(name, value));
+        read.put(name, Node.of(Tree.Scalar.of(location, value, Tree.Kind.TEXT)));
       }
     }
     values.clear();
     values.putAll(before);
-    return read;
   }
 
-  private static String unquoted(String value) {
-    if (value.startsWith("\"") || value.startsWith("'")) {
-      int end = value.indexOf(value.charAt(0), 1);
-      return value.substring(1, end < 0 ? value.length() : end);
+  /** Copies a value, with $$ for each literal dollar, and returns its end. */
+  private static int unquote(String text, int start, StringBuilder value) {
+    if (!text.startsWith("\"", start) && !text.startsWith("'", start)) {
+      Matcher rest = REST_OF_LINE.matcher(text);
+      String line = rest.find(start) ? rest.group() : "";
+      value.append(line.split(" #", 2)[0].strip());
+      return start + line.length();
     }
-    int comment = value.indexOf(" #");
-    return (comment < 0 ? value : value.substring(0, comment)).strip();
+    char quote = text.charAt(start);
+    int at = start + 1;
+    while (at < text.length() && text.charAt(at) != quote) {
+      boolean isEscaped = text.charAt(at) == '\\' && at + 1 < text.length();
+      at += isEscaped ? 2 : 1;
+      char next = text.charAt(at - 1);
+      int known = isEscaped && quote == '"' ? "nrt\\$".indexOf(next) : -1;
+      value.append(isEscaped && known < 0 && next != quote ? "\\" : "");
+      value.append(next == '$' && (isEscaped || quote == '\'') ? "$" : "");
+      value.append(known < 0 ? next : "\n\r\t\\$".charAt(known));
+    }
+    return at;
   }
 
   /** Replaces $A, $(A), ${A} and its forms with a default or an alternative; $$ is a dollar. */
@@ -89,7 +127,8 @@ final class Variables {
           result.append(value(name.group(), place));
         }
         at = name.end();
-      } else if (text.startsWith("(", at)
+      } else if (hasParentheses
+          && text.startsWith("(", at)
           && name.region(at + 1, text.length()).lookingAt()
           && text.startsWith(")", name.end())
           && values.containsKey(name.group())) {

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.cascade.cli.importer.draft.Draft;
 import dev.cascade.cli.importer.draft.Role;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ComposeTest {
@@ -73,6 +74,57 @@ class ComposeTest {
             "server { location / { proxy_pass http://web; } }");
 
     assertThat(calls(draft)).containsExactly("edge>web");
+  }
+
+  @Test
+  void aliasOfTwoServicesNamesBoth() {
+    Draft draft =
+        read(
+            """
+   services:
+     web: {image: a/web, environment: {API_URL: 'http://api'}}
+     blue: {image: a/api, networks: {default: {aliases: [api]}}}
+     green: {image: a/api, networks: {default: {aliases: [api]}}}
+   """);
+
+    assertThat(calls(draft)).containsExactly("web>api");
+    assertThat(draft.groups.values())
+        .extracting(Draft.Group::members)
+        .containsExactly(List.of("blue", "green"));
+  }
+
+  @Test
+  void cpuQuotaIsALimit() {
+    Draft draft = read("services: {web: {image: a/web, cpu_quota: 25000, cpu_period: 50000}}");
+
+    assertThat(settings(draft.service("web").deployment))
+        .containsExactly("resources={limits={cpu=0.5}}");
+  }
+
+  @Test
+  void profilesAreActiveInARenderedProject() {
+    String services =
+        "name: shop\nservices: {a: {image: a/a, profiles: [full], networks: {default: null}}}\n";
+
+    assertThat(read(services).services).isEmpty();
+    assertThat(read(services + "networks: {default: {name: shop_default}}").services)
+        .containsOnlyKeys("a");
+  }
+
+  @Test
+  void exampleStandsInForAMissingFileOfVariables() {
+    String project =
+        "services: {web: {image: a/web, env_file: .env}, a: {image: a/a}, b: {image: a/b}}";
+    Draft example = Texts.readFirst("compose.yaml", project, ".env.example", "URL=http://a");
+    Draft real =
+        Texts.readFirst(
+            "compose.yaml", project, ".env.example", "URL=http://a", ".env", "URL=http://b");
+
+    assertThat(calls(example)).containsExactly("web>a");
+    assertThat(example.notes)
+        .anyMatch(
+            note -> note.kind() == Draft.Note.Kind.GAP && note.text().contains(".env.example"));
+    assertThat(calls(real)).containsExactly("web>b");
   }
 
   @Test
