@@ -38,6 +38,8 @@ class ChangelogTest {
           "`import` writes the limits",
           "`import` makes a published proxy",
           "the edge of a recording",
+          "a traced call that is retried",
+          "traced services and hosts of one name",
           "for `import`, the spans of pools",
           "`import` could copy credentials",
           "`import` writes placeholders",

@@ -54,22 +54,36 @@ public record Accuracy(
         !isJudged
             ? List.of()
             : Stream.of(50, 90, 99)
-                .map(percent -> percentile(percent, micros, trial.seconds(percent / 100.0, load)))
+                .map(percent -> percentile(percent, measured, trial.seconds(percent / 100.0, load)))
                 .toList();
     return new Accuracy(
         load.target(), load.path(), measured.perSecond(), micros.size(), percentiles);
   }
 
-  /** The interval is that of the ranks, which follow the binomial law. */
-  static Percentile percentile(int percent, List<Long> sorted, double emulated) {
-    double rank = sorted.size() * percent / 100.0;
-    double spread = Z95 * Math.sqrt(rank * (1 - percent / 100.0));
-    int high = (int) Math.ceil(rank + spread);
+  /**
+   * The interval is that of the ranks, which follow the binomial law, widened for unequal weights.
+   */
+  static Percentile percentile(int percent, Fit.HeldOut sample, double emulated) {
+    double total = sample.weights().stream().mapToDouble(weight -> weight).sum();
+    double squares = sample.weights().stream().mapToDouble(weight -> weight * weight).sum();
+    double rank = total * percent / 100.0;
+    double spread = Z95 * Math.sqrt(squares * percent / 100.0 * (1 - percent / 100.0));
+    double high = Math.ceil(rank + spread);
     return new Percentile(
         percent,
-        sorted.get((int) Math.ceil(rank) - 1) / MICROS,
-        sorted.get(Math.max(0, (int) Math.floor(rank - spread) - 1)) / MICROS,
-        high >= sorted.size() ? null : sorted.get(high) / MICROS,
+        seconds(sample, rank),
+        seconds(sample, Math.floor(rank - spread)),
+        high >= total ? null : seconds(sample, high + 1),
         emulated);
+  }
+
+  /** The duration at which the weights add up to a rank. */
+  private static double seconds(Fit.HeldOut sample, double rank) {
+    int index = 0;
+    double reached = sample.weights().get(0);
+    while (reached < rank && index + 1 < sample.micros().size()) {
+      reached += sample.weights().get(++index);
+    }
+    return sample.micros().get(index) / MICROS;
   }
 }

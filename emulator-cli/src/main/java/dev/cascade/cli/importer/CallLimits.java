@@ -133,7 +133,9 @@ final class CallLimits {
                             client,
                             POOL + "." + inner,
                             new Keys.Setting(value, mesh.origin())));
-              } else if (!key.equals("retries") || keys.get("retries.max") == null) {
+              } else if (!key.equals("retries")
+                  || Stream.concat(Stream.of(keys), calls.stream().map(Call::keys))
+                      .allMatch(own -> own.get("retries.max") == null)) {
                 putLower(keys, client, key, mesh);
               } else if (mesh.origin().kind() == Origin.Kind.READ) {
                 draft.note(

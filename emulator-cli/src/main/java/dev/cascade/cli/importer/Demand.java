@@ -1,5 +1,6 @@
 package dev.cascade.cli.importer;
 
+import dev.cascade.cli.importer.draft.Draft;
 import dev.cascade.cli.importer.trace.Traces;
 import dev.cascade.cli.importer.trace.Visit;
 import java.util.ArrayDeque;
@@ -16,6 +17,7 @@ import java.util.function.UnaryOperator;
  * @param visits the mean number of requests that it causes
  * @param longestSeconds the duration of the longest request
  * @param failedShare the share of the requests that failed
+ * @param requests the number of evenly sampled traces that would tell as much
  */
 record Demand(
     Map<String, Double> busySeconds,
@@ -27,18 +29,27 @@ record Demand(
 
   private static final double MICROS = 1e6;
 
+  /** Fewer traces give no error shares, and excuse no more failures than these. */
+  private static final int MIN_REQUESTS = 20;
+
   /** Adds up the requests; the names are those that the function gives for traced services. */
   static Demand of(List<Traces.Request> requests, UnaryOperator<String> names) {
     Map<String, Double> busy = new TreeMap<>();
-    long visits = 0;
+    double total = requests.stream().mapToDouble(Traces.Request::weight).sum();
+    double squares = 0;
+    double failed = 0;
+    double visits = 0;
     long longest = 0;
     Deque<Visit> open = new ArrayDeque<>();
     for (Traces.Request request : requests) {
       longest = Math.max(longest, request.root().micros());
-      for (open.push(request.root()); !open.isEmpty(); visits++) {
+      double weight = request.weight();
+      squares += weight * weight;
+      failed += request.root().isFailed() ? weight : 0;
+      for (open.push(request.root()); !open.isEmpty(); visits += weight) {
         Visit visit = open.pop();
         busy.merge(
-            names.apply(visit.service()), visit.micros() / MICROS / requests.size(), Double::sum);
+            names.apply(visit.service()), visit.micros() / MICROS * weight / total, Double::sum);
         visit.hops().forEach(hop -> open.push(hop.callee()));
       }
     }
@@ -46,11 +57,26 @@ record Demand(
         ? NONE
         : new Demand(
             busy,
-            (double) visits / requests.size(),
+            visits / total,
             longest / MICROS,
-            (double) requests.stream().filter(request -> request.root().isFailed()).count()
-                / requests.size(),
-            requests.size());
+            failed / total,
+            (int) Math.round(total * total / squares));
+  }
+
+  /** Allows for calls that use up their retries, less often than these traces could show. */
+  Demand withRetriesOf(Draft traced) {
+    boolean retries =
+        traced.services.values().stream()
+            .flatMap(Calls::of)
+            .anyMatch(call -> call.keys().get("retries.max") != null);
+    return retries
+        ? new Demand(
+            busySeconds,
+            visits,
+            longestSeconds,
+            Math.max(failedShare, 1.0 / Math.max(MIN_REQUESTS, requests)),
+            requests)
+        : this;
   }
 
   /** Whether the traces' own errors explain the failures of a run, within four deviations. */

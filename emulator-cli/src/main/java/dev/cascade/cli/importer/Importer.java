@@ -132,7 +132,7 @@ public final class Importer {
       Merge names = merge;
       Set<String> fitted = fit.draft().services.keySet();
       UnaryOperator<String> merged = name -> fitted.contains(name) ? names.tracedName(name) : "";
-      demand = Demand.of(requests, merged);
+      demand = Demand.of(requests, merged).withRetriesOf(fit.draft());
       overlaps = new Overlaps(requests, merged);
       merge.draft().notes.addAll(inputs.notes);
       folder = commonFolder(inputs.manifests);

@@ -107,6 +107,7 @@ final class Merge {
     } else {
       ofGroups.put(group.name(), members.get(0));
       merged.note(
+          Draft.Note.Kind.GAP,
           group.origin().detail(),
           "The Service %s selects several stores. Its calls all go to %s.",
           Shown.name(group.name()),
@@ -171,6 +172,11 @@ final class Merge {
         (service, candidate) -> candidate.getKey().equals(Names.plain(service.name, "")));
     matchBy(
         candidates,
+        (service, candidate) ->
+            meet(namesOf(service), qualified(candidate.getValue()), name -> name)
+                && isSameKind(service, candidate.getKey()));
+    matchBy(
+        candidates,
         (service, candidate) -> meet(Set.of(service.name), candidate.getValue(), Merge::letters));
     matchBy(
         candidates,
@@ -203,6 +209,7 @@ final class Merge {
     }
     if (!deployed.services.isEmpty() && !unmatched.isEmpty()) {
       merged.note(
+          Draft.Note.Kind.GAP,
           "",
           "Only the traces name %s. Replicas and resources are guesses there.",
           Shown.names(unmatched));
@@ -265,6 +272,18 @@ final class Merge {
     return all;
   }
 
+  /** Each name of a workload, such as that of its Service, with the workload's namespace. */
+  private static Set<String> qualified(Set<String> names) {
+    Set<String> qualified = new LinkedHashSet<>();
+    for (String dotted : names) {
+      int dot = dotted.indexOf('.');
+      if (dot > 0) {
+        names.forEach(name -> qualified.add(name + dotted.substring(dot)));
+      }
+    }
+    return qualified;
+  }
+
   private static boolean meet(Set<String> some, Set<String> others, UnaryOperator<String> form) {
     return some.stream()
         .map(form)
@@ -286,6 +305,7 @@ final class Merge {
     List<String> seen = members.stream().filter(given.aliases::contains).toList();
     if (!seen.isEmpty() && seen.size() < members.size()) {
       merged.note(
+          Draft.Note.Kind.GAP,
           "",
           "Of %s, the traces show only %s. The other versions make no calls here.",
           Shown.name(name),

@@ -27,21 +27,31 @@ final class Overlaps {
    */
   record Seen(double seconds, int atOnce, double longestSeconds) {}
 
-  private record Stay(long start, long micros, boolean isFailed, boolean isObserved) {}
+  private record Stay(
+      long start, long micros, boolean isFailed, boolean isObserved, double weight) {}
 
   private final Map<List<String>, List<Stay>> stays = new LinkedHashMap<>();
-  private final int requests;
+  private final double requests;
 
   /** Collects the spans, under the names that the function gives for traced services. */
   Overlaps(List<Traces.Request> all, UnaryOperator<String> names) {
-    this.requests = Math.max(1, all.size());
-    Deque<Visit> open = new ArrayDeque<>(all.stream().map(Traces.Request::root).toList());
+    this.requests = Math.max(1, all.stream().mapToDouble(Traces.Request::weight).sum());
+    all.forEach(request -> collect(request, names));
+  }
+
+  private void collect(Traces.Request request, UnaryOperator<String> names) {
+    Deque<Visit> open = new ArrayDeque<>(List.of(request.root()));
     while (!open.isEmpty()) {
       Visit visit = open.pop();
       String name = names.apply(visit.service());
       add(
           List.of(name),
-          new Stay(visit.startMicros(), visit.micros(), visit.isFailed(), visit.isObserved()));
+          new Stay(
+              visit.startMicros(),
+              visit.micros(),
+              visit.isFailed(),
+              visit.isObserved(),
+              request.weight()));
       for (Visit.Hop hop : visit.hops()) {
         open.push(hop.callee());
         if (hop.isAwaited()) {
@@ -51,7 +61,8 @@ final class Overlaps {
                   visit.startMicros() + hop.offsetMicros(),
                   hop.micros(),
                   hop.callee().isFailed(),
-                  true));
+                  true,
+                  request.weight()));
         }
       }
     }
@@ -79,7 +90,7 @@ final class Overlaps {
     }
     Arrays.sort(open);
     return new Seen(
-        all.stream().mapToDouble(Stay::micros).sum() / MICROS / requests,
+        all.stream().mapToDouble(stay -> stay.weight() * stay.micros()).sum() / MICROS / requests,
         open.length == 0 ? 0 : open[(int) (USUAL * (open.length - 1))],
         all.stream().filter(stay -> !stay.isFailed()).mapToDouble(Stay::micros).max().orElse(0)
             / MICROS);

@@ -72,6 +72,7 @@ final class Capacity {
     }
     if (loads.size() < 2) {
       draft.note(
+          Draft.Note.Kind.GAP,
           "",
           "Traces of one load do not tell capacity, so do not trust runs at higher rates. To fit"
               + " threads and cores, import traces of a low and a high load together.");
@@ -107,7 +108,7 @@ final class Capacity {
     }
     LoadSample caller = last(samplesOf(callers.get(0)));
     double spare = (limit.count() - caller.busy()) * caller.replicas() / callee.replicas();
-    double callsEach = Math.max(1, (double) callee.stays.size() / caller.stays.size());
+    double callsEach = Math.max(1, callee.weight() / caller.weight());
     return callee.busy()
         + callee.rate() * LoadSample.mean(callee.values(Stay::gap))
         + spare * callsEach;
@@ -202,6 +203,7 @@ final class Capacity {
     limits.sort(Comparator.comparingDouble(limit -> -limit.getValue().utilization()));
     if (limits.isEmpty()) {
       draft.note(
+          Draft.Note.Kind.GAP,
           "",
           "The traces of %d loads (%s) show no limit of threads or cores. Capacity is a guess;"
               + " they only show that it is at least %s requests/s.",
@@ -212,6 +214,7 @@ final class Capacity {
       String name = limits.get(0).getKey();
       CapacityLimit limit = limits.get(0).getValue();
       draft.note(
+          Draft.Note.Kind.GAP,
           "",
           "By the traces of %d loads (%s), the system saturates at about %s requests/s%s:"
               + " %s is limited to %s%d %s%s %s.",
@@ -227,6 +230,7 @@ final class Capacity {
           last(samplesOf(name)).namesReplicas() ? "per replica" : "in all replicas");
       if (!unknown.isEmpty()) {
         draft.note(
+            Draft.Note.Kind.GAP,
             "",
             "The traces show no limit of %s. Capacity is a guess there, and may end anywhere"
                 + " above %s requests/s.",
@@ -249,10 +253,9 @@ final class Capacity {
     List<String> slower = unknown.stream().filter(this::slowsDown).toList();
     if (!slower.isEmpty()) {
       draft.note(
+          Draft.Note.Kind.GAP,
           "",
-          "Calls of %s get slower with load, for a reason that the traces do not show, such"
-              + " as a shared machine. The scenario has their durations at %s/s, and is too fast"
-              + " at higher rates.",
+          "Calls of %s get slower with load for an unknown reason. The scenario has their durations at %s/s, and is too fast at higher rates.",
           names(slower),
           rounded(rates.get(0)));
     }
@@ -306,7 +309,7 @@ final class Capacity {
       gap += parts == null ? 0 : parts.outsideMicros();
       long offset = timeline.moved(hop.offsetMicros());
       long micros = Math.max(0, callee.micros() + gap);
-      hops.add(new Hop(offset, micros, hop.isAwaited(), callee, hop.isUnanswered()));
+      hops.add(hop.with(offset, micros, callee));
       if (hop.isAwaited()) {
         timeline.add(Math.min(visit.micros(), hop.offsetMicros() + hop.micros()), offset + micros);
       }

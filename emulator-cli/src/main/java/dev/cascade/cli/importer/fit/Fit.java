@@ -18,7 +18,12 @@ public record Fit(Draft draft, List<Level> levels) {
    *
    * @param perSecond null if the traces are too few to tell
    * @param micros the durations of those that were held out, sorted
+   * @param weights for each duration, the relative number of requests that it stands for
    */
   public record HeldOut(
-      String service, String path, @Nullable Double perSecond, List<Long> micros) {}
+      String service,
+      String path,
+      @Nullable Double perSecond,
+      List<Long> micros,
+      List<Double> weights) {}
 }

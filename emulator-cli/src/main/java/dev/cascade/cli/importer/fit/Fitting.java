@@ -71,6 +71,7 @@ public final class Fitting {
     Graph graph = new Graph(capacity.unloaded(fitted, new HiddenWaiting(traces, slots)), names);
     for (Node node : graph.nodes) {
       node.isCpu = capacity.cpuShare(node.name.service()) > 0;
+      Retries.join(node);
       Flows.arrange(node, draft);
       OwnTimes.measure(node);
     }
@@ -100,14 +101,15 @@ public final class Fitting {
   }
 
   /**
-   * Leaves out the middle one of every three by duration. The median of a random third of 200
-   * requests can be a quarter off, which would hide the error of the scenario.
+   * Leaves out the middle one of every three by weight and duration. The median of a random third
+   * of 200 requests can be a quarter off, which would hide the error of the scenario.
    */
   private static List<Request> withoutHeldOut(List<Request> entry) {
     List<Request> sorted =
         entry.stream()
             .sorted(
-                Comparator.comparingLong((Request r) -> r.root().micros())
+                Comparator.comparingDouble(Request::weight)
+                    .thenComparingLong(r -> r.root().micros())
                     .thenComparingLong(Request::hash))
             .toList();
     return IntStream.range(0, sorted.size())
@@ -178,18 +180,23 @@ public final class Fitting {
   }
 
   private Fit.Level heldOut(List<Request> level, Set<List<Long>> used) {
+    double unit = Weights.unit(level);
     List<Fit.HeldOut> entries = new ArrayList<>();
     byEntry(level)
         .forEach(
             (name, requests) -> {
-              List<Long> micros =
+              List<Request> held =
                   requests.stream()
                       .filter(r -> !used.contains(identity(r)))
-                      .map(r -> r.root().micros())
-                      .sorted()
+                      .sorted(Comparator.comparingLong(r -> r.root().micros()))
                       .toList();
               entries.add(
-                  new Fit.HeldOut(name.service(), name.path(), rate(requests, level), micros));
+                  new Fit.HeldOut(
+                      name.service(),
+                      name.path(),
+                      rate(requests, level),
+                      held.stream().map(r -> r.root().micros()).toList(),
+                      held.stream().map(r -> r.weight() / unit).toList()));
             });
     return new Fit.Level(entries);
   }

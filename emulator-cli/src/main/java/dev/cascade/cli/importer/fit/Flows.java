@@ -34,7 +34,11 @@ final class Flows {
 
   private final Map<List<Step>, Boolean> overlaps = new LinkedHashMap<>();
 
-  private Flows() {}
+  private final Node node;
+
+  private Flows(Node node) {
+    this.node = node;
+  }
 
   /** Sets the typical visits of an operation, its calls, and their shares and repetitions. */
   static void arrange(Node node, Draft draft) {
@@ -52,14 +56,16 @@ final class Flows {
         node.typical.set(step.hops.keySet().iterator().next());
       }
     }
+    Flows flows = new Flows(node);
     List<Step> steps = new ArrayList<>(node.steps.values());
     for (Step step : steps) {
       step.hops.keySet().stream().filter(node.typical::get).forEach(step.made::set);
-      countRepetitions(step);
+      flows.countRepetitions(step);
     }
-    node.calls = new Flows().sequence(ordered(steps), node.typical.cardinality());
+    node.calls = flows.sequence(flows.ordered(steps), node.weight(node.typical.stream()));
     if (node.calls.size() > WorkerPool.MAX_AWAITED) {
       draft.note(
+          Draft.Note.Kind.GAP,
           "",
           "The operation %s of %s makes too many different calls; some are nested under another, and may be too rare.",
           Shown.name(node.path),
@@ -87,12 +93,11 @@ final class Flows {
     return kept;
   }
 
-  private static void countRepetitions(Step step) {
-    List<List<Hop>> visits = step.made.stream().mapToObj(step::in).toList();
-    double mean = visits.stream().mapToInt(List::size).average().orElse(1);
+  private void countRepetitions(Step step) {
+    double mean = node.mean(step.made, i -> step.in(i).size());
     step.repeat = Math.min(MAX_REPEAT, Durations.rounded(mean, 3));
     List<List<Hop>> repeated =
-        visits.stream().filter(hops -> hops.size() > 1).limit(COMPARED).toList();
+        compared(step.made.stream().filter(i -> step.in(i).size() > 1)).mapToObj(step::in).toList();
     int most = (int) Math.min(MAX_CONCURRENCY, Math.ceil(step.repeat));
     if (2 * repeated.stream().filter(hops -> Intervals.peak(hops) == hops.size()).count()
         > repeated.size()) {
@@ -110,7 +115,7 @@ final class Flows {
   }
 
   /** Orders calls by which starts first in most of the visits that make both. */
-  private static List<Step> ordered(List<Step> steps) {
+  private List<Step> ordered(List<Step> steps) {
     List<Step> ordered = new ArrayList<>();
     for (Step step : steps) {
       int place = 0;
@@ -122,7 +127,7 @@ final class Flows {
     return ordered;
   }
 
-  private static boolean precedes(Step one, Step other) {
+  private boolean precedes(Step one, Step other) {
     return common(one, other)
             .map(
                 i ->
@@ -132,8 +137,18 @@ final class Flows {
         < 0;
   }
 
-  private static IntStream common(Step one, Step other) {
-    return one.made.stream().filter(other.made::get).limit(COMPARED);
+  private IntStream common(Step one, Step other) {
+    return compared(one.made.stream().filter(other.made::get));
+  }
+
+  /** A fair sample of the first of these visits. */
+  private IntStream compared(IntStream visits) {
+    return Weights.resampled(visits.limit(COMPARED).boxed().toList(), node.weights::get).stream()
+        .mapToInt(i -> i);
+  }
+
+  private double weight(Step step) {
+    return node.weight(step.made.stream());
   }
 
   private boolean overlap(Step one, Step other) {
@@ -149,9 +164,8 @@ final class Flows {
                     >= PARALLEL_SHARE);
   }
 
-  private static boolean dependsOn(Step step, Step head) {
-    return step.made.stream().filter(head.made::get).count()
-        >= DEPENDENT_SHARE * step.made.cardinality();
+  private boolean dependsOn(Step step, Step head) {
+    return node.weight(step.made.stream().filter(head.made::get)) >= DEPENDENT_SHARE * weight(step);
   }
 
   /** Whether calls can go under this one, whose repeat and await would apply to them too. */
@@ -159,8 +173,8 @@ final class Flows {
     return step.isAwaited && step.repeat == 1;
   }
 
-  /** Returns the list of calls for steps that this many visits could make. */
-  private List<Step> sequence(List<Step> steps, int visits) {
+  /** Returns the list of calls for steps that visits of this weight could make. */
+  private List<Step> sequence(List<Step> steps, double visits) {
     List<Step> calls = new ArrayList<>();
     List<List<Step>> stages = components(steps, this::overlap);
     for (int i = 0; i < stages.size(); i++) {
@@ -172,7 +186,7 @@ final class Flows {
       }
       List<Step> following = new ArrayList<>();
       while (canLead(first)
-          && first.made.cardinality() < DEPENDENT_SHARE * visits
+          && weight(first) < DEPENDENT_SHARE * visits
           && i + 1 < stages.size()
           && stages.get(i + 1).stream().allMatch(step -> dependsOn(step, first))) {
         following.addAll(stages.get(++i));
@@ -182,7 +196,7 @@ final class Flows {
     return calls;
   }
 
-  private List<Step> parallel(List<Step> stage, int visits) {
+  private List<Step> parallel(List<Step> stage, double visits) {
     List<Step> heads = new ArrayList<>();
     List<List<Step>> lanes = components(stage, (one, other) -> !overlap(one, other));
     for (List<Step> lane : lanes) {
@@ -191,7 +205,7 @@ final class Flows {
         // The most frequent call leads, since its share applies to all that follow.
         Step head =
             left.stream()
-                .max(Comparator.comparingInt(s -> canLead(s) ? s.made.cardinality() : 0))
+                .max(Comparator.comparingDouble(s -> canLead(s) ? weight(s) : 0))
                 .orElseThrow();
         left.remove(head);
         List<Step> following =
@@ -213,9 +227,9 @@ final class Flows {
     return heads;
   }
 
-  private Step lead(Step head, List<Step> following, int visits) {
-    head.share = Math.min(1, (double) head.made.cardinality() / visits);
-    head.then = sequence(following, head.made.cardinality());
+  private Step lead(Step head, List<Step> following, double visits) {
+    head.share = Math.min(1, weight(head) / visits);
+    head.then = sequence(following, weight(head));
     return head;
   }
 

@@ -33,6 +33,8 @@ final class Graph {
   /** The visits that may share an operation: those that behave like the ones of this caller. */
   private record Behavior(Name name, @Nullable Name like) {}
 
+  private record Weighted(Visit visit, double weight) {}
+
   final Map<Name, Node> entries = new LinkedHashMap<>();
   final List<Node> nodes = new ArrayList<>();
 
@@ -43,36 +45,46 @@ final class Graph {
 
   Graph(List<Request> requests, Names names) {
     this.names = names;
-    Map<Name, Map<Edge, List<Visit>>> visits = new LinkedHashMap<>();
-    requests.forEach(r -> collect(new Edge(null, names.ofEntry(r.root())), r.root(), visits));
+    Map<Name, Map<Edge, List<Weighted>>> visits = new LinkedHashMap<>();
+    requests.forEach(
+        r -> collect(new Edge(null, names.ofEntry(r.root())), r.root(), r.weight(), visits));
     paths.addAll(visits.keySet());
     visits.values().forEach(this::findBehaviors);
+    double unit = Weights.unit(requests);
     for (Request request : requests) {
       Name name = names.ofEntry(request.root());
-      add(entries.computeIfAbsent(name, n -> nodeFor(new Edge(null, n), null)), request.root());
+      add(
+          entries.computeIfAbsent(name, n -> nodeFor(new Edge(null, n), null)),
+          request.root(),
+          request.weight() / unit);
     }
   }
 
-  private void collect(Edge edge, Visit visit, Map<Name, Map<Edge, List<Visit>>> visits) {
+  private void collect(
+      Edge edge, Visit visit, double weight, Map<Name, Map<Edge, List<Weighted>>> visits) {
     visits
         .computeIfAbsent(edge.callee(), name -> new LinkedHashMap<>())
         .computeIfAbsent(edge, e -> new ArrayList<>())
-        .add(visit);
+        .add(new Weighted(visit, weight));
     for (Hop hop : visit.hops()) {
-      collect(new Edge(edge.callee(), names.ofCallee(hop.callee())), hop.callee(), visits);
+      collect(new Edge(edge.callee(), names.ofCallee(hop.callee())), hop.callee(), weight, visits);
     }
   }
 
-  private void findBehaviors(Map<Edge, List<Visit>> byCaller) {
+  private void findBehaviors(Map<Edge, List<Weighted>> byCaller) {
     Map<Behavior, Profile> known = new LinkedHashMap<>();
-    List<Map.Entry<Edge, List<Visit>>> groups = new ArrayList<>(byCaller.entrySet());
+    List<Map.Entry<Edge, List<Weighted>>> groups = new ArrayList<>(byCaller.entrySet());
     // Requests from outside come first, so that an entry keeps its path.
     groups.sort(
         Comparator.comparingInt(
             g -> g.getKey().caller() == null ? Integer.MIN_VALUE : -g.getValue().size()));
-    for (Map.Entry<Edge, List<Visit>> group : groups) {
+    for (Map.Entry<Edge, List<Weighted>> group : groups) {
       Edge edge = group.getKey();
-      Profile profile = Profile.of(group.getValue());
+      Profile profile =
+          Profile.of(
+              Weights.resampled(group.getValue(), Weighted::weight).stream()
+                  .map(Weighted::visit)
+                  .toList());
       Behavior behavior =
           known.entrySet().stream()
               .filter(other -> !profile.differsFrom(other.getValue()))
@@ -129,9 +141,10 @@ final class Graph {
     }
   }
 
-  private void add(Node node, Visit visit) {
+  private void add(Node node, Visit visit, double weight) {
     int index = node.visits.size();
     node.visits.add(visit);
+    node.weights.add(weight);
     node.hasObserved |= visit.isObserved();
     for (Hop hop : visit.hops()) {
       Name name = names.ofCallee(hop.callee());
@@ -140,7 +153,7 @@ final class Graph {
               new Step.Key(name, hop.isAwaited()),
               key -> new Step(nodeFor(new Edge(node.name, name), node), hop.isAwaited()));
       step.hops.computeIfAbsent(index, i -> new ArrayList<>(1)).add(hop);
-      add(step.callee, hop.callee());
+      add(step.callee, hop.callee(), weight);
     }
   }
 

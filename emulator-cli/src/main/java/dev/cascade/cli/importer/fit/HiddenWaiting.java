@@ -60,9 +60,12 @@ final class HiddenWaiting {
   /** The parts of each visit. Keys compare by value, which is cheap for a visit without hops. */
   private final Map<Visit, Parts> parts = new LinkedHashMap<>();
 
+  private final Map<Visit, Double> weights = new LinkedHashMap<>();
+
   HiddenWaiting(Traces traces, Function<String, @Nullable Slots> known) {
     Map<String, List<Visit>> servers = new LinkedHashMap<>();
-    traces.requests().forEach(request -> collect(request.root(), servers));
+    double unit = Weights.unit(traces.requests());
+    traces.requests().forEach(request -> collect(request.root(), request.weight() / unit, servers));
     boolean isWhole =
         traces.keptShare() == 1
             && traces.requests().stream()
@@ -82,11 +85,22 @@ final class HiddenWaiting {
     return !visit.isObserved() && visit.hops().isEmpty();
   }
 
-  private static void collect(Visit visit, Map<String, List<Visit>> servers) {
+  private void collect(Visit visit, double weight, Map<String, List<Visit>> servers) {
     if (visit.role() == Role.SERVER) {
       servers.computeIfAbsent(visit.service(), unused -> new ArrayList<>()).add(visit);
+      if (isHidden(visit)) {
+        weights.put(visit, weight);
+      }
     }
-    visit.hops().forEach(hop -> collect(hop.callee(), servers));
+    visit.hops().forEach(hop -> collect(hop.callee(), weight, servers));
+  }
+
+  private double weight(Visit visit) {
+    return weights.getOrDefault(visit, 1.0);
+  }
+
+  private List<Arrival> fair(List<Arrival> arrivals) {
+    return Weights.resampled(arrivals, one -> weight(one.visit()));
   }
 
   boolean isEmpty() {
@@ -123,13 +137,19 @@ final class HiddenWaiting {
           all.stream().sorted(Comparator.comparingDouble(Arrival::micros)).toList();
       List<Arrival> free = sorted.stream().filter(one -> one.others() < crowd).toList();
       List<Arrival> crowded = sorted.stream().filter(one -> one.others() >= crowd).toList();
-      if (crowded.isEmpty() || (slots == null && !isNotablySlower(crowded, free))) {
+      if (crowded.isEmpty() || (slots == null && !isNotablySlower(fair(crowded), fair(free)))) {
         continue;
       }
       long outside = isOneQueue && crowd == count ? outside(free, crowded) : 0;
       free.forEach(one -> put(one, one, outside));
-      for (int i = 0; i < crowded.size(); i++) {
-        put(crowded.get(i), free.get((int) ((i + 0.5) * free.size() / crowded.size())), outside);
+      List<Arrival> usual = fair(free);
+      double total = crowded.stream().mapToDouble(one -> weight(one.visit())).sum();
+      double below = 0;
+      for (Arrival one : crowded) {
+        double weight = weight(one.visit());
+        int rank = (int) ((below + weight / 2) * usual.size() / total);
+        put(one, usual.get(Math.min(usual.size() - 1, rank)), outside);
+        below += weight;
       }
     }
   }
@@ -210,7 +230,7 @@ final class HiddenWaiting {
   private void note(String name, List<Visit> visits, @Nullable Slots slots, Draft draft) {
     double seen = 0;
     double own = 0;
-    for (Visit visit : visits) {
+    for (Visit visit : Weights.resampled(visits, this::weight)) {
       Parts found = parts.get(visit);
       seen += (double) visit.micros() / visits.size();
       own += (double) (found == null ? visit.micros() : found.ownMicros()) / visits.size();
@@ -225,6 +245,13 @@ final class HiddenWaiting {
           slots == null
               ? "They are slower when several are in progress, which the scenario shows only if you set its threads."
               : "The rest is waiting for its slots, and time in the caller.");
+      if (slots == null) {
+        draft.note(
+            Draft.Note.Kind.GAP,
+            "",
+            "%s seems to have few threads, but no file gives their number. Maybe set it in values.yaml?",
+            Shown.name(name));
+      }
     }
   }
 }

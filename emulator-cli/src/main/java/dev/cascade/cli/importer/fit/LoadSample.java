@@ -23,7 +23,7 @@ final class LoadSample {
    * @param gap its caller's span minus its own; NaN without both
    * @param own its time outside awaited calls; NaN if that may include waiting for a callee
    */
-  record Stay(String caller, long start, long micros, double gap, double own) {}
+  record Stay(String caller, long start, long micros, double gap, double own, double weight) {}
 
   /**
    * A visit's start at its replica.
@@ -43,10 +43,10 @@ final class LoadSample {
   /** The rate of all requests from outside at this load. */
   private final double systemPerSecond;
 
-  private final int requests;
+  private final double requests;
   private final Map<String, List<Stay>> byReplica = new TreeMap<>();
 
-  private LoadSample(double systemPerSecond, int requests) {
+  private LoadSample(double systemPerSecond, double requests) {
     this.systemPerSecond = systemPerSecond;
     this.requests = requests;
   }
@@ -54,8 +54,9 @@ final class LoadSample {
   /** The samples of the servers that report their own spans, by name, callers first. */
   static Map<String, LoadSample> of(List<Request> level, double perSecond) {
     Map<String, LoadSample> samples = new LinkedHashMap<>();
-    LoadSample empty = new LoadSample(perSecond, level.size());
-    level.forEach(request -> empty.collect(request.root(), "", Double.NaN, samples));
+    LoadSample empty = new LoadSample(perSecond, level.stream().mapToDouble(Request::weight).sum());
+    level.forEach(
+        request -> empty.collect(request.root(), "", Double.NaN, request.weight(), samples));
     samples.values().forEach(sample -> sample.byReplica.values().forEach(sample::replay));
     return samples;
   }
@@ -74,7 +75,8 @@ final class LoadSample {
     }
   }
 
-  private void collect(Visit visit, String caller, double gap, Map<String, LoadSample> samples) {
+  private void collect(
+      Visit visit, String caller, double gap, double weight, Map<String, LoadSample> samples) {
     double own = (double) visit.micros();
     long covered = 0;
     for (Visit.Hop hop : visit.hops()) {
@@ -91,7 +93,7 @@ final class LoadSample {
       LoadSample sample =
           samples.computeIfAbsent(
               visit.service(), unused -> new LoadSample(systemPerSecond, requests));
-      Stay stay = new Stay(caller, visit.startMicros(), visit.micros(), gap, own);
+      Stay stay = new Stay(caller, visit.startMicros(), visit.micros(), gap, own, weight);
       sample.stays.add(stay);
       sample
           .byReplica
@@ -99,7 +101,7 @@ final class LoadSample {
               Objects.requireNonNullElse(visit.instance(), ""), unused -> new ArrayList<>())
           .add(stay);
     }
-    visit.hops().forEach(hop -> collect(hop.callee(), visit.service(), gap(hop), samples));
+    visit.hops().forEach(hop -> collect(hop.callee(), visit.service(), gap(hop), weight, samples));
   }
 
   /** The time of a call outside its callee's span; NaN if the traces do not show it. */
@@ -109,7 +111,9 @@ final class LoadSample {
   }
 
   boolean isEntry() {
-    return 2 * stays.stream().filter(stay -> stay.caller().isEmpty()).count() > stays.size();
+    return 2
+            * stays.stream().filter(stay -> stay.caller().isEmpty()).mapToDouble(Stay::weight).sum()
+        > weight();
   }
 
   /** The most replicas that served at the same time; one that replaces another does not count. */
@@ -130,9 +134,14 @@ final class LoadSample {
     return !byReplica.containsKey("");
   }
 
+  /** The number of visits that the traced ones stand for. */
+  double weight() {
+    return stays.stream().mapToDouble(Stay::weight).sum();
+  }
+
   /** Visits per microsecond at one replica, traced or not. */
   double rate() {
-    return systemPerSecond / 1e6 * stays.size() / requests / replicas();
+    return systemPerSecond / 1e6 * weight() / requests / replicas();
   }
 
   /** The mean number of visits that one replica has at once, by Little's law. */
@@ -140,9 +149,12 @@ final class LoadSample {
     return rate() * mean(values(Stay::micros));
   }
 
-  /** The known values, in the order of their requests. */
+  /** A fair sample of the known values, in the order of their requests. */
   double[] values(ToDoubleFunction<Stay> value) {
-    return stays.stream().mapToDouble(value).filter(v -> !Double.isNaN(v)).toArray();
+    return Weights.resampled(stays, Stay::weight).stream()
+        .mapToDouble(value)
+        .filter(v -> !Double.isNaN(v))
+        .toArray();
   }
 
   /** The most traced visits that a replica had at once. */

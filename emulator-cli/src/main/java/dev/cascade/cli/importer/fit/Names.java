@@ -28,8 +28,10 @@ final class Names {
 
   Names(List<Request> requests, Draft draft) {
     findRouters(requests);
-    Map<String, Map<Name, Integer>> counts = new LinkedHashMap<>();
-    requests.forEach(request -> count(routed(request.root()), request.root(), counts));
+    Map<String, Map<Name, Double>> counts = new LinkedHashMap<>();
+    double unit = Weights.unit(requests);
+    requests.forEach(
+        request -> count(routed(request.root()), request.root(), request.weight() / unit, counts));
     counts.values().forEach(this::fold);
     if (!folded.isEmpty()) {
       draft.note(
@@ -87,16 +89,19 @@ final class Names {
     return new Name(root.service(), path.replace("//", "/"));
   }
 
-  private static void count(Name name, Visit visit, Map<String, Map<Name, Integer>> counts) {
-    counts.computeIfAbsent(name.service(), s -> new LinkedHashMap<>()).merge(name, 1, Integer::sum);
-    visit.hops().forEach(hop -> count(plain(hop.callee()), hop.callee(), counts));
+  private static void count(
+      Name name, Visit visit, double weight, Map<String, Map<Name, Double>> counts) {
+    counts
+        .computeIfAbsent(name.service(), s -> new LinkedHashMap<>())
+        .merge(name, weight, Double::sum);
+    visit.hops().forEach(hop -> count(plain(hop.callee()), hop.callee(), weight, counts));
   }
 
-  private void fold(Map<Name, Integer> counts) {
-    long total = counts.values().stream().mapToLong(count -> count).sum();
+  private void fold(Map<Name, Double> counts) {
+    double total = counts.values().stream().mapToDouble(count -> count).sum();
     List<Name> rare =
         counts.entrySet().stream()
-            .sorted(Map.Entry.<Name, Integer>comparingByValue().reversed())
+            .sorted(Map.Entry.<Name, Double>comparingByValue().reversed())
             .skip(KEPT)
             .filter(entry -> entry.getValue() < Math.max(FREQUENT_VISITS, FREQUENT_SHARE * total))
             .map(Map.Entry::getKey)

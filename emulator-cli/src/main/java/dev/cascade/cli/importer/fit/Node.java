@@ -9,6 +9,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.IntToDoubleFunction;
+import java.util.stream.IntStream;
 
 /** An operation of the scenario, with the visits that it stands for. */
 final class Node {
@@ -18,6 +20,10 @@ final class Node {
   final String path;
 
   final List<Visit> visits = new ArrayList<>();
+
+  /** For each visit, the requests that it stands for, relative to the other traces. */
+  final List<Double> weights = new ArrayList<>();
+
   final Map<Step.Key, Step> steps = new LinkedHashMap<>();
 
   /** Whether its service reported any of the visits. */
@@ -29,7 +35,7 @@ final class Node {
   /** The calls as the scenario lists them. */
   List<Step> calls = List.of();
 
-  /** Own time that belongs to no call, in microseconds, for each typical visit. */
+  /** Own time that belongs to no call, in microseconds: a fair sample of the typical visits. */
   double[] own = {};
 
   /** Whether its own time is CPU time. */
@@ -41,6 +47,26 @@ final class Node {
   Node(Name name, String path) {
     this.name = name;
     this.path = path;
+  }
+
+  /** The total weight of the visits with these indexes. */
+  double weight(IntStream indexes) {
+    return indexes.mapToDouble(weights::get).sum();
+  }
+
+  /** The weighted mean of a value of some visits; 0 of none. */
+  double mean(BitSet indexes, IntToDoubleFunction value) {
+    return indexes.isEmpty()
+        ? 0
+        : indexes.stream().mapToDouble(i -> weights.get(i) * value.applyAsDouble(i)).sum()
+            / weight(indexes.stream());
+  }
+
+  /** A fair sample of a value of the typical visits, which is taken once for each, in order. */
+  double[] sample(IntToDoubleFunction value) {
+    return Weights.evened(
+        typical.stream().mapToDouble(value).toArray(),
+        typical.stream().mapToDouble(weights::get).toArray());
   }
 
   /** Whether a visit made calls that no trace shows, since its own span is missing. */

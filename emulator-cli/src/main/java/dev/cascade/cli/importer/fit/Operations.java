@@ -6,10 +6,10 @@ import dev.cascade.cli.importer.draft.Keys;
 import dev.cascade.cli.importer.draft.Operation;
 import dev.cascade.cli.importer.draft.Origin;
 import dev.cascade.cli.importer.draft.Shown;
-import dev.cascade.cli.importer.trace.Visit;
 import dev.cascade.cli.importer.trace.Visit.Hop;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -39,8 +39,7 @@ final class Operations {
   private Operations(Node node, Timeouts timeouts) {
     this.node = node;
     this.timeouts = timeouts;
-    this.meanMicros =
-        node.typical.stream().mapToLong(i -> node.visits.get(i).micros()).average().orElse(0);
+    this.meanMicros = node.mean(node.typical, i -> (double) node.visits.get(i).micros());
   }
 
   /** Writes an operation whose callees have been written. */
@@ -49,7 +48,8 @@ final class Operations {
     List<Call> calls = writer.calls(node.calls, 1);
     Keys keys = new Keys();
     double[] own = Arrays.stream(node.own).map(x -> x + writer.negligibleMicros).toArray();
-    keys.put(node.isCpu ? "cpu" : "hold", writer.written(own, 1), spans(own.length));
+    keys.put(
+        node.isCpu ? "cpu" : "hold", writer.written(own, 1), spans(node.typical.cardinality()));
     writer.putErrors(keys, draft);
     return new Operation(node.path, keys, calls);
   }
@@ -76,8 +76,11 @@ final class Operations {
       } else {
         keys.put("await", false, origin);
       }
-      if (hasFallback(step)) {
-        keys.put("fallback", true, origin);
+      if (step.retries != null) {
+        step.retries.put(keys);
+      }
+      if (telling(step).findAny().isPresent()) {
+        keys.put("fallback", hasFallback(step), origin);
       }
       if (!timeouts.put(node.name.service(), step.callee.name, keys)) {
         putTimeout(step, keys);
@@ -130,30 +133,51 @@ final class Operations {
 
   /** Whether most visits succeeded in which this call failed. */
   private boolean hasFallback(Step step) {
-    int balance = 0;
-    for (int visit : step.hops.keySet()) {
-      if (fails(step, visit)) {
-        balance += node.visits.get(visit).isFailed() ? -1 : 1;
-      }
-    }
-    return balance > 0;
+    return 2 * node.weight(telling(step).filter(i -> !node.visits.get(i).isFailed()))
+        > node.weight(telling(step));
+  }
+
+  /**
+   * The visits that show whether a call is needed. One that failed after a further failed call does
+   * not: it had gone on without this one.
+   */
+  private IntStream telling(Step step) {
+    return step.hops.keySet().stream()
+        .mapToInt(i -> i)
+        .filter(i -> fails(step, i))
+        .filter(
+            i ->
+                !node.visits.get(i).isFailed()
+                    || node.steps.values().stream()
+                        .allMatch(other -> lastFailure(other, i) <= lastFailure(step, i)));
+  }
+
+  /** The end of a step's last failed call in a visit; -1 if there is none. */
+  private static long lastFailure(Step step, int visit) {
+    return step.in(visit).stream()
+        .filter(hop -> hop.isAwaited() && hop.callee().isFailed())
+        .mapToLong(Intervals::end)
+        .max()
+        .orElse(-1);
   }
 
   private static boolean fails(Step step, int visit) {
-    return step.isAwaited && step.in(visit).stream().anyMatch(hop -> hop.callee().isFailed());
+    return lastFailure(step, visit) >= 0;
   }
 
   /** Sets the share of failures among the visits that no callee made fail. */
   private void putErrors(Keys keys, Draft draft) {
     List<Step> needed = node.steps.values().stream().filter(step -> !hasFallback(step)).toList();
-    List<Visit> visits =
-        IntStream.range(0, node.visits.size())
-            .filter(i -> needed.stream().noneMatch(step -> fails(step, i)))
-            .mapToObj(node.visits::get)
-            .toList();
-    long failed = visits.stream().filter(Visit::isFailed).count();
-    if (failed > 0 && visits.size() >= MIN_VISITS) {
-      keys.put("errorRate", percent((double) failed / visits.size()), spans(visits.size()));
+    BitSet visits = new BitSet();
+    IntStream.range(0, node.visits.size())
+        .filter(i -> needed.stream().noneMatch(step -> fails(step, i)))
+        .forEach(visits::set);
+    long failed = visits.stream().filter(i -> node.visits.get(i).isFailed()).count();
+    if (failed > 0 && visits.cardinality() >= MIN_VISITS) {
+      keys.put(
+          "errorRate",
+          percent(node.mean(visits, i -> node.visits.get(i).isFailed() ? 1 : 0)),
+          spans(visits.cardinality()));
     } else if (failed > 0) {
       draft.note(
           "",
@@ -161,7 +185,7 @@ final class Operations {
           Shown.name(node.path),
           Shown.name(node.name.service()),
           failed,
-          visits.size());
+          visits.cardinality());
     }
   }
 

@@ -42,8 +42,19 @@ final class OwnTimes {
       int count = step.isAwaited ? step.made.stream().map(i -> step.in(i).size()).sum() : 0;
       step.cpu = new double[node.isCpu ? count : 0];
       step.hold = new double[count];
+      step.retrying = new double[step.retries == null ? 0 : count];
     }
-    node.own = node.typical.stream().mapToDouble(times::divide).toArray();
+    node.own = node.sample(times::divide);
+    for (Step step : node.steps.values()) {
+      double[] weights =
+          step.made.stream()
+              .flatMap(i -> step.in(i).stream().mapToInt(hop -> i))
+              .mapToDouble(node.weights::get)
+              .toArray();
+      step.cpu = Weights.evened(step.cpu, weights);
+      step.hold = Weights.evened(step.hold, weights);
+      step.retrying = Weights.evened(step.retrying, weights);
+    }
   }
 
   private void findSerial(List<Step> calls) {
@@ -62,10 +73,15 @@ final class OwnTimes {
       List<Hop> hops = step.isAwaited ? step.in(visit) : List.of();
       int position = positions.getOrDefault(step, 0);
       for (Hop hop : hops) {
-        if (!step.callee.hidesCalls(hop.callee())) {
-          outside.put(step, Math.max(0, hop.micros() - hop.callee().micros()));
+        long micros = hop.micros();
+        if (step.retries != null) {
+          micros = step.retries.lastAttemptMicros(hop);
+          step.retrying[position] = (double) (hop.micros() - micros);
         }
-        step.hold[position] = Math.min(hop.micros(), outside.getOrDefault(step, 0L));
+        if (!step.callee.hidesCalls(hop.callee())) {
+          outside.put(step, Math.max(0, micros - hop.callee().micros()));
+        }
+        step.hold[position] = Math.min(micros, outside.getOrDefault(step, 0L));
         calls.add(new Made(step, position++, hop));
       }
       if (step.concurrency > 1 && !hops.isEmpty()) {

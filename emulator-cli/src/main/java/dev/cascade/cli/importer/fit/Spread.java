@@ -99,13 +99,17 @@ final class Spread {
     List<Node> corrected = new ArrayList<>();
     Set<Node> done = new LinkedHashSet<>();
     for (Node entry :
-        entries.stream().sorted(Comparator.comparingInt(node -> -node.own.length)).toList()) {
+        entries.stream()
+            .sorted(Comparator.comparingDouble(node -> -node.weight(node.typical.stream())))
+            .toList()) {
       List<Node> free = entry.reached().stream().filter(done::add).toList();
-      if (entry.own.length < MIN_REQUESTS || entry.calls.isEmpty()) {
+      if (entry.typical.cardinality() < MIN_REQUESTS || entry.calls.isEmpty()) {
         continue;
       }
       double[] measured =
-          entry.typical.stream().mapToDouble(i -> entry.visits.get(i).micros()).sorted().toArray();
+          Arrays.stream(entry.sample(i -> (double) entry.visits.get(i).micros()))
+              .sorted()
+              .toArray();
       int rounds = 0;
       Spread spread = new Spread();
       while (rounds < ROUNDS && spread.improve(entry, measured, free)) {
@@ -226,6 +230,7 @@ final class Spread {
               + visit(step.callee)
               + pick(step.cpu)
               + pick(step.hold)
+              + pick(step.retrying)
               + sequence(step.then);
       ends.add(end);
       last = Math.max(last, end);

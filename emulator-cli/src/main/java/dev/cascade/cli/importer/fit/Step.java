@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The calls of one operation to another; it becomes one call of the scenario. */
 final class Step {
@@ -37,6 +38,11 @@ final class Step {
 
   /** All other time that the caller spends on each call beyond the callee's visit. */
   double[] hold = {};
+
+  /** The time of each call before its last attempt; empty without retries. */
+  double[] retrying = {};
+
+  @Nullable Retries retries;
 
   Step(Node callee, boolean isAwaited) {
     this.callee = callee;

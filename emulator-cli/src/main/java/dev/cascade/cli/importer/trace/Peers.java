@@ -4,7 +4,7 @@ import dev.cascade.cli.importer.draft.Draft;
 import dev.cascade.cli.importer.draft.Role;
 import dev.cascade.cli.importer.draft.Service;
 import dev.cascade.cli.importer.draft.Shown;
-import dev.cascade.cli.importer.draft.Words;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -24,31 +24,19 @@ final class Peers {
   private static final Pattern PRODUCT =
       Pattern.compile(
           "(?<![a-z])(postgres(?:ql)?|mysql|mariadb|mongo(?:db)?|cassandra|elasticsearch|dynamodb|redis|valkey|memcached?)(?![a-z])");
-  private static final Pattern HOST =
-      Pattern.compile(
-          "(?:[a-z][a-z0-9+.-]*://)?(?:[^/?#]*@)?([a-z0-9_.-]+)(?::\\d+)?(?:[/?#][^@]*)?",
-          Pattern.CASE_INSENSITIVE);
   private static final Pattern RPC = Pattern.compile("/?[\\w.]+/\\w+");
-  private static final Pattern NO_NAME =
-      Pattern.compile("[\\d.]+|localhost|host\\.docker\\.internal|unknown|-");
-  private static final Pattern PRIVATE_DOMAIN =
-      Pattern.compile(".*\\.(svc|local|internal|consul)\\.?");
-
   private final Map<String, Service> traced;
   private final Set<String> deployed;
   private final Map<String, Service> untraced = new LinkedHashMap<>();
-  private final Map<String, String> hosts = new LinkedHashMap<>();
-  private final Map<String, String> allowedNames = new LinkedHashMap<>();
   private final Map<String, String> products = new LinkedHashMap<>();
   private final Map<String, Set<String>> answering = new LinkedHashMap<>();
   private final Set<String> namedByProduct = new TreeSet<>();
 
-  /** The names that stand for hosts and products which may hold a credential. */
-  private final Set<String> replaced = new TreeSet<>();
-
+  private final Hosts hosts;
   private int otherHosts;
 
-  Peers(Map<String, Service> traced, Set<String> deployed) {
+  Peers(Map<String, Service> traced, Set<String> deployed, Collection<List<Span>> traces) {
+    this.hosts = new Hosts(traced, deployed, traces);
     this.deployed = deployed;
     this.traced = traced;
   }
@@ -118,7 +106,7 @@ final class Peers {
         ? known
         : system.isEmpty() || system.equals("other_sql")
             ? "sql"
-            : allowed(Services.printable(tags.get(Tag.STORE)));
+            : hosts.allowed(Services.printable(tags.get(Tag.STORE)));
   }
 
   /** The known store that a text names as a word, or empty. */
@@ -159,7 +147,8 @@ final class Peers {
     if (system.isEmpty() && (!isMessage || !span.tags.has(Tag.PEER) || traced.containsKey(peer))) {
       return null;
     }
-    String name = system.isEmpty() ? peer : allowed(Services.printable(span.tags.get(Tag.BROKER)));
+    String name =
+        system.isEmpty() ? peer : hosts.allowed(Services.printable(span.tags.get(Tag.BROKER)));
     boolean isTaken = traced.containsKey(name) || name.equals(productIn(name));
     Service broker = service(isTaken ? name + "-broker" : name);
     broker.role = Role.BROKER;
@@ -193,73 +182,9 @@ final class Peers {
   /** The name of the other side of a client span; empty if it has only an address. */
   String peer(Span span) {
     if (span.peer == null) {
-      span.peer = peer(span.tags);
+      span.peer = hosts.of(span);
     }
     return span.peer;
-  }
-
-  private String peer(Tags tags) {
-    String cluster = tags.get(Tag.ENVOY_CLUSTER);
-    if (cluster.startsWith("outbound|")) {
-      return host(cluster.substring(cluster.lastIndexOf('|') + 1).replace(";", ""));
-    }
-    String peer = tags.get(Tag.PEER);
-    if (traced.containsKey(peer)) {
-      return peer;
-    }
-    String host = host(peer);
-    host = host.isEmpty() ? host(tags.get(Tag.ADDRESS)) : host;
-    if (!host.isEmpty() || !tags.has(Tag.URL)) {
-      return host;
-    }
-    return host(Words.origin(tags.get(Tag.URL)));
-  }
-
-  private String host(String address) {
-    return hosts.computeIfAbsent(
-        address,
-        unused -> {
-          Matcher matcher = HOST.matcher(address);
-          String written = matcher.matches() ? matcher.group(1) : "";
-          String host = written.toLowerCase(Locale.ROOT);
-          if (host.isEmpty() || NO_NAME.matcher(host).matches()) {
-            return "";
-          }
-          List<String> labels = List.of(host.split("\\.", -1));
-          String name = PRIVATE_DOMAIN.matcher(host).matches() ? labels.get(0) : host;
-          String qualified = String.join(".", labels.subList(0, Math.min(2, labels.size())));
-          for (Service service : traced.values()) {
-            if (service.name.equalsIgnoreCase(name) || service.name.equals(qualified)) {
-              return service.name;
-            }
-          }
-          return traced.values().stream()
-              .filter(service -> service.aliases.contains(name))
-              .map(service -> service.name)
-              .findFirst()
-              .orElseGet(
-                  () ->
-                      deployed.contains(name)
-                          ? name
-                          : allowed(written.substring(0, name.length())));
-        });
-  }
-
-  /** A host or product in lower case, without the parts that may be a credential. */
-  private String allowed(String written) {
-    return allowedNames.computeIfAbsent(written, this::withoutTokens);
-  }
-
-  private String withoutTokens(String written) {
-    String stem = Words.host(written).toLowerCase(Locale.ROOT);
-    if (stem.equalsIgnoreCase(written)) {
-      return stem;
-    }
-    String name = stem;
-    for (int number = 2; traced.containsKey(name) || !replaced.add(name); number++) {
-      name = stem + "-" + number;
-    }
-    return name;
   }
 
   /** Whether a span shows a request by HTTP or RPC. */
@@ -273,6 +198,7 @@ final class Peers {
     if (service == null) {
       service = untraced.computeIfAbsent(name, Service::new);
       service.isExternal = true;
+      service.aliases.addAll(hosts.aliasesOf(name));
     }
     return service;
   }
@@ -281,17 +207,12 @@ final class Peers {
   void report(Draft draft) {
     if (!namedByProduct.isEmpty()) {
       draft.note(
+          Draft.Note.Kind.GAP,
           "",
           "The spans name no host for %s, so all callers of a product share one instance.",
           Shown.names(namedByProduct));
     }
-    List<String> called = replaced.stream().filter(draft.services::containsKey).toList();
-    if (!called.isEmpty()) {
-      draft.note(
-          "",
-          "Parts of host names that may be credentials are replaced by id: %s.",
-          Shown.names(called));
-    }
+    hosts.report(draft);
     if (otherHosts > MAX_HOSTS) {
       draft.note("", "Called hosts beyond the first %d are joined as other-hosts.", MAX_HOSTS);
     }

@@ -1,14 +1,18 @@
 package dev.cascade.cli.importer.trace;
 
 import dev.cascade.cli.importer.draft.Service;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Names the services that report spans, and finds their other names. */
 final class Services {
@@ -31,10 +35,36 @@ final class Services {
   private record Reporter(
       String name,
       String namespace,
+      String logicalNamespace,
       String workload,
       String host,
       String canonical,
       String revision) {}
+
+  /** A name with its namespace in Kubernetes and its service.namespace; each may be empty. */
+  private record Identity(String name, String namespace, String logical) {
+
+    String in(String suffix) {
+      return suffix.isEmpty() ? name : name + "." + suffix;
+    }
+
+    /**
+     * The shortest name that tells it from others. A sidecar knows only the cluster's namespace.
+     */
+    String among(Set<Identity> namesakes) {
+      boolean isInSeveral = differ(namesakes.stream().map(Identity::namespace));
+      String qualified = in(isInSeveral ? namespace : "");
+      Stream<Identity> rest =
+          namesakes.stream().filter(other -> !isInSeveral || other.namespace().equals(namespace));
+      return !logical.isEmpty() && differ(rest.map(Identity::logical))
+          ? qualified + "." + logical
+          : qualified;
+    }
+
+    private static boolean differ(Stream<String> namespaces) {
+      return namespaces.filter(one -> !one.isEmpty()).distinct().count() > 1;
+    }
+  }
 
   private Services() {}
 
@@ -42,29 +72,32 @@ final class Services {
   static Map<String, Service> name(Collection<List<Span>> traces) {
     Map<Reporter, List<Span>> reporters = new LinkedHashMap<>();
     for (List<Span> spans : traces) {
+      inherit(spans, Tag.NAMESPACE);
+      inherit(spans, Tag.SERVICE_NAMESPACE);
       for (Span span : spans) {
         reporters.computeIfAbsent(reporter(span), unused -> new ArrayList<>()).add(span);
       }
     }
     Set<String> namespaces = new LinkedHashSet<>(List.of("default", "istio-system"));
     reporters.keySet().forEach(reporter -> namespaces.add(reporter.namespace()));
-    Map<String, Set<String>> qualified = new LinkedHashMap<>();
+    Map<String, Set<Identity>> namesakes = new LinkedHashMap<>();
     for (Reporter reporter : reporters.keySet()) {
-      String bare = bare(reporter.name(), namespaces);
-      if (!bare.equals(reporter.name())) {
-        qualified.computeIfAbsent(bare, unused -> new LinkedHashSet<>()).add(reporter.name());
-      }
+      Identity identity = identity(reporter, namespaces);
+      namesakes.computeIfAbsent(identity.name(), unused -> new LinkedHashSet<>()).add(identity);
     }
     Map<String, Service> services = new LinkedHashMap<>();
     Map<String, Set<String>> owners = new LinkedHashMap<>();
     reporters.forEach(
         (reporter, spans) -> {
-          String bare = bare(reporter.name(), namespaces);
-          boolean isAmbiguous = qualified.containsKey(bare) && qualified.get(bare).size() > 1;
-          String name = printable(isAmbiguous ? reporter.name() : bare);
+          Identity identity = identity(reporter, namespaces);
+          String name =
+              printable(identity.among(Objects.requireNonNull(namesakes.get(identity.name()))));
           describe(services.computeIfAbsent(name, Service::new), spans);
-          spans.forEach(span -> span.service = name);
-          for (String alias : aliases(reporter)) {
+          for (Span span : spans) {
+            span.service = name;
+            span.namespace = identity.namespace();
+          }
+          for (String alias : aliases(reporter, identity)) {
             owners.computeIfAbsent(alias, unused -> new LinkedHashSet<>()).add(name);
           }
         });
@@ -81,6 +114,26 @@ final class Services {
           }
         });
     return services;
+  }
+
+  /** Zipkin has no tags of a process, so only a service's first span may name its namespace. */
+  private static void inherit(List<Span> spans, Tag tag) {
+    Deque<Span> open = new ArrayDeque<>(spans.stream().filter(span -> span.tags.has(tag)).toList());
+    if (open.isEmpty()) {
+      return;
+    }
+    Map<Long, List<Span>> children = new LinkedHashMap<>();
+    spans.forEach(
+        span -> children.computeIfAbsent(span.parentId, unused -> new ArrayList<>()).add(span));
+    while (!open.isEmpty()) {
+      Span parent = open.pop();
+      for (Span child : children.getOrDefault(parent.id, List.of())) {
+        if (child.tag(tag).isEmpty() && child.tag(Tag.SERVICE).equals(parent.tag(Tag.SERVICE))) {
+          child.tags.add(tag, parent.tag(tag));
+          open.add(child);
+        }
+      }
+    }
   }
 
   private static void describe(Service service, List<Span> spans) {
@@ -127,6 +180,7 @@ final class Services {
     return new Reporter(
         span.process.has(Tag.SERVICE) ? span.process.get(Tag.SERVICE) : span.tags.get(Tag.SERVICE),
         namespace,
+        span.tag(Tag.SERVICE_NAMESPACE),
         span.tag(Tag.WORKLOAD),
         pod.isEmpty() ? span.process.get(Tag.HOSTNAME) : pod,
         span.tag(Tag.CANONICAL_SERVICE),
@@ -145,16 +199,21 @@ final class Services {
     return span.tag(Tag.POD);
   }
 
-  private static String bare(String name, Set<String> namespaces) {
+  private static Identity identity(Reporter reporter, Set<String> namespaces) {
+    String name = reporter.name();
     int dot = name.lastIndexOf('.');
-    return dot > 0 && namespaces.contains(name.substring(dot + 1)) ? name.substring(0, dot) : name;
+    return dot > 0 && namespaces.contains(name.substring(dot + 1))
+        ? new Identity(name.substring(0, dot), name.substring(dot + 1), reporter.logicalNamespace())
+        : new Identity(name, reporter.namespace(), reporter.logicalNamespace());
   }
 
-  private static List<String> aliases(Reporter reporter) {
+  private static List<String> aliases(Reporter reporter, Identity identity) {
     boolean hasRevision =
         !reporter.canonical().isEmpty() && !List.of("", "latest").contains(reporter.revision());
     return List.of(
         reporter.name(),
+        identity.in(identity.namespace()),
+        identity.in(identity.logical()),
         reporter.workload(),
         POD_SUFFIX.matcher(reporter.host()).replaceFirst(""),
         reporter.canonical(),

@@ -62,6 +62,7 @@ final class Span {
 
   // Set when the trees are built.
   String service = "";
+  String namespace = "";
   @Nullable Span parent;
   List<Span> children = List.of();
   boolean hasOwnDuration = true;

@@ -186,6 +186,7 @@ final class SpanTrees {
     }
     if (!entered.isEmpty()) {
       draft.note(
+          Draft.Note.Kind.GAP,
           "",
           "No trace shows the caller of some requests to %s (%d), so they count as load from outside. If a service makes them, add its spans.",
           Shown.names(entered),

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 enum Tag {
   SERVICE("service.name"),
   NAMESPACE("k8s.namespace.name", "istio.namespace"),
+  SERVICE_NAMESPACE("service.namespace"),
   WORKLOAD("k8s.deployment.name", "k8s.statefulset.name", "k8s.daemonset.name"),
   POD("k8s.pod.name"),
   HOSTNAME("hostname", "host.name"),
@@ -28,15 +29,22 @@ enum Tag {
   ROUTE("http.route"),
   PATH("url.path", "http.target", "http.path"),
   URL("url.full", "http.url"),
+  RESENDS("http.request.resend_count", "http.resend_count", "http.retry_count"),
   RPC_SERVICE("rpc.service"),
   RPC_METHOD("rpc.method"),
   PEER("peer.service", "service.peer.name"),
   ADDRESS("server.address", "net.peer.name", "peer.hostname"),
+  /** Counts only without an address and a URL. */
+  HOST("http.host", "client.name"),
   ENVOY_CLUSTER("upstream_cluster", "upstream_cluster.name"),
   STORE("db.system", "db.system.name", "db.type"),
   STORE_OPERATION("db.operation", "db.operation.name"),
   /** Only the spans of a pool have these, or its queries beside their statement. */
-  POOL("db.client.connection.pool.name", "pool.name", "db.postgresql.idle.timeout.millis"),
+  POOL(
+      "db.client.connection.pool.name",
+      "pool.name",
+      "db.client.connections.pool.name",
+      "db.postgresql.idle.timeout.millis"),
   /** Only its presence is kept, and whether it is empty. */
   STATEMENT("db.statement", "db.query.text", "sql.query"),
   /** Only its presence is kept. */
@@ -45,10 +53,22 @@ enum Tag {
   DESTINATION(
       "messaging.destination.name",
       "messaging.destination",
+      "messaging.source.name",
       "message_bus.destination",
       "kafka.topic"),
+  MESSAGE_STEP("messaging.operation.type", "messaging.operation"),
   HTTP_STATUS("http.status_code", "http.response.status_code"),
-  GRPC_STATUS("rpc.grpc.status_code", "grpc.status_code"),
+  GRPC_STATUS(
+      "rpc.grpc.status_code",
+      "grpc.status_code",
+      "rpc.response.status_code",
+      "rpc.status_code",
+      "rpc.connect_rpc.error_code"),
+  /** Spring's plain keys count only in a span that has this one. */
+  SPRING_OUTCOME("outcome"),
+  SPRING_STATUS("status"),
+  SPRING_METHOD("method"),
+  SPRING_ROUTE("uri"),
   STATUS("otel.status_code", "status.code"),
   ERROR("error", "error.type"),
   SAMPLER("sampler.type"),

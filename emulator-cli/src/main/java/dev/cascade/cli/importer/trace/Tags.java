@@ -1,5 +1,6 @@
 package dev.cascade.cli.importer.trace;
 
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** The tags of a span, or of the process that reported it. A missing one is the empty string. */
@@ -33,6 +34,13 @@ final class Tags {
         values = new String[Tag.COUNT];
       }
       values[tag.ordinal()] = value;
+    }
+  }
+
+  /** Changes the value of a tag, if it has one. */
+  void replace(Tag tag, UnaryOperator<String> change) {
+    if (values != null && has(tag)) {
+      values[tag.ordinal()] = change.apply(get(tag));
     }
   }
 

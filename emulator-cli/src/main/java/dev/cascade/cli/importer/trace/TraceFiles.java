@@ -67,7 +67,9 @@ public final class TraceFiles {
       spans += SpanReader.read(input, sample::add, draft);
     }
     Map<Long, List<Span>> traces = sample.finish(draft);
-    Peers peers = new Peers(Services.name(traces.values()), deployed);
+    traces.values().forEach(trace -> trace.forEach(Conventions::unify));
+    Peers peers = new Peers(Services.name(traces.values()), deployed, traces.values());
+    Messages.reduce(traces.values());
     Operations operations = new Operations();
     List<Span> roots = SpanTrees.roots(traces, operations, draft);
     if (roots.isEmpty() && !inputs.isEmpty()) {

@@ -29,12 +29,30 @@ public record Visit(
    * @param offsetMicros the time from the start of the caller's visit
    * @param micros until the caller had the answer; that of the callee if there is no client span
    * @param isAwaited false for messages, and for calls that outlast their caller beyond clock skew
-   * @param isUnanswered whether it failed at the caller, without a status from the callee
    */
   public record Hop(
-      long offsetMicros, long micros, boolean isAwaited, Visit callee, boolean isUnanswered) {
+      long offsetMicros, long micros, boolean isAwaited, Visit callee, Attempt attempt) {
+
     public Hop(long offsetMicros, long micros, boolean isAwaited, Visit callee) {
-      this(offsetMicros, micros, isAwaited, callee, false);
+      this(offsetMicros, micros, isAwaited, callee, new Attempt(0, false, false));
+    }
+
+    public boolean isUnanswered() {
+      return attempt.isUnanswered();
+    }
+
+    /** The same call at another time. */
+    public Hop with(long newOffsetMicros, long newMicros, Visit newCallee) {
+      return new Hop(newOffsetMicros, newMicros, isAwaited, newCallee, attempt);
     }
   }
+
+  /**
+   * The signs of time-outs and retries in a call's span.
+   *
+   * @param urlHash equal for requests of the same URL, and for those without one
+   * @param isResent whether the span says that the request was sent before
+   * @param isUnanswered whether it failed at the caller, without a status from the callee
+   */
+  public record Attempt(int urlHash, boolean isResent, boolean isUnanswered) {}
 }

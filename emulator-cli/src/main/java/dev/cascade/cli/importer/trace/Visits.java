@@ -87,6 +87,7 @@ final class Visits {
       List<String> callers = new ArrayList<>();
       visits.unnamedCalls.forEach((service, count) -> callers.add(service + " " + count));
       draft.note(
+          Draft.Note.Kind.GAP,
           "",
           "Calls that have no server span and name no host count as their callers' own time: %s.",
           Shown.names(callers));
@@ -334,7 +335,7 @@ final class Visits {
           && end > hop.offsetMicros()
           && end < hop.offsetMicros() + ROUNDING_MICROS
           && before.micros() + hop.micros() <= callerMicros) {
-        hops.set(i, new Visit.Hop(end, hop.micros(), true, hop.callee(), hop.isUnanswered()));
+        hops.set(i, hop.with(end, hop.micros(), hop.callee()));
       }
     }
   }
@@ -358,6 +359,10 @@ final class Visits {
             && !(callee.isObserved
                 && callee.span.isFailed()
                 && callee.micros + ROUNDING_MICROS < micros);
-    return new Visit.Hop(Math.max(0, offset), micros, isAwaited, finish(callee), isUnanswered);
+    Tags tags = (client == null ? callee.span : client).tags;
+    boolean isResent = tags.has(Tag.RESENDS) && !tags.get(Tag.RESENDS).equals("0");
+    Visit.Attempt attempt =
+        new Visit.Attempt(tags.first(Tag.URL, Tag.PATH).hashCode(), isResent, isUnanswered);
+    return new Visit.Hop(Math.max(0, offset), micros, isAwaited, finish(callee), attempt);
   }
 }

@@ -134,7 +134,7 @@ class FittingTest {
             });
 
     Operation web = first(draft, "web");
-    assertThat(flow(web.calls())).isEqualTo("ads fallback=true, bank, mail");
+    assertThat(flow(web.calls())).isEqualTo("ads fallback=true, bank fallback=false, mail");
     assertThat(web.keys().get("errorRate")).isNull();
     assertThat(web.calls().get(2).keys().get("share")).isNull();
     assertThat(percent(first(draft, "bank").keys(), "errorRate")).isCloseTo(20, within(2.7));
@@ -234,7 +234,7 @@ class FittingTest {
     Fit fit = Fitting.of(traces(8, r -> leaf("web", 1)));
 
     assertThat(fit.levels().get(0).entries())
-        .containsExactly(new Fit.HeldOut("web", "/", null, List.of()));
+        .containsExactly(new Fit.HeldOut("web", "/", null, List.of(), List.of()));
   }
 
   private static List<Request> arrivals(

@@ -12,19 +12,19 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Writes spans in Zipkin's format, and trees of visits as text. */
-final class Spans {
+public final class Spans {
   static final long EPOCH_MICROS = 1_700_000_000_000_000L;
 
   private final List<String> spans = new ArrayList<>();
   private int trace = 1;
 
-  Spans trace(int id) {
+  public Spans trace(int id) {
     trace = id;
     return this;
   }
 
   /** Adds a span. Times are milliseconds, or negative if missing; tags alternate with values. */
-  Spans add(
+  public Spans add(
       int id,
       int parent,
       String service,
@@ -49,7 +49,7 @@ final class Spans {
   }
 
   /** Gives the last span a link. */
-  Spans link(int toTrace, int toSpan) {
+  public Spans link(int toTrace, int toSpan) {
     String last = spans.remove(spans.size() - 1);
     spans.add(
         json("{'links':[{'traceId':'%x','spanId':'%x'}],").formatted(toTrace, toSpan)
@@ -57,7 +57,7 @@ final class Spans {
     return this;
   }
 
-  List<String> lines() {
+  public List<String> lines() {
     return spans;
   }
 
@@ -65,7 +65,7 @@ final class Spans {
     return input("t.json", ("[" + String.join(",\n", spans) + "]").getBytes(UTF_8));
   }
 
-  Traces read() {
+  public Traces read() {
     return TraceFiles.read(List.of(input()));
   }
 
