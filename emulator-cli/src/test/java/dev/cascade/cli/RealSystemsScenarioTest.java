@@ -54,7 +54,7 @@ class RealSystemsScenarioTest {
           shop    | recs-pause-0-45       | pause | recs              | | /products/id
           shop    | recs-slow-300-45      | slow  | recs              | | /products/id
           shop    | redis-down-0-45       | crash | redis/server      | |
-          parcels | postgres-down-0-45    | crash | postgres/database | /quotes/id |
+          parcels | postgres-down-0-45    | crash | postgres/database | |
           parcels | tracking-down-0-45    | crash | tracking/server   | | /shipments/id
           parcels | tracking-pause-0-45   | pause | tracking          | /quotes/id |
           parcels | rates-pause-0-45      | pause | rates             | |

@@ -30,6 +30,9 @@ final class Gaps {
   /** The path of an operation with the configured calls that no trace shows. */
   private static final String UNTRACED = "/untraced";
 
+  /** The path of an operation whose time is part of its caller's own. */
+  private static final String UNTIMED = "/untimed";
+
   /** Requests that one guessed request may cause; beyond it, callees make no further calls. */
   private static final int MAX_VISITS = 50;
 
@@ -173,8 +176,9 @@ final class Gaps {
   }
 
   /**
-   * If no store of a kind has spans, its time is part of the caller's own: each operation gets a
-   * call that costs nothing. Other calls would have shown in the traces, and get no load.
+   * If the caller has no spans, or no store of a kind has, the callee's time is part of the
+   * caller's own: each operation gets a call that costs nothing. Other calls would have shown in
+   * the traces, and get no load.
    */
   private void addUntracedCalls(Service service) {
     Set<String> seen =
@@ -193,17 +197,27 @@ final class Gaps {
           }
           Service callee = callees.get(0);
           boolean isStore = callee.role == Role.DATABASE || callee.role == Role.CACHE;
-          if (isStore
-              && traced.stream().noneMatch(name -> draft.service(name).role == callee.role)) {
-            fill(callee);
-            String path = callee.role == Role.DATABASE ? UNTRACED : mainPath(callee);
-            if (callee.role == Role.DATABASE) {
-              add(callee, new Operation(UNTRACED, new Keys(), List.of()));
+          boolean isHidden =
+              !service.hasSpans
+                  || (isStore
+                      && traced.stream()
+                          .noneMatch(name -> draft.service(name).role == callee.role));
+          if (isHidden) {
+            callees.forEach(this::fill);
+            String path = mainPath(callee);
+            if (!callee.operations.isEmpty()) {
+              path = callee.role == Role.DATABASE ? UNTRACED : UNTIMED;
+              for (Service one : callees) {
+                add(one, new Operation(path, new Keys(), List.of()));
+              }
             }
-            operations.forEach(
-                operation ->
-                    operation.calls().add(new Call(target, path, origin, new Keys(), List.of())));
+            for (Operation operation : operations) {
+              if (!operation.path().equals(UNTIMED) && !operation.path().equals(CALLBACK)) {
+                operation.calls().add(new Call(target, path, origin, new Keys(), List.of()));
+              }
+            }
             draft.note(
+                Draft.Note.Kind.GAP,
                 origin.detail(),
                 "No trace shows %s call %s. The guess is one call for each request.",
                 Shown.name(service.name),
@@ -211,6 +225,7 @@ final class Gaps {
           } else {
             call(service, target, origin).ifPresent(rare::add);
             draft.note(
+                Draft.Note.Kind.GAP,
                 origin.detail(),
                 "No trace shows %s call %s. The call is in its endpoint %s, which gets no load.",
                 Shown.name(service.name),

@@ -136,6 +136,7 @@ final class Merge {
     Service service = merged.service(ofDeployed.getOrDefault(given.name, given.name));
     service.role = given.role;
     service.product = given.product;
+    service.kind = given.kind;
     service.realName = realName(given);
     service.isInCluster = given.isInCluster;
     service.real = given.real;
@@ -320,6 +321,7 @@ final class Merge {
       if (isNew || service.role == Role.WORKER) {
         service.role = given.role;
         service.product = given.product;
+        service.kind = given.kind;
         service.isExternal = given.isExternal;
       }
       addEvidence(given, service);
@@ -340,6 +342,7 @@ final class Merge {
 
   /** Passes on what the traces say about a service's code. */
   private void addEvidence(Service given, Service service) {
+    service.hasSpans |= !given.isExternal;
     service.scopes.addAll(given.scopes);
     given.callScopes.forEach(
         (target, scopes) ->

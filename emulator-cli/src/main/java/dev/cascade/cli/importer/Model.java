@@ -25,6 +25,7 @@ enum Model {
     return switch (service.role) {
       case SERVER -> service.proxy != null && isUntraced ? BALANCER : SERVICE;
       case WORKER -> WORKER;
+      case SCHEDULED, POOLER -> SERVICE;
       case CACHE -> isUntraced ? CACHE : SERVICE;
       case BROKER -> isUntraced ? QUEUE : SERVICE;
       case DATABASE -> service.operations.stream().allMatch(Model::isQuery) ? DATABASE : SERVICE;

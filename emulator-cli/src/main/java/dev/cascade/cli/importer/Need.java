@@ -33,6 +33,13 @@ record Need(double busy, double atOnce, double longestSeconds) {
     return atOnce > limit || busy > MAX_UTILIZATION * limit;
   }
 
+  /**
+   * Whether the mean fits with bursts. A client's spans include the network, which holds no slot.
+   */
+  boolean leavesRoomIn(int limit) {
+    return 4 * busy <= limit;
+  }
+
   /** A limit that leaves room for bursts. */
   int withRoom() {
     return (int) Math.ceil(Math.max(4 * busy, 2 * atOnce));

@@ -10,8 +10,10 @@ import dev.cascade.cli.importer.stack.Found;
 import dev.cascade.cli.importer.stack.StackReader;
 import dev.cascade.cli.importer.stack.StackTable;
 import dev.cascade.node.Presets;
+import dev.cascade.scenario.config.Product;
 import dev.cascade.scenario.config.Tree;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -44,12 +46,14 @@ final class ServerLimits {
   private final Draft draft;
   private final Model model;
   private final Keys config;
+  private final int storeThreads;
 
   ServerLimits(Draft draft, Service service, StackTable table, ValuesFile values) {
     this.draft = draft;
     this.service = service;
     this.model = Model.of(service);
     this.config = service.config;
+    this.storeThreads = threadsOfStore(service, table);
     this.reader = new StackReader(table, service, draft.notes);
     this.program =
         service.role == Role.SERVER || service.role == Role.WORKER ? program(table, values) : null;
@@ -77,6 +81,12 @@ final class ServerLimits {
                     .filter(
                         found -> style == null || found.isAsync() == style.text().equals("async")))
         .orElse(null);
+  }
+
+  /** The commands that a cache runs at once; 0 if the table does not say. */
+  static int threadsOfStore(Service service, StackTable table) {
+    Product product = table.products().find(service.product);
+    return product == null ? 0 : Objects.requireNonNullElse(product.threads(), 0);
   }
 
   private Presets.Role role() {
@@ -177,6 +187,10 @@ final class ServerLimits {
           "threads",
           new Keys.Guess("threads", 10, List.of(1, 50)),
           Origin.guessed("jobs that a worker runs at once"));
+    } else if (storeThreads > 0 && need.leavesRoomIn(storeThreads)) {
+      guesses
+          .put("threads", storeThreads, new Origin(Origin.Kind.DEFAULT, "product"))
+          .put("queue", UNKNOWN_QUEUE, QUEUE_BASIS);
     } else if (need.withRoom() > THREADS) {
       guesses
           .put("threads", (need.withRoom() + 99) / 100 * 100, FOR_LOAD)

@@ -38,6 +38,8 @@ final class StackLimits {
         new StackReader(table, service, new ArrayList<>())
             .program()
             .ifPresent(found -> service.slots = found.slots());
+      } else {
+        service.slots = ServerLimits.threadsOfStore(service, table);
       }
     }
   }

@@ -10,6 +10,7 @@ import dev.cascade.scenario.config.Tree.Sequence;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,16 +29,18 @@ public final class Stacks {
   private static final String RESOURCE = "META-INF/cascade/stacks.yaml";
   private static final List<String> NOT_INHERITED = List.of("name", "recognise", "switches");
 
-  private final @Nullable Map<String, Row> own;
+  private final @Nullable Rows own;
 
   /** A stack, and its text with all that it inherits. */
   private record Row(Stack stack, Mapping text) {}
 
-  private static final class Bundled {
-    static final Map<String, Row> ROWS = read();
+  private record Rows(Map<String, Row> stacks, List<Product> products) {}
 
-    private static Map<String, Row> read() {
-      Map<String, Row> rows = new LinkedHashMap<>();
+  private static final class Bundled {
+    static final Rows ROWS = read();
+
+    private static Rows read() {
+      Rows rows = new Rows(new LinkedHashMap<>(), new ArrayList<>());
       try (InputStream file = Stacks.class.getClassLoader().getResourceAsStream(RESOURCE)) {
         if (file != null) {
           Problems problems = new Problems();
@@ -52,7 +55,7 @@ public final class Stacks {
     }
   }
 
-  private Stacks(@Nullable Map<String, Row> own) {
+  private Stacks(@Nullable Rows own) {
     this.own = own;
   }
 
@@ -65,14 +68,24 @@ public final class Stacks {
     if (list == null || (list instanceof Scalar scalar && (scalar.isNull() || scalar.isBroken()))) {
       return BUNDLED;
     }
-    Map<String, Row> rows = new LinkedHashMap<>(Bundled.ROWS);
+    Rows rows = new Rows(new LinkedHashMap<>(Bundled.ROWS.stacks()), new ArrayList<>());
     add(rows, list, problems);
+    List<String> replaced = rows.products().stream().map(Product::name).toList();
+    Bundled.ROWS.products().stream()
+        .filter(one -> !replaced.contains(one.name()))
+        .forEach(rows.products()::add);
     return new Stacks(rows);
   }
 
-  private static void add(Map<String, Row> rows, @Nullable Tree list, Problems problems) {
+  private static void add(Rows rows, @Nullable Tree list, Problems problems) {
     if (list instanceof Sequence sequence) {
-      sequence.items().forEach(item -> row(rows, item, problems));
+      for (Tree item : sequence.items()) {
+        if (item instanceof Mapping row && row.get(Product.KEY) != null) {
+          new RecordBinder(problems).bind(row, Product.class).ifPresent(rows.products()::add);
+        } else {
+          row(rows.stacks(), item, problems);
+        }
+      }
     } else if (list != null) {
       problems.error(list.location(), list.mismatch("a list of stacks"));
     }
@@ -99,7 +112,12 @@ public final class Stacks {
   }
 
   private Map<String, Row> rows() {
-    return own == null ? Bundled.ROWS : own;
+    return (own == null ? Bundled.ROWS : own).stacks();
+  }
+
+  /** All products, a user's first. */
+  public List<Product> products() {
+    return List.copyOf((own == null ? Bundled.ROWS : own).products());
   }
 
   /** All stacks, in the order of the table. */
@@ -114,7 +132,7 @@ public final class Stacks {
 
   /** Whether a user has added or replaced the stack of this name. */
   boolean isUsers(String name) {
-    return own != null && !Objects.equals(own.get(name), Bundled.ROWS.get(name));
+    return own != null && !Objects.equals(own.stacks().get(name), Bundled.ROWS.stacks().get(name));
   }
 
   /** Finds a stack by its name. */

@@ -23,6 +23,7 @@ import dev.cascade.scenario.NetworkSpec;
 import dev.cascade.scenario.Section;
 import dev.cascade.scenario.Timing;
 import dev.cascade.scenario.TopologyReader;
+import dev.cascade.scenario.config.Product;
 import dev.cascade.scenario.config.RecordShape;
 import dev.cascade.scenario.config.RecordShape.RecordKey;
 import dev.cascade.scenario.config.Scalars;
@@ -125,7 +126,10 @@ public final class FieldGuide {
         switch (section) {
           case CONFIGURATION -> leaf(section.key, "a mapping by name");
           case ALTERNATIVES -> leaf(section.key, "a mapping by name, each a list of values");
-          case STACKS -> list(section.key, () -> keys(Stack.class));
+          case STACKS ->
+              list(
+                  section.key,
+                  () -> joined(Stack.class, keys(Product.class).stream().skip(1).toList()));
           case NETWORK -> of(section.key, NetworkSpec.class, "");
           case TOPOLOGY -> list(section.key, this::entry);
           case LINKS -> list(section.key, () -> joined(Forms.Ends.class, keys(Link.class)));

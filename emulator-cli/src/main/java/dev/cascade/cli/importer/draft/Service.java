@@ -1,5 +1,6 @@
 package dev.cascade.cli.importer.draft;
 
+import dev.cascade.scenario.config.Product;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -21,6 +22,12 @@ public final class Service {
 
   /** The product, if a known one: postgres, mysql, redis, memcached, rabbitmq, kafka and so on. */
   public @Nullable String product;
+
+  /** The kind of its product, also if the make is unknown. */
+  public Product.@Nullable Kind kind;
+
+  /** Whether it reports spans itself; otherwise traces cannot show its calls. */
+  public boolean hasSpans;
 
   /** Its routes, if it only passes requests on. */
   public @Nullable Proxy proxy;
@@ -83,5 +90,12 @@ public final class Service {
 
   public Service(String name) {
     this.name = name;
+  }
+
+  /** Takes the role and the name of a product. */
+  public void runs(Product row) {
+    role = Role.of(row.kind());
+    kind = row.kind();
+    product = row.hasUnknownMake() ? null : row.name();
   }
 }

@@ -1,5 +1,7 @@
 package dev.cascade.cli.importer.manifest;
 
+import dev.cascade.cli.importer.stack.Products;
+import dev.cascade.scenario.config.Product;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -21,10 +23,6 @@ record Address(String host, @Nullable Product product, boolean isCertain, boolea
 
   /** Lower numbers after a colon are mostly versions. */
   private static final int LOWEST_PORT = 80;
-
-  /** OTLP, Zipkin, Jaeger, StatsD and Datadog. */
-  private static final List<Integer> TELEMETRY_PORTS =
-      List.of(4317, 4318, 9411, 6831, 6832, 14250, 14268, 8125, 8126, 9125);
 
   private static final Pattern HOST =
       Pattern.compile("([A-Za-z0-9][\\w.-]{0,252})(?::([0-9]{1,5})?)?(/.*)?");
@@ -58,7 +56,7 @@ record Address(String host, @Nullable Product product, boolean isCertain, boolea
       Pattern.compile("tracing|traces?|tracer|metrics?|telemetry|apm|dd|syslog|loki|tempo");
 
   /** The hosts in a setting. */
-  static List<Address> in(Setting setting) {
+  static List<Address> in(Setting setting, Products products) {
     List<Address> found = new ArrayList<>();
     String key = setting.kind() == Setting.Kind.VARIABLE ? setting.key() : "";
     String outer = key;
@@ -66,7 +64,9 @@ record Address(String host, @Nullable Product product, boolean isCertain, boolea
       String text = line.strip();
       if (!text.startsWith("#") && !text.startsWith("//") && !text.startsWith(";")) {
         // The items of a YAML list belong to the key above them.
-        key = new Line(text, outer, setting, found).scan(text.startsWith("- ") ? key : outer);
+        key =
+            new Line(text, outer, setting, products, found)
+                .scan(text.startsWith("- ") ? key : outer);
       }
     }
     return found;
@@ -82,7 +82,7 @@ record Address(String host, @Nullable Product product, boolean isCertain, boolea
   }
 
   private static List<String> words(String key) {
-    return Product.words(key.substring(Math.max(0, key.length() - LONGEST_KEY)));
+    return Products.words(key.substring(Math.max(0, key.length() - LONGEST_KEY)));
   }
 
   private static boolean has(List<String> words, Pattern pattern) {
@@ -99,7 +99,8 @@ record Address(String host, @Nullable Product product, boolean isCertain, boolea
   }
 
   /** A line of a setting; the outer key is the variable's name. */
-  private record Line(String text, String outer, Setting setting, List<Address> found) {
+  private record Line(
+      String text, String outer, Setting setting, Products products, List<Address> found) {
     /** Finds the hosts, and returns the last key. */
     String scan(String firstKey) {
       String key = firstKey;
@@ -185,10 +186,10 @@ record Address(String host, @Nullable Product product, boolean isCertain, boolea
         add(host, key, "", isAfterPassword);
       } else if (port >= LOWEST_PORT) {
         boolean isOption = setting.kind() == Setting.Kind.COMMAND && isAfterPassword;
-        add(host, key, "", (isVariable || isOption) && (isNamed || Product.ofPort(port) != null));
+        add(host, key, "", (isVariable || isOption) && (isNamed || products.ofPort(port) != null));
       } else if (isNamed && host.group(2) == null) {
         List<String> words = words(key);
-        boolean isOfPeer = Product.ofWords(words) != null || words.contains("service");
+        boolean isOfPeer = products.storeIn(key) != null || words.contains("service");
         add(
             host,
             key,
@@ -209,16 +210,12 @@ record Address(String host, @Nullable Product product, boolean isCertain, boolea
       if (has(words, NO_CALL) || joined.contains("no-proxy")) {
         return;
       }
-      Product product = Product.ofWords(Product.words(scheme));
-      if (scheme.startsWith("jdbc") && product == null) {
-        product = Product.DATABASE;
-      }
+      Product product = products.storeIn(scheme);
       String name = host.group(1).toLowerCase(Locale.ROOT).replaceFirst("\\.$", "");
       boolean isTelemetry =
           has(words, TELEMETRY_WORD)
-              || Product.isTelemetry(joined)
-              || joined.contains("sentry-dsn")
-              || TELEMETRY_PORTS.contains(port(host));
+              || products.isTelemetry(joined)
+              || products.isTelemetry(port(host));
       found.add(new Address(name, product, isCertain, isTelemetry));
     }
   }

@@ -7,6 +7,7 @@ import dev.cascade.cli.importer.draft.Origin;
 import dev.cascade.cli.importer.draft.Role;
 import dev.cascade.cli.importer.draft.Service;
 import dev.cascade.cli.importer.draft.Shown;
+import dev.cascade.scenario.config.Product;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -85,7 +86,7 @@ final class Calls {
             setting.place().place(),
             "The programs have more than 64 MiB of settings. Maybe import fewer namespaces?");
       }
-      for (Address address : Address.in(setting)) {
+      for (Address address : Address.in(setting, caller.products)) {
         found.add(new Mention(setting, address, directory.find(caller, address.host())));
       }
     }
@@ -105,7 +106,7 @@ final class Calls {
       Program callee = target == null ? null : programs.get(target);
       boolean isTelemetry =
           callee == null
-              ? address.isTelemetry() || Product.isTelemetry(address.host())
+              ? address.isTelemetry() || caller.products.isTelemetry(address.host())
               : callee.isTelemetry || (address.isTelemetry() && !callee.isStore());
       if (isTelemetry) {
         notes.add(
@@ -187,13 +188,13 @@ final class Calls {
     return externals.computeIfAbsent(
         product.name() + " " + address.host().replaceFirst("\\.[^.]+\\.svc(\\..*)?$", ""),
         host -> {
-          String word = product.name().isEmpty() ? "database" : product.name();
+          String word = product.name();
           String name = word;
           for (int i = 2; draft.services.containsKey(name) || draft.groups.containsKey(name); i++) {
             name = word + "-" + i;
           }
           draft.service(name).isExternal = true;
-          product.applyTo(draft.service(name));
+          draft.service(name).runs(product);
           return name;
         });
   }
@@ -204,16 +205,16 @@ final class Calls {
       if (setting.value() != null || !Address.isHostKey(setting.key())) {
         continue;
       }
-      Product product = Product.ofWords(Product.words(setting.key()));
+      Product product = caller.products.storeIn(setting.key());
       List<Service> fitting =
           programs.values().stream()
               .filter(other -> other.namespace.equals(caller.namespace))
               .map(other -> other.service)
-              .filter(other -> product != null && product.role() == other.role)
+              .filter(other -> product != null && Role.of(product.kind()) == other.role)
               .filter(
                   other ->
                       product == null
-                          || product.name().isEmpty()
+                          || product.hasUnknownMake()
                           || product.name().equals(other.product))
               .toList();
       if (fitting.size() == 1) {

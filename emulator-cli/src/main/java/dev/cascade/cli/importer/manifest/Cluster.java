@@ -2,6 +2,7 @@ package dev.cascade.cli.importer.manifest;
 
 import dev.cascade.cli.importer.draft.Draft;
 import dev.cascade.cli.importer.manifest.KubernetesObjects.Item;
+import dev.cascade.cli.importer.stack.Products;
 import dev.cascade.cli.importer.stack.StackTable;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -20,11 +21,11 @@ final class Cluster {
   private final Mesh mesh;
   private final RealWorkloads real;
 
-  Cluster(KubernetesObjects objects, Draft draft, Notes notes) {
+  Cluster(KubernetesObjects objects, Products products, Draft draft, Notes notes) {
     this.objects = objects;
     this.draft = draft;
     this.notes = notes;
-    Workloads found = new Workloads(objects, draft, notes);
+    Workloads found = new Workloads(objects, products, draft, notes);
     this.workloads = found.running;
     this.names = new ClusterNames(objects, found, draft);
     this.mesh = new Mesh(objects, names, draft, notes);

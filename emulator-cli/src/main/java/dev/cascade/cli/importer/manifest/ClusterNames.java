@@ -176,7 +176,8 @@ final class ClusterNames implements Calls.Directory {
     Backend backend = backend(namespace, host);
     if (backend != null) {
       if (backend.target == null) {
-        backend.target = Product.isTelemetry(backend.item.name()) ? "" : external(backend);
+        backend.target =
+            workloads.products.isTelemetry(backend.item.name()) ? "" : external(backend);
       }
       return backend.target;
     }
@@ -199,11 +200,11 @@ final class ClusterNames implements Calls.Directory {
     Service service = draft.service(name);
     service.isExternal = true;
     backend.item.spec("ports").items().stream()
-        .map(port -> Product.ofPort(port.get("port").count(0)))
+        .map(port -> workloads.products.ofPort(port.get("port").count(0)))
         .filter(Objects::nonNull)
         .findFirst()
-        .or(() -> Optional.ofNullable(Product.ofImage(backend.item.name())))
-        .ifPresent(product -> product.applyTo(service));
+        .or(() -> Optional.ofNullable(workloads.products.ofImage(backend.item.name())))
+        .ifPresent(product -> service.runs(product));
     return name;
   }
 }

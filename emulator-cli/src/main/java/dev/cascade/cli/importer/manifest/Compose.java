@@ -8,6 +8,8 @@ import dev.cascade.cli.importer.draft.Origin;
 import dev.cascade.cli.importer.draft.Service;
 import dev.cascade.cli.importer.draft.Shown;
 import dev.cascade.cli.importer.draft.Words;
+import dev.cascade.cli.importer.stack.Products;
+import dev.cascade.scenario.config.Product;
 import dev.cascade.scenario.config.Tree;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -28,13 +30,14 @@ final class Compose implements Calls.Directory {
   private static final Pattern CONFIGURATION =
       Pattern.compile(
           "(?i).*(\\.(conf|cfg|ini|toml|ya?ml|json|properties|template|env|vcl)|Caddyfile)");
-  private static final Pattern NAME_SERVER = Pattern.compile("unbound|coredns|dnsmasq|bind9");
+
   private static final Pattern MEMORY = Pattern.compile("(?i)([0-9.]{1,20}) ?([kmgt])i?b?");
 
   /** The default of cpu_period (Linux, Documentation/scheduler/sched-bwc.rst). */
   private static final int CFS_PERIOD_MICROS = 100_000;
 
   private final ComposeFiles files;
+  private final Products products;
   private final Draft draft;
   private final Notes notes;
   private final Map<String, Program> programs = new LinkedHashMap<>();
@@ -42,7 +45,8 @@ final class Compose implements Calls.Directory {
   /** The service for each host name; empty for one that was left out. */
   private final Map<String, String> hosts = new LinkedHashMap<>();
 
-  Compose(ComposeFiles files, Draft draft, Notes notes) {
+  Compose(ComposeFiles files, Products products, Draft draft, Notes notes) {
+    this.products = products;
     this.files = files;
     this.draft = draft;
     this.notes = notes;
@@ -113,7 +117,7 @@ final class Compose implements Calls.Directory {
     Service known = draft.services.get(name);
     Service service = draft.service(name);
     service.aliases.addAll(aliases);
-    Program program = new Program(service, "", node);
+    Program program = new Program(service, "", node, products);
     programs.put(name, program);
     if (known != null && !known.isExternal) {
       program.listens = true;
@@ -122,7 +126,7 @@ final class Compose implements Calls.Directory {
     service.isExternal = false;
     String image =
         node.text("image").isEmpty()
-                || (node.get("build").exists() && Product.ofImage(name) != null)
+                || (node.get("build").exists() && products.ofImage(name) != null)
             ? name
             : node.text("image");
     program.identify(image, command(node), ports(node));
@@ -187,7 +191,7 @@ final class Compose implements Calls.Directory {
     return isAwaited
         || (!node.text("restart").matches("always|unless-stopped")
             && ports(node).isEmpty()
-            && Product.words(name).stream().anyMatch(ONE_SHOT.asMatchPredicate()));
+            && Products.words(name).stream().anyMatch(ONE_SHOT.asMatchPredicate()));
   }
 
   /** The container's side of its ports; 0 for one that cannot be read. */
@@ -337,7 +341,7 @@ final class Compose implements Calls.Directory {
     return callee.service.dependencies.containsKey(caller.service.name)
         || (!caller.listens && code(caller.place).equals(code(callee.place)))
         || callee.place.text("network_mode").equals("host")
-        || NAME_SERVER.matcher(callee.place.text("image")).find();
+        || callee.products.in(callee.place.text("image"), Product.Kind.NAME_SERVER) != null;
   }
 
   private static String code(Node service) {

@@ -8,6 +8,7 @@ import dev.cascade.cli.importer.draft.Proxy.Match;
 import dev.cascade.cli.importer.draft.Service;
 import dev.cascade.cli.importer.draft.Shown;
 import dev.cascade.cli.importer.manifest.KubernetesObjects.Item;
+import dev.cascade.cli.importer.stack.Products;
 import dev.cascade.cli.importer.stack.StackReader;
 import dev.cascade.cli.importer.stack.StackTable;
 import dev.cascade.node.Presets;
@@ -84,7 +85,7 @@ final class Ingresses {
     if (ingressClass.isEmpty()) {
       return null;
     }
-    List<String> words = Product.words(ingressClass);
+    List<String> words = Products.words(ingressClass);
     return table.of(Presets.Role.PROXY).stream()
         .filter(
             stack ->

@@ -55,9 +55,9 @@ public final class Manifests {
       }
     }
     objects.checkKustomizations();
-    new Cluster(objects, draft, notes).read(table);
+    new Cluster(objects, table.products(), draft, notes).read(table);
     if (!composeFiles.isEmpty()) {
-      new Compose(new ComposeFiles(composeFiles, notes), draft, notes).read();
+      new Compose(new ComposeFiles(composeFiles, notes), table.products(), draft, notes).read();
     }
     notes.writeTo(draft);
     return draft;

@@ -33,7 +33,7 @@ final class PodEnvironment {
   static void read(Workload workload, KubernetesObjects objects, Notes notes) {
     PodEnvironment environment = new PodEnvironment(objects, workload, notes);
     for (Node container : workload.containers()) {
-      if (!Product.isTelemetry(container.text("image"))) {
+      if (!workload.program().products.isTelemetry(container.text("image"))) {
         environment.read(container);
       }
     }

@@ -7,6 +7,7 @@ import dev.cascade.cli.importer.draft.Proxy;
 import dev.cascade.cli.importer.draft.Proxy.Route;
 import dev.cascade.cli.importer.draft.Role;
 import dev.cascade.cli.importer.draft.Shown;
+import dev.cascade.cli.importer.stack.Products;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -68,7 +69,7 @@ final class ProxyReader {
 
   /** Makes a program a proxy if its image is one, and it passes requests to another program. */
   void read(Program program, String image, Node place, Consumer<NginxFiles> configuration) {
-    String name = Product.repository(image).replaceFirst(".*/", "");
+    String name = Products.repository(image).replaceFirst(".*/", "");
     Make make = MAKES.stream().filter(one -> name.matches(one.image())).findFirst().orElse(null);
     if (make == null || program.service.proxy != null || !program.takesLoad()) {
       return;

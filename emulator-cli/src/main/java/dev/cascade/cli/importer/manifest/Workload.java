@@ -3,6 +3,8 @@ package dev.cascade.cli.importer.manifest;
 import dev.cascade.cli.importer.draft.Keys;
 import dev.cascade.cli.importer.draft.Service;
 import dev.cascade.cli.importer.manifest.KubernetesObjects.Item;
+import dev.cascade.cli.importer.stack.Products;
+import dev.cascade.scenario.config.Product;
 import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -15,9 +17,7 @@ import java.util.stream.Stream;
  * @param replicas as written; -1 if the object does not say
  */
 record Workload(Item item, Node pod, int replicas, Program program) {
-  private static final Pattern SIDECAR =
-      Pattern.compile(
-          "istio|linkerd|envoy|sql-proxy|oauth2-proxy|vault|daprd|reloader|sidecar|busybox");
+
   private static final Pattern METRICS =
       Pattern.compile(".*(metrics|prom|exporter|jmx|jolokia|debug|pprof|health).*");
 
@@ -62,15 +62,16 @@ record Workload(Item item, Node pod, int replicas, Program program) {
     Comparator<Node> order =
         Comparator.comparing((Node container) -> !container.text("name").equals(chosen))
             .thenComparing(container -> !container.text("name").equals(item.name()))
-            .thenComparing(Workload::isSidecar)
+            .thenComparing(this::isSidecar)
             .thenComparing(container -> ports(container).isEmpty());
     return containers().stream().min(order).orElse(pod.get("spec", "containers"));
   }
 
-  private static boolean isSidecar(Node container) {
-    String image = Product.repository(container.text("image"));
+  private boolean isSidecar(Node container) {
+    String image = Products.repository(container.text("image"));
     String name = image.substring(image.lastIndexOf('/') + 1) + " " + container.text("name");
-    return Product.isTelemetry(image) || SIDECAR.matcher(name).find();
+    return program.products.isTelemetry(image)
+        || program.products.in(name, Product.Kind.SIDECAR, Product.Kind.TUNNEL) != null;
   }
 
   /** The ports of a container or a Service that serve requests. */

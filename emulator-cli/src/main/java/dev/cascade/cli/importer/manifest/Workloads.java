@@ -4,6 +4,7 @@ import dev.cascade.cli.importer.draft.Draft;
 import dev.cascade.cli.importer.draft.Service;
 import dev.cascade.cli.importer.draft.Shown;
 import dev.cascade.cli.importer.manifest.KubernetesObjects.Item;
+import dev.cascade.cli.importer.stack.Products;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,7 +28,10 @@ final class Workloads {
   /** The workloads without pods, whose Services lead nowhere. */
   final List<Workload> stopped = new ArrayList<>();
 
-  Workloads(KubernetesObjects objects, Draft draft, Notes notes) {
+  final Products products;
+
+  Workloads(KubernetesObjects objects, Products products, Draft draft, Notes notes) {
+    this.products = products;
     this.objects = objects;
     this.notes = notes;
     objects.all("Deployment", "StatefulSet", "DaemonSet", "DeploymentConfig").forEach(this::add);
@@ -122,7 +126,7 @@ final class Workloads {
       service.aliases.add(item.name() + "." + item.namespace());
     }
     int replicas = one.replicas() < 0 && !one.pods().isEmpty() ? one.pods().size() : one.replicas();
-    Program program = new Program(service, item.namespace(), item.node());
+    Program program = new Program(service, item.namespace(), item.node(), products);
     Workload workload = new Workload(item, one.pod(), replicas, program);
     if (replicas == 0 || workload.containers().isEmpty()) {
       notes.add(

@@ -43,10 +43,16 @@ public final class StackTable {
 
   private final Stacks stacks;
   private final Sequence own;
+  private final Products products;
 
   private StackTable(Stacks stacks, Sequence own) {
     this.stacks = stacks;
     this.own = own;
+    this.products = new Products(stacks.products());
+  }
+
+  public Products products() {
+    return products;
   }
 
   /**

@@ -10,6 +10,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.cascade.cli.importer.draft.Draft;
 import dev.cascade.cli.importer.draft.Origin;
 import dev.cascade.cli.importer.draft.Role;
+import dev.cascade.cli.importer.stack.StackTable;
+import dev.cascade.scenario.config.Product;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.stream.Collectors;
@@ -141,7 +143,7 @@ class CallsTest {
     "postgrest/postgrest,"
   })
   void knowsProductsButNotTheirTools(String image, @Nullable String product) {
-    Product found = Product.ofImage(image);
+    Product found = StackTable.BUNDLED.products().ofImage(image);
 
     assertThat(found == null ? null : found.name()).isEqualTo(product);
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.cascade.cli.importer.draft.ImportException;
+import dev.cascade.cli.importer.stack.StackTable;
 import dev.cascade.scenario.Location;
 import java.util.List;
 import java.util.Random;
@@ -120,7 +121,10 @@ class ManifestsTest {
       String text =
           random.ints(12, 0, pieces.size()).mapToObj(pieces::get).collect(Collectors.joining());
       String value = new Variables().expand(text, place);
-      assertThat(Address.in(new Setting("URL", value, place, Setting.Kind.VARIABLE)))
+      assertThat(
+              Address.in(
+                  new Setting("URL", value, place, Setting.Kind.VARIABLE),
+                  StackTable.BUNDLED.products()))
           .allMatch(address -> address.host().matches("[\\w.-]+"));
     }
   }
