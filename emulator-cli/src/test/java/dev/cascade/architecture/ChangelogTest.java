@@ -36,6 +36,7 @@ class ChangelogTest {
           "for a metric with more than 200 series",
           // other commands, and the test kit
           "`import` writes the limits",
+          "`import` follows Kubernetes and Istio",
           "`import` makes a published proxy",
           "the edge of a recording",
           "a traced call that is retried",

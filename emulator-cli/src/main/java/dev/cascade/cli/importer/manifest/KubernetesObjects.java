@@ -178,7 +178,7 @@ final class KubernetesObjects {
               notes.gap(
                   item.node(),
                   "Kinds that are not emulated are left out",
-                  items.values().stream().filter(one -> one.name().equals(item.name())).count() > 1
+                  namespaces.size() > 2 && !item.namespace().isEmpty()
                       ? Shown.of("%s in %s", item.title(), Shown.name(item.namespace()))
                       : item.title());
             } else if (!WITH_PODS.matcher(kind).matches()

@@ -2,6 +2,7 @@ package dev.cascade.cli.importer.manifest;
 
 import dev.cascade.cli.importer.draft.Draft;
 import dev.cascade.cli.importer.draft.Keys;
+import dev.cascade.cli.importer.draft.Origin;
 import dev.cascade.cli.importer.draft.Shown;
 import dev.cascade.cli.importer.draft.Words;
 import dev.cascade.cli.importer.manifest.ClusterNames.Backend;
@@ -74,6 +75,14 @@ final class Mesh {
         Keys keys = policy.read(route == null ? none : route, rules.policy(backend));
         if (!keys.all().isEmpty()) {
           draft.callsTo.put(target, keys);
+        }
+        if (exposed.containsKey(target)
+            && keys.all().values().stream()
+                .anyMatch(one -> one.origin().kind() == Origin.Kind.READ)) {
+          notes.gap(
+              backend.item.node(),
+              "Istio's policies apply to calls of services here, not to a gateway's requests to",
+              Shown.name(target));
         }
       }
     }

@@ -6,6 +6,7 @@ import dev.cascade.cli.importer.draft.Shown;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +15,10 @@ import org.jspecify.annotations.Nullable;
 final class Probes {
   private static final Pattern MANAGEMENT =
       Pattern.compile(".*(management|mgmt|actuator|admin|status|probe).*");
+
+  private static final Pattern LOCAL_REQUEST =
+      Pattern.compile(
+          "\\b(?:curl|wget) [^;|&]{0,200}?(?:localhost|127\\.0\\.0\\.1)(?::([0-9]{1,5}))?(/[\\w./-]*+)");
 
   private final Workload workload;
   private final ClusterNames names;
@@ -33,6 +38,18 @@ final class Probes {
     probe("readiness", main.get("readinessProbe"));
     probe("liveness", main.get("livenessProbe"));
     probe("startupProbe", main.get("startupProbe"));
+    for (Node other : workload.running()) {
+      for (String key : List.of("readinessProbe", "livenessProbe", "startupProbe")) {
+        // Among the unread fields they would seem to be those of the program.
+        if (!other.equals(main) && other.get(key).exists()) {
+          other.get(key).accept();
+          notes.gap(
+              other.get(key),
+              "The probes of sidecars are left out",
+              Shown.of("%s of %s in %s", key, Shown.name(other.name("name")), name));
+        }
+      }
+    }
   }
 
   static boolean isPortName(Node port) {
@@ -86,8 +103,12 @@ final class Probes {
         return;
       }
     }
-    if (type.equals("exec")) {
-      action.accept();
+    Matcher request = LOCAL_REQUEST.matcher(action.get("command").words());
+    boolean asksServer =
+        workload.service().role == Role.SERVER
+            && request.find()
+            && !isSecondPort(request.group(1) == null ? 80 : Integer.parseInt(request.group(1)));
+    if (type.equals("exec") && !asksServer) {
       notes.add(
           action, "The commands of probes are left out; they pass while the program runs", name);
     }
@@ -109,9 +130,12 @@ final class Probes {
     }
     Map<String, Object> settings = new LinkedHashMap<>();
     if (type.equals("httpGet")) {
-      settings.put("path", probePath(probe.get("httpGet", "path")));
+      settings.put("path", probePath(action.get("path"), action.text("path")));
     } else {
       settings.put("type", type);
+    }
+    if (asksServer) {
+      settings.put("path", probePath(action, request.group(2)));
     }
     settings.putAll(
         Keys.map(
@@ -124,8 +148,8 @@ final class Probes {
   }
 
   /** Paths that differ stay different, since each becomes an endpoint. */
-  private Shown probePath(Node written) {
-    String own = written.text().split("[?#]", 2)[0];
+  private Shown probePath(Node written, String url) {
+    String own = url.split("[?#]", 2)[0];
     Shown path = Shown.probePath(own);
     if (path.toString().equals(own.startsWith("/") ? own : "/" + own)) {
       return path;

@@ -45,7 +45,7 @@ final class Unread {
     List<String> shown() {
       return keys.stream()
           .skip(keys.size() > 1 && keys.get(0).equals("spec") ? 1 : 0)
-          .map(Unread::shown)
+          .map(key -> Unread.shown(key, scope.equals("metadata") || keys.contains("labels")))
           .toList();
     }
   }
@@ -110,11 +110,15 @@ final class Unread {
     return isWhole;
   }
 
-  /** A key may be a credential, so that only words pass. */
-  private static String shown(String key) {
+  /**
+   * A key may be a credential, so that only words pass, and only in labels and annotations with
+   * dots or digits.
+   */
+  private static String shown(String key, boolean isFreeForm) {
     String plain = WITH_DIGIT.matcher(key).replaceAll("x");
     boolean isWords =
-        Words.isName(plain)
+        (isFreeForm || plain.matches("[A-Za-z_-]+"))
+            && Words.isName(plain)
             && !LONG_WORD.matcher(plain).find()
             && Stream.of(plain.split("[./]", -1)).allMatch(Words::isWord);
     return isWords ? key : Words.ID;
@@ -159,7 +163,7 @@ final class Unread {
   /** The last two keys; of an annotation the part after its prefix. */
   private static String brief(List<String> keys) {
     String name = String.join(".", keys.subList(Math.max(0, keys.size() - 2), keys.size()));
-    return name.substring(name.lastIndexOf('/') + 1);
+    return name.contains("/") ? name.substring(name.lastIndexOf('/') + 1).split("\\.", 2)[0] : name;
   }
 
   private static String place(Field field) {

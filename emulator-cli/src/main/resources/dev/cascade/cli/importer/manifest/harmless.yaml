@@ -8,7 +8,7 @@ kinds:
   # Permissions, certificates and secrets
   - ServiceAccount (Cluster|)Role(Binding|) PodSecurityPolicy SecurityContextConstraints ReferenceGrant
   - (Managed|)Certificate (Cluster|)Issuer PeerAuthentication
-  - (External|Sealed)Secret (Cluster|)SecretStore SecretProviderClass
+  - (External|ClusterExternal|Sealed)Secret (Cluster|)SecretStore SecretProviderClass
   # Read where another object refers to them
   - Namespace ConfigMap Secret Gateway (Storage|Ingress|Gateway|Priority|Runtime)Class
   # Written by the cluster, or part of it
@@ -35,7 +35,8 @@ fields:
     - annotations.*(prometheus.io|datadoghq.com|fluentbit.io|co.elastic.|opentelemetry.io|kube-linter.io|checkov.io)*
     - annotations.*(cert-manager.io|external-dns.|tls-acme|apparmor|seccomp|iam.amazonaws.com)*
     - annotations.*(ingress|service.beta).kubernetes.io/*(ssl|cors|certificate|body-size|buffer-size|source-range)*
-    - annotations.alb.ingress.kubernetes.io/(scheme|tags|listen-ports|load-balancer-name|group.*|subnets|security-groups)
+    - annotations.alb.ingress.kubernetes.io/(scheme|tags|listen-ports|load-balancer-name|group.*|subnets|security-groups|shield*|waf*)
+    - annotations.*load-balancer-(internal|scheme) annotations.*modsecurity* annotations.*/safe-to-evict=true
     - annotations.sidecar.istio.io/rewriteAppHTTPProbers
 
   pod:
@@ -97,6 +98,7 @@ fields:
     - command entrypoint environment env_file volumes volumes_from configs secrets links depends_on
     - ports expose networks network_mode=(bridge|host) deploy.mode=replicated
     - user group_add working_dir cap_(add|drop) privileged security_opt read_only tmpfs shm_size init tty stdin_open attach
+    - ulimits.(memlock|core)
     - logging annotations (deploy.|)labels.(?!traefik.*(middlewares|loadbalancer.(?!server)))*
     # A crashed program starts again in the scenario. Compose neither restarts nor avoids an unhealthy container.
     - restart=(always|unless-stopped|on-failure) deploy.restart_policy.condition=(any|on-failure) healthcheck

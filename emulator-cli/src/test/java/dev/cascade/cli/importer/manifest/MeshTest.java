@@ -120,6 +120,16 @@ class MeshTest {
   }
 
   @Test
+  void aPolicyThatTheLoadsDoNotGetIsNoted() {
+    String files =
+        API
+            + rule("api", "api", pool(1))
+            + route("api", "").replace("hosts:", "gateways: [public], hosts:");
+
+    assertThat(notesOf(read(files), Kind.GAP).toString()).contains("gateway's requests to: api");
+  }
+
+  @Test
   void aRouteToAnUndeclaredSubsetIsADefect() {
     String files =
         API

@@ -195,6 +195,18 @@ class PodSettingsTest {
   }
 
   @Test
+  void aCommandThatAsksItsOwnServerKeepsThePath() {
+    Draft draft =
+        read(
+            web(
+                "livenessProbe: {exec: {command: [curl, -f, 'http://localhost:80/up?key=1']}}}, {name: envoy, livenessProbe: {grpc: {port: 1}}"));
+
+    assertThat(ofWeb(draft)).contains("liveness={type=exec, path=/up}");
+    assertThat(notesOf(draft, Kind.GAP))
+        .containsExactly("The probes of sidecars are left out: livenessProbe of envoy in web.");
+  }
+
+  @Test
   void readsTheTrafficPolicyOfAService() {
     assertThat(
             ofWeb(

@@ -31,7 +31,8 @@ class UnreadTest {
           image: | lifecycle: {postStart: {sleep: {seconds: 1}}} | containers.lifecycle.postStart of Deployment web
           image: | readynessProbe: {tcpSocket: {port: 80}} | containers.readynessProbe of Deployment web
           image: | livenessProbe: {tcpSocket: {port: 80}, periodSeconds: 5s} | containers.livenessProbe.periodSeconds of Deployment web
-          image: | livenessProbe: &p {grpc: {port: 80}}, image: a}, {name: envoy, livenessProbe: *p | containers.livenessProbe of Deployment web
+          image: | lifecycle: &p {preStop: {sleep: {seconds: 1}}}, image: a}, {name: envoy, lifecycle: *p | containers.lifecycle of Deployment web
+          image: | blue-horse7: 1 | containers.id of Deployment web
           labels: | annotations: {linkerd.io/inject: enabled} | annotations.linkerd.io/inject of Deployment web
           labels: | annotations: {a.io/x9Kq72mZp: b} | annotations.id of Deployment web
           """)
