@@ -124,7 +124,8 @@ public final class Importer {
       }
       List<Traces.Request> requests = List.of();
       if (!inputs.traces.isEmpty()) {
-        Traces traces = TraceFiles.read(inputs.traces, deployed.services.keySet());
+        Traces traces =
+            TraceFiles.read(inputs.traces, deployed.services.keySet(), table.products());
         requests = traces.requests();
         fit = Fitting.of(traces, Placement.slotsIn(deployed));
       }

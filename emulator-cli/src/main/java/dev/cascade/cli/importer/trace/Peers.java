@@ -4,14 +4,17 @@ import dev.cascade.cli.importer.draft.Draft;
 import dev.cascade.cli.importer.draft.Role;
 import dev.cascade.cli.importer.draft.Service;
 import dev.cascade.cli.importer.draft.Shown;
+import dev.cascade.cli.importer.stack.Products;
+import dev.cascade.scenario.config.Product;
+import dev.cascade.scenario.config.Product.Kind;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -21,21 +24,38 @@ final class Peers {
   /** Hosts that are no store or broker; further ones become one service, as for a crawler. */
   static final int MAX_HOSTS = 30;
 
-  private static final Pattern PRODUCT =
-      Pattern.compile(
-          "(?<![a-z])(postgres(?:ql)?|mysql|mariadb|mongo(?:db)?|cassandra|elasticsearch|dynamodb|redis|valkey|memcached?)(?![a-z])");
   private static final Pattern RPC = Pattern.compile("/?[\\w.]+/\\w+");
+
+  /**
+   * The product of a store, which the table may lack.
+   *
+   * @param name also that of a store without a host
+   */
+  record Make(String name, Kind kind) {
+    /** A database of which spans show only statements. */
+    static final Make SQL = new Make("db", Kind.DATABASE);
+  }
+
+  /** A store that a span calls; its host is empty if the span names none. */
+  private record Store(Make make, String host) {}
+
+  private final Products products;
   private final Map<String, Service> traced;
   private final Set<String> deployed;
   private final Map<String, Service> untraced = new LinkedHashMap<>();
-  private final Map<String, String> products = new LinkedHashMap<>();
+  private final Map<String, Optional<Make>> makes = new LinkedHashMap<>();
   private final Map<String, Set<String>> answering = new LinkedHashMap<>();
   private final Set<String> namedByProduct = new TreeSet<>();
 
   private final Hosts hosts;
   private int otherHosts;
 
-  Peers(Map<String, Service> traced, Set<String> deployed, Collection<List<Span>> traces) {
+  Peers(
+      Map<String, Service> traced,
+      Set<String> deployed,
+      Collection<List<Span>> traces,
+      Products products) {
+    this.products = products;
     this.hosts = new Hosts(traced, deployed, traces);
     this.deployed = deployed;
     this.traced = traced;
@@ -43,39 +63,55 @@ final class Peers {
 
   /** The database or cache that a span calls, if it shows one. */
   @Nullable Service store(Span span) {
+    return taggedMake(span)
+        .or(() -> makeOfClient(span))
+        .map(make -> new Store(make, peer(span)))
+        .or(() -> storeInName(span))
+        .map(store -> mark(service(name(store, span.service)), store.make()))
+        .orElse(null);
+  }
+
+  /** The product that a span's tags name, or SQL if they only show a statement. */
+  Optional<Make> taggedMake(Span span) {
     Tags tags = span.tags;
-    String peer = peer(span);
-    String product = storeProduct(span);
-    if (product.isEmpty() && span.kind == Span.Kind.CLIENT && !isRequest(span)) {
-      product = productIn(peer);
-      // A service does not call itself without a request: Zipkin's SQL drivers name the schema.
-      boolean isSchema = tags.get(Tag.PEER).equals(span.service) && productIn(span.name).isEmpty();
-      if (product.isEmpty() && (isSchema || (!peer.isEmpty() && Operations.isSql(span.name)))) {
-        product = "sql";
-      }
+    if (tags.has(Tag.CASSANDRA)) {
+      return makeIn("cassandra");
     }
-    if (product.isEmpty()
-        && !isRequest(span)
-        && !tags.has(Tag.BROKER)
-        && !productIn(span.name).isEmpty()) {
-      product = productIn(span.name);
-      if (peer.isEmpty()) {
-        peer = deployedStore(span.service, product);
-        product = peer.isEmpty() ? "" : product;
-      }
+    if (!tags.has(Tag.STORE) && !tags.has(Tag.STATEMENT)) {
+      return Optional.empty();
     }
-    if (product.isEmpty()) {
-      return null;
+    String system = tags.get(Tag.STORE);
+    if (List.of("", "sql", "other_sql").contains(system.toLowerCase(Locale.ROOT))) {
+      return Optional.of(makeIn(tags.get(Tag.PEER)).orElse(Make.SQL));
     }
-    String kind = product.equals("sql") ? "db" : product;
-    if (peer.isEmpty()) {
-      peer = kind;
-      namedByProduct.add(peer);
+    return Optional.of(
+        makeIn(system)
+            .orElseGet(() -> new Make(hosts.allowed(Services.printable(system)), Kind.DATABASE)));
+  }
+
+  /** The product that the host or the statement of a client span without tags reveals. */
+  private Optional<Make> makeOfClient(Span span) {
+    if (span.kind != Span.Kind.CLIENT || isRequest(span)) {
+      return Optional.empty();
     }
-    // A schema often has the name of a service.
-    boolean isTaken =
-        traced.containsKey(peer) && (peer.equals(span.service) || productIn(peer).isEmpty());
-    return mark(service(isTaken ? peer + "-" + kind : peer), product);
+    // A service does not call itself without a request: Zipkin's SQL drivers name the schema.
+    boolean isSchema = span.tags.get(Tag.PEER).equals(span.service) && makeIn(span.name).isEmpty();
+    boolean isSql = isSchema || (!peer(span).isEmpty() && Operations.isSql(span.name));
+    return makeIn(peer(span)).or(() -> isSql ? Optional.of(Make.SQL) : Optional.empty());
+  }
+
+  /** A span's name is weak evidence: the store must have a host, or be deployed. */
+  private Optional<Store> storeInName(Span span) {
+    if (isRequest(span) || span.tags.has(Tag.BROKER)) {
+      return Optional.empty();
+    }
+    return makeIn(span.name)
+        .map(
+            make ->
+                new Store(
+                    make,
+                    peer(span).isEmpty() ? deployedStore(span.service, make.name()) : peer(span)))
+        .filter(store -> !store.host().isEmpty());
   }
 
   /** The deployed store that is named after a caller or its product, or empty. */
@@ -87,51 +123,39 @@ final class Peers {
         .orElse("");
   }
 
-  /** The product that a span's tags name; sql if they only show a statement, or else empty. */
-  String storeProduct(Span span) {
-    Tags tags = span.tags;
-    if (tags.has(Tag.CASSANDRA)) {
-      return "cassandra";
+  private String name(Store store, String caller) {
+    String name = store.host().isEmpty() ? store.make().name() : store.host();
+    if (store.host().isEmpty()) {
+      namedByProduct.add(name);
     }
-    if (!tags.has(Tag.STORE) && !tags.has(Tag.STATEMENT)) {
-      return "";
-    }
-    String system = tags.get(Tag.STORE).toLowerCase(Locale.ROOT);
-    String known =
-        productIn(
-            system.isEmpty() || system.endsWith("sql")
-                ? system + " " + tags.get(Tag.PEER)
-                : system);
-    return !known.isEmpty()
-        ? known
-        : system.isEmpty() || system.equals("other_sql")
-            ? "sql"
-            : hosts.allowed(Services.printable(tags.get(Tag.STORE)));
+    // A schema often has the name of a service.
+    boolean isTaken = traced.containsKey(name) && (name.equals(caller) || makeIn(name).isEmpty());
+    return isTaken ? name + "-" + store.make().name() : name;
   }
 
-  /** The known store that a text names as a word, or empty. */
-  String productIn(String text) {
-    return products.computeIfAbsent(
+  /** The database or cache of the table that a text names as a word. */
+  Optional<Make> makeIn(String text) {
+    return makes.computeIfAbsent(
         text,
-        unused -> {
-          Matcher word = PRODUCT.matcher(text.toLowerCase(Locale.ROOT));
-          String product = word.find() ? word.group(1) : "";
-          return switch (product) {
-            case "postgresql" -> "postgres";
-            case "mongo" -> "mongodb";
-            case "memcache" -> "memcached";
-            case "valkey" -> "redis";
-            case "mariadb" -> "mysql";
-            default -> product;
-          };
-        });
+        unused ->
+            Optional.ofNullable(
+                    products.in(
+                        text.toLowerCase(Locale.ROOT),
+                        Kind.DATABASE,
+                        Kind.COORDINATOR,
+                        Kind.SEARCH,
+                        Kind.FILES,
+                        Kind.CACHE))
+                .filter(row -> !row.hasUnknownMake())
+                .map(row -> new Make(row.name(), row.kind())));
   }
 
   /** Makes a service a store of this product. */
-  Service mark(Service service, String product) {
+  Service mark(Service service, Make make) {
     if (service.product == null) {
-      service.role = List.of("redis", "memcached").contains(product) ? Role.CACHE : Role.DATABASE;
-      service.product = product.equals("sql") ? null : product;
+      service.role = Role.of(make.kind());
+      service.kind = make.kind();
+      service.product = make.equals(Make.SQL) ? null : make.name();
     }
     return service;
   }
@@ -144,16 +168,26 @@ final class Peers {
     String system = span.tags.get(Tag.BROKER).toLowerCase(Locale.ROOT);
     String peer = peer(span);
     boolean isMessage = span.kind == Span.Kind.PRODUCER || span.kind == Span.Kind.CONSUMER;
-    if (system.isEmpty() && (!isMessage || !span.tags.has(Tag.PEER) || traced.containsKey(peer))) {
+    if (system.isEmpty()
+        && (!isMessage || !span.tags.has(Tag.PEER) || peer.isEmpty() || traced.containsKey(peer))) {
       return null;
     }
     String name =
         system.isEmpty() ? peer : hosts.allowed(Services.printable(span.tags.get(Tag.BROKER)));
-    boolean isTaken = traced.containsKey(name) || name.equals(productIn(name));
+    boolean isTaken =
+        traced.containsKey(name)
+            || makeIn(name).filter(make -> make.name().equals(name)).isPresent();
     Service broker = service(isTaken ? name + "-broker" : name);
-    broker.role = Role.BROKER;
-    broker.product =
-        !system.isEmpty() || List.of("kafka", "rabbitmq").contains(name) ? name : broker.product;
+    if (broker.role != Role.BROKER) {
+      Product row = products.in(name, Kind.QUEUE, Kind.STREAM);
+      if (row != null) {
+        broker.runs(row);
+      } else {
+        broker.role = Role.BROKER;
+        broker.kind = Kind.QUEUE;
+        broker.product = system.isEmpty() ? null : name;
+      }
+    }
     if (!isTaken && !peer.isEmpty() && !peer.equals(name) && !traced.containsKey(peer)) {
       broker.aliases.add(peer);
     }

@@ -3,6 +3,8 @@ package dev.cascade.cli.importer.trace;
 import dev.cascade.cli.importer.draft.Draft;
 import dev.cascade.cli.importer.draft.ImportException;
 import dev.cascade.cli.importer.draft.Input;
+import dev.cascade.cli.importer.stack.Products;
+import dev.cascade.cli.importer.stack.StackTable;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -50,16 +52,16 @@ public final class TraceFiles {
    *     must be one of them
    * @throws ImportException if a file is damaged, or none has a request
    */
-  public static Traces read(List<Input> inputs, Set<String> deployed) {
-    return read(inputs, deployed, Sample.MAX_SPANS);
+  public static Traces read(List<Input> inputs, Set<String> deployed, Products products) {
+    return read(inputs, deployed, products, Sample.MAX_SPANS);
   }
 
   /** Reads traces for which there are no manifests. */
   public static Traces read(List<Input> inputs) {
-    return read(inputs, new TreeSet<>());
+    return read(inputs, new TreeSet<>(), StackTable.BUNDLED.products());
   }
 
-  static Traces read(List<Input> inputs, Set<String> deployed, int maxSpans) {
+  static Traces read(List<Input> inputs, Set<String> deployed, Products products, int maxSpans) {
     Draft draft = new Draft();
     Sample sample = new Sample(maxSpans);
     long spans = 0;
@@ -68,7 +70,7 @@ public final class TraceFiles {
     }
     Map<Long, List<Span>> traces = sample.finish(draft);
     traces.values().forEach(trace -> trace.forEach(Conventions::unify));
-    Peers peers = new Peers(Services.name(traces.values()), deployed, traces.values());
+    Peers peers = new Peers(Services.name(traces.values()), deployed, traces.values(), products);
     Messages.reduce(traces.values());
     Operations operations = new Operations();
     List<Span> roots = SpanTrees.roots(traces, operations, draft);

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -60,7 +61,7 @@ final class Visits {
   private final Map<List<Object>, Set<Target>> answers = new LinkedHashMap<>();
 
   /** The services, each with a product, whose spans show a real query of such a store. */
-  private final Set<List<String>> querying = new LinkedHashSet<>();
+  private final Set<List<Object>> querying = new LinkedHashSet<>();
 
   private final Map<String, Integer> unnamedCalls = new TreeMap<>();
 
@@ -96,8 +97,8 @@ final class Visits {
   }
 
   private void learnAnswers(Span span) {
-    String product = peers.storeProduct(span);
-    if (!product.isEmpty() && !Bookkeeping.isOfStore(span)) {
+    Optional<Peers.Make> product = peers.taggedMake(span);
+    if (product.isPresent() && !Bookkeeping.isOfStore(span)) {
       querying.add(List.of(span.service, product));
     }
     for (Span child : span.children) {
@@ -136,15 +137,15 @@ final class Visits {
         return operations.of(child);
       }
     }
-    return peers.storeProduct(top).isEmpty() ? operations.of(top) : operations.ofStore(top);
+    return peers.taggedMake(top).isEmpty() ? operations.of(top) : operations.ofStore(top);
   }
 
   private Node visit(Span top) {
     Service service = peers.service(top.service);
-    String product = peers.productIn(top.service);
+    Optional<Peers.Make> product = peers.makeIn(top.service);
     // Some drivers report their client spans under the name of the store.
-    if (top.parent != null && top.children.isEmpty() && isClient(top) && !product.isEmpty()) {
-      return new Node(peers.mark(service, product), operations.ofStore(top), top, false);
+    if (top.parent != null && top.children.isEmpty() && isClient(top) && product.isPresent()) {
+      return new Node(peers.mark(service, product.get()), operations.ofStore(top), top, false);
     }
     Node node = new Node(service, operation(top), top, true);
     node.calls.addAll(calls(top));
@@ -216,11 +217,11 @@ final class Visits {
       }
       return List.of(node);
     }
-    String product = peers.storeProduct(span);
+    Optional<Peers.Make> product = peers.taggedMake(span);
     boolean wrapsRequests =
-        !product.isEmpty()
+        product.isPresent()
             && calls.stream()
-                .noneMatch(call -> call.isObserved || !peers.storeProduct(call.span).isEmpty());
+                .noneMatch(call -> call.isObserved || peers.taggedMake(call.span).isPresent());
     if (calls.isEmpty() || wrapsRequests) {
       Node callee = unanswered(span);
       return callee == null ? List.of() : List.of(callee);
@@ -233,8 +234,8 @@ final class Visits {
       callee.client = span;
       callee.isFailed |= span.isFailed();
 
-      if (!product.isEmpty() && callee.isObserved && callee.calls.isEmpty()) {
-        peers.mark(callee.service, product);
+      if (product.isPresent() && callee.isObserved && callee.calls.isEmpty()) {
+        peers.mark(callee.service, product.get());
       }
     }
     return calls;
@@ -265,7 +266,7 @@ final class Visits {
       return null;
     }
     // Where statements are blanked or queries have no spans, nothing else shows the store.
-    if (querying.contains(List.of(client.service, peers.storeProduct(client)))
+    if (querying.contains(List.of(client.service, peers.taggedMake(client)))
         && Bookkeeping.isOfStore(client)) {
       return null;
     }

@@ -2,6 +2,7 @@ package dev.cascade.cli.importer.trace;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.cascade.cli.importer.draft.Role;
 import java.util.Collections;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -35,12 +36,22 @@ class ConventionsTest {
     "client.name=a http.url=/x method=GET outcome=UNKNOWN status=CLIENT_ERROR, a/x?!",
     "client.name=a http.url=/x method=GET outcome=CLIENT_ERROR status=404 error=true, a/x?",
     "server.address=a url.path=/x status=503, a/x?",
+    "db.system=mssql, sqlserver/call?",
+    "db.system.name=microsoft.sql_server, sqlserver/call?",
     "db.system=db2 db.operation=SELECT, db2/select?",
     "db.system.name=ibm.db2 db.operation.name=SELECT, db2/select?"
   })
   void allGenerationsOfTagsGiveTheSameCall(String pairs, String call) {
     assertThat(Spans.trees(request().add(2, 1, "web", "CLIENT", "call", 1, 5, tags(pairs)).read()))
         .containsExactly("web/buy(" + call + ")");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"keydb, CACHE", "events-clickhouse, DATABASE", "redistribution, SERVER"})
+  void hostsAreRecognisedByTheWordsOfTheTableOfProducts(String host, Role role) {
+    Traces traces = request().add(2, 1, "web", "CLIENT", "call", 1, 5, "peer.service", host).read();
+
+    assertThat(traces.draft().service(host).role).isEqualTo(role);
   }
 
   @Test

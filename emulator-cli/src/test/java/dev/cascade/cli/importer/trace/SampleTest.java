@@ -5,6 +5,7 @@ import static dev.cascade.cli.importer.trace.Spans.trees;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
+import dev.cascade.cli.importer.stack.StackTable;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
@@ -17,7 +18,8 @@ class SampleTest {
   private static final int MAX_SPANS = 1_200;
 
   private static Traces read(Spans spans) {
-    return TraceFiles.read(List.of(spans.input()), Set.of(), MAX_SPANS);
+    return TraceFiles.read(
+        List.of(spans.input()), Set.of(), StackTable.BUNDLED.products(), MAX_SPANS);
   }
 
   private static Spans requests() {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.cascade.cli.importer.draft.Role;
+import dev.cascade.cli.importer.stack.StackTable;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
@@ -221,7 +222,11 @@ class VisitsTest {
         web()
             .add(2, 1, "web", "", "redis_get_client", 10, 5)
             .add(3, 1, "web", "", "mongo_find_client", 20, 5);
-    Traces traces = TraceFiles.read(List.of(spans.input()), Set.of("web-redis", "user-mongodb"));
+    Traces traces =
+        TraceFiles.read(
+            List.of(spans.input()),
+            Set.of("web-redis", "user-mongodb"),
+            StackTable.BUNDLED.products());
 
     assertThat(trees(traces)).containsExactly("web/home(web-redis/redis_get_client?)");
     assertThat(notes(traces)).contains("own time: web 1.");
