@@ -913,6 +913,64 @@
     - {key: connectTimeout, annotations: [nginx.ingress.kubernetes.io/proxy-connect-timeout], unit: s}
     - {key: retries.within, annotations: [nginx.ingress.kubernetes.io/proxy-next-upstream-timeout], unit: s}
 
+# The next four have HAProxy's rules: a time-out limits each try, and a retry may go to the only host again.
+- name: kong
+  role: proxy
+  title: Kong Gateway
+  version: "3"
+  source: Kong/kong, kong/db/schema/entities/services.lua
+  settings:
+    preset: haproxy
+    timeout: 60s
+    connectTimeout: 60s
+    retries: {max: 5, retryOn: [reset], redispatch: true, backoff: {base: 1ms, max: 1ms}}
+    abortOnClose: true
+  alternatives: {timeout: [5s]}
+  recognise:
+    classes: [kong]
+
+- name: caddy
+  role: proxy
+  title: Caddy
+  version: "2"
+  source: caddyserver/caddy, modules/caddyhttp/reverseproxy/httptransport.go; caddyserver.com/docs, reverse_proxy
+  settings:
+    preset: haproxy
+    timeout: none
+    connectTimeout: 3s
+    lbPolicy: random
+    retries: {max: 0, retryOn: [reset], redispatch: true, backoff: {base: 1ms, max: 1ms}}
+    abortOnClose: true
+  alternatives: {timeout: [5s]}
+
+- name: traefik
+  role: proxy
+  title: Traefik
+  version: "3"
+  source: doc.traefik.io, ServersTransport
+  settings:
+    preset: haproxy
+    timeout: none
+    connectTimeout: 30s
+    retries: {max: 0, retryOn: [connect-failure], redispatch: true, backoff: {base: 1ms, max: 1ms}}
+    abortOnClose: true
+  alternatives: {timeout: [5s]}
+  recognise:
+    classes: [traefik]
+
+- name: spring-cloud-gateway
+  role: proxy
+  title: Spring Cloud Gateway
+  version: "4"
+  source: spring-cloud/spring-cloud-gateway, HttpClientProperties.java and RetryGatewayFilterFactory.java
+  settings:
+    preset: haproxy
+    timeout: none
+    connectTimeout: 30s
+    retries: {max: 0, retryOn: [5xx], redispatch: true, backoff: {base: 1ms, max: 1ms}}
+    abortOnClose: true
+  alternatives: {timeout: [5s]}
+
 # ---- products: the rows with a kind. Of two that a name has, the earlier one counts.
 
 - name: pgbouncer

@@ -38,6 +38,8 @@ class ChangelogTest {
           "`import` writes the limits",
           "`import` follows Kubernetes and Istio",
           "`import` makes a published proxy",
+          "`import` gives each route",
+          "`import` gives users only",
           "the edge of a recording",
           "a traced call that is retried",
           "traced services and hosts of one name",

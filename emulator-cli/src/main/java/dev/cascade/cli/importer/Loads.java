@@ -7,6 +7,7 @@ import dev.cascade.cli.importer.draft.Proxy.Route;
 import dev.cascade.cli.importer.draft.Role;
 import dev.cascade.cli.importer.draft.Service;
 import dev.cascade.cli.importer.draft.Shown;
+import dev.cascade.cli.importer.stack.Products;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
@@ -16,12 +17,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Chooses the loads: the traced ones, or else light ones on what the files expose or route. */
 final class Loads {
   private static final double USUAL_RATE = 10;
-  private static final double BACKGROUND_RATE = 1;
+
+  /** Words in the names of services that users reach. */
+  private static final Pattern ENTRY_WORD =
+      Pattern.compile(
+          "(store)?front(end)?|web(app|server|site)?|www|ui|api|gateway|app|server|portal|bff");
 
   /** Limits of a guessed load: requests a second within the system, and at once in one service. */
   private static final double MAX_VISITS = 500;
@@ -63,6 +70,7 @@ final class Loads {
     } else {
       loads.take(traced, demand);
     }
+    ProxyCalls.lead(draft, loads.routing);
     loads.routing.finish();
     return List.copyOf(loads.loads);
   }
@@ -110,38 +118,11 @@ final class Loads {
     Map<Asked, Double> rates = new LinkedHashMap<>();
     draft.entries.stream()
         .map(Draft.Entry::target)
-        .filter(
-            target ->
-                Calls.behind(draft, target).stream()
-                    .anyMatch(service -> service.role == Role.SERVER && service.proxy == null))
+        .filter(target -> Calls.behind(draft, target).stream().anyMatch(Loads::isServer))
         .forEach(target -> rates.put(direct(target), USUAL_RATE));
     routed().forEach(asked -> rates.put(asked, USUAL_RATE));
-    double ofRoots = rates.isEmpty() ? USUAL_RATE : BACKGROUND_RATE;
-    Set<Service> exposed =
-        rates.keySet().stream()
-            .flatMap(asked -> Calls.behind(draft, asked.target()).stream())
-            .collect(Collectors.toSet());
-    List<Service> servers =
-        draft.services.values().stream()
-            .filter(service -> service.role == Role.SERVER && !service.isExternal)
-            .filter(service -> service.proxy == null)
-            .toList();
-    List<Service> uncalled =
-        servers.stream()
-            .filter(service -> !exposed.contains(service) && !Gaps.isCalled(draft, service))
-            .toList();
-    uncalled.stream()
-        .filter(service -> Calls.of(service).findAny().isPresent())
-        .forEach(service -> rates.put(direct(service.name), ofRoots));
     if (rates.isEmpty()) {
-      List<Service> any =
-          servers.isEmpty()
-              ? draft.services.values().stream()
-                  .filter(service -> service.role != Role.WORKER)
-                  .toList()
-              : servers;
-      (uncalled.isEmpty() ? any.subList(0, 1) : uncalled)
-          .forEach(service -> rates.put(direct(service.name), USUAL_RATE));
+      likeliestEntries().forEach(name -> rates.put(direct(name), USUAL_RATE));
     }
     double factor = factor(rates);
     rates.forEach(
@@ -152,6 +133,56 @@ final class Loads {
         });
   }
 
+  private static boolean isServer(Service service) {
+    return service.role == Role.SERVER && service.proxy == null;
+  }
+
+  /**
+   * Of the servers that no other calls: those named like an entry, or else those that make calls.
+   */
+  private List<String> likeliestEntries() {
+    List<Service> servers =
+        draft.services.values().stream().filter(one -> isServer(one) && !one.isExternal).toList();
+    if (servers.isEmpty()) {
+      return List.of();
+    }
+    Set<String> called =
+        servers.stream()
+            .flatMap(one -> Calls.callees(draft, one).stream())
+            .collect(Collectors.toSet());
+    List<Service> roots = servers.stream().filter(one -> !called.contains(one.name)).toList();
+    // The name of a release is in all names.
+    List<String> shared = new ArrayList<>(Products.words(servers.get(0).name));
+    servers.forEach(one -> shared.retainAll(Products.words(one.name)));
+    List<Service> likely =
+        preferring(roots.isEmpty() ? servers : roots, one -> Calls.of(one).findAny().isPresent());
+    List<String> entries =
+        preferring(
+                likely,
+                one ->
+                    Products.words(one.name).stream()
+                        .anyMatch(
+                            word -> !shared.contains(word) && ENTRY_WORD.matcher(word).matches()))
+            .stream()
+            .limit(Math.max(1, roots.size()))
+            .map(one -> one.name)
+            .toList();
+    draft.note(
+        servers.size() > 1 ? Draft.Note.Kind.GAP : Draft.Note.Kind.CHOICE,
+        "",
+        "The files expose no service. The guess is that users call %s.",
+        entries.size() > 3
+            ? Shown.of("%s and %d more", Shown.name(entries.get(0)), entries.size() - 1)
+            : Shown.names(entries));
+    return entries;
+  }
+
+  private static List<Service> preferring(List<Service> services, Predicate<Service> isBetter) {
+    return services.stream().anyMatch(isBetter)
+        ? services.stream().filter(isBetter).toList()
+        : services;
+  }
+
   private Asked direct(String target) {
     return new Asked(target, Gaps.mainPath(Calls.behind(draft, target).get(0)), false);
   }
@@ -159,7 +190,11 @@ final class Loads {
   /** A request for each route to a server, which gets an operation under the route's path. */
   private List<Asked> routed() {
     List<Route> routes =
-        draft.services.values().stream().flatMap(one -> Proxies.passing(one).stream()).toList();
+        draft.services.values().stream()
+            .filter(one -> Proxies.isPublished(draft, one))
+            .flatMap(one -> Proxies.exits(draft, one).stream())
+            .distinct()
+            .toList();
     List<Asked> routed = new ArrayList<>();
     for (Route route : routes) {
       String target = Proxies.target(route);
@@ -176,8 +211,7 @@ final class Loads {
           servers.stream()
               .flatMap(server -> server.clues.probes.stream())
               .anyMatch(probe -> probe.known().equals(path));
-      if (!isProbe
-          && servers.stream().allMatch(one -> one.proxy == null && one.role == Role.SERVER)) {
+      if (!isProbe && servers.stream().allMatch(Loads::isServer)) {
         servers.forEach(server -> Gaps.alsoServe(server, path));
         if (!path.equals(Gaps.REQUEST)
             && routed.stream().noneMatch(asked -> asked.target().equals(target))) {

@@ -4,17 +4,19 @@ import dev.cascade.cli.importer.draft.Draft;
 import dev.cascade.cli.importer.draft.Origin;
 import dev.cascade.cli.importer.draft.Proxy;
 import dev.cascade.cli.importer.draft.Proxy.Route;
+import dev.cascade.cli.importer.draft.Role;
 import dev.cascade.cli.importer.draft.Service;
-import dev.cascade.cli.importer.draft.Shown;
 import dev.cascade.cli.importer.stack.StackTable;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
-/** Decides which proxies become balancers: those without spans that users can reach. */
+/** Decides which proxies become balancers: those without spans. */
 final class Proxies {
   private final Draft draft;
   private final Set<Service> kept = new LinkedHashSet<>();
@@ -28,12 +30,14 @@ final class Proxies {
   static void settle(Draft draft) {
     Proxies proxies = new Proxies(draft);
     draft.services.values().stream().filter(one -> isPublished(draft, one)).forEach(proxies::keep);
+    draft.services.values().forEach(proxies::keep);
     for (Service service : draft.services.values()) {
       if (!proxies.kept.contains(service)) {
         service.proxy = null;
       }
     }
-    draft.services.values().stream().filter(one -> one.proxy == null).forEach(proxies::bypass);
+    proxies.kept.forEach(proxies::publishIfUncalled);
+    ProxyCalls.bypass(draft);
   }
 
   /** A balancer keeps connections to all its targets or to none, and some servers close each. */
@@ -57,7 +61,8 @@ final class Proxies {
   }
 
   static boolean isPublished(Draft draft, Service service) {
-    return draft.entries.stream().anyMatch(entry -> entry.target().equals(service.name));
+    return draft.entries.stream()
+        .anyMatch(entry -> Calls.behind(draft, entry.target()).contains(service));
   }
 
   static List<Route> routes(Service service) {
@@ -99,31 +104,33 @@ final class Proxies {
     }
   }
 
-  /** The files do not tell the path of a service's call to a proxy, and so not its route. */
-  private void bypass(Service caller) {
-    for (Service proxy : kept) {
-      Origin origin = caller.dependencies.remove(proxy.name);
-      if (origin != null) {
-        String target = proxy.name;
-        while (draft.services.containsKey(target) && draft.service(target).proxy != null) {
-          List<Route> routes = passing(draft.service(target));
-          target =
-              target(
-                  routes.stream()
-                      .filter(route -> route.takes(route.host(), "/"))
-                      .findFirst()
-                      .orElse(routes.get(0)));
-        }
-        if (!Calls.behind(draft, target).contains(caller)) {
-          caller.dependencies.putIfAbsent(target, origin);
-          draft.note(
-              origin.detail(),
-              "%s names the proxy %s. The guess is a call straight to %s.",
-              Shown.name(caller.name),
-              Shown.name(proxy.name),
-              Shown.name(target));
+  /** Users must be its callers if no service is, other than those behind it. */
+  private void publishIfUncalled(Service proxy) {
+    Set<Service> behind = Calls.reachedFrom(draft, List.of(proxy));
+    boolean isCalled =
+        draft.services.values().stream()
+            .filter(one -> one.proxy != null || (one.role == Role.SERVER && !behind.contains(one)))
+            .anyMatch(one -> Calls.callees(draft, one).contains(proxy.name));
+    if (!isCalled && !isPublished(draft, proxy)) {
+      draft.entries.add(
+          new Draft.Entry(proxy.name, null, null, Origin.guessed("a proxy that nobody calls")));
+    }
+  }
+
+  /** The routes by which requests leave a proxy, or those behind it, for a server. */
+  static List<Route> exits(Draft draft, Service proxy) {
+    List<Route> exits = new ArrayList<>();
+    Set<Service> seen = new LinkedHashSet<>();
+    for (Deque<Service> next = new ArrayDeque<>(List.of(proxy)); !next.isEmpty(); ) {
+      for (Route route : passing(next.pop())) {
+        Service first = Calls.behind(draft, target(route)).get(0);
+        if (first.proxy == null) {
+          exits.add(route);
+        } else if (seen.add(first)) {
+          next.add(first);
         }
       }
     }
+    return exits;
   }
 }

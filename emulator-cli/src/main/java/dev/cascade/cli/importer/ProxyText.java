@@ -8,6 +8,7 @@ import dev.cascade.cli.importer.draft.Service;
 import dev.cascade.cli.importer.draft.Shown;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Writes the settings and routes of a balancer. */
 final class ProxyText {
@@ -24,7 +25,7 @@ final class ProxyText {
         last.host().isEmpty()
             && last.path().equals("/")
             && last.match() != Match.EXACT
-            && (last.keys().get("timeout") == null || proxy.config.get("timeout") != null);
+            && ownTimeout(last, proxy) == null;
     if (takesRest) {
       routes.remove(routes.size() - 1);
     }
@@ -45,10 +46,15 @@ final class ProxyText {
       case PREFIX, UNKNOWN -> keys.put("prefix", route.path(), Lines.STRUCTURE);
     }
     target(route, placement, keys);
-    Keys.Setting timeout = route.keys().get("timeout");
-    return timeout == null || proxy.config.get("timeout") != null
-        ? keys
-        : keys.put("timeout", timeout.value(), timeout.origin());
+    Keys.Setting timeout = ownTimeout(route, proxy);
+    return timeout == null ? keys : keys.put("timeout", timeout.value(), timeout.origin());
+  }
+
+  /** A route's time-out, if it is not that of its proxy. */
+  private static Keys.@Nullable Setting ownTimeout(Route route, Service proxy) {
+    Keys.Setting own = route.keys().get("timeout");
+    Keys.Setting common = proxy.config.get("timeout");
+    return own != null && common != null && own.value().equals(common.value()) ? null : own;
   }
 
   private static Keys target(Route route, Placement placement, Keys keys) {

@@ -1,5 +1,6 @@
 package dev.cascade.cli.importer;
 
+import dev.cascade.cli.importer.draft.Call;
 import dev.cascade.cli.importer.draft.Draft;
 import dev.cascade.cli.importer.draft.Keys;
 import dev.cascade.cli.importer.draft.Origin;
@@ -10,16 +11,20 @@ import dev.cascade.cli.importer.draft.Service;
 import dev.cascade.cli.importer.draft.Shown;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Leads loads through the balancers before their targets. A balancer passes a path on unchanged, so
- * a load has the path that its target sees, and gets a route for it if the proxy's own do not fit.
+ * Leads loads and calls through the balancers before their targets. A balancer passes a path on
+ * unchanged, so a load has the path that its target sees, and gets a route for it if the proxy's
+ * own do not fit.
  */
 final class Routing {
   /** The end of a path that traces show with several methods. */
@@ -42,28 +47,47 @@ final class Routing {
 
   /** Whether a route passes requests to a target that then have this path. */
   boolean reaches(String target, String path) {
-    return !legs(target, path, false).isEmpty();
+    return !legs(target, path, false, this::isPublished).isEmpty();
   }
 
   /** The load through the proxies before its target; unchanged if there are none. */
   Load lead(Load load) {
-    List<Leg> legs = legs(load.target(), load.path(), false);
-    legs = legs.isEmpty() ? legs(load.target(), load.path(), true) : legs;
+    List<Leg> legs = way(load.target(), load.path(), this::isPublished);
+    return load.through(
+        legs.stream().map(leg -> leg.proxy().name).toList(),
+        open(legs, load.target(), load.path()));
+  }
+
+  /** Returns the header Host with which a call to a proxy reaches its target; empty for none. */
+  String lead(Call call, Service proxy) {
+    return open(way(call.target(), call.path(), proxy::equals), call.target(), call.path());
+  }
+
+  private boolean isPublished(Service proxy) {
+    return Proxies.isPublished(draft, proxy);
+  }
+
+  private List<Leg> way(String target, String path, Predicate<Service> isFirst) {
+    List<Leg> legs = legs(target, path, false, isFirst);
+    return legs.isEmpty() ? legs(target, path, true, isFirst) : legs;
+  }
+
+  /** Adds the routes that a way lacks for a path, and returns the host that takes it. */
+  private String open(List<Leg> legs, String target, String path) {
     String wanted =
         legs.stream()
             .map(leg -> leg.route().host())
             .filter(one -> !one.isEmpty())
             .findFirst()
             .orElse("");
-    boolean isTaken = legs.stream().anyMatch(leg -> isTaken(leg, wanted, load.path()));
-    String host = isTaken ? "for-" + load.target() : wanted;
+    boolean isTaken = legs.stream().anyMatch(leg -> isTaken(leg, wanted, path));
+    String host = isTaken ? "for-" + target : wanted;
     for (Leg leg : legs) {
       Route route = leg.route();
       Route exact =
-          new Route(
-              host, Match.EXACT, load.path(), null, route.target(), route.origin(), route.keys());
+          new Route(host, Match.EXACT, path, null, route.target(), route.origin(), route.keys());
       of(led, leg.proxy()).add(exact);
-      if (first(written(leg.proxy()), host, load.path())
+      if (first(written(leg.proxy()), host, path)
           .filter(found -> found.keys().equals(route.keys()))
           .filter(found -> Objects.equals(found.target(), route.target()))
           .isEmpty()) {
@@ -71,7 +95,7 @@ final class Routing {
         own.add(host.isEmpty() ? own.size() : 0, exact);
       }
     }
-    return load.through(legs.stream().map(leg -> leg.proxy().name).toList(), host);
+    return host;
   }
 
   private static List<Route> of(Map<Service, List<Route>> routes, Service proxy) {
@@ -88,17 +112,28 @@ final class Routing {
                     && !Objects.equals(other.target(), leg.route().target()));
   }
 
-  /** The way from a published proxy to a target; empty if there is none. */
-  private List<Leg> legs(String target, String path, boolean isAnyPath) {
+  /** The way from one of some proxies to a target; empty if there is none. */
+  private List<Leg> legs(
+      String target, String path, boolean isAnyPath, Predicate<Service> isFirst) {
+    return legs(target, path, isAnyPath, isFirst, new LinkedHashSet<>());
+  }
+
+  private List<Leg> legs(
+      String target,
+      String path,
+      boolean isAnyPath,
+      Predicate<Service> isFirst,
+      Set<Service> tried) {
     for (Service proxy : proxies) {
       Optional<Route> route = routeTo(proxy, target, path, isAnyPath);
-      if (route.isPresent()) {
-        List<Leg> legs = new ArrayList<>();
-        if (!Proxies.isPublished(draft, proxy)) {
-          legs.addAll(legs(proxy.name, path, true));
+      if (route.isPresent() && tried.add(proxy)) {
+        List<Leg> legs =
+            new ArrayList<>(
+                isFirst.test(proxy) ? List.of() : legs(proxy.name, path, true, isFirst, tried));
+        if (isFirst.test(proxy) || !legs.isEmpty()) {
+          legs.add(new Leg(proxy, route.get()));
+          return legs;
         }
-        legs.add(new Leg(proxy, route.get()));
-        return legs;
       }
     }
     return List.of();
@@ -172,10 +207,22 @@ final class Routing {
       }
       Proxy given = Objects.requireNonNull(proxy.proxy);
       proxy.config.merge(given.keys()).merge(common(proxy, routes));
+      leaveOutResources(proxy);
       if (given.sparesWrites()) {
         putNonIdempotentPaths(proxy);
       }
       proxy.proxy = given.with(routes);
+    }
+  }
+
+  /** Only a pod limits a balancer. */
+  private void leaveOutResources(Service proxy) {
+    Keys.Setting resources = proxy.isInCluster ? null : proxy.deployment.remove("resources");
+    if (resources != null) {
+      draft.note(
+          resources.origin().detail(),
+          "Left out: the resources of the proxy %s.",
+          Shown.name(proxy.name));
     }
   }
 
@@ -195,6 +242,7 @@ final class Routing {
         common.remove(key);
       } else {
         draft.note(
+            Draft.Note.Kind.GAP,
             stated.get(0).origin().detail(),
             "The routes of %s differ in %s. That of its last route applies to all.",
             Shown.name(proxy.name),

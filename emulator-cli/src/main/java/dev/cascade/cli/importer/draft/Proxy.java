@@ -10,8 +10,31 @@ import org.jspecify.annotations.Nullable;
  * @param keys settings of a balancer that hold for all routes
  * @param routes of those of a host, the first that matches applies
  * @param sparesWrites whether it repeats failed requests, except those of POST and PATCH
+ * @param callers the calls of services that pass it
  */
-public record Proxy(Keys keys, List<Route> routes, boolean sparesWrites) {
+public record Proxy(Keys keys, List<Route> routes, boolean sparesWrites, List<Caller> callers) {
+  /**
+   * A service that reaches a server through the proxy.
+   *
+   * @param share the part of its requests that do, 0 to 1
+   */
+  public record Caller(String name, String target, double share, Origin origin) {}
+
+  public Proxy(Keys keys, List<Route> routes, boolean sparesWrites) {
+    this(keys, routes, sparesWrites, List.of());
+  }
+
+  /** Makes a service this proxy, which calls nothing but the targets of its routes. */
+  public void applyTo(Service service) {
+    service.proxy = this;
+    service.dependencies.clear();
+    for (Route route : routes) {
+      if (route.target() != null) {
+        service.dependencies.putIfAbsent(route.target(), route.origin());
+      }
+    }
+  }
+
   /** The paths that a route takes. */
   public enum Match {
     EXACT,
@@ -65,7 +88,11 @@ public record Proxy(Keys keys, List<Route> routes, boolean sparesWrites) {
   }
 
   public Proxy with(List<Route> others) {
-    return new Proxy(keys, others, sparesWrites);
+    return new Proxy(keys, others, sparesWrites, callers);
+  }
+
+  public Proxy calledBy(List<Caller> others) {
+    return new Proxy(keys, routes, sparesWrites, others);
   }
 
   /** The same with other names for its targets. */

@@ -73,10 +73,7 @@ final class Compose implements Calls.Directory {
     programs.values().forEach(this::expose);
     notes.unread.addServices(programs.values(), draft);
     ProxyReader proxies = new ProxyReader(programs.values(), this, draft, notes);
-    for (Program program : programs.values()) {
-      ComposeImage image = new ComposeImage(files, program);
-      proxies.read(program, image.name(), image.place(), image::addTo);
-    }
+    programs.values().forEach(program -> proxies.read(program, files));
     Calls.findWorkers(programs.values(), draft);
   }
 

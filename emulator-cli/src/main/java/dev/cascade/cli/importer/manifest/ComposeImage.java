@@ -27,7 +27,7 @@ final class ComposeImage {
   }
 
   /** Mounts hide what the image has at their paths, so they come last. */
-  void addTo(NginxFiles found) {
+  void addTo(ProxyFiles found) {
     Node build = program.place.get("build");
     for (Dockerfile.Copy copy : built.copies) {
       add(
@@ -56,14 +56,14 @@ final class ComposeImage {
   }
 
   /** Adds a file, or those of a folder. */
-  private void add(NginxFiles found, Node place, String source, String path) {
-    if (!path.contains("nginx")) {
+  private void add(ProxyFiles found, Node place, String source, String path) {
+    if (!ProxyFiles.mayConfigure(path)) {
       return;
     }
     String folder = path.endsWith("/") ? path : path + "/";
     Input file = files.file(place, source);
     if (file != null) {
-      boolean isFolder = path.matches(".*/(conf\\.d|templates|nginx)?");
+      boolean isFolder = path.matches(".*/(conf\\.d|templates|nginx|caddy|kong)?");
       found.add(isFolder ? folder + source.replaceFirst(".*/", "") : path, file, place);
     }
     files.folder(place, source).forEach((name, one) -> found.add(folder + name, one, place));

@@ -55,7 +55,7 @@ public final class Manifests {
       }
     }
     objects.checkKustomizations();
-    new Cluster(objects, table.products(), draft, notes).read(table);
+    new Cluster(objects, table.products(), draft, notes).read(table, inputs);
     if (!composeFiles.isEmpty()) {
       new Compose(new ComposeFiles(composeFiles, notes), table.products(), draft, notes).read();
     }

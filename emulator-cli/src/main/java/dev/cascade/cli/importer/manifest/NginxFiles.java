@@ -1,7 +1,5 @@
 package dev.cascade.cli.importer.manifest;
 
-import dev.cascade.cli.importer.draft.ImportException;
-import dev.cascade.cli.importer.draft.Input;
 import dev.cascade.cli.importer.draft.Shown;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -23,70 +21,36 @@ final class NginxFiles {
   private static final int MAX_DIRECTIVES = 100_000;
 
   private static final int MAX_DEPTH = 100;
-  private static final int MAX_FILES = 200;
 
   /** The directives of each file, by its path in the container. */
   private final Map<String, List<Directive>> files = new LinkedHashMap<>();
 
   private final Set<String> included = new LinkedHashSet<>();
-  private final Map<String, String> environment = new LinkedHashMap<>();
+  private final Map<String, String> environment;
   private final Program program;
   private final Notes notes;
   private int directives;
 
-  NginxFiles(Program program, Notes notes) {
-    this.program = program;
-    this.notes = notes;
-    for (Setting setting : program.settings) {
-      if (setting.kind() == Setting.Kind.VARIABLE && setting.value() != null) {
-        environment.put(setting.key(), setting.value());
-      }
-    }
+  NginxFiles(Gateway gateway) {
+    this.program = gateway.program;
+    this.notes = gateway.notes;
+    this.environment = gateway.environment;
+    gateway.files.read(NginxFiles::isConfiguration, this::add);
   }
 
-  /** Adds a file at a path of the container, if that is one of nginx's configuration. */
-  void add(String path, Input file, Node mount) {
-    if (isConfiguration(path)) {
-      try {
-        add(path, file.name(), 1, Documents.text(file), mount);
-      } catch (ImportException unreadable) {
-        leaveOut(mount, unreadable);
-      }
-    }
-  }
-
-  /** Adds a file that stands in a manifest, where a block of lines begins below its key. */
-  void add(String path, Node content) {
-    if (isConfiguration(path)) {
-      int line = content.location().line() + (content.text().contains("\n") ? 1 : 0);
-      add(path, content.location().source(), line, content.text(), content);
-    }
-  }
-
-  private void add(String path, String file, int line, String text, Node mount) {
+  private void add(ProxyFiles.Text file) {
     // The official image writes conf.d from the templates, with the variables that are set.
-    boolean isTemplate = path.endsWith(".template");
-    try {
-      files.put(
-          path.replace("/templates/", "/conf.d/").replaceFirst("\\.template$", ""),
-          NginxSyntax.parse(file, line, isTemplate ? substituted(text) : text));
-    } catch (ImportException broken) {
-      leaveOut(mount, broken);
-    }
+    boolean isTemplate = file.path().endsWith(".template");
+    files.put(
+        file.path().replace("/templates/", "/conf.d/").replaceFirst("\\.template$", ""),
+        NginxSyntax.parse(
+            file.source(), file.line(), isTemplate ? substituted(file.text()) : file.text()));
   }
 
-  private boolean isConfiguration(String path) {
+  private static boolean isConfiguration(String path) {
     return path.contains("nginx")
         && !path.startsWith("/usr/share/nginx/html")
-        && CONFIGURATION.matcher(path).matches()
-        && files.size() < MAX_FILES;
-  }
-
-  private void leaveOut(Node mount, ImportException reason) {
-    notes.add(
-        mount,
-        "Files of nginx that cannot be read are left out",
-        Shown.trusted(String.valueOf(reason.getMessage()).split(": ", 2)[0]));
+        && CONFIGURATION.matcher(path).matches();
   }
 
   /** Only short values are put in, as addresses and limits are; the text thus stays bounded. */
@@ -108,7 +72,7 @@ final class NginxFiles {
     Map<String, List<Directive>> whole = new LinkedHashMap<>();
     files.forEach((path, own) -> whole.put(path, expanded(own, 0)));
     if (directives > MAX_DIRECTIVES) {
-      notes.add(
+      notes.gap(
           program.place,
           "Directives beyond the first 100,000 are left out",
           Shown.name(program.service.name));

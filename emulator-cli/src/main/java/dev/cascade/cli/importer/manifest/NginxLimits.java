@@ -21,7 +21,7 @@ final class NginxLimits {
   /** With worker_processes auto there is one for each core of the machine. A guess. */
   private static final int AUTO_WORKERS = 4;
 
-  private static final Pattern TIME = Pattern.compile("([0-9]{1,6})(ms|[smhd]|$) ?");
+  private static final Pattern TIME = Pattern.compile("([0-9]{1,10})(ms|[smhd]|$) ?");
   private static final Pattern STATUS = Pattern.compile("http_([45][0-9][0-9])");
 
   private final Notes notes;

@@ -3,13 +3,10 @@ package dev.cascade.cli.importer.manifest;
 import dev.cascade.cli.importer.draft.Keys;
 import dev.cascade.cli.importer.draft.Proxy.Match;
 import dev.cascade.cli.importer.draft.Proxy.Route;
-import dev.cascade.cli.importer.draft.Shown;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -23,7 +20,7 @@ final class NginxRoutes {
   private static final Pattern PASS = Pattern.compile("(proxy|fastcgi|uwsgi|scgi|grpc)_pass");
   private static final Pattern ADDRESS =
       Pattern.compile(
-          "(?:[a-z]{1,10}://)?([\\w.-]++)(?::[0-9]{1,5})?(/.*|\\$request_uri|\\$uri.*)?");
+          "(?:(?:[a-z]{1,10}|\\$scheme)://)?+([\\w.-]++)(?::(?:[0-9]{1,5}|\\$\\{?\\w++}?)?)?(/.*|(?<![.-])\\$.*)?");
   private static final Pattern VARIABLE = Pattern.compile("\\$\\{?(\\w++)}?");
 
   /** Longer addresses are not followed, which bounds the expansion of their variables. */
@@ -48,34 +45,21 @@ final class NginxRoutes {
 
   private final Directive http;
   private final boolean keepsAlive;
-  private final Function<String, @Nullable String> servers;
-  private final Notes notes;
-  private final Shown owner;
+  private final Gateway gateway;
   private final NginxLimits limits;
   private final Routes routes;
-
-  /** Whether a location passes to an address that only nginx can work out. */
-  boolean hasHiddenTargets;
 
   /**
    * Prepares the reading of a block http.
    *
    * @param keepsAlive whether upstream blocks keep connections by default, as since nginx 1.29.7
-   * @param servers the service behind a host; empty if it takes no load; null if it is unknown
    */
-  NginxRoutes(
-      Directive http,
-      boolean keepsAlive,
-      Function<String, @Nullable String> servers,
-      Notes notes,
-      Shown owner) {
+  NginxRoutes(Directive http, boolean keepsAlive, Gateway gateway) {
     this.http = http;
     this.keepsAlive = keepsAlive;
-    this.servers = servers;
-    this.notes = notes;
-    this.owner = owner;
-    this.limits = new NginxLimits(notes, owner);
-    this.routes = new Routes(notes, owner);
+    this.gateway = gateway;
+    this.limits = new NginxLimits(gateway.notes, gateway.owner);
+    this.routes = new Routes(gateway.notes, gateway.owner);
   }
 
   List<Route> read() {
@@ -106,18 +90,29 @@ final class NginxRoutes {
       Scope scope = new Scope(location, outer);
       String written = String.join("", location.arguments());
       if (!written.startsWith("@") && location.first("internal") == null) {
-        Match match =
-            written.startsWith("=")
-                ? Match.EXACT
-                : written.startsWith("~") ? Match.UNKNOWN : Match.PREFIX;
         Scope passing = pass(location) == null ? fallback(location, server) : scope;
-        String path = written.replaceFirst("^(=|\\^~)", "");
-        if (match != Match.UNKNOWN || !fallbacks.contains(location)) {
-          route(site, match, path, location.place(), passing == null ? scope : passing);
+        for (RoutePath path : paths(written)) {
+          if (!written.startsWith("~") || !fallbacks.contains(location)) {
+            route(
+                site,
+                path.match(),
+                path.text(),
+                location.place(),
+                passing == null ? scope : passing);
+          }
         }
       }
       locations(site, server, scope);
     }
+  }
+
+  /** An expression without ^ also matches within a path. */
+  private static List<RoutePath> paths(String written) {
+    String path = written.replaceFirst("^(=|\\^~|~\\*?)", "");
+    if (written.startsWith("~")) {
+      return path.startsWith("^") ? RoutePath.ofExpression(path) : List.of(RoutePath.UNKNOWN);
+    }
+    return List.of(new RoutePath(written.startsWith("=") ? Match.EXACT : Match.PREFIX, path));
   }
 
   private static @Nullable Directive pass(Directive location) {
@@ -153,8 +148,7 @@ final class NginxRoutes {
     Matcher address = ADDRESS.matcher(pass == null ? "" : expanded(pass.argument(0), scope));
     if (pass == null || !address.matches()) {
       if (pass != null || scope.own().all("if").stream().anyMatch(one -> pass(one) != null)) {
-        hasHiddenTargets = true;
-        notes.add(place, "Routes by variables, conditions or sockets are not followed", owner);
+        gateway.hide(place);
       }
       routes.add(site, match, path, null, null, place, new Keys());
       return;
@@ -163,20 +157,16 @@ final class NginxRoutes {
     Keys keys = new Keys();
     limits.putRoute(name -> scope.find(module + name), keys);
     String uri = address.group(2);
-    String passedAs = uri == null || uri.startsWith("$") || uri.equals(path) ? null : uri;
+    String passedAs =
+        uri == null || uri.matches("\\$(request_)?uri.*") || uri.equals(path) ? null : uri;
     if (scope.own().first("rewrite") != null || (passedAs != null && passedAs.contains("$"))) {
       passedAs = "/";
     }
     Map<String, Keys> targets = targets(address.group(1), module, scope, keys, pass.place());
     if (targets.isEmpty()) {
       routes.add(site, match, path, null, null, place, keys);
-    } else if (targets.size() > 1) {
-      notes.add(
-          pass.place(),
-          "A route has one target, so no request moves between the services of one upstream."
-              + " If they are equal, give one of them replicas",
-          Shown.names(targets.keySet()));
     }
+    gateway.noteChoice(targets.keySet(), pass.place());
     Match known = match;
     for (Map.Entry<String, Keys> target : targets.entrySet()) {
       routes.add(site, known, path, passedAs, target.getKey(), place, target.getValue());
@@ -224,10 +214,8 @@ final class NginxRoutes {
   }
 
   private void add(String host, Keys keys, Node place, Map<String, Keys> targets) {
-    String target = servers.apply(host.toLowerCase(Locale.ROOT));
-    if (target == null) {
-      notes.add(place, "Routes to hosts that no file describes are left out", owner);
-    } else if (!target.isEmpty()) {
+    String target = gateway.target(host, place);
+    if (target != null) {
       targets.putIfAbsent(target, keys);
     }
   }

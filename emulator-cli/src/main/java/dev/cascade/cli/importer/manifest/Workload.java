@@ -67,7 +67,7 @@ record Workload(Item item, Node pod, int replicas, Program program) {
     return containers().stream().min(order).orElse(pod.get("spec", "containers"));
   }
 
-  private boolean isSidecar(Node container) {
+  boolean isSidecar(Node container) {
     String image = Products.repository(container.text("image"));
     String name = image.substring(image.lastIndexOf('/') + 1) + " " + container.text("name");
     return program.products.isTelemetry(image)

@@ -63,7 +63,8 @@ class NginxTest {
           location / { proxy_pass http://web; location /img { root /srv; } }                                           | PREFIX /img null, PREFIX / web
           location / { try_files $uri @app; } location @app { proxy_pass http://web:3000; }                            | PREFIX / web
           location / { try_files $uri /index.php?$args; } location ~ \\.php$ { fastcgi_pass web:9000; }                | PREFIX / web
-          location ~ ^/(a)$ { proxy_pass http://api; } location / { proxy_pass http://web; }                           | PREFIX / web, UNKNOWN / api as /
+          location ~ ^/[a]$ { proxy_pass http://api; } location / { proxy_pass http://web; }                           | PREFIX / web, UNKNOWN / api as /
+          location ~ ^/(a)$ { proxy_pass http://api; } location / { proxy_pass http://web; }                           | EXACT /a api, PREFIX / web
           set $to web:80; location / { proxy_pass http://$to$request_uri; }                                            | PREFIX / web
           location /hook/q8Zk31xLw0pTTa9 { proxy_pass http://web; }                                                    | PREFIX /hook/id web
           """)
