@@ -202,6 +202,7 @@ public final class Importer {
     Draft draft = plan.merge().draft();
     Demand demand = plan.demand();
     List<Load> loads = plan.loads();
+    Loads.requireAny(loads, scenarioFile());
     Placement placement = plan.placement();
     ScenarioText text = plan.text();
     double rate = loads.stream().mapToDouble(Load::perSecond).sum();

@@ -1,6 +1,7 @@
 package dev.cascade.cli.importer;
 
 import dev.cascade.cli.importer.draft.Draft;
+import dev.cascade.cli.importer.draft.ImportException;
 import dev.cascade.cli.importer.draft.Origin;
 import dev.cascade.cli.importer.draft.Proxy.Match;
 import dev.cascade.cli.importer.draft.Proxy.Route;
@@ -11,6 +12,7 @@ import dev.cascade.cli.importer.stack.Products;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -66,6 +68,7 @@ final class Loads {
     List<Draft.Entry> traced =
         draft.entries.stream().filter(entry -> entry.path() != null).toList();
     if (traced.isEmpty()) {
+      ProxyCalls.divideAtCodedGateways(draft);
       loads.guess();
     } else {
       loads.take(traced, demand);
@@ -73,6 +76,15 @@ final class Loads {
     ProxyCalls.lead(draft, loads.routing);
     loads.routing.finish();
     return List.copyOf(loads.loads);
+  }
+
+  /** Refuses a scenario without loads, which would look healthy under every fault. */
+  static void requireAny(List<Load> loads, Path scenario) {
+    if (loads.isEmpty()) {
+      throw new ImportException(
+          scenario.toString(),
+          "Not written, since nothing in the files takes requests or jobs. Maybe add those of the applications, or traces?");
+    }
   }
 
   private void take(List<Draft.Entry> entries, Demand demand) {

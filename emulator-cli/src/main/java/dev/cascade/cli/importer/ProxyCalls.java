@@ -7,6 +7,7 @@ import dev.cascade.cli.importer.draft.Operation;
 import dev.cascade.cli.importer.draft.Origin;
 import dev.cascade.cli.importer.draft.Proxy;
 import dev.cascade.cli.importer.draft.Proxy.Route;
+import dev.cascade.cli.importer.draft.Role;
 import dev.cascade.cli.importer.draft.Service;
 import dev.cascade.cli.importer.draft.Shown;
 import java.util.ArrayList;
@@ -20,6 +21,13 @@ import java.util.stream.Stream;
  */
 final class ProxyCalls {
   private static final Pattern URL_PATH = Pattern.compile("://[^/\\s]++(/[^\\s\"'?]++)");
+
+  /** A payment-gateway or an sms-gateway is none. */
+  private static final Pattern CODED_GATEWAY =
+      Pattern.compile("gateway(-service)?|(.*-)?(api-?gateway|router)");
+
+  /** A guess: two servers may well be one that checks the user, and one that answers. */
+  private static final int MIN_CODED_ROUTES = 3;
 
   private ProxyCalls() {}
 
@@ -108,6 +116,37 @@ final class ProxyCalls {
     return routes.map(Proxies::target).distinct().toList();
   }
 
+  /** A gateway whose routes are in its code passes a request to one server, not to all in turn. */
+  static void divideAtCodedGateways(Draft draft) {
+    for (Service service : draft.services.values()) {
+      List<Call> routes =
+          service.operations.stream()
+              .filter(one -> one.path().equals(Gaps.REQUEST))
+              .flatMap(one -> one.calls().stream())
+              .filter(
+                  call ->
+                      Calls.behind(draft, call.target()).stream()
+                          .allMatch(one -> one.role == Role.SERVER && !one.isExternal))
+              .toList();
+      if (routes.size() >= MIN_CODED_ROUTES && CODED_GATEWAY.matcher(service.name).matches()) {
+        routes.forEach(call -> putShare(call.keys(), 1.0 / routes.size(), service));
+        draft.note(
+            Draft.Note.Kind.GAP,
+            "",
+            "%s is named like a gateway, but no file has its routes. The guess is an equal share for each of %d servers.",
+            Shown.name(service.name),
+            routes.size());
+      }
+    }
+  }
+
+  private static void putShare(Keys call, double share, Service gateway) {
+    call.put(
+        "share",
+        Math.max(1, Math.round(100 * share)) + "%",
+        Origin.guessed("one of the routes of %s", Shown.name(gateway.name)));
+  }
+
   /** Leads the calls that {@link #bypass} caused through their proxies. */
   static void lead(Draft draft, Routing routing) {
     for (Service proxy : draft.services.values()) {
@@ -133,10 +172,7 @@ final class ProxyCalls {
         keys.put("headers", Keys.map("Host", host), Lines.STRUCTURE);
       }
       if (passes && caller.share() < 1) {
-        keys.put(
-            "share",
-            Math.max(1, Math.round(100 * caller.share())) + "%",
-            Origin.guessed("one of the routes of %s", Shown.name(proxy.name)));
+        putShare(keys, caller.share(), proxy);
       }
       led.add(
           new Call(

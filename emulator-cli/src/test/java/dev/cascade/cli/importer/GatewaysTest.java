@@ -1,8 +1,10 @@
 package dev.cascade.cli.importer;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.cascade.cli.importer.draft.Draft;
+import dev.cascade.cli.importer.draft.ImportException;
 import dev.cascade.cli.process.Models;
 import dev.cascade.scenario.Overrides;
 import dev.cascade.scenario.ScenarioFile;
@@ -351,6 +353,51 @@ class GatewaysTest {
     importing(cluster() + ingress("nginx", name, ""));
 
     assertThat(notes(kind)).contains(words);
+  }
+
+  @Test
+  void aRedirectOfAnAwsBalancerIsNoMissingService() throws IOException {
+    importing(
+        cluster()
+            + ingress(
+                "alb",
+                "webs",
+                "alb.ingress.kubernetes.io/actions.webs: '{\"type\":\"redirect\"}'"));
+
+    assertThat(notes(Draft.Note.Kind.DEFECT) + notes(Draft.Note.Kind.GAP)).doesNotContain("webs");
+  }
+
+  @Test
+  void notesAProxyWithoutItsFiles() throws IOException {
+    importing(SERVERS + "  edge: {image: nginx, ports: [80], depends_on: [db]}");
+
+    assertThat(callees("edge")).isEmpty();
+    assertThat(notes(Draft.Note.Kind.GAP)).contains("themselves: edge");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"router, 2.5", "payment-gateway, 10"})
+  void aGatewayWithRoutesInItsCodeDividesItsRequests(String name, double each) throws IOException {
+    ScenarioFile file =
+        importing(
+            SERVERS
+                + "  a: {image: acme/a}\n  b: {image: acme/b}\n  "
+                + name
+                + ": {image: acme/c, ports: [80], links: [web, api, a, b, db]}");
+
+    SystemGraph graph = SystemGraph.of(file.scenario());
+    assertThat(Stream.of("api", "db").map(one -> graph.demandsOn(one).get(0).perSecond()))
+        .containsExactly(each, 10.0);
+  }
+
+  @Test
+  void refusesStoresAlone() throws IOException {
+    Path file = Files.writeString(folder.resolve("in.yaml"), "services: {db: {image: postgres}}");
+    Importer importer = new Importer(folder.resolve("out"), READER, stage -> {});
+
+    assertThatThrownBy(() -> importer.run(List.of(file), InputStream.nullInputStream()))
+        .isInstanceOf(ImportException.class)
+        .hasMessageContaining("takes requests or jobs");
   }
 
   @Test

@@ -57,6 +57,13 @@ final class Ingresses {
       return annotations(ingress).get(NGINX + name);
     }
 
+    /** For an AWS load balancer, the Service's name may be that of an action. */
+    boolean isAnsweredByBalancer() {
+      String action =
+          annotations(ingress).text("alb.ingress.kubernetes.io/actions." + service().text());
+      return !action.isEmpty() && !action.contains("\"forward\"");
+    }
+
     boolean isCanary() {
       return annotation("canary").text().equals("true");
     }
@@ -107,7 +114,8 @@ final class Ingresses {
       Node rest = ingress.spec("defaultBackend").or(ingress.spec("backend"));
       paths.add(new IngressPath(ingress, "", rest, rest));
     }
-    paths.removeIf(path -> !path.service().exists());
+    paths.stream().filter(IngressPath::isAnsweredByBalancer).forEach(one -> one.path().accept());
+    paths.removeIf(path -> !path.service().exists() || path.isAnsweredByBalancer());
     List<IngressPath> canaries = paths.stream().filter(IngressPath::isCanary).toList();
     paths.stream().filter(path -> !path.isCanary()).forEach(path -> add(path, canaries));
     objects.all("HTTPRoute", "GRPCRoute").forEach(this::addHttpRoute);

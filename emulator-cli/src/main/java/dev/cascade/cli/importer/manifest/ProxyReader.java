@@ -245,6 +245,13 @@ final class ProxyReader {
       new Proxy(gateway.keys, routes, sparesWrites).applyTo(service);
     } else {
       service.dependencies.keySet().removeIf(target -> !isServer(gateway.program, target));
+      if (gateway.hasHiddenTargets
+          && programs.stream().anyMatch(one -> isServer(gateway.program, one.service.name))) {
+        notes.gap(
+            gateway.program.place,
+            "No file has routes for these proxies, so they answer all requests themselves",
+            gateway.owner);
+      }
     }
   }
 
