@@ -852,6 +852,20 @@
   overrides:
     - {key: maxConnections, flags: [--max-connections, --max_connections], variables: [MYSQL_MAX_CONNECTIONS], properties: [mysqld.max_connections, mariadb.max_connections]}
 
+- name: pgbouncer
+  role: pooler
+  title: PgBouncer in transaction mode
+  version: "1.18"
+  source: pgbouncer/pgbouncer, doc/config.md
+  settings: {poolSize: 20, maxClientConn: 100, queryWaitTimeout: 120s}
+  recognise:
+    products: [pgbouncer]
+    files: ["*.ini"]
+  overrides:
+    - {key: poolSize, variables: [PGBOUNCER_DEFAULT_POOL_SIZE, DEFAULT_POOL_SIZE], properties: [pgbouncer.default_pool_size, default_pool_size]}
+    - {key: maxClientConn, variables: [PGBOUNCER_MAX_CLIENT_CONN, MAX_CLIENT_CONN], properties: [pgbouncer.max_client_conn, max_client_conn]}
+    - {key: queryWaitTimeout, variables: [PGBOUNCER_QUERY_WAIT_TIMEOUT, QUERY_WAIT_TIMEOUT], properties: [pgbouncer.query_wait_timeout, query_wait_timeout], unit: s, zero: none}
+
 # ---- workers
 
 - name: sidekiq
@@ -870,7 +884,7 @@
     files: ["sidekiq*"]
     scopes: ["OpenTelemetry::Instrumentation::Sidekiq"]
   overrides:
-    - {key: threads, flags: [--concurrency, -c], variables: [RAILS_MAX_THREADS], properties: [production.concurrency, concurrency]}
+    - {key: threads, flags: [--concurrency, -c], variables: [SIDEKIQ_CONCURRENCY, RAILS_MAX_THREADS], properties: [production.concurrency, concurrency]}
 
 - name: celery
   role: worker
@@ -1094,14 +1108,16 @@
 - {name: name-server, kind: name-server, words: [unbound, coredns, dnsmasq, bind9]}
 
 - {name: scheduler, kind: scheduler, words: [beat, celerybeat, scheduler, schedule, cron, crond, cronjob, supercronic, clock, clockwork]}
-- {name: sidekiq, kind: worker, words: [sidekiq, resque, rq, rqworker, bullmq, horizon, arq], store: redis}
+- {name: sidekiq, kind: worker, words: [sidekiq], store: redis}
+- {name: celery, kind: worker, words: [celery, celeryworker]}
+- {name: resque, kind: worker, words: [resque, rq, rqworker, bullmq, horizon, arq], store: redis}
 - {name: delayed-job, kind: worker, words: [delayed-job, good-job, solid-queue, procrastinate], store: database}
-- {name: worker, kind: worker, words: [worker, workers, consumer, consumers, consume, listener, celery, celeryworker, dramatiq, huey, qcluster, queue-work, jobs-work]}
+- {name: worker, kind: worker, words: [worker, workers, consumer, consumers, consume, listener, dramatiq, huey, qcluster, queue-work, jobs-work]}
 
 - name: spring-boot # spring-projects/spring-boot 3.5, reference/pages/actuator/endpoints.adoc
   kind: framework
   probes:
-    - {path: "*/actuator/health", asks: [database, pooler, search, cache], unless: "management.health.*.enabled"}
+    - {path: "*/actuator/health", asks: [database, search, cache], unless: "management.health.*.enabled"}
     - {path: "*/actuator/health/liveness", includes: management.endpoint.health.group.liveness.include}
     - {path: "*/actuator/health/readiness", includes: management.endpoint.health.group.readiness.include}
     - {path: "*/actuator/health/ping"}
@@ -1109,7 +1125,7 @@
 - name: quarkus # quarkusio/quarkus 3, docs/src/main/asciidoc/datasource.adoc and redis-reference.adoc
   kind: framework
   probes:
-    - {path: /q/health, asks: [database, pooler, cache], unless: "quarkus.*.health.enabled"}
-    - {path: /q/health/ready, asks: [database, pooler, cache], unless: "quarkus.*.health.enabled"}
+    - {path: /q/health, asks: [database, cache], unless: "quarkus.*.health.enabled"}
+    - {path: /q/health/ready, asks: [database, cache], unless: "quarkus.*.health.enabled"}
     - {path: /q/health/live}
 - {name: rails, kind: framework, probes: [{path: /up}]} # rails/rails 7.1, health_controller.rb

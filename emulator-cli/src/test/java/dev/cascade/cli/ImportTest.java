@@ -189,7 +189,7 @@ class ImportTest {
     String stacks =
         file("ours.yaml", "- {name: house, like: gunicorn, recognise: {commands: [house]}}");
 
-    assertThat(importing(compose, "--stacks", stacks).out())
+    assertThat(importing(compose, "--stacks", stacks, "-v").out())
         .contains("web: house, 3 at once (read)");
     assertThat(
             OutputOptions.parse(
@@ -203,6 +203,35 @@ class ImportTest {
                     && setting.get("value").intValue() == 3
                     && setting.get("origin").asText().equals("read")
                     && setting.get("place").asText().endsWith("compose.yaml:2"));
+  }
+
+  @Test
+  void summaryOfALargeSystemIsOneScreenAndEndsWithWhatIsKnown() {
+    StringBuilder compose =
+        new StringBuilder("services:\n  s0: {image: a0, ports: [80], links: [s1]}\n");
+    for (int i = 1; i < 30; i++) {
+      compose.append(
+          "  s%d: {image: a%<d, command: gunicorn -w many, environment: {NEXT: 'http://s%d'}}\n"
+              .formatted(i, i + 1));
+    }
+
+    List<String> lines = importing(file("compose.yaml", compose.toString())).out().lines().toList();
+
+    assertThat(lines)
+        .hasSizeLessThan(24)
+        .anyMatch(line -> line.endsWith("users → s0"))
+        .allMatch(line -> line.length() <= 80 || line.startsWith("  next"));
+    assertThat(lines)
+        .filteredOn(line -> line.matches("  (note|defect) .*"))
+        .hasSizeBetween(1, 5)
+        .first()
+        .asString()
+        .contains("defect");
+    assertThat(lines.get(lines.size() - 1))
+        .matches(" +known +\\d+ settings? read, 0 measured, \\d+ defaults, \\d+ guesses");
+    assertThat(folder.resolve("shop/import-notes.txt"))
+        .content(StandardCharsets.UTF_8)
+        .contains("s28 → s29", "workers of s29");
   }
 
   @Test
@@ -370,9 +399,10 @@ class ImportTest {
 
     Cli.Said said = importing(sources.toString());
 
-    assertThat(said.out())
-        .contains(
-            "3 services, 3 calls", "package.json:1", "A request fails if one of its calls does");
+    assertThat(said.out()).contains("3 services, 3 calls");
+    assertThat(folder.resolve("shop/import-notes.txt"))
+        .content(StandardCharsets.UTF_8)
+        .contains("package.json:1", "A request fails if one of its calls does");
   }
 
   @ParameterizedTest

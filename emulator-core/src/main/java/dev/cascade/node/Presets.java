@@ -31,6 +31,8 @@ public @interface Presets {
     /** A program that forwards requests. */
     PROXY,
     /** A program that answers queries. */
-    DATABASE
+    DATABASE,
+    /** A program that shares its connections to a database among clients. */
+    POOLER
   }
 }

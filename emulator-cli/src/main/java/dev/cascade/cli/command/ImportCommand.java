@@ -1,7 +1,7 @@
 package dev.cascade.cli.command;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.cascade.cli.importer.ImportText;
+import dev.cascade.cli.importer.ImportSummary;
 import dev.cascade.cli.importer.Imported;
 import dev.cascade.cli.importer.Importer;
 import dev.cascade.cli.importer.stack.StackTable;
@@ -82,7 +82,7 @@ public final class ImportCommand implements Callable<Integer> {
     }
     Imported imported = importer.run(sources, System.in);
     if (output.isText()) {
-      screen.out().print(ImportText.of(imported, output.verbose));
+      screen.out().print(ImportSummary.of(imported, output.verbose));
       screen.out().flush();
     } else {
       output.print(json(imported));
@@ -104,6 +104,8 @@ public final class ImportCommand implements Callable<Integer> {
     json.set("notes", RunJson.MAPPER.valueToTree(imported.notes()));
     json.put("guesses", imported.guesses()).put("healthy", imported.isHealthy());
     json.put("requests", imported.requests()).put("failed", imported.failed());
+    json.put("notesFile", imported.notesFile().toString());
+    json.set("known", RunJson.MAPPER.valueToTree(imported.known()));
     json.set("latency", RunJson.MAPPER.valueToTree(imported.accuracy()));
     return json;
   }

@@ -44,7 +44,7 @@ final class CallLimits {
     this.draft = draft;
     this.caller = caller;
     this.target = target;
-    this.callee = Calls.behind(draft, target).get(0);
+    this.callee = Poolers.behind(draft, Calls.behind(draft, target).get(0));
     this.calls = Calls.of(caller.service).filter(call -> call.target().equals(target)).toList();
   }
 
@@ -96,13 +96,14 @@ final class CallLimits {
     List<String> names = new ArrayList<>(List.of(target));
     if (callee.role == Role.DATABASE
         && Calls.callees(draft, caller.service).stream()
-                .filter(name -> draft.service(name).role == Role.DATABASE)
+                .filter(name -> Poolers.behind(draft, draft.service(name)).role == Role.DATABASE)
+                .filter(name -> draft.service(name).kind == callee.kind || name.equals(target))
                 .count()
             == 1) {
       names.addAll(List.of("db", "database"));
     }
     String kind;
-    if (callee.role == Role.DATABASE || callee.role == Role.CACHE || callee.role == Role.BROKER) {
+    if (callee.role.isStore()) {
       kind =
           caller.reader.speaks("sql", target)
               ? "sql"
@@ -139,6 +140,7 @@ final class CallLimits {
                 putLower(keys, client, key, mesh);
               } else if (mesh.origin().kind() == Origin.Kind.READ) {
                 draft.note(
+                    Draft.Note.Kind.GAP,
                     mesh.origin().detail(),
                     "Left out: these retries for the calls from %s to %s, which has retries of its own. Really they multiply.",
                     Shown.name(caller.service.name),

@@ -16,8 +16,15 @@ import java.util.stream.Stream;
 final class Calls {
   private Calls() {}
 
-  /** All calls that a service's operations make. */
+  /** All calls that a service makes. */
   static Stream<Call> of(Service service) {
+    return Stream.concat(
+        ofRequests(service),
+        service.healthChecks.stream().flatMap(check -> check.calls().stream()));
+  }
+
+  /** Those that its operations make, without its health checks. */
+  static Stream<Call> ofRequests(Service service) {
     return service.operations.stream().flatMap(operation -> flat(operation.calls()));
   }
 

@@ -8,11 +8,11 @@ import dev.cascade.cli.importer.draft.Origin;
 import dev.cascade.cli.importer.draft.Role;
 import dev.cascade.cli.importer.draft.Service;
 import dev.cascade.cli.importer.draft.Shown;
+import dev.cascade.cli.importer.stack.StackTable;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -48,14 +48,16 @@ final class Gaps {
   }
 
   /** Gives each service the operations that its callers need. */
-  static void fillOperations(Draft draft) {
+  static void fillOperations(Draft draft, StackTable table) {
     Proxies.settle(draft);
+    Poolers.settle(draft, table);
+    Queues.settle(draft, table);
     Gaps gaps = new Gaps(draft);
     List<Service> services = List.copyOf(draft.services.values());
     services.stream()
         .filter(service -> !service.operations.isEmpty())
         .forEach(service -> gaps.traced.add(service.name));
-    services.forEach(gaps::settleWorker);
+
     draft.groups.keySet().forEach(group -> gaps.equalize(Calls.behind(draft, group)));
     // Circles are cut at the call that leads back towards the users.
     draft.entries.forEach(entry -> Calls.behind(draft, entry.target()).forEach(gaps::fill));
@@ -69,41 +71,25 @@ final class Gaps {
         .anyMatch(caller -> Calls.callees(draft, caller).contains(service.name));
   }
 
-  /** A program stays a worker only if nobody calls it, and it names a broker without traces. */
-  private void settleWorker(Service service) {
-    if (service.role != Role.WORKER) {
-      return;
-    }
-    Optional<String> broker =
-        service.dependencies.keySet().stream().filter(this::isQueue).findFirst();
-    if (broker.isEmpty() || isCalled(draft, service) || traced.contains(service.name)) {
-      service.role = Role.SERVER;
-    } else {
-      service.config.put(
-          "queue",
-          Shown.name(broker.get()),
-          Objects.requireNonNull(service.dependencies.get(broker.get())));
-    }
-  }
-
   private void fill(Service service) {
     if (visits.putIfAbsent(service.name, 1) != null) {
       return;
     }
-    if (service.proxy != null) {
+    if (service.proxy != null || service.role == Role.POOLER) {
       service.dependencies.keySet().forEach(name -> Calls.behind(draft, name).forEach(this::fill));
       return;
     }
     open.add(service.name);
     if (traced.contains(service.name)) {
       addUntracedCalls(service);
-    } else if (service.role == Role.SERVER || service.role == Role.WORKER) {
+    } else if (!service.role.isStore()) {
       List<Call> calls = new ArrayList<>();
-      service.operations.add(new Operation(REQUEST, ownTime(), calls));
-      Keys.Setting queue = service.role == Role.WORKER ? service.config.get("queue") : null;
+      service.operations.add(
+          new Operation(REQUEST, service.isExternal ? outsideTime() : ownTime(), calls));
+
       service.dependencies.forEach(
           (target, origin) -> {
-            if (queue == null || !isQueue(target)) {
+            if (service.source == null || !isQueue(target)) {
               call(service, target, origin).ifPresent(calls::add);
             }
           });
@@ -123,6 +109,14 @@ final class Gaps {
     open.remove(service.name);
   }
 
+  private static Keys outsideTime() {
+    return new Keys()
+        .put(
+            "hold",
+            Keys.map("p50", "5ms", "p99", "25ms"),
+            Origin.guessed("a quick API nearby; traces would measure it"));
+  }
+
   private static Keys ownTime() {
     return new Keys().put("cpu", Keys.map("p50", "1ms", "p99", "5ms"), OWN_TIME);
   }
@@ -137,7 +131,7 @@ final class Gaps {
     Service first = callees.get(0);
     int more =
         callees.stream().mapToInt(callee -> visits.getOrDefault(callee.name, 1)).max().orElse(1);
-    String path = mainPath(first);
+    String path = mainPath(Poolers.behind(draft, first));
     // A traced operation may lead back to the caller, which this search does not follow.
     boolean mayReturn =
         traced.contains(first.name)
@@ -158,7 +152,7 @@ final class Gaps {
   }
 
   private boolean isQueue(String name) {
-    return draft.services.containsKey(name) && Model.of(draft.service(name)) == Model.QUEUE;
+    return draft.services.containsKey(name) && Model.of(draft.service(name)).holdsMessages();
   }
 
   /** Whether a service may send a message to a queue, itself or through others. */
@@ -172,7 +166,11 @@ final class Gaps {
     if (!service.operations.isEmpty()) {
       return service.operations.get(0).path();
     }
-    return service.role == Role.CACHE ? "/get" : "/";
+    return switch (Model.of(service)) {
+      case CACHE -> "/get";
+      case BROKER -> "/" + Queues.TOPIC;
+      default -> "/";
+    };
   }
 
   /**
@@ -195,7 +193,7 @@ final class Gaps {
               || callees.stream().anyMatch(callee -> seen.contains(callee.name))) {
             return;
           }
-          Service callee = callees.get(0);
+          Service callee = Poolers.behind(draft, callees.get(0));
           boolean isStore = callee.role == Role.DATABASE || callee.role == Role.CACHE;
           boolean isHidden =
               !service.hasSpans
@@ -208,7 +206,7 @@ final class Gaps {
             if (!callee.operations.isEmpty()) {
               path = callee.role == Role.DATABASE ? UNTRACED : UNTIMED;
               for (Service one : callees) {
-                add(one, new Operation(path, new Keys(), List.of()));
+                add(Poolers.behind(draft, one), new Operation(path, new Keys(), List.of()));
               }
             }
             for (Operation operation : operations) {
@@ -255,7 +253,7 @@ final class Gaps {
     add(server, new Operation(path, main.keys(), main.calls()));
   }
 
-  private static void add(Service service, Operation operation) {
+  static void add(Service service, Operation operation) {
     if (service.operations.stream().noneMatch(known -> known.path().equals(operation.path()))) {
       service.operations.add(operation);
     }
@@ -292,7 +290,16 @@ final class Gaps {
             guesses.put("maxConnections", needed, forLoad);
           }
         }
-        case SERVICE, WORKER, BALANCER, CACHE, QUEUE -> {}
+        case SERVICE -> {
+          if (service.role == Role.SCHEDULED) {
+            guesses
+                .put("jobs.name", "run", Lines.STRUCTURE)
+                .put("jobs.every", "1m", Origin.guessed("the schedule is in the code"))
+                .put("jobs.inStep", true, Lines.STRUCTURE)
+                .put("jobs.path", REQUEST, Lines.STRUCTURE);
+          }
+        }
+        case WORKER, CONSUMER, BALANCER, CACHE, POOLER, QUEUE, BROKER -> {}
       }
       service.config.merge(guesses);
     }
@@ -302,22 +309,28 @@ final class Gaps {
   private static void leaveOutUnfit(Draft draft, Service service) {
     Model model = Model.of(service);
     Keys.Setting autoscaler =
-        model == Model.DATABASE || model == Model.QUEUE ? service.deployment.remove("hpa") : null;
+        model == Model.DATABASE || model.holdsMessages() ? service.deployment.remove("hpa") : null;
     if (autoscaler != null) {
       draft.note(
+          Draft.Note.Kind.GAP,
           autoscaler.origin().detail(),
           "Left out: the autoscaler of %s.",
           Shown.name(service.name));
     }
     Keys.Setting replicas = service.deployment.get("replicas");
     if (replicas != null
-        && Placement.replicas(service) > 1
-        && (model == Model.QUEUE || model == Model.DATABASE)) {
+        && ((Placement.replicas(service) > 1 && (model == Model.QUEUE || model == Model.DATABASE))
+            || (model.holdsMessages() && service.isInCluster))) {
       draft.note(
+          model == Model.QUEUE && Placement.replicas(service) > 1
+              ? Draft.Note.Kind.GAP
+              : Draft.Note.Kind.DETAIL,
           replicas.origin().detail(),
-          model == Model.QUEUE
-              ? "%s becomes one queue outside the cluster; its replicas, resources and probes are left out."
-              : "%s becomes a primary with replicas on hosts of their own; its probes and budgets are left out.",
+          model == Model.BROKER
+              ? "%s runs on hosts of its own; its resources, probes and budgets are left out."
+              : model == Model.QUEUE
+                  ? "%s becomes one queue outside the cluster; its replicas, resources and probes are left out."
+                  : "%s becomes a primary with replicas on hosts of their own; its probes and budgets are left out.",
           Shown.name(service.name));
     }
   }

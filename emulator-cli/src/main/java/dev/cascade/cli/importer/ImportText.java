@@ -1,11 +1,11 @@
 package dev.cascade.cli.importer;
 
+import dev.cascade.cli.importer.draft.Draft;
 import dev.cascade.cli.importer.draft.Shown;
 import dev.cascade.cli.text.Figures;
 import dev.cascade.cli.text.Table;
 import dev.cascade.cli.text.Wrapping;
 import dev.cascade.node.Presets;
-import dev.cascade.run.Shell;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,10 +14,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** The result of an import for a terminal. */
-public final class ImportText {
-  private static final int MAX_NOTES = 12;
-  private static final int MAX_STACKS = 6;
+/** The details of an import: all calls, stacks and notes, and the latency beside the traces. */
+final class ImportText {
   private static final int MAX_NAMES = 40;
 
   private final Imported imported;
@@ -27,14 +25,13 @@ public final class ImportText {
     this.imported = imported;
   }
 
-  /** The text; unless it is verbose, it has only the first notes. */
-  public static String of(Imported imported, boolean isVerbose) {
+  static String of(Imported imported) {
     ImportText text = new ImportText(imported);
     text.system();
-    text.stacks(isVerbose ? Integer.MAX_VALUE : MAX_STACKS);
-    text.notes(isVerbose ? Integer.MAX_VALUE : MAX_NOTES);
+    text.stacks();
+    text.notes();
     text.latency();
-    text.ending();
+
     return text.text.toString();
   }
 
@@ -53,10 +50,11 @@ public final class ImportText {
                 names,
                 services.size() > MAX_NAMES ? " …" : ""),
         2);
+    imported.diagram().whole().forEach(line -> text.append(line).append('\n'));
   }
 
   /** Services with the same stacks share a line. */
-  private void stacks(int most) {
+  private void stacks() {
     Map<String, List<String>> services = new LinkedHashMap<>();
     List<String> unknown = new ArrayList<>();
     imported.settings().stream()
@@ -80,12 +78,10 @@ public final class ImportText {
       return;
     }
     text.append("\n  STACKS\n");
-    services.entrySet().stream()
-        .limit(most)
+    services
+        .entrySet()
         .forEach(line -> paragraph("    " + some(line.getValue()) + ": " + line.getKey(), 6));
-    if (services.size() > most) {
-      text.append("    … and %d more; -v shows all.\n".formatted(services.size() - most));
-    }
+
     if (!unknown.isEmpty()) {
       paragraph("    Not recognised, so threads and queues are guesses: " + some(unknown), 6);
     }
@@ -126,20 +122,17 @@ public final class ImportText {
         : (server.isEmpty() ? "" : server + "; ") + "calls by " + clients;
   }
 
-  private void notes(int most) {
+  private void notes() {
     if (imported.notes().isEmpty()) {
       return;
     }
     text.append("\n  NOTES\n");
     imported.notes().stream()
-        .limit(most)
+        .filter(note -> note.kind() != Draft.Note.Kind.CHOICE)
         .forEach(
             note ->
                 paragraph(
                     "    " + (note.place().isEmpty() ? "" : note.place() + ": ") + note.text(), 6));
-    if (imported.notes().size() > most) {
-      text.append("    … and %d more; -v shows all.\n".formatted(imported.notes().size() - most));
-    }
   }
 
   private void latency() {
@@ -198,27 +191,5 @@ public final class ImportText {
 
   private static String name(Accuracy accuracy) {
     return accuracy.service() + " " + Shown.printable(accuracy.path());
-  }
-
-  private void ending() {
-    text.append('\n');
-    paragraph(
-        "  run      %s: %d of %d requests failed%s"
-            .formatted(
-                imported.isHealthy() ? "healthy" : "NOT healthy",
-                imported.failed(),
-                imported.requests(),
-                !imported.isHealthy()
-                    ? ". Maybe a guess is wrong, or a time-out is shorter than its call? A run says more."
-                    : imported.failed() > 0 ? "; the traces have errors too" : ""),
-        11);
-    paragraph(
-        "  wrote    %s, with %s"
-            .formatted(imported.scenario(), Figures.count(imported.guesses(), "guess")),
-        11);
-    paragraph("  correct  " + imported.values(), 11);
-    text.append("  next     ./cascade run ")
-        .append(Shell.quoted(imported.scenario().toString()))
-        .append('\n');
   }
 }

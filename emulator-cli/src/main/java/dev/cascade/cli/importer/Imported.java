@@ -30,7 +30,15 @@ public record Imported(
     long failed,
     boolean isHealthy,
     List<Accuracy> accuracy,
-    List<ScenarioProblem> valuesProblems) {
+    List<ScenarioProblem> valuesProblems,
+    Diagram diagram,
+    Known known) {
+
+  /** The file with all notes, beside the scenario. */
+  public Path notesFile() {
+    return scenario.resolveSibling("import-notes.txt");
+  }
+
   /** A service and one that it calls. */
   public record Edge(String from, String to) {}
 

@@ -109,10 +109,12 @@ final class ImportedSettings {
                         0,
                         slots.value().equals(Presets.NO_LIMIT)
                             ? Draft.Note.of(
+                                Draft.Note.Kind.GAP,
                                 threads.place(),
                                 "The threads of %s are event loops, and do not limit its requests. Maybe maxInFlight?",
                                 Shown.name(slots.service()))
                             : Draft.Note.of(
+                                Draft.Note.Kind.GAP,
                                 threads.place(),
                                 "With these threads, a replica of %s serves %d requests at once. Maybe set its workers too?",
                                 Shown.name(slots.service()),
@@ -132,7 +134,8 @@ final class ImportedSettings {
     Role role =
         switch (Objects.requireNonNullElse(entry.text("model"), "service")) {
           case "service" -> Role.SERVER;
-          case "worker" -> Role.WORKER;
+          case "pooler" -> Role.POOLER;
+          case "worker", "consumer" -> Role.WORKER;
           case "database" -> Role.DATABASE;
           case "balancer" -> Role.PROXY;
           default -> null;
@@ -228,7 +231,7 @@ final class ImportedSettings {
     return switch (key) {
       case "queue.capacity" -> "queue";
       case "retries.max" -> "retries";
-      case CallLimits.POOL_SIZE -> "pool";
+      case CallLimits.POOL_SIZE, "poolSize" -> "pool";
       case "connectionPool.pendingTimeout" -> "poolTimeout";
       default -> key;
     };

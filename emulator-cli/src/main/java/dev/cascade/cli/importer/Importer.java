@@ -5,7 +5,6 @@ import dev.cascade.cli.importer.draft.ImportException;
 import dev.cascade.cli.importer.draft.Input;
 import dev.cascade.cli.importer.draft.Keys;
 import dev.cascade.cli.importer.draft.Origin;
-import dev.cascade.cli.importer.draft.Role;
 import dev.cascade.cli.importer.draft.Service;
 import dev.cascade.cli.importer.draft.Shown;
 import dev.cascade.cli.importer.fit.Fit;
@@ -26,6 +25,7 @@ import dev.cascade.scenario.ScenarioReader;
 import dev.cascade.scenario.ScenarioSource;
 import dev.cascade.scenario.TopologyEntry;
 import dev.cascade.scenario.config.Problems;
+import dev.cascade.scenario.config.Product;
 import dev.cascade.scenario.patch.PatchFormat;
 import dev.cascade.scenario.patch.ScenarioDocument;
 import dev.cascade.scenario.patch.ScenarioPatch;
@@ -34,6 +34,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -82,7 +83,11 @@ public final class Importer {
    * @throws ImportException if a file is unusable; nothing has been written then
    */
   public Imported run(List<Path> sources, InputStream standardInput) {
-    return written(plan(sources, standardInput));
+    Imported imported = written(plan(sources, standardInput));
+    new WholeFiles(WholeFiles.OTHER_OUT)
+        .add(imported.notesFile(), ImportSummary.of(imported, true))
+        .write();
+    return imported;
   }
 
   /** All that the files say, before a run has checked it. */
@@ -164,25 +169,19 @@ public final class Importer {
 
   private Plan completed(Merge merge, Fit fit, Demand demand, Overlaps overlaps, String folder) {
     Draft draft = merge.draft();
-    Gaps.fillOperations(draft);
+    Gaps.fillOperations(draft, table);
     Names names = new Names();
     Stream.concat(draft.services.keySet().stream(), draft.groups.keySet().stream())
         .forEach(names::unique);
-    List<Load> loads = Loads.of(draft, demand, names);
+    List<Load> loads = Queues.withJobs(draft, Loads.of(draft, demand, names), names);
+    Assumptions.addKnownChecks(draft, table);
     double rate = loads.stream().mapToDouble(Load::perSecond).sum();
     StackLimits.settle(draft, table, corrections, overlaps, rate);
     Proxies.settleIdleTimeouts(draft, table);
     Gaps.fillSettings(
         draft, service -> rate * demand.busySeconds().getOrDefault(service.name, 0.0));
-    if (draft.services.values().stream()
-        .flatMap(Calls::of)
-        .anyMatch(call -> call.keys().get("fallback") == null)) {
-      draft.notes.add(
-          0,
-          Draft.Note.of(
-              "",
-              "A request fails if one of its calls does, unless traces show otherwise. Give optional calls fallback: true, or they look like single points of failure."));
-    }
+    Assumptions.markCalls(draft);
+    Assumptions.addAssumedChecks(draft);
     noteIdleServices(draft, loads);
     Placement placement = new Placement(draft, loads, names);
     String name =
@@ -211,7 +210,7 @@ public final class Importer {
     long requests;
     long failed;
     try (Trial trial = Trial.brief(checked(text.with(List.of())), rate * demand.visits())) {
-      scenario = text.with(Limits.of(loads, trial, demand));
+      scenario = text.with(Limits.of(draft, loads, trial, demand));
       requests = trial.requests(null);
       failed = trial.failed(null);
     }
@@ -247,7 +246,10 @@ public final class Importer {
             .flatMap(
                 service ->
                     Calls.callees(draft, service).stream()
-                        .map(callee -> new Imported.Edge(service.name, callee)))
+                        .map(draft::service)
+                        .map(callee -> Objects.requireNonNullElse(callee.keptIn, callee))
+                        .map(callee -> new Imported.Edge(service.name, callee.name)))
+            .distinct()
             .toList();
     int guesses =
         scenario.split(Pattern.quote(": $(" + GuessedValue.PREFIX), -1).length
@@ -255,22 +257,28 @@ public final class Importer {
     return new Imported(
         scenarioFile(),
         values,
-        List.copyOf(draft.services.keySet()),
+        draft.services.values().stream()
+            .filter(one -> one.keptIn == null)
+            .map(one -> one.name)
+            .toList(),
         calls,
         settings,
-        draft.notes.stream().distinct().toList(),
+        draft.notes.stream().distinct().sorted(Comparator.comparing(Draft.Note::kind)).toList(),
         guesses,
         requests,
         failed,
         requests > 0 && demand.explains(failed, requests),
         accuracy,
-        problems);
+        problems,
+        Diagram.of(draft, loads),
+        Known.of(draft, loads, settings, guesses, document.root(), corrections));
   }
 
   /** Passes on a warning of the scenario's checks, which quote only the scenario and the values. */
   private static void note(Draft draft, ScenarioProblem warning) {
     String place = warning.location().source() + ":" + warning.location().line();
-    draft.notes.add(0, Draft.Note.of(place, "%s", Shown.trusted(warning.message())));
+    draft.notes.add(
+        0, Draft.Note.of(Draft.Note.Kind.GAP, place, "%s", Shown.trusted(warning.message())));
   }
 
   /** Reads the text, and quotes the line that the scenario's checks refuse. */
@@ -299,11 +307,12 @@ public final class Importer {
     Stream<Service> asked =
         loads.stream().flatMap(load -> Calls.behind(draft, load.target()).stream());
     Stream<Service> workers =
-        draft.services.values().stream().filter(service -> service.role == Role.WORKER);
+        draft.services.values().stream().filter(service -> service.role.isBackground());
     Set<Service> reached = Calls.reachedFrom(draft, Stream.concat(asked, workers).toList());
     List<String> idle =
         draft.services.values().stream()
             .filter(service -> !reached.contains(service))
+            .filter(service -> service.kind != Product.Kind.TELEMETRY)
             .filter(
                 service -> loads.stream().noneMatch(one -> one.proxies().contains(service.name)))
             .map(service -> service.name)
@@ -312,6 +321,7 @@ public final class Importer {
       draft.notes.add(
           0,
           Draft.Note.of(
+              Draft.Note.Kind.GAP,
               "",
               "No request reaches %s, so faults there harm nobody. Maybe add traces, or their callers in %s?",
               Shown.names(idle),

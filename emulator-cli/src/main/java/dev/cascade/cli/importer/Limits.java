@@ -1,5 +1,7 @@
 package dev.cascade.cli.importer;
 
+import dev.cascade.cli.importer.draft.Draft;
+import dev.cascade.cli.importer.draft.Service;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -20,10 +22,13 @@ final class Limits {
   /** At this rate, 10 s have no request once in 500 million times. */
   private static final double RARE_PER_SECOND = 2;
 
+  /** The delay of jobs that users notice, a guess. */
+  private static final int BACKLOG_SECONDS = 30;
+
   private Limits() {}
 
   /** The lines of the properties; failures count as usual only if the traces have them too. */
-  static List<String> of(List<Load> loads, Trial trial, Demand demand) {
+  static List<String> of(Draft draft, List<Load> loads, Trial trial, Demand demand) {
     List<String> lines = new ArrayList<>();
     double total = loads.stream().mapToDouble(Load::perSecond).sum();
     List<Load> named =
@@ -50,7 +55,34 @@ final class Limits {
                 + " < "
                 + limit
                 + ".0"));
+    draft
+        .services
+        .values()
+        .forEach(service -> backlog(draft, service, trial).ifPresent(lines::add));
     return lines;
+  }
+
+  /** A queue is judged by its oldest message, and a consumer by its lag in records. */
+  private static Optional<String> backlog(Draft draft, Service service, Trial trial) {
+    String name = service.name + "-backlog";
+    if (Model.of(service) == Model.CONSUMER) {
+      double perSecond =
+          trial.perSecond(
+              "'consumer_records_consumed_total{group=\"%s\"}'".formatted(service.name));
+      long records = (long) Math.ceil(Math.max(1, perSecond) * BACKLOG_SECONDS);
+      return Optional.of(
+          line(
+              name,
+              "orElse(sum(gauge('broker_consumer_lag{group=\"%s\"}')), 0.0) < %d.0"
+                  .formatted(service.name, records)));
+    }
+    return Model.of(service) == Model.QUEUE && !Queues.workersOf(draft, service).isEmpty()
+        ? Optional.of(
+            line(
+                name,
+                "orElse(max(gauge('queue_oldest_message_age_seconds{queue=\"%s\"}')), 0.0) < %d.0"
+                    .formatted(service.name, BACKLOG_SECONDS)))
+        : Optional.empty();
   }
 
   private static Optional<String> works(

@@ -2,6 +2,7 @@ package dev.cascade.cli.importer;
 
 import dev.cascade.cli.importer.draft.Operation;
 import dev.cascade.cli.importer.draft.Service;
+import dev.cascade.scenario.config.Product;
 import java.util.Set;
 
 /** The model that stands for a service. */
@@ -11,7 +12,10 @@ enum Model {
   BALANCER("balancer"),
   DATABASE("database"),
   CACHE("cache"),
-  QUEUE("work-queue");
+  POOLER("pooler"),
+  QUEUE("work-queue"),
+  BROKER("broker"),
+  CONSUMER("consumer");
 
   final String word;
 
@@ -24,12 +28,18 @@ enum Model {
     boolean isUntraced = service.operations.isEmpty();
     return switch (service.role) {
       case SERVER -> service.proxy != null && isUntraced ? BALANCER : SERVICE;
-      case WORKER -> WORKER;
-      case SCHEDULED, POOLER -> SERVICE;
+      case WORKER -> service.source != null && of(service.source) == BROKER ? CONSUMER : WORKER;
+      case SCHEDULED -> SERVICE;
+      case POOLER -> POOLER;
       case CACHE -> isUntraced ? CACHE : SERVICE;
-      case BROKER -> isUntraced ? QUEUE : SERVICE;
+      case BROKER -> !isUntraced ? SERVICE : service.kind == Product.Kind.STREAM ? BROKER : QUEUE;
       case DATABASE -> service.operations.stream().allMatch(Model::isQuery) ? DATABASE : SERVICE;
     };
+  }
+
+  /** Whether messages wait in it for workers. */
+  boolean holdsMessages() {
+    return this == QUEUE || this == BROKER;
   }
 
   private static boolean isQuery(Operation operation) {

@@ -44,9 +44,9 @@ final class Placement {
   boolean isPod(Service service) {
     Model model = Model.of(service);
     return hasCluster
-        && model != Model.QUEUE
+        && !model.holdsMessages()
         && !isReplicatedDatabase(service)
-        && (!service.isExternal || Calls.of(service).findAny().isPresent());
+        && (!service.isExternal || !Calls.callees(draft, service).isEmpty());
   }
 
   static boolean isReplicatedDatabase(Service service) {

@@ -55,8 +55,7 @@ final class ServerLimits {
     this.config = service.config;
     this.storeThreads = threadsOfStore(service, table);
     this.reader = new StackReader(table, service, draft.notes);
-    this.program =
-        service.role == Role.SERVER || service.role == Role.WORKER ? program(table, values) : null;
+    this.program = !service.role.isStore() ? program(table, values) : null;
   }
 
   /** The user's preset, or else the recognised one, unless the user's style contradicts it. */
@@ -74,6 +73,12 @@ final class ServerLimits {
                         reader.program(
                             stack, new Origin(Origin.Kind.DEFAULT, ValuesFile.place(preset))));
     return named
+        .or(
+            () ->
+                Optional.ofNullable(service.product)
+                    .flatMap(table::find)
+                    .filter(stack -> stack.role() == role() && !reader.startsWorker())
+                    .map(stack -> reader.program(stack, new Origin(Origin.Kind.DEFAULT, "name"))))
         .or(
             () ->
                 reader
@@ -94,16 +99,16 @@ final class ServerLimits {
   }
 
   void settle(Need need) {
-    if (model == Model.DATABASE) {
+    if (model == Model.DATABASE || model == Model.POOLER) {
       reader.database().ifPresent(this::settleDatabase);
     } else if (model != Model.SERVICE && model != Model.WORKER) {
       return;
-    } else if (program == null) {
+    } else if (program == null || service.role == Role.SCHEDULED) {
       guess(need);
     } else if (program.stack().role() == role()) {
       settleProgram(program, need);
     } else {
-      // A worker that takes its jobs from a cache is a server here, and keeps only its slots.
+      // A worker with the variables of its web server, or the reverse, keeps only the slots.
       Keys.Setting stated = program.stated().get(program.slotsKey());
       if (program.slots() < Presets.NO_LIMIT) {
         config.merge(
@@ -142,6 +147,7 @@ final class ServerLimits {
         setSlots(found, each(found, slots.intValue()), measured.origin());
       } else if (Math.abs(slots.intValue() - found.slots()) > 1) {
         draft.note(
+            Draft.Note.Kind.GAP,
             stated.origin().detail(),
             "This gives %s %d requests at once, but its traces suggest %d. Maybe a pool or proxy limits it?",
             Shown.name(service.name),
@@ -153,6 +159,7 @@ final class ServerLimits {
       setSlots(
           found, new Keys.Guess(service.name + "-" + found.slotsKey(), count, List.of()), FOR_LOAD);
       draft.note(
+          Draft.Note.Kind.GAP,
           "",
           "The traces show more requests at once in %s than the defaults of %s allow. Maybe set its %s in %s?",
           Shown.name(service.name),

@@ -4,19 +4,18 @@ import dev.cascade.cli.importer.draft.Call;
 import dev.cascade.cli.importer.draft.Keys;
 import dev.cascade.cli.importer.draft.Operation;
 import dev.cascade.cli.importer.draft.Origin;
+import dev.cascade.cli.importer.draft.Role;
 import dev.cascade.cli.importer.draft.Service;
 import dev.cascade.cli.importer.draft.Shown;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Writes one service: as a deployment of the cluster, or as an entry of the topology. */
 final class ServiceText {
-  private static final List<String> PROBES = List.of("startupProbe", "readiness", "liveness");
+  static final List<String> PROBES = List.of("startupProbe", "readiness", "liveness");
 
   private final Lines lines;
   private final ValuesFile values;
@@ -53,8 +52,8 @@ final class ServiceText {
     if (port != null) {
       keys.put("nodePorts", List.of(port), Lines.STRUCTURE);
     }
-    Set<String> probed = new LinkedHashSet<>();
-    PROBES.forEach(key -> adaptProbe(keys, key, probed));
+
+    PROBES.forEach(key -> adaptProbe(keys, key));
     Keys config = new Keys().merge(service.config);
     Keys.Setting cores = config.remove("cores");
     if (cores != null && Placement.cores(service, "limits") == 0) {
@@ -64,7 +63,7 @@ final class ServiceText {
       keys.put("model", model.word, Lines.STRUCTURE);
     }
     lines.blockItem(indent, keys);
-    config(indent + 2, model == Model.SERVICE ? "server" : "config", config, probed);
+    config(indent + 2, model == Model.SERVICE ? "server" : "config", config);
   }
 
   /** A pod has the cores of its node, so those that were measured become its limit. */
@@ -83,21 +82,19 @@ final class ServiceText {
   }
 
   /** Only servers answer HTTP here, and workers listen on no port. */
-  private void adaptProbe(Keys keys, String key, Set<String> paths) {
+  private void adaptProbe(Keys keys, String key) {
     Keys.Setting probe = keys.get(key);
     if (probe == null || !(probe.value() instanceof Map<?, ?> given)) {
       return;
     }
     if (model == Model.SERVICE) {
-      if (given.get("path") instanceof Shown path) {
-        paths.add(path.toString());
-      }
+
       return;
     }
     Map<Object, Object> adapted = new LinkedHashMap<>(given);
     adapted.remove("path");
     if (!"exec".equals(given.get("type"))) {
-      adapted.put("type", model == Model.WORKER ? "exec" : "tcp");
+      adapted.put("type", service.role == Role.WORKER ? "exec" : "tcp");
     }
     keys.put(key, adapted, probe.origin());
   }
@@ -107,7 +104,12 @@ final class ServiceText {
     Keys config = new Keys().merge(service.config);
     if (model != Model.QUEUE) {
       move("replicas", keys);
+    }
+    if (!model.holdsMessages() && model != Model.POOLER) {
       move("resources", config);
+    }
+    if (model == Model.BROKER && Placement.replicas(service) > 1) {
+      keys.put("zones", List.of("a", "b", "c"), Lines.STRUCTURE);
     }
     if (Placement.isReplicatedDatabase(service)) {
       keys.put("zones", List.of("a", "b", "c"), Lines.STRUCTURE);
@@ -116,11 +118,9 @@ final class ServiceText {
           Keys.map("failover", Map.of()),
           Origin.guessed("one primary, and a replica takes over as with Patroni"));
     }
-    if (model == Model.QUEUE && "rabbitmq".equals(service.product)) {
-      config.put("protocol", "rabbitmq", Lines.STRUCTURE);
-    }
+
     lines.blockItem(indent, keys);
-    config(indent + 2, "config", config, Set.of());
+    config(indent + 2, "config", config);
   }
 
   private void move(String key, Keys to) {
@@ -130,23 +130,24 @@ final class ServiceText {
     }
   }
 
-  private void config(int indent, String key, Keys config, Set<String> probed) {
+  private void config(int indent, String key, Keys config) {
     if (model == Model.BALANCER) {
       ProxyText.config(lines, placement, service, indent);
       return;
     }
+    addTarget(config);
     if (config.all().isEmpty() && service.operations.isEmpty()) {
       lines.line(indent, key + ": {}");
       return;
     }
     lines.line(indent, key + ":");
-    lines.block(indent + 2, config);
+    settings(indent + 2, config);
     Map<String, String> names = Names.ofPaths(service);
-    if (model == Model.WORKER) {
+    if (service.role == Role.WORKER) {
       Operation job = service.operations.get(0);
       lines.block(indent + 2, job.keys());
       calls(indent + 2, "calls", "job", job.calls());
-    } else if (!service.operations.isEmpty()) {
+    } else if (!service.operations.isEmpty() && model != Model.POOLER) {
       lines.line(indent + 2, model == Model.DATABASE ? "queries:" : "endpoints:");
       service.operations.forEach(
           operation ->
@@ -154,15 +155,46 @@ final class ServiceText {
                   indent + 4, Objects.requireNonNull(names.get(operation.path())), operation));
       Names taken = new Names();
       names.values().forEach(taken::unique);
-      probed.stream()
-          .filter(path -> !names.containsKey(path))
-          .forEach(
-              path -> lines.item(indent + 4, shape("name", taken.unique("probe"), "path", path)));
+      service.healthChecks.forEach(check -> operation(indent + 4, taken.unique("probe"), check));
     }
   }
 
+  /** Adds the queue of a worker, the topic of a consumer, or the database of a pooler. */
+  private void addTarget(Keys config) {
+    Service source = service.source;
+    if (source != null || model == Model.POOLER) {
+      String target =
+          source == null ? service.dependencies.keySet().iterator().next() : source.name;
+      Origin origin = service.dependencies.getOrDefault(target, Lines.STRUCTURE);
+      config.put(
+          model == Model.POOLER ? "target" : model == Model.CONSUMER ? "broker" : "queue",
+          Shown.name(placement.address(target)),
+          origin.kind() == Origin.Kind.GUESSED ? Lines.STRUCTURE : origin);
+    }
+    if (model == Model.CONSUMER) {
+      config.merge(shape("topic", Queues.TOPIC));
+    }
+  }
+
+  /** The keys under jobs and topics are those of the list's one item. */
+  private void settings(int indent, Keys config) {
+    for (String list : List.of("jobs", "topics")) {
+      Keys item = Lines.inside(config, list);
+      if (!item.all().isEmpty()) {
+        item.all().keySet().forEach(key -> config.remove(list + "." + key));
+        lines.line(indent, list + ":");
+        lines.item(indent + 2, item);
+      }
+    }
+    lines.block(indent, config);
+  }
+
   private void operation(int indent, String name, Operation operation) {
-    Keys keys = shape("name", name, "path", operation.path()).merge(operation.keys());
+    Keys keys = shape("name", name, "path", operation.path());
+    operation
+        .keys()
+        .all()
+        .forEach((key, setting) -> keys.put(key, setting.value(), setting.origin()));
     if (operation.calls().isEmpty()) {
       lines.item(indent, keys);
     } else {
@@ -179,7 +211,10 @@ final class ServiceText {
     for (Call call : calls) {
       String address = placement.address(call.target());
       boolean isOnly =
-          Calls.of(service).filter(other -> other.target().equals(call.target())).count() == 1;
+          Calls.ofRequests(service)
+              .filter(other -> other.target().equals(call.target()))
+              .toList()
+              .equals(List.of(call));
       String name = callNames.unique(isOnly ? call.target() : operation + "-" + call.target());
       Keys keys = name.equals(address) ? new Keys() : shape("name", name);
       keys.put(
@@ -187,7 +222,12 @@ final class ServiceText {
           Shown.name(address),
           call.origin().kind() == Origin.Kind.GUESSED ? Lines.STRUCTURE : call.origin());
       keys.put("path", call.path(), Lines.STRUCTURE).merge(call.keys());
-      if (service.pooledTargets.contains(call.target()) && !isOnly) {
+      if (service.pooledTargets.contains(call.target())
+          && hasClient(call)
+          && Calls.of(service)
+                  .filter(other -> other.target().equals(call.target()) && hasClient(other))
+                  .count()
+              > 1) {
         sharePool(name, call.target(), keys);
       }
       if (call.then().isEmpty()) {
@@ -199,10 +239,18 @@ final class ServiceText {
     }
   }
 
+  /** Only the assumed call of a probe has neither. */
+  private static boolean hasClient(Call call) {
+    return call.keys().get("preset") != null || call.keys().get("timeout") != null;
+  }
+
   /** Calls that share a pool must agree on it. One whose pool the user corrects keeps its own. */
   private void sharePool(String call, String target, Keys keys) {
     if (values.correctsPool(service, call)) {
-      keys.put(CallLimits.POOL + ".name", Shown.name(call), Lines.STRUCTURE);
+      keys.put(
+          CallLimits.POOL + ".name",
+          Shown.name(call.equals(target) ? call + "-own" : call),
+          Lines.STRUCTURE);
       return;
     }
     Keys pool = Lines.inside(keys, CallLimits.POOL);

@@ -82,12 +82,14 @@ final class StackLimits {
             .anyMatch(setting -> setting != null && setting.origin().kind() == Origin.Kind.GUESSED);
     if (!isGuessed && replacements.filter(BooleanSupplier::getAsBoolean).toList().size() > 0) {
       draft.note(
+          Draft.Note.Kind.GAP,
           ValuesFile.place(corrected),
           "guessed-%s replaces the defaults of the recognised stacks. To get those, remove it and import again.",
           Shown.name(key));
     } else if (isGuessed
         && allKeys(draft).anyMatch(keys -> keys.get("preset") != null && keys.get(key) == null)) {
       draft.note(
+          Draft.Note.Kind.GAP,
           ValuesFile.place(corrected),
           "guessed-%s applies only where no stack is recognised. Maybe set the others by their paths?",
           Shown.name(key));

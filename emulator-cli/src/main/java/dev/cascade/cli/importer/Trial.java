@@ -23,9 +23,10 @@ final class Trial implements AutoCloseable {
   private static final double MAX_SECONDS = 3600;
 
   private final Emulation emulation;
+  private final Duration measured;
 
   private Trial(ScenarioFile file, double seconds) {
-    Duration measured = Duration.ofSeconds((long) Math.max(MIN_SECONDS, seconds));
+    measured = Duration.ofSeconds((long) Math.max(MIN_SECONDS, seconds));
     Duration duration = file.scenario().timing().warmup().plus(measured);
     emulation =
         Emulation.of(
@@ -78,6 +79,11 @@ final class Trial implements AutoCloseable {
 
   double seconds(double quantile, @Nullable Load load) {
     return value("quantile(" + quantile + ", " + selector("request_duration_seconds", load) + ")");
+  }
+
+  /** The mean rate of a counter. */
+  double perSecond(String selector) {
+    return value("sum(total(" + selector + "))") / (double) measured.toSeconds();
   }
 
   private double value(String expression) {

@@ -115,8 +115,10 @@ final class FindingWords {
       sentences.add("It violates " + list(effect.violated()) + ".");
     }
     sentences.add(
-        "The cause is proved: %d seeds, each with and without the trigger."
-            .formatted(spot.seeds().size()));
+        "%s: %d seeds, each with and without the trigger."
+            .formatted(
+                assumedNeed().isEmpty() ? "The cause is proved" : "It repeats",
+                spot.seeds().size()));
     assumedNeed().ifPresent(sentences::add);
     longerWork().ifPresent(sentences::add);
     return sentences;
@@ -130,6 +132,13 @@ final class FindingWords {
   }
 
   /** A guessed time-out shows that the call's code is unknown, so it may have a fallback. */
+  private static boolean isAssumedNeeded(CallSite site) {
+    Setting fallback = site.call().get("fallback");
+    return fallback.isGiven()
+        ? fallback.isGuess() && fallback.text().equals("false")
+        : site.call().get("timeout").isGuess();
+  }
+
   private Optional<String> assumedNeed() {
     Part part = spot.part();
     if (spot.kind() != Kind.DIRECT
@@ -143,8 +152,7 @@ final class FindingWords {
                 site ->
                     site.isCall()
                         && outline.callees(site).stream().anyMatch(one -> one.equals(part)))
-            .filter(site -> site.call().get("timeout").isGuess())
-            .filter(site -> !site.call().get("fallback").isGiven())
+            .filter(FindingWords::isAssumedNeeded)
             .map(site -> CallSite.label(site.caller()))
             .distinct()
             .toList();

@@ -150,6 +150,9 @@ final class Outline {
 
   private void addCalls(Part part, @Nullable Setting endpoint, List<Setting> list) {
     for (Setting call : list) {
+      if (call.get("share").number(1) == 0) {
+        continue;
+      }
       calls.add(
           new CallSite(
               part.name(),

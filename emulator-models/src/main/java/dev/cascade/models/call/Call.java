@@ -113,10 +113,7 @@ public record Call(
       throw new IllegalArgumentException(
           "The path (" + path + ") must begin with '/'. Maybe /" + path + "?");
     }
-    if (share.value() <= 0) {
-      throw new IllegalArgumentException(
-          "The share (" + share + ") must be more than 0. Maybe leave the call out?");
-    }
+
     if (timeout.isNegative() || timeout.isZero()) {
       throw new IllegalArgumentException(
           "The timeout (" + timeout + ") must be longer than zero. Maybe 1s, or none?");

@@ -5,12 +5,14 @@ import static dev.cascade.scenario.Settings.withDefaults;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.node.Durations;
+import dev.cascade.node.Presets;
 import dev.cascade.node.Timeout;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /** A connection pooler. Names and defaults are those of PgBouncer 1.18. */
+@Presets(Presets.Role.POOLER)
 @RecordBuilder
 public record PoolerConfig(
     @JsonPropertyDescription("Name of the database, or of its writer or reader.") String target,

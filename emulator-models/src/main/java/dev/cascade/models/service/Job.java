@@ -5,6 +5,7 @@ import static dev.cascade.scenario.Settings.withDefaults;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.cascade.node.Durations;
 import dev.cascade.node.MemoryUse;
 import dev.cascade.node.Size;
@@ -37,7 +38,8 @@ public record Job(
         boolean inStep,
     @JsonProperty(defaultValue = "0B")
         @JsonPropertyDescription("Memory that a run uses while it lasts.")
-        Size extraMemory) {
+        Size extraMemory,
+    @JsonUnwrapped JobExtras extras) {
   /** Sanity limit, as each concurrent run needs an actor. */
   private static final int MAX_CONCURRENCY = 1000;
 
@@ -58,6 +60,18 @@ public record Job(
               + MAX_CONCURRENCY
               + ".");
     }
+  }
+
+  /** A job that asks no endpoint. */
+  public Job(
+      String name,
+      Duration every,
+      DurationDistribution cpu,
+      DurationDistribution hold,
+      int maxConcurrency,
+      boolean inStep,
+      Size extraMemory) {
+    this(name, every, cpu, hold, maxConcurrency, inStep, extraMemory, new JobExtras(null));
   }
 
   /** A job that uses no memory. */

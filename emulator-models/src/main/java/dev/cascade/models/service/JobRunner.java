@@ -1,11 +1,14 @@
 package dev.cascade.models.service;
 
+import dev.cascade.models.http.HttpRequest;
+import dev.cascade.node.Address;
 import dev.cascade.node.Cost;
 import dev.cascade.node.Env;
 import dev.cascade.node.MemoryAccount;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Metrics;
 import dev.cascade.node.ProcessSpec;
+import dev.cascade.node.Timeout;
 import dev.cascade.random.RandomStream;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -28,11 +31,15 @@ final class JobRunner extends AbstractBehavior<JobRunner.Command> {
     INSTANCE
   }
 
+  /** A thread has spent the costs of its run. */
+  private record Spent(ActorRef<Cost> thread, String path) implements Command {}
+
   /** A thread has done its run. */
   private record Free(ActorRef<Cost> thread) implements Command {}
 
   private final Env<Command> env;
   private final Job job;
+  private final Address server;
   private final MemoryAccount memory;
   private final RandomStream cpu;
   private final RandomStream hold;
@@ -45,11 +52,13 @@ final class JobRunner extends AbstractBehavior<JobRunner.Command> {
       Env<Command> env,
       TimerScheduler<Command> timers,
       String service,
+      Address server,
       Job job,
       MemoryAccount memory) {
     super(env.context());
     this.env = env;
     this.job = job;
+    this.server = server;
     this.memory = memory;
     this.cpu = env.random("cpu");
     this.hold = env.random("hold");
@@ -60,26 +69,28 @@ final class JobRunner extends AbstractBehavior<JobRunner.Command> {
     timers.startTimerAtFixedRate(Due.INSTANCE, first(), job.every());
   }
 
-  static ProcessSpec<Command> spec(String service, Job job, MemoryAccount memory) {
+  static ProcessSpec<Command> spec(String service, Address server, Job job, MemoryAccount memory) {
     return ProcessSpec.of(
-        env -> Behaviors.withTimers(timers -> new JobRunner(env, timers, service, job, memory)));
+        env ->
+            Behaviors.withTimers(
+                timers -> new JobRunner(env, timers, service, server, job, memory)));
   }
 
   /** Returns the parent of leaked jobs, which starts one more copy of each job that it is sent. */
-  static ProcessSpec<Job> leaks(String service, MemoryAccount memory) {
-    return ProcessSpec.of(env -> leaks(env, service, memory, 0));
+  static ProcessSpec<Job> leaks(String service, Address server, MemoryAccount memory) {
+    return ProcessSpec.of(env -> leaks(env, service, server, memory, 0));
   }
 
   private static Behavior<Job> leaks(
-      Env<Job> env, String service, MemoryAccount memory, int count) {
+      Env<Job> env, String service, Address server, MemoryAccount memory, int count) {
     return Behaviors.receiveMessage(
         job -> {
           if (count == MAX_LEAKED) {
             env.crash();
           } else {
-            env.spawn(job.name() + "-" + count, spec(service, job, memory));
+            env.spawn(job.name() + "-" + count, spec(service, server, job, memory));
           }
-          return leaks(env, service, memory, count + 1);
+          return leaks(env, service, server, memory, count + 1);
         });
   }
 
@@ -106,6 +117,7 @@ final class JobRunner extends AbstractBehavior<JobRunner.Command> {
   public Receive<Command> createReceive() {
     return newReceiveBuilder()
         .onMessage(Due.class, this::onDue)
+        .onMessage(Spent.class, this::onSpent)
         .onMessage(Free.class, this::onFree)
         .build();
   }
@@ -122,6 +134,15 @@ final class JobRunner extends AbstractBehavior<JobRunner.Command> {
     return this;
   }
 
+  private Behavior<Command> onSpent(Spent spent) {
+    env.request(
+        server,
+        replyTo -> new HttpRequest(spent.path(), replyTo),
+        Timeout.NONE.duration(),
+        outcome -> new Free(spent.thread()));
+    return this;
+  }
+
   private Behavior<Command> onFree(Free over) {
     free.add(over.thread());
     memory.change(-job.extraMemory().bytes());
@@ -130,13 +151,15 @@ final class JobRunner extends AbstractBehavior<JobRunner.Command> {
 
   private ActorRef<Cost> newThread() {
     ActorRef<Command> self = getContext().getSelf();
+    String path = job.extras().path();
     return env.spawn(
         "thread-" + ++threads,
         ProcessSpec.<Cost>of(
                 thread ->
                     Behaviors.receiveMessage(
                         run -> {
-                          self.tell(new Free(thread.context().getSelf()));
+                          ActorRef<Cost> own = thread.context().getSelf();
+                          self.tell(path == null ? new Free(own) : new Spent(own, path));
                           return Behaviors.same();
                         }))
             .cost(run -> run));

@@ -99,7 +99,7 @@ final class Prefork implements WorkerPool.Processes<HttpRequest> {
   @Override
   public void started(int process, Env<?> own) {
     WorkerProcess worker = fork.apply(own, name(process));
-    worker.startJobs(process == 0 ? config.jobs() : List.of());
+    worker.startJobs(process == 0 ? config.jobs() : List.of(), Server.address(env));
     running.put(process, worker);
   }
 

@@ -110,7 +110,7 @@ public final class Server implements WorkerPool.Service<HttpRequest> {
             ? null
             : new Admission(env, service, config.concurrencyLimit());
     if (own != null) {
-      own.startJobs(config.jobs());
+      own.startJobs(config.jobs(), address(env));
     }
     this.usage = program.usage();
     this.connections = new KeepAlive(env, service, process, config);
@@ -202,6 +202,11 @@ public final class Server implements WorkerPool.Service<HttpRequest> {
             env -> new Server(env, process(env), program))
         .spec(isCold ? config.startTime() : Duration.ZERO)
         .cpuLimit(config.cpuLimit());
+  }
+
+  /** Returns the address at which the server of a queue actor listens. */
+  static Address address(Env<?> queue) {
+    return Address.of(queue.self().host(), process(queue));
   }
 
   /** Returns the name of the server process, the parent of the given queue actor. */

@@ -131,6 +131,15 @@ public record ServerConfig(
     requireUnique("endpoints", endpoints.stream().map(Endpoint::path).toList(), "name and in path");
     requireUnique("endpoints", endpoints.stream().map(Endpoint::name).toList(), "name and in path");
     requireUnique("jobs", jobs.stream().map(Job::name).toList(), "name");
+    for (Job job : jobs) {
+      String path = job.extras().path();
+      if (path != null
+          && endpoints.stream().noneMatch(one -> PathPattern.matches(one.path(), path))) {
+        throw new IllegalArgumentException(
+            "The path (%s) of the job %s is that of no endpoint. Maybe %s?"
+                .formatted(path, job.name(), endpoints.get(0).path()));
+      }
+    }
     if (ports != null && callsOf(endpoints).calls().isEmpty()) {
       throw new IllegalArgumentException(
           "The ports (%s) are for outgoing connections, and no endpoint has calls. Maybe set them on the caller?"

@@ -3,6 +3,7 @@ package dev.cascade.models.service;
 import dev.cascade.models.call.CallClients;
 import dev.cascade.models.call.CallPlan;
 import dev.cascade.models.discovery.Upstream;
+import dev.cascade.node.Address;
 import dev.cascade.node.Env;
 import dev.cascade.node.MemoryAccount;
 import java.util.ArrayList;
@@ -52,10 +53,11 @@ final class WorkerProcess {
   }
 
   /** Starts these jobs, and prepares for those that requests leak. */
-  void startJobs(List<Job> jobs) {
-    jobs.forEach(job -> env.spawn("job-" + job.name(), JobRunner.spec(service, job, memory)));
+  void startJobs(List<Job> jobs, Address server) {
+    jobs.forEach(
+        job -> env.spawn("job-" + job.name(), JobRunner.spec(service, server, job, memory)));
     if (endpoints.stream().anyMatch(endpoint -> endpoint.leakedJob() != null)) {
-      leaks = env.spawn("leaked-jobs", JobRunner.leaks(service, memory));
+      leaks = env.spawn("leaked-jobs", JobRunner.leaks(service, server, memory));
     }
   }
 

@@ -260,6 +260,7 @@ class PresetsTest {
                   + "}]}]}";
           case WORKER -> "worker, config: {preset: %s, queue: jobs}";
           case DATABASE -> "database, config: {preset: %s, queries: [{name: a, path: /}]}";
+          case POOLER -> "pooler, config: {preset: %s, target: sql}";
           case PROXY -> "balancer, config: {preset: %s, target: api}";
         };
     return """

@@ -47,6 +47,9 @@ public final class Clues {
   public final Map<String, Clue> variables = new LinkedHashMap<>();
   public final List<Clue> files = new ArrayList<>();
 
+  /** Its image or build, which the processes of one application have in common. */
+  public String code = "";
+
   /** The paths that probes ask for. */
   public final List<Clue> probes = new ArrayList<>();
 
@@ -56,6 +59,7 @@ public final class Clues {
   /** A copy with other names for the targets of its addresses. */
   public Clues renamed(UnaryOperator<String> names) {
     Clues copy = new Clues();
+    copy.code = code;
     copy.images.addAll(images);
     copy.builders.addAll(builders);
     copy.commands.addAll(commands);

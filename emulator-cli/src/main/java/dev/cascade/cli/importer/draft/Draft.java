@@ -81,6 +81,15 @@ public final class Draft {
     return services.computeIfAbsent(name, Service::new);
   }
 
+  /** Adds a service, with a number after its name if that is taken. */
+  public Service newService(String word) {
+    String name = word;
+    for (int i = 2; services.containsKey(name) || groups.containsKey(name); i++) {
+      name = word + "-" + i;
+    }
+    return service(name);
+  }
+
   /** Adds a note of a literal and parts that may be {@link Shown}. */
   public void note(String place, String format, Object... parts) {
     notes.add(Note.of(place, format, parts));

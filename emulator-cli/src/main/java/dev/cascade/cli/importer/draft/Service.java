@@ -29,6 +29,15 @@ public final class Service {
   /** Whether it reports spans itself; otherwise traces cannot show its calls. */
   public boolean hasSpans;
 
+  /** The queue or broker from which a worker takes its jobs. */
+  public @Nullable Service source;
+
+  /** The store in which a queue's jobs really wait, if that is a service of its own. */
+  public @Nullable Service keptIn;
+
+  /** The endpoints that only its probes ask for. */
+  public final List<Operation> healthChecks = new ArrayList<>();
+
   /** Its routes, if it only passes requests on. */
   public @Nullable Proxy proxy;
 

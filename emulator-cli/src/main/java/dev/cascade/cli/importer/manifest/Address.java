@@ -3,22 +3,35 @@ package dev.cascade.cli.importer.manifest;
 import dev.cascade.cli.importer.stack.Products;
 import dev.cascade.scenario.config.Product;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A host that a setting names.
  *
- * @param product the product that the scheme of its URL names
+ * @param key the variable, and the keys before it in its line or above it in its file
+ * @param isWeb whether it is in a URL of HTTP
+ * @param product the store or mail server that its scheme, key, port or name suggests
  * @param isCertain whether it is a host even if no service has this name; otherwise it may be a
  *     user, a password or any other word
  * @param isTelemetry whether its key or port is that of traces, metrics or logs
  */
-record Address(String host, @Nullable Product product, boolean isCertain, boolean isTelemetry) {
+record Address(
+    String host,
+    String key,
+    boolean isWeb,
+    @Nullable Product product,
+    boolean isCertain,
+    boolean isTelemetry) {
   private static final int LONGEST_KEY = 200;
 
   /** Lower numbers after a colon are mostly versions. */
@@ -31,6 +44,8 @@ record Address(String host, @Nullable Product product, boolean isCertain, boolea
   private static final Pattern SCHEME = Pattern.compile("[A-Za-z][A-Za-z0-9+:]{0,40}$");
   private static final Pattern LAST_KEY =
       Pattern.compile("([A-Za-z][\\w.-]*+)[\"']?[\\s=:]++[\"'\\[]*+$");
+  private static final Pattern SECTION =
+      Pattern.compile("[\\[\"]?([\\w.-]{1,60})\"?(]|:|:? ?=? ?\\{)");
   private static final Pattern URL_END = Pattern.compile("[\\s\"]|$");
   private static final Pattern NO_NETWORK = Pattern.compile("file|unix|sqlite3?|s3a?|gs|classpath");
 
@@ -60,12 +75,23 @@ record Address(String host, @Nullable Product product, boolean isCertain, boolea
     List<Address> found = new ArrayList<>();
     String key = setting.kind() == Setting.Kind.VARIABLE ? setting.key() : "";
     String outer = key;
+    NavigableMap<Integer, String> above = new TreeMap<>(); // by their indentation
     for (String line : Objects.requireNonNullElse(setting.value(), "").lines().toList()) {
       String text = line.strip();
       if (!text.startsWith("#") && !text.startsWith("//") && !text.startsWith(";")) {
+        int indent = text.startsWith("[") ? -1 : line.indexOf(text);
+        Matcher section = SECTION.matcher(text);
+        if (!text.isEmpty()) {
+          above.tailMap(indent, !text.startsWith("- ")).clear();
+        }
+        if (section.matches()) {
+          above.put(indent, section.group(1));
+        }
+        String context =
+            above.descendingMap().values().stream().limit(2).collect(Collectors.joining(" "));
         // The items of a YAML list belong to the key above them.
         key =
-            new Line(text, outer, setting, products, found)
+            new Line(text, outer, context, setting, products, found)
                 .scan(text.startsWith("- ") ? key : outer);
       }
     }
@@ -78,7 +104,9 @@ record Address(String host, @Nullable Product product, boolean isCertain, boolea
     return !words.isEmpty()
         && !endsWith(words, CREDENTIAL)
         && (!endsWith(words, OTHER_NAME) || String.join("", words).endsWith("hostname"))
-        && (endsWith(words, LAST_HOST_WORD) || has(words, HOST_WORD));
+        && (endsWith(words, LAST_HOST_WORD)
+            || has(words, HOST_WORD)
+            || String.join("", words).contains("connectionstring"));
   }
 
   private static List<String> words(String key) {
@@ -98,9 +126,14 @@ record Address(String host, @Nullable Product product, boolean isCertain, boolea
     return endsWith(words(key), CREDENTIAL) && !key.matches("(proxy|fastcgi|uwsgi|grpc)_pass");
   }
 
-  /** A line of a setting; the outer key is the variable's name. */
+  /** A line of a setting; the outer key is the variable's name, the context its section. */
   private record Line(
-      String text, String outer, Setting setting, Products products, List<Address> found) {
+      String text,
+      String outer,
+      String context,
+      Setting setting,
+      Products products,
+      List<Address> found) {
     /** Finds the hosts, and returns the last key. */
     String scan(String firstKey) {
       String key = firstKey;
@@ -138,7 +171,10 @@ record Address(String host, @Nullable Product product, boolean isCertain, boolea
         Matcher host = HOST.matcher(part);
         if (host.matches()) {
           // Without a port, a name in a file is often a proxy's own name for an upstream.
-          boolean isPlain = host.group(2) != null || setting.kind() == Setting.Kind.VARIABLE;
+          boolean isPlain =
+              host.group(2) != null
+                  || setting.kind() == Setting.Kind.VARIABLE
+                  || products.storeIn(scheme) != null;
           boolean isNextScheme = hosts.endsWith("," + part) && host.group(2) == null;
           if (!isNextScheme) {
             add(host, key, scheme, isSure && isPlain);
@@ -186,15 +222,19 @@ record Address(String host, @Nullable Product product, boolean isCertain, boolea
         add(host, key, "", isAfterPassword);
       } else if (port >= LOWEST_PORT) {
         boolean isOption = setting.kind() == Setting.Kind.COMMAND && isAfterPassword;
-        add(host, key, "", (isVariable || isOption) && (isNamed || products.ofPort(port) != null));
-      } else if (isNamed && host.group(2) == null) {
-        List<String> words = words(key);
-        boolean isOfPeer = products.storeIn(key) != null || words.contains("service");
         add(
             host,
             key,
             "",
-            isVariable && word.equals(text) && isOfPeer && endsWith(words, HOST_WORD));
+            ((isVariable || isOption) && isNamed)
+                || ((isVariable || isOption || (isNamed && isAfterPassword))
+                    && products.ofPort(port) != null));
+      } else if (isNamed && host.group(2) == null) {
+        List<String> words = words(key);
+        boolean isOfProduct = namedProduct(key + " " + context + " " + outer) != null;
+        boolean isOfPeer = isVariable && word.equals(text) && words.contains("service");
+        boolean isHost = endsWith(words, HOST_WORD) || word.contains(".");
+        add(host, key, "", isAfterPassword && isHost && (isOfProduct || isOfPeer));
       }
       return port >= LOWEST_PORT;
     }
@@ -210,13 +250,31 @@ record Address(String host, @Nullable Product product, boolean isCertain, boolea
       if (has(words, NO_CALL) || joined.contains("no-proxy")) {
         return;
       }
-      Product product = products.storeIn(scheme);
+      String keys = (context + " " + outer + (key.equals(outer) ? "" : " " + key)).strip();
+      boolean isWeb = scheme.matches("(http|ws|grpc)s?");
       String name = host.group(1).toLowerCase(Locale.ROOT).replaceFirst("\\.$", "");
       boolean isTelemetry =
           has(words, TELEMETRY_WORD)
               || products.isTelemetry(joined)
               || products.isTelemetry(port(host));
-      found.add(new Address(name, product, isCertain, isTelemetry));
+      // A link may have any word in it, and the make says more than db or broker.
+      Product product =
+          Stream.of(
+                  namedProduct(scheme),
+                  namedProduct(keys),
+                  products.ofPort(port(host)),
+                  isWeb ? null : namedProduct(name))
+              .filter(Objects::nonNull)
+              .filter(one -> !isWeb || !one.hasUnknownMake() || one.kind() == Product.Kind.QUEUE)
+              .min(Comparator.comparing(Product::hasUnknownMake))
+              .orElse(null);
+      found.add(new Address(name, keys, isWeb, product, isCertain, isTelemetry));
+    }
+
+    private @Nullable Product namedProduct(String name) {
+      String end = name.substring(Math.max(0, name.length() - LONGEST_KEY));
+      Product store = products.storeIn(end);
+      return store == null ? products.in(end, Product.Kind.MAIL) : store;
     }
   }
 }

@@ -6,7 +6,6 @@ import dev.cascade.cli.importer.draft.ImportException;
 import dev.cascade.cli.importer.draft.Origin;
 import dev.cascade.cli.importer.draft.Role;
 import dev.cascade.cli.importer.draft.Service;
-import dev.cascade.cli.importer.draft.Shown;
 import dev.cascade.scenario.config.Product;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -15,8 +14,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Turns the addresses in the settings of programs into their dependencies. */
@@ -25,9 +22,15 @@ final class Calls {
   interface Directory {
     /** The service or group behind a host; empty if it was left out; null if it is unknown. */
     @Nullable String find(Program caller, String host);
+
+    /** The store whose operator writes a Secret; null if there is none. */
+    default @Nullable String ownerOfSecret(Program caller, String secret) {
+      return null;
+    }
   }
 
-  private record Mention(Setting setting, Address address, @Nullable String target) {}
+  /** An address, and the result of looking it up in the directory. */
+  record Mention(Setting setting, Address address, @Nullable String target) {}
 
   /** Characters of settings that are searched in all; many programs may share large files. */
   private static final int MAX_SEARCHED = 64 << 20;
@@ -35,51 +38,51 @@ final class Calls {
   /** Addresses of one target that are kept; a file may repeat one on each line. */
   private static final int MAX_ADDRESSES = 8;
 
-  private static final Pattern NO_PEER =
-      Pattern.compile(
-          "localhost.*|.*\\.localhost|127\\..*|0\\.0\\.0\\.0|[0-9]+|(host|gateway)\\.docker\\.internal"
-              + "|kubernetes(\\.default.*)?|true|false|none|null|change-?me|(.*\\.)?example\\.[a-z]+");
-
   private final Draft draft;
   private final Notes notes;
   private final Directory directory;
   private final Map<String, Program> programs = new LinkedHashMap<>();
   private final Map<String, List<Mention>> mentions = new LinkedHashMap<>();
-  private final Map<String, String> externals = new LinkedHashMap<>();
+  private final OutsideParts outside;
   private long searched;
 
   private Calls(Draft draft, Notes notes, Directory directory) {
     this.draft = draft;
     this.notes = notes;
     this.directory = directory;
+    this.outside = new OutsideParts(draft, notes);
   }
 
-  static void find(Collection<Program> programs, Directory directory, Draft draft, Notes notes) {
+  /** Adds the calls whose addresses the settings have. */
+  static Calls find(Collection<Program> programs, Directory directory, Draft draft, Notes notes) {
     Calls calls = new Calls(draft, notes, directory);
     programs.forEach(program -> calls.programs.put(program.service.name, program));
-    // A store often gets the variables of all, and names only its peers.
-    List<Program> callers = programs.stream().filter(Program::takesLoad).toList();
-    callers.forEach(calls::search);
-    callers.forEach(calls::connect);
-    callers.forEach(calls::guessHidden);
+    SharedSettings shared = new SharedSettings(programs);
+    programs.stream().filter(one -> makesCalls(one) || one.isStoreByName).forEach(calls::search);
+    Roles.correctStores(programs, calls.mentions, shared);
+    calls.mentions.values().forEach(all -> all.forEach(calls.outside::learnOwnHost));
+    programs.stream().filter(Calls::makesCalls).forEach(caller -> calls.connect(caller, shared));
+    return calls;
   }
 
-  /** Makes workers of the programs that have no port and no caller. */
-  static void findWorkers(Collection<Program> programs, Draft draft) {
-    Set<String> called = new TreeSet<>();
-    draft.services.values().forEach(service -> called.addAll(service.dependencies.keySet()));
-    draft.groups.values().forEach(group -> called.addAll(group.members()));
-    draft.entries.forEach(entry -> called.add(entry.target()));
-    for (Program program : programs) {
-      if (!program.listens && !program.isStore() && !called.contains(program.service.name)) {
-        program.service.role = Role.WORKER;
-      }
-    }
+  /** A store often gets the variables of all, and names only its peers. */
+  private static boolean makesCalls(Program program) {
+    return program.takesLoad() || program.service.role == Role.POOLER;
+  }
+
+  /** Guesses the stores without an address, and finds the workers, once all routes are known. */
+  void finish() {
+    new UnaddressedStores(programs.values(), directory, outside, draft, notes).connect();
+    Roles.findBackgroundWork(programs.values(), draft);
   }
 
   private void search(Program caller) {
     List<Mention> found = new ArrayList<>();
+    List<String> off = switchedOff(caller);
     for (Setting setting : caller.settings) {
+      if (off.stream().anyMatch(setting.key()::startsWith)) {
+        continue;
+      }
       searched += setting.value() == null ? 0 : setting.value().length();
       if (searched > MAX_SEARCHED) {
         throw new ImportException(
@@ -93,17 +96,34 @@ final class Calls {
     mentions.put(caller.service.name, found);
   }
 
-  private void connect(Program caller) {
+  /** The beginnings of the variables of features that are off: ES_ for ES_ENABLED=false. */
+  static List<String> switchedOff(Program program) {
+    return program
+        .variables()
+        .filter(
+            one ->
+                one.key().matches(".+_ENABLED?|(ENABLE|USE)_.+")
+                    && String.valueOf(one.value()).matches("(?i)false|0|no"))
+        .map(one -> one.key().replaceFirst("^(ENABLE|USE)_|_ENABLED?$", "") + "_")
+        .toList();
+  }
+
+  private void connect(Program caller, SharedSettings shared) {
     Set<List<String>> located = new LinkedHashSet<>(); // a file is searched once for each host
     for (Mention mention : mentions.getOrDefault(caller.service.name, List.of())) {
       Address address = mention.address();
       Setting setting = mention.setting();
       String target = mention.target();
-      boolean isNoise = !address.isCertain() || NO_PEER.matcher(address.host()).matches();
-      if (target == null ? isNoise : target.isEmpty() || isOwn(caller, target)) {
+      if (target == null
+          ? !OutsideParts.isPeer(caller, address)
+          : target.isEmpty() || isOwn(caller, target)) {
         continue;
       }
       Program callee = target == null ? null : programs.get(target);
+      Role role = roleOf(mention);
+      if (caller.service.role == Role.POOLER && role != Role.DATABASE) {
+        continue;
+      }
       boolean isTelemetry =
           callee == null
               ? address.isTelemetry() || caller.products.isTelemetry(address.host())
@@ -113,26 +133,43 @@ final class Calls {
             setting.place(),
             "Addresses for traces, metrics and logs are no calls",
             setting.title());
-      } else if (callee != null && isAddressBook(caller, callee, setting)) {
-        notes.add(
+        continue;
+      }
+      boolean isShared =
+          role.isStore()
+              ? shared.isStoreOfOthers(caller, setting, target)
+              : shared.isNoEvidence(setting, callee)
+                  || (callee != null && isAddressBook(caller, callee, setting));
+      if (isShared) {
+        notes.gap(
             setting.place(),
-            "Services that share a list of each other's addresses do not show who calls whom;"
-                + " traces would. No calls are taken from",
+            "Shared variables do not show who calls whom. Calls are left out for",
             setting.title());
-      } else {
-        target = target == null ? external(setting, address) : target;
-        if (target != null) {
-          caller.service.dependencies.putIfAbsent(target, setting.place().origin());
-          if (located.add(List.of(setting.place().place(), setting.key(), address.host()))) {
-            addAddress(caller, target, setting, address.host());
-          }
+        continue;
+      }
+      target = target == null ? outside.find(caller, mention) : target;
+      if (target != null) {
+        Origin origin =
+            shared.isCommon(setting)
+                ? Origin.guessed("the shared %s", setting.title())
+                : setting.place().origin();
+        caller.service.dependencies.merge(
+            target, origin, (known, other) -> known.kind() == Origin.Kind.READ ? known : other);
+        if (located.add(List.of(setting.place().place(), setting.key(), address.host()))) {
+          addAddress(caller, target, setting, address.host());
         }
       }
     }
   }
 
+  private Role roleOf(Mention mention) {
+    Service known = mention.target() == null ? null : draft.services.get(mention.target());
+    Product product = mention.target() == null ? mention.address().product() : null;
+    return known != null ? known.role : product == null ? Role.SERVER : Role.of(product.kind());
+  }
+
   /** Keeps a variable with an address, or the first line with it: limits may stand beside it. */
-  private static void addAddress(Program caller, String target, Setting setting, String host) {
+  static void addAddress(Program caller, String target, Setting setting, String host) {
     List<Clue> known =
         caller.service.clues.addresses.computeIfAbsent(target, any -> new ArrayList<>());
     if (known.size() >= MAX_ADDRESSES) {
@@ -173,62 +210,5 @@ final class Calls {
   private static boolean has(Program program, Setting setting) {
     return program.settings.stream()
         .anyMatch(own -> own.place().location().equals(setting.place().location()));
-  }
-
-  /** Adds a store that no file describes, named after its product: its host is a value. */
-  private @Nullable String external(Setting setting, Address address) {
-    Product product = address.product();
-    if (product == null) {
-      if (setting.kind() != Setting.Kind.FILE) {
-        notes.add(
-            setting.place(), "Calls to hosts that no file describes are left out", setting.title());
-      }
-      return null;
-    }
-    return externals.computeIfAbsent(
-        product.name() + " " + address.host().replaceFirst("\\.[^.]+\\.svc(\\..*)?$", ""),
-        host -> {
-          String word = product.name();
-          String name = word;
-          for (int i = 2; draft.services.containsKey(name) || draft.groups.containsKey(name); i++) {
-            name = word + "-" + i;
-          }
-          draft.service(name).isExternal = true;
-          draft.service(name).runs(product);
-          return name;
-        });
-  }
-
-  /** Guesses the target of a variable such as REDIS_URL without a value, if only one store fits. */
-  private void guessHidden(Program caller) {
-    for (Setting setting : caller.settings) {
-      if (setting.value() != null || !Address.isHostKey(setting.key())) {
-        continue;
-      }
-      Product product = caller.products.storeIn(setting.key());
-      List<Service> fitting =
-          programs.values().stream()
-              .filter(other -> other.namespace.equals(caller.namespace))
-              .map(other -> other.service)
-              .filter(other -> product != null && Role.of(product.kind()) == other.role)
-              .filter(
-                  other ->
-                      product == null
-                          || product.hasUnknownMake()
-                          || product.name().equals(other.product))
-              .toList();
-      if (fitting.size() == 1) {
-        addAddress(caller, fitting.get(0).name, setting, "");
-        caller.service.dependencies.putIfAbsent(
-            fitting.get(0).name,
-            Origin.guessed(
-                "the name %s, %s", setting.title(), Shown.name(setting.place().place())));
-      } else {
-        notes.add(
-            setting.place(),
-            "Calls may be missing, as the files lack the values of",
-            Shown.of("%s of %s", setting.title(), Shown.name(caller.service.name)));
-      }
-    }
   }
 }

@@ -26,7 +26,7 @@ final class Cluster {
     this.notes = notes;
     Workloads found = new Workloads(objects, products, draft, notes);
     this.workloads = found.running;
-    this.names = new ClusterNames(objects, found, draft);
+    this.names = new ClusterNames(objects, found, draft, notes);
     this.mesh = new Mesh(objects, names, draft, notes);
     this.real = new RealWorkloads(objects, found, names, notes);
   }
@@ -51,10 +51,10 @@ final class Cluster {
     }
     List<Program> programs = workloads.stream().map(Workload::program).toList();
     workloads.forEach(workload -> PodEnvironment.read(workload, objects, notes));
-    Calls.find(programs, names, draft, notes);
+    Calls calls = Calls.find(programs, names, draft, notes);
     ProxyReader proxies = new ProxyReader(programs, names, draft, notes);
     workloads.forEach(workload -> proxies.read(workload, objects, manifests));
-    Calls.findWorkers(programs, draft);
+    calls.finish();
     PodSettings.read(workloads, objects, names, notes);
     workloads.forEach(workload -> real.describe(workload, mesh.hasSidecar(workload)));
     objects.noteTheRest(workloads, draft);

@@ -2,8 +2,11 @@ package dev.cascade.cli.importer.manifest;
 
 import dev.cascade.cli.importer.draft.Draft;
 import dev.cascade.cli.importer.draft.Keys;
+import dev.cascade.cli.importer.draft.Role;
 import dev.cascade.cli.importer.draft.Service;
+import dev.cascade.cli.importer.draft.Shown;
 import dev.cascade.cli.importer.manifest.KubernetesObjects.Item;
+import dev.cascade.cli.importer.stack.Products;
 import dev.cascade.scenario.config.Tree;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -12,6 +15,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -38,11 +43,21 @@ final class ClusterNames implements Calls.Directory {
   private final KubernetesObjects objects;
   private final Workloads workloads;
   private final Draft draft;
+  private final Notes notes;
+  private final Operators operators;
+  private final Set<String> publicHosts = new TreeSet<>();
   private final Map<String, List<Backend>> byName = new LinkedHashMap<>();
 
   final List<Backend> backends = new ArrayList<>();
 
-  ClusterNames(KubernetesObjects objects, Workloads workloads, Draft draft) {
+  ClusterNames(KubernetesObjects objects, Workloads workloads, Draft draft, Notes notes) {
+    this.notes = notes;
+    this.operators = new Operators(objects, workloads.products, draft, notes);
+    objects
+        .all("Ingress")
+        .forEach(
+            ingress ->
+                ingress.spec("rules").items().forEach(rule -> publicHosts.add(rule.text("host"))));
     this.objects = objects;
     this.workloads = workloads;
     this.draft = draft;
@@ -68,7 +83,7 @@ final class ClusterNames implements Calls.Directory {
         || backend.members.stream().anyMatch(member -> member.program().isStore())) {
       Service first =
           backend.members.stream()
-              .min(Comparator.comparing(ClusterNames::isStandby))
+              .min(Comparator.comparing(one -> isStandby(one.item().name())))
               .orElseThrow()
               .service();
       backend.target = first.name;
@@ -80,11 +95,13 @@ final class ClusterNames implements Calls.Directory {
     }
   }
 
-  private static boolean isStandby(Workload workload) {
-    return workload.item().name().matches(".*(replica|slave|read|secondary|arbiter).*");
+  /** Whether a store's name is that of a copy, which takes no writes. */
+  static boolean isStandby(String name) {
+    return Products.words(name).stream()
+        .anyMatch(word -> word.matches("replicas?|slaves?|read|secondary|arbiter"));
   }
 
-  private static List<Workload> selected(Item service, List<Workload> workloads) {
+  private List<Workload> selected(Item service, List<Workload> workloads) {
     Node selector = service.spec("selector");
     if (selector.tree() instanceof Tree.Mapping labels) {
       // Controllers add these labels to single pods; templates lack them.
@@ -107,7 +124,36 @@ final class ClusterNames implements Calls.Directory {
             .filter(
                 one -> service.spec("ports").items().stream().anyMatch(port -> serves(one, port)))
             .toList();
-    return serving.isEmpty() ? all : serving;
+    if (serving.isEmpty()) {
+      serving = all.stream().filter(one -> !isBackground(one)).toList();
+    }
+    if (serving.isEmpty()) {
+      return all.stream().filter(one -> one.service().role != Role.SCHEDULED).toList();
+    }
+    // A pod without a port of that name is no endpoint, but a number is sent to every pod.
+    boolean isByNumber =
+        Workload.ports(service.spec()).stream()
+            .anyMatch(port -> port.get("targetPort").or(port.get("port")).count(0) > 0);
+    for (Workload other : all) {
+      if (isByNumber
+          && other.replicas() != 0
+          && !serving.contains(other)
+          && !service.spec("clusterIP").text().equals("None")) {
+        notes.defect(
+            service.spec("selector"),
+            "A Service's selector also matches pods without its port, which refuse their share of requests (not emulated)",
+            Shown.of("%s selects %s", Shown.name(service.name()), Shown.name(other.item().name())));
+      }
+    }
+    return serving;
+  }
+
+  private boolean isBackground(Workload workload) {
+    Node main = workload.main();
+    return workload.service().role == Role.SCHEDULED
+        || Roles.ofCommand(
+                workloads.products, main.get("command").words() + " " + main.get("args").words())
+            != null;
   }
 
   private static boolean serves(Workload workload, Node port) {
@@ -168,7 +214,16 @@ final class ClusterNames implements Calls.Directory {
 
   @Override
   public @Nullable String find(Program caller, String host) {
-    return find(caller.namespace, host);
+    return publicHosts.contains(host)
+            && host.contains(".")
+            && backend(caller.namespace, host) == null
+        ? ""
+        : find(caller.namespace, host);
+  }
+
+  @Override
+  public @Nullable String ownerOfSecret(Program caller, String secret) {
+    return operators.find(caller.namespace, secret);
   }
 
   /** The service or group behind a host; see {@link Calls.Directory#find}. */
@@ -186,9 +241,14 @@ final class ClusterNames implements Calls.Directory {
     return workloads.running.stream()
         .filter(one -> !parts.isEmpty() && one.item().name().equals(parts.get(0)))
         .filter(one -> one.item().isIn(parts.size() > 1 ? parts.get(1) : namespace))
+        .filter(one -> one.service().role != Role.SCHEDULED)
         .map(one -> one.service().name)
         .findFirst()
-        .orElse(null);
+        .orElseGet(
+            () ->
+                parts.isEmpty()
+                    ? null
+                    : operators.find(parts.size() > 1 ? parts.get(1) : namespace, parts.get(0)));
   }
 
   /** Adds the service behind a Service whose pods the files do not describe. */

@@ -5,6 +5,7 @@ import dev.cascade.cli.importer.draft.ImportException;
 import dev.cascade.cli.importer.draft.Input;
 import dev.cascade.cli.importer.draft.Keys;
 import dev.cascade.cli.importer.draft.Origin;
+import dev.cascade.cli.importer.draft.Role;
 import dev.cascade.cli.importer.draft.Service;
 import dev.cascade.cli.importer.draft.Shown;
 import dev.cascade.cli.importer.draft.Words;
@@ -68,13 +69,13 @@ final class Compose implements Calls.Directory {
     shareAliases();
     programs.values().forEach(this::readSettings);
     programs.values().forEach(program -> ComposeClues.read(files, program));
-    Calls.find(programs.values(), this, draft, notes);
+    Calls calls = Calls.find(programs.values(), this, draft, notes);
     programs.values().forEach(this::readOrder);
     programs.values().forEach(this::expose);
     notes.unread.addServices(programs.values(), draft);
     ProxyReader proxies = new ProxyReader(programs.values(), this, draft, notes);
     programs.values().forEach(program -> proxies.read(program, files));
-    Calls.findWorkers(programs.values(), draft);
+    calls.finish();
   }
 
   private void add(String name, Node node) {
@@ -127,6 +128,7 @@ final class Compose implements Calls.Directory {
             ? name
             : node.text("image");
     program.identify(image, command(node), ports(node));
+    program.code = Products.repository(code(node));
     program.listens |= node.get("healthcheck", "test").words().contains("http");
     if (replicas.count(-1) > 0) {
       service.deployment.put("replicas", replicas.count(1), replicas.origin());
@@ -245,6 +247,9 @@ final class Compose implements Calls.Directory {
 
   private void readSettings(Program program) {
     Node node = program.place;
+    node.items("env_file").stream()
+        .filter(entry -> files.file(entry, entry.get("path").or(entry).text()) == null)
+        .forEach(entry -> program.missingSources.put("", entry));
     for (Node link : node.items("links")) {
       String[] pair = link.text().split(":", 2);
       if (pair.length == 2 && programs.containsKey(pair[0])) {
@@ -264,7 +269,7 @@ final class Compose implements Calls.Directory {
     program.settings.add(
         new Setting(
             "the command", own.expand(command(node), command), command, Setting.Kind.COMMAND));
-    if (!program.takesLoad()) {
+    if (!program.takesLoad() && program.service.role != Role.POOLER) {
       return;
     }
     for (Node volume : node.items("volumes")) {

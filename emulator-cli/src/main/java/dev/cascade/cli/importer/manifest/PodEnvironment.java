@@ -3,12 +3,15 @@ package dev.cascade.cli.importer.manifest;
 import dev.cascade.cli.importer.draft.Clues;
 import dev.cascade.cli.importer.draft.Shown;
 import dev.cascade.cli.importer.manifest.KubernetesObjects.Item;
+import dev.cascade.scenario.config.Product;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +46,9 @@ final class PodEnvironment {
   private void read(Node container) {
     Map<String, Setting> own = new LinkedHashMap<>();
     Variables variables = new Variables();
+    Program program = workload.program();
+    program.hasTunnel |= program.products.in(container.text("image"), Product.Kind.TUNNEL) != null;
+    addServiceVariables(variables);
     for (Node source : container.items("envFrom")) {
       boolean isSecret = source.get("secretRef").exists();
       Node reference = source.get(isSecret ? "secretRef" : "configMapRef");
@@ -50,15 +56,25 @@ final class PodEnvironment {
       if (data == null
           && !reference.text("optional").equals("true")
           && workload.program().takesLoad()) {
-        notes.add(
+        program.missingSources.put(reference.text("name"), reference);
+        notes.gap(
             reference,
             "Calls may be missing, as the files lack the Secrets or ConfigMaps",
             Shown.name(reference.name("name")));
       } else if (data != null) {
-        data.forEach((key, setting) -> own.put(source.text("prefix") + key, setting));
+        data.forEach(
+            (key, setting) -> {
+              String name = source.text("prefix") + key;
+              own.put(name, new Setting(name, setting.value(), setting.place(), setting.kind()));
+              if (setting.value() == null) {
+                program.sourceOfHidden.put(name, reference.text("name"));
+              }
+            });
       }
     }
-    own.forEach((key, setting) -> variables.values.put(key, String.valueOf(setting.value())));
+    own.forEach(
+        (key, setting) ->
+            variables.values.put(key, Objects.requireNonNullElse(setting.value(), "")));
     for (Node variable : container.items("env")) {
       Setting setting = expanded(variable(variable), variables);
       own.put(setting.key(), setting);
@@ -78,6 +94,40 @@ final class PodEnvironment {
     if (container.location().equals(workload.main().location()) && workload.program().hasStack()) {
       addClues(container, own, texts);
     }
+  }
+
+  /** The kubelet gives each container the addresses of the Services of its namespace. */
+  private void addServiceVariables(Variables variables) {
+    for (Item service : objects.all("Service")) {
+      if (service.isIn(workload.item().namespace())) {
+        String name = service.name().toUpperCase(Locale.ROOT).replace('-', '_');
+        variables.values.put(name + "_SERVICE_HOST", service.name());
+        service.spec("ports").items().stream()
+            .limit(1)
+            .forEach(port -> variables.values.put(name + "_SERVICE_PORT", port.text("port")));
+      }
+    }
+  }
+
+  /**
+   * The keys of a Secret that a controller decrypts or fetches; null if the files do not list them.
+   */
+  private @Nullable Map<String, Setting> promised(String name) {
+    Map<String, Node> keys = new LinkedHashMap<>();
+    for (Item item : objects.all("SealedSecret", "ExternalSecret")) {
+      String target = item.spec("target", "name").text();
+      if (item.isIn(workload.item().namespace())
+          && name.equals(target.isEmpty() ? item.name() : target)
+          && !item.spec("dataFrom").exists()) {
+        keys.putAll(item.spec("encryptedData").entries());
+        keys.putAll(item.spec("target", "template", "data").entries());
+        item.spec("data").items().forEach(entry -> keys.put(entry.text("secretKey"), entry));
+      }
+    }
+    Map<String, Setting> data = new LinkedHashMap<>();
+    keys.forEach(
+        (key, place) -> data.put(key, new Setting(key, null, place, Setting.Kind.VARIABLE)));
+    return data.isEmpty() ? null : data;
   }
 
   /** Keeps what reveals the stack; the texts are the command, and then the mounted files. */
@@ -115,6 +165,9 @@ final class PodEnvironment {
     if (reference.exists()) {
       Map<String, Setting> data = data(isSecret, reference.text("name"), Setting.Kind.VARIABLE);
       Setting source = data == null ? null : data.get(reference.text("key"));
+      if (source == null || source.value() == null) {
+        workload.program().sourceOfHidden.put(name, reference.text("name"));
+      }
       if (source != null) {
         return new Setting(name, source.value(), source.place(), source.kind());
       }
@@ -162,7 +215,7 @@ final class PodEnvironment {
     Item source =
         objects.find(isSecret ? "Secret" : "ConfigMap", workload.item().namespace(), name);
     if (source == null) {
-      return null;
+      return isSecret ? promised(name) : null;
     }
     Map<String, Setting> data = new LinkedHashMap<>();
     for (String section : List.of("data", "stringData")) {
@@ -176,7 +229,14 @@ final class PodEnvironment {
                     isSecret && section.equals("data") ? decoded(value.text()) : value.text();
                 // A file of one word is a variable under the file's name.
                 boolean isWord = text.strip().chars().noneMatch(Character::isWhitespace);
-                data.put(key, new Setting(key, text, value, isWord ? Setting.Kind.VARIABLE : kind));
+                boolean isUnknown = value.text().startsWith("ENC["); // encrypted by SOPS
+                data.put(
+                    key,
+                    new Setting(
+                        key,
+                        isUnknown ? null : text,
+                        value,
+                        isWord ? Setting.Kind.VARIABLE : kind));
               });
     }
     return data;

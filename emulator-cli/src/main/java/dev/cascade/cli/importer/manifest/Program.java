@@ -4,8 +4,11 @@ import dev.cascade.cli.importer.draft.Service;
 import dev.cascade.cli.importer.stack.Products;
 import dev.cascade.scenario.config.Product;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** A workload or a compose service, with the settings that may name its calls. */
 final class Program {
@@ -28,6 +31,21 @@ final class Program {
   /** Whether the files show that it accepts connections. */
   boolean listens;
 
+  /** The Secrets, ConfigMaps and env files that the files lack, with their places. */
+  final Map<String, Node> missingSources = new LinkedHashMap<>();
+
+  /** The Secret or ConfigMap of each variable whose value the files lack. */
+  final Map<String, String> sourceOfHidden = new LinkedHashMap<>();
+
+  /** Whether a sidecar leads from localhost to a managed database. */
+  boolean hasTunnel;
+
+  /** Whether only a word in its image's name makes it a store. */
+  boolean isStoreByName;
+
+  /** Its image or build, which the processes of one application have in common. */
+  String code = "";
+
   private boolean isProxy;
 
   Program(Service service, String namespace, Node place, Products products) {
@@ -44,10 +62,11 @@ final class Program {
    */
   void identify(String image, String command, List<Integer> ports) {
     String repository = Products.repository(image);
+    code = repository;
     listens |= !ports.isEmpty();
     isTelemetry = products.isTelemetry(image);
     String name = repository.substring(repository.lastIndexOf('/') + 1);
-    isProxy = products.in(name, Product.Kind.PROXY, Product.Kind.POOLER) != null;
+    isProxy = products.in(name, Product.Kind.PROXY) != null;
     Product product = products.ofImage(image);
     if ((product == null || product.hasUnknownMake()) && ports.size() == 1) {
       Product byPort = products.ofPort(ports.get(0));
@@ -65,7 +84,20 @@ final class Program {
         && !isProxy
         && !GO_BETWEEN.matcher(name).find()
         && !isTelemetry) {
-      service.runs(product);
+      boolean isCertain =
+          Products.isOwnImage(product, image)
+              || ports.stream().anyMatch(port -> products.ofPort(port) != null)
+              || ports.stream().anyMatch(product.ports()::contains);
+      if (isCertain
+          || ports.isEmpty()
+          || (product.ports().isEmpty() && !product.hasUnknownMake())) {
+        service.runs(product);
+        isStoreByName = !isCertain;
+      }
+    } else if (products.in(name, Product.Kind.MAIL) != null) {
+      service.kind = Product.Kind.MAIL;
+    } else if (isTelemetry) {
+      service.kind = Product.Kind.TELEMETRY;
     }
   }
 
@@ -74,13 +106,23 @@ final class Program {
     return !isProxy && !isTelemetry;
   }
 
-  /** Whether it is a database, cache or broker. */
+  /** Its variables. */
+  Stream<Setting> variables() {
+    return settings.stream().filter(setting -> setting.kind() == Setting.Kind.VARIABLE);
+  }
+
+  /** Whether it runs the user's own code. */
+  boolean isApplication() {
+    return takesLoad() && !isProxy;
+  }
+
+  /** Whether it is a database, pooler, cache or broker. */
   boolean isStore() {
     return service.role.isStore();
   }
 
   /** Whether requests from outside that reach it belong to the system's load. */
   boolean takesLoad() {
-    return !isStore() && !isTelemetry;
+    return !isStore() && !isTelemetry && service.kind != Product.Kind.MAIL;
   }
 }

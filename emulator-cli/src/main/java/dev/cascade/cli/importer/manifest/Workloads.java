@@ -1,10 +1,13 @@
 package dev.cascade.cli.importer.manifest;
 
 import dev.cascade.cli.importer.draft.Draft;
+import dev.cascade.cli.importer.draft.Role;
 import dev.cascade.cli.importer.draft.Service;
 import dev.cascade.cli.importer.draft.Shown;
 import dev.cascade.cli.importer.manifest.KubernetesObjects.Item;
 import dev.cascade.cli.importer.stack.Products;
+import dev.cascade.random.DurationText;
+import dev.cascade.scenario.config.Product;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,7 +17,12 @@ import java.util.TreeMap;
 
 /** Finds the programs that run for good among the objects, each once. */
 final class Workloads {
-  static final String ONE_SHOT = "Jobs that run once or by a schedule are left out";
+  static final String ONE_SHOT = "Jobs that run once are left out";
+
+  private static final String CRON_JOB = "CronJob";
+
+  /** Stands for the runs that a CronJob allows at once by default, which have no limit. */
+  private static final int MANY_RUNS = 100;
 
   private record Found(Item item, Node pod, int replicas, List<String> pods) {}
 
@@ -39,7 +47,8 @@ final class Workloads {
     objects.all("ReplicaSet", "ReplicationController").stream()
         .filter(item -> !owner(item).exists())
         .forEach(this::add);
-    objects.all("Job", "CronJob").stream()
+    objects.all(CRON_JOB).forEach(this::addCronJob);
+    objects.all("Job").stream()
         .filter(item -> !owner(item).exists())
         .forEach(item -> notes.add(item.node(), ONE_SHOT, Shown.name(item.name())));
     objects.all("Pod").forEach(this::addPod);
@@ -64,6 +73,31 @@ final class Workloads {
     found.put(
         key(item.kind(), item.namespace(), item.name()),
         new Found(item, pod, replicas, new ArrayList<>()));
+  }
+
+  private void addCronJob(Item job) {
+    add(
+        job,
+        job.spec("jobTemplate", "spec", "template"),
+        job.spec("suspend").text().equals("true") ? 0 : 1);
+  }
+
+  private void schedule(Item job, Service service) {
+    Node schedule = job.spec("schedule");
+    service.role = Role.SCHEDULED;
+    service.product = null;
+    service.kind = Product.Kind.SCHEDULER;
+    CronSchedule.shortestInterval(schedule.text())
+        .ifPresentOrElse(
+            every ->
+                service.config.put(
+                    "jobs.every", Shown.name(DurationText.format(every)), schedule.origin()),
+            () -> notes.invalid(schedule, "schedule", Shown.name(job.name())));
+    Node policy = job.spec("concurrencyPolicy");
+    service.config.put(
+        "jobs.maxConcurrency",
+        policy.text().matches("Forbid|Replace") ? 1 : MANY_RUNS,
+        policy.or(schedule).origin());
   }
 
   private static String key(String kind, String namespace, String name) {
@@ -141,6 +175,10 @@ final class Workloads {
         main.text("image"),
         main.get("command").words() + " " + main.get("args").words(),
         Workload.ports(main).stream().map(port -> port.get("containerPort").count(0)).toList());
+    if (item.kind().equals(CRON_JOB)) {
+      program.isStoreByName = false;
+      schedule(item, service);
+    }
     draft.services.put(name, service);
     running.add(workload);
   }

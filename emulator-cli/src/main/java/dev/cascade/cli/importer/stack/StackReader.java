@@ -58,6 +58,22 @@ public final class StackReader {
         .map(sign -> program(sign.stack(), sign.origin()));
   }
 
+  /** Whether its command starts a worker of the table. */
+  public boolean startsWorker() {
+    return table.of(Role.WORKER).stream()
+        .flatMap(stack -> recognition.ofProgram(stack).stream())
+        .anyMatch(sign -> sign.strength() == Strength.COMMAND);
+  }
+
+  /** The arguments, variables and keys of mounted files whose names fit a pattern. */
+  public List<Clue> properties(String pattern) {
+    String relaxed = Sources.relaxed(pattern);
+    return sources.properties.entrySet().stream()
+        .filter(property -> Wildcard.matches(relaxed, property.getKey()))
+        .map(Map.Entry::getValue)
+        .toList();
+  }
+
   /** A server or worker that is known by other evidence. */
   public Found program(Stack stack, Origin origin) {
     // A stack takes its flags from after its name, also where a related row has that name.
@@ -93,7 +109,7 @@ public final class StackReader {
         words.stream().filter(word -> !word.known().matches("-[A-Za-z].*")).toList());
   }
 
-  /** The row of the service's product, if it is a database. */
+  /** The row of the service's product, if it is a database or a pooler. */
   public Optional<Found> database() {
     Command arguments = sources.commands.stream().reduce(Command.NONE, Command::then);
     String evidence =
@@ -110,7 +126,7 @@ public final class StackReader {
   }
 
   private static Optional<Stack> databaseRow(StackTable table, @Nullable String product) {
-    return table.of(Role.DATABASE).stream()
+    return table.of(Role.DATABASE, Role.POOLER).stream()
         .filter(stack -> product != null && stack.recognise().products().contains(product))
         .findFirst();
   }

@@ -4,6 +4,7 @@ import dev.cascade.cli.importer.draft.Keys;
 import dev.cascade.models.balancer.BalancerConfig;
 import dev.cascade.models.call.Call;
 import dev.cascade.models.database.DatabaseConfig;
+import dev.cascade.models.pooler.PoolerConfig;
 import dev.cascade.models.queue.WorkerConfig;
 import dev.cascade.models.service.ServerConfig;
 import dev.cascade.node.Presets.Role;
@@ -106,6 +107,7 @@ public final class StackTable {
       case WORKER -> WorkerConfig.class;
       case PROXY -> BalancerConfig.class;
       case DATABASE -> DatabaseConfig.class;
+      case POOLER -> PoolerConfig.class;
     };
   }
 
@@ -114,7 +116,7 @@ public final class StackTable {
     String required =
         switch (role) {
           case SERVER -> "{endpoints: [{path: /}]}";
-          case CLIENT, PROXY -> "{target: any}";
+          case CLIENT, PROXY, POOLER -> "{target: any}";
           case WORKER -> "{queue: any}";
           case DATABASE -> "{queries: [{path: /}]}";
         };

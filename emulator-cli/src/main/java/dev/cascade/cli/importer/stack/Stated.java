@@ -45,6 +45,7 @@ final class Stated {
     Clue first = values.get(0);
     notes.add(
         Draft.Note.of(
+            Draft.Note.Kind.GAP,
             first.place(),
             "Left out: %s of %s, as %s. Maybe set it in values.yaml?",
             Shown.name(place.key()),

@@ -4,14 +4,14 @@ import java.util.Collection;
 import java.util.Locale;
 
 /** The patterns of the table: a star stands for any text, and case does not matter. */
-final class Wildcard {
+public final class Wildcard {
   private Wildcard() {}
 
   static boolean matchesAny(Collection<String> patterns, String text) {
     return patterns.stream().anyMatch(pattern -> matches(pattern, text));
   }
 
-  static boolean matches(String pattern, String text) {
+  public static boolean matches(String pattern, String text) {
     String[] pieces = pattern.toLowerCase(Locale.ROOT).split("\\*", -1);
     String whole = text.toLowerCase(Locale.ROOT);
     if (pieces.length == 1 || !whole.startsWith(pieces[0])) {

@@ -50,8 +50,8 @@ class CallsTest {
           JAVA_OPTS      | -Xmx1g -Dcache.host=redis -Ddb.name=user    | store
           CONFIG         | {"host":"redis","user":"user"}              | store
           API            | ${OTHER:-http://user:80}                    | user
-          MYSQL_DATABASE | user                                        |
-          DB_HOST_USER   | user                                        |
+          MYSQL_DATABASE | user                                        | mysql
+          DB_HOST_USER   | user                                        | database
           KAFKA_TOPIC    | user                                        |
           BASIC_AUTH     | user:1234                                   |
           CORS_ORIGINS   | http://user:80                              |
