@@ -43,6 +43,7 @@ class ChangelogTest {
           "the edge of a recording",
           "a traced call that is retried",
           "traced services and hosts of one name",
+          "a traced service that only consumes",
           "for `import`, the spans of pools",
           "`import` could copy credentials",
           "`import` writes placeholders",

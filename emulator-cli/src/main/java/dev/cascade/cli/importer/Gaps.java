@@ -168,7 +168,7 @@ final class Gaps {
     }
     return switch (Model.of(service)) {
       case CACHE -> "/get";
-      case BROKER -> "/" + Queues.TOPIC;
+      case BROKER -> "/" + Queues.topicsOf(service).get(0);
       default -> "/";
     };
   }
@@ -190,6 +190,7 @@ final class Gaps {
         (target, origin) -> {
           List<Service> callees = Calls.behind(draft, target);
           if (callees.isEmpty()
+              || callees.contains(service.source)
               || callees.stream().anyMatch(callee -> seen.contains(callee.name))) {
             return;
           }

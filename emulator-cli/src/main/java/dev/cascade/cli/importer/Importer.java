@@ -169,6 +169,7 @@ public final class Importer {
 
   private Plan completed(Merge merge, Fit fit, Demand demand, Overlaps overlaps, String folder) {
     Draft draft = merge.draft();
+    TracedQueues.settle(draft, demand);
     Gaps.fillOperations(draft, table);
     Names names = new Names();
     Stream.concat(draft.services.keySet().stream(), draft.groups.keySet().stream())
@@ -248,6 +249,7 @@ public final class Importer {
                     Calls.callees(draft, service).stream()
                         .map(draft::service)
                         .map(callee -> Objects.requireNonNullElse(callee.keptIn, callee))
+                        .filter(callee -> !callee.equals(service))
                         .map(callee -> new Imported.Edge(service.name, callee.name)))
             .distinct()
             .toList();

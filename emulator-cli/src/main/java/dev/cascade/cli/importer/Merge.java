@@ -318,12 +318,14 @@ final class Merge {
       if (isNew) {
         service.realName = realName(given);
       }
-      if (isNew || service.role == Role.WORKER) {
+      if (isNew || (service.role == Role.WORKER && given.role.isStore())) {
         service.role = given.role;
         service.product = given.product;
         service.kind = given.kind;
         service.isExternal = given.isExternal;
       }
+      // TracedQueues decides by the traces whether it is a worker.
+      service.role = service.role == Role.WORKER ? Role.SERVER : service.role;
       addEvidence(given, service);
       service.deployment.merge(given.deployment);
       int replicas = Calls.behind(merged, name).stream().mapToInt(Placement::replicas).sum();

@@ -43,6 +43,14 @@ final class Queues {
         .forEach(queues::settleQueue);
   }
 
+  /** The topics of a broker; for a consumer, the first is the one that it reads. */
+  static List<String> topicsOf(Service service) {
+    if (!service.topics.isEmpty()) {
+      return service.topics;
+    }
+    return service.source == null ? List.of(TOPIC) : topicsOf(service.source);
+  }
+
   static List<Service> workersOf(Draft draft, Service queue) {
     return draft.services.values().stream().filter(one -> queue.equals(one.source)).toList();
   }
@@ -210,7 +218,6 @@ final class Queues {
     int partitions = consumers.stream().mapToInt(Placement::replicas).reduce(brokers, Math::max);
     broker
         .config
-        .put("topics.name", TOPIC, Lines.STRUCTURE)
         .put("topics.partitions", partitions, Origin.guessed("one for each broker or consumer"))
         .put(
             "topics.replicationFactor",

@@ -22,6 +22,9 @@ final class ServerLimits {
   /** The middle one of the three families of servers; the others have 5 or no limit. */
   private static final int THREADS = 200;
 
+  /** The jobs that a worker runs at once, a guess. */
+  private static final int WORKER_THREADS = 10;
+
   /** Stands for no limit of threads, each of which is an actor. */
   private static final int MANY_THREADS = 10_000;
 
@@ -189,10 +192,12 @@ final class ServerLimits {
 
   private void guess(Need need) {
     Keys guesses = new Keys();
-    if (model == Model.WORKER) {
+    if (model == Model.WORKER && need.exceeds(WORKER_THREADS)) {
+      guesses.put("threads", need.withRoom(), FOR_LOAD);
+    } else if (model == Model.WORKER) {
       guesses.put(
           "threads",
-          new Keys.Guess("threads", 10, List.of(1, 50)),
+          new Keys.Guess("threads", WORKER_THREADS, List.of(1, 50)),
           Origin.guessed("jobs that a worker runs at once"));
     } else if (storeThreads > 0 && need.leavesRoomIn(storeThreads)) {
       guesses

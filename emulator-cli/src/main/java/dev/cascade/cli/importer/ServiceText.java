@@ -172,7 +172,7 @@ final class ServiceText {
           origin.kind() == Origin.Kind.GUESSED ? Lines.STRUCTURE : origin);
     }
     if (model == Model.CONSUMER) {
-      config.merge(shape("topic", Queues.TOPIC));
+      config.merge(shape("topic", Queues.topicsOf(service).get(0)));
     }
   }
 
@@ -183,7 +183,12 @@ final class ServiceText {
       if (!item.all().isEmpty()) {
         item.all().keySet().forEach(key -> config.remove(list + "." + key));
         lines.line(indent, list + ":");
-        lines.item(indent + 2, item);
+        if (model == Model.BROKER) {
+          Queues.topicsOf(service)
+              .forEach(topic -> lines.item(indent + 2, shape("name", topic).merge(item)));
+        } else {
+          lines.item(indent + 2, item);
+        }
       }
     }
     lines.block(indent, config);

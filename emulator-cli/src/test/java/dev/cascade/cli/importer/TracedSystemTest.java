@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.cascade.cli.importer.draft.Call;
+import dev.cascade.cli.importer.draft.Draft;
 import dev.cascade.cli.importer.draft.Keys;
 import dev.cascade.cli.importer.draft.Operation;
 import dev.cascade.cli.importer.draft.Origin;
+import dev.cascade.cli.importer.draft.Role;
 import dev.cascade.cli.importer.fit.Fit;
 import dev.cascade.cli.importer.trace.Spans;
 import dev.cascade.cli.process.Models;
@@ -194,6 +196,92 @@ class TracedSystemTest {
     Fit.HeldOut heldOut = plan.fit().levels().get(0).entries().get(0);
     assertThat(Accuracy.percentile(90, heldOut, 0).measured()).isEqualTo(0.01);
     assertThat(Accuracy.percentile(99, heldOut, 0).measured()).isEqualTo(0.09);
+  }
+
+  /**
+   * Adds requests that publish for 3 ms; each delivery is TOPIC>CONSUMER, whose job makes a query.
+   */
+  private void publish(String system, String deliveries, int jobMillis) {
+    for (int i = 0; i < 20; i++) {
+      request(20, 200, "");
+      Map<String, Integer> sent = new TreeMap<>();
+      for (String delivery : deliveries.split(" ", -1)) {
+        String[] parts = delivery.split(">", -1);
+        String tags = "messaging.system=" + system + " messaging.destination.name=" + parts[0];
+        if (!sent.containsKey(parts[0])) {
+          span(1, "web", "PRODUCER", "send", 17 - 3 * sent.size(), 3, tags);
+          sent.put(parts[0], ids);
+        }
+        span(
+            sent.getOrDefault(parts[0], 0),
+            parts[1],
+            "CONSUMER",
+            parts[0],
+            30,
+            jobMillis + 2,
+            tags);
+        span(ids, parts[1], "CLIENT", "INSERT", 30 + jobMillis, 2, "db.system=postgresql");
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "rabbitmq, a>mail, QUEUE, WORKER, rabbitmq",
+    "rabbitmq, a>mail b>mail, QUEUE, WORKER, rabbitmq",
+    "rabbitmq, a>mail a>bill, SERVICE, WORKER, mail-queue",
+    "kafka, a>mail a>bill b>ship, BROKER, CONSUMER, kafka",
+    "kafka, a>mail b>mail, SERVICE, WORKER, mail-queue",
+    "kafka, a>mail b>web, SERVICE, WORKER, mail-queue"
+  })
+  void aServiceThatOnlyConsumesIsAWorkerWithItsTimesAndCalls(
+      String system, String deliveries, Model broker, Model worker, String source)
+      throws IOException {
+    publish(system, deliveries, 8);
+
+    Importer.Plan plan = plan("");
+    Draft draft = plan.merge().draft();
+    assertThat(Model.of(draft.service(system))).isEqualTo(broker);
+    assertThat(Model.of(draft.service("mail"))).isEqualTo(worker);
+    assertThat(draft.service("mail").source).isSameAs(draft.service(source));
+    assertThat(measured(operation(plan, "mail").keys())).containsEntry("hold", "8ms");
+    assertThat(operation(plan, "mail").calls())
+        .extracting(Call::target)
+        .containsExactly("postgres");
+    assertThat(measured(firstCall(plan))).containsEntry("work", Map.of("hold", "3ms"));
+    assertThat(plan.loads()).extracting(Load::target).containsExactly("web");
+    assertThat(draft.notes.toString().contains("a queue for each worker"))
+        .isEqualTo(broker == Model.SERVICE);
+    assertThat(draft.notes.toString().contains("Messages reach web"))
+        .isEqualTo(deliveries.endsWith("web"));
+  }
+
+  @Test
+  void consumersReadTheirOwnTopicsAndKeepUpWithTheTracedRecords() throws IOException {
+    publish("kafka", "a>mail b>bill", 288);
+
+    Importer.Plan plan = plan("");
+    assertThat(plan.text().with(List.of())).contains("topic: a", "topic: b");
+    // 10 records a second keep 2.9 consumers busy.
+    assertThat(Placement.replicas(plan.merge().draft().service("mail"))).isEqualTo(6);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"kafka", "rabbitmq"})
+  void messagesOfAnUntracedSenderAreALoadOnTheDeployedBroker(String system) throws IOException {
+    for (int i = 0; i < 20; i++) {
+      spans.trace(++traces);
+      span(0, "mail", "CONSUMER", "job", 0, 5, "messaging.system=" + system);
+    }
+
+    Importer.Plan plan =
+        plan(
+            deployment("mail", "shop", "mail", "mail")
+                + deployment(system, "shop", system, system));
+    assertThat(plan.merge().draft().service("mail").role).isEqualTo(Role.WORKER);
+    assertThat(plan.loads())
+        .extracting(load -> load.target() + " " + load.perSecond())
+        .containsExactly(system + " 10.0");
   }
 
   private static String deployment(String name, String namespace, String image, String service) {

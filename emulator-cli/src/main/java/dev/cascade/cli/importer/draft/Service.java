@@ -32,6 +32,9 @@ public final class Service {
   /** The queue or broker from which a worker takes its jobs. */
   public @Nullable Service source;
 
+  /** The topics that traces show of a broker, or the one of a consumer. */
+  public final List<String> topics = new ArrayList<>();
+
   /** The store in which a queue's jobs really wait, if that is a service of its own. */
   public @Nullable Service keptIn;
 

@@ -87,7 +87,9 @@ final class Graph {
                   .toList());
       Behavior behavior =
           known.entrySet().stream()
-              .filter(other -> !profile.differsFrom(other.getValue()))
+              .filter(
+                  other ->
+                      names.isOfMessages(edge.callee()) || !profile.differsFrom(other.getValue()))
               .map(Map.Entry::getKey)
               .findFirst()
               .orElse(

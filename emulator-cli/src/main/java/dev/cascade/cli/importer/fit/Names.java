@@ -26,7 +26,15 @@ final class Names {
   private final Set<Name> routers = new LinkedHashSet<>();
   private final Set<Name> folded = new LinkedHashSet<>();
 
+  private final Set<String> brokers = new LinkedHashSet<>();
+  private final Set<String> answering = new LinkedHashSet<>();
+
+  /** The operations of each service that only consumes messages. */
+  private final Map<String, Set<String>> jobs = new LinkedHashMap<>();
+
   Names(List<Request> requests, Draft draft) {
+    requests.forEach(request -> findJobs(request.root(), false));
+    jobs.keySet().removeAll(answering);
     findRouters(requests);
     Map<String, Map<Name, Double>> counts = new LinkedHashMap<>();
     double unit = Weights.unit(requests);
@@ -53,8 +61,27 @@ final class Names {
     return folded.contains(name) ? new Name(name.service(), "/other") : name;
   }
 
-  private static Name plain(Visit visit) {
-    return new Name(visit.service(), visit.operation());
+  private void findJobs(Visit visit, boolean isDelivered) {
+    if (visit.role() == Role.BROKER) {
+      brokers.add(visit.service());
+    } else if (isDelivered) {
+      jobs.computeIfAbsent(visit.service(), unused -> new LinkedHashSet<>()).add(visit.operation());
+    } else {
+      answering.add(visit.service());
+    }
+    visit.hops().forEach(hop -> findJobs(hop.callee(), visit.role() == Role.BROKER));
+  }
+
+  /** Whether it is a topic or a worker's job, which is the same for all senders. */
+  boolean isOfMessages(Name name) {
+    return brokers.contains(name.service()) || jobs.containsKey(name.service());
+  }
+
+  /** A worker has one job, so all its operations are fitted together. */
+  private Name plain(Visit visit) {
+    Set<String> kinds = jobs.get(visit.service());
+    return new Name(
+        visit.service(), kinds != null && kinds.size() > 1 ? "/job" : visit.operation());
   }
 
   /**
@@ -69,6 +96,7 @@ final class Names {
       List<Name> callees = root.hops().stream().map(hop -> plain(hop.callee())).distinct().toList();
       routes.computeIfAbsent(plain(root), name -> new LinkedHashSet<>()).addAll(callees);
       if (callees.size() > 1
+          || root.role() == Role.BROKER
           || root.hops().stream().anyMatch(hop -> hop.callee().role() != Role.SERVER)) {
         others.add(plain(root));
       }
@@ -89,8 +117,7 @@ final class Names {
     return new Name(root.service(), path.replace("//", "/"));
   }
 
-  private static void count(
-      Name name, Visit visit, double weight, Map<String, Map<Name, Double>> counts) {
+  private void count(Name name, Visit visit, double weight, Map<String, Map<Name, Double>> counts) {
     counts
         .computeIfAbsent(name.service(), s -> new LinkedHashMap<>())
         .merge(name, weight, Double::sum);

@@ -1,5 +1,7 @@
 package dev.cascade.cli.importer.fit;
 
+import dev.cascade.cli.importer.draft.Role;
+import dev.cascade.cli.importer.trace.Visit;
 import dev.cascade.cli.importer.trace.Visit.Hop;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -66,6 +68,13 @@ final class OwnTimes {
     }
   }
 
+  /**
+   * The time of publishing counts as the sender's, as queues and brokers have no setting for it.
+   */
+  private static long inside(Visit visit) {
+    return visit.role() == Role.BROKER ? 0 : visit.micros();
+  }
+
   /** Divides one visit, and returns the time that belongs to no call. */
   private double divide(int visit) {
     List<Made> calls = new ArrayList<>();
@@ -79,7 +88,7 @@ final class OwnTimes {
           step.retrying[position] = (double) (hop.micros() - micros);
         }
         if (!step.callee.hidesCalls(hop.callee())) {
-          outside.put(step, Math.max(0, micros - hop.callee().micros()));
+          outside.put(step, Math.max(0, micros - inside(hop.callee())));
         }
         step.hold[position] = Math.min(micros, outside.getOrDefault(step, 0L));
         calls.add(new Made(step, position++, hop));
@@ -90,7 +99,7 @@ final class OwnTimes {
     }
     delayLanes(node.calls, visit);
     calls.sort(Comparator.comparingLong(call -> call.hop().offsetMicros()));
-    long micros = node.visits.get(visit).micros();
+    long micros = inside(node.visits.get(visit));
     // Durations, unlike offsets, are free of clock skew: they set the total.
     double left = Math.max(0, micros - Intervals.covered(calls.stream().map(Made::hop).toList()));
     Made last = null;
