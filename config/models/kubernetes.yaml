@@ -561,6 +561,10 @@ deployments: []
 #         Memory that a run uses while it lasts. (a size such as 512Mi)
 #         extraMemory: 0B
 
+#         Path that each run then asks of its own server, so that it has the costs and calls of that
+#         endpoint; none if absent. (a text)
+#         path:
+
 #       Status, headers and body of its answers; 200 without content if absent. (a mapping)
 #       response:
 
@@ -662,6 +666,10 @@ deployments: []
 
 #       Memory that a run uses while it lasts. (a size such as 512Mi)
 #       extraMemory: 0B
+
+#       Path that each run then asks of its own server, so that it has the costs and calls of that
+#       endpoint; none if absent. (a text)
+#       path:
 
 #     Time after which a server closes an idle connection; each request has its own connection if
 #     absent. Node.js has 5s (65s since 26), gunicorn 2s, Apache 5s, nginx 75s. (a duration such as

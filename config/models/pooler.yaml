@@ -4,6 +4,10 @@
 # Defaults of the settings that a scenario omits. Keys in comments have no default. Mechanisms and
 # sources: docs/models/pooler.md.
 
+# Real pooler whose defaults the omitted keys get, required ones too; explain presets lists them. (a
+# text)
+# preset:
+
 # Name of the database, or of its writer or reader. (a text; required)
 # target:
 

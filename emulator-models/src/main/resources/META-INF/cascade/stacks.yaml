@@ -1037,7 +1037,7 @@
 
 - name: elasticsearch
   kind: search
-  words: [elasticsearch, opensearch, elastic]
+  words: [elasticsearch, opensearch, elastic, es-host, es-hosts, es-url]
   ports: [9200]
   operators:
     - {type: elasticsearch.k8s.elastic.co/Elasticsearch, replicas: [nodeSets.count], names: ["%s-es-*"]}
@@ -1112,7 +1112,8 @@
 - {name: celery, kind: worker, words: [celery, celeryworker]}
 - {name: resque, kind: worker, words: [resque, rq, rqworker, bullmq, horizon, arq], store: redis}
 - {name: delayed-job, kind: worker, words: [delayed-job, good-job, solid-queue, procrastinate], store: database}
-- {name: worker, kind: worker, words: [worker, workers, consumer, consumers, consume, listener, dramatiq, huey, qcluster, queue-work, jobs-work]}
+- {name: consumer, kind: worker, words: [consumer, consumers, consume, listener]}
+- {name: worker, kind: worker, words: [worker, workers, dramatiq, huey, qcluster, queue-work, jobs-work]}
 
 - name: spring-boot # spring-projects/spring-boot 3.5, reference/pages/actuator/endpoints.adoc
   kind: framework

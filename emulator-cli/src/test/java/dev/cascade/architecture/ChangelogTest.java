@@ -36,6 +36,8 @@ class ChangelogTest {
           "for a metric with more than 200 series",
           // other commands, and the test kit
           "`import` writes the limits",
+          "`import` adds managed",
+          "`import` makes workers",
           "`import` follows Kubernetes and Istio",
           "`import` makes a published proxy",
           "`import` gives each route",

@@ -6,12 +6,15 @@ import dev.cascade.cli.importer.draft.Role;
 import dev.cascade.cli.importer.draft.Service;
 import dev.cascade.cli.text.Wrapping;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 
 /** The calls of a system in a few lines: a row for each caller, from the users down. */
 public record Diagram(List<Row> rows) {
@@ -68,7 +71,19 @@ public record Diagram(List<Row> rows) {
 
   /** At most so many lines of 80 columns; longer lists of names are cut. */
   List<String> lines(int most) {
-    List<Row> shown = rows.size() > most ? rows.subList(0, most - 1) : rows;
+    String prefix = prefix();
+    UnaryOperator<List<String>> shorter =
+        names ->
+            names.stream()
+                .map(name -> prefix.isEmpty() ? name : name.replaceFirst("^(\\[?)" + prefix, "$1…"))
+                .toList();
+    List<Row> shown =
+        rows.stream()
+            .limit(rows.size() > most ? most - 1 : most)
+            .map(
+                row ->
+                    new Row(shorter.apply(row.callers()), row.kind(), shorter.apply(row.callees())))
+            .toList();
     int left = shown.stream().mapToInt(row -> callers(row).length()).max().orElse(0);
     List<String> lines = new ArrayList<>();
     for (Row row : shown) {
@@ -79,6 +94,24 @@ public record Diagram(List<Row> rows) {
       lines.add("  … and %d more rows".formatted(rows.size() - shown.size()));
     }
     return lines;
+  }
+
+  /** The longest first words that most callers have, as a Helm release gives them; else empty. */
+  private String prefix() {
+    List<String> names = rows.stream().flatMap(row -> row.callers().stream()).toList();
+    return names.stream()
+        .flatMap(
+            name ->
+                IntStream.range(0, name.length())
+                    .filter(i -> name.charAt(i) == '-')
+                    .mapToObj(i -> name.substring(0, i + 1)))
+        .distinct()
+        .filter(
+            start ->
+                2 * names.stream().filter(name -> name.startsWith(start)).count()
+                    > Math.max(2, names.size()))
+        .max(Comparator.comparing(String::length))
+        .orElse("");
   }
 
   /** All rows with all names. */

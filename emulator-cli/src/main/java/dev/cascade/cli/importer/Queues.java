@@ -74,7 +74,9 @@ final class Queues {
     Optional<Service> store = storeOfJobs(service);
     if (!isStarted
         && service.kind != Product.Kind.WORKER
-        && store.filter(one -> one.role == Role.BROKER).isEmpty()) {
+        && store
+            .filter(one -> one.role == Role.BROKER && one.kind != Product.Kind.CACHE)
+            .isEmpty()) {
       service.role = Role.SERVER;
       return;
     }
@@ -94,6 +96,7 @@ final class Queues {
   private Optional<Service> storeOfJobs(Service worker) {
     Product library = table.products().find(worker.product);
     Product needed = library == null ? null : table.products().find(library.store());
+    boolean readsRecords = library == null || library.name().equals("consumer");
     return Calls.callees(draft, worker).stream()
         .map(draft::service)
         .filter(one -> one.role == Role.BROKER || isSql(one) || protocol(one) != null)
@@ -104,6 +107,7 @@ final class Queues {
                     || (isSql(one) && needed.kind() == Product.Kind.DATABASE))
         .min(
             Comparator.comparing(Queues::isSql)
+                .thenComparing(one -> (one.kind == Product.Kind.STREAM) != readsRecords)
                 .thenComparing(
                     one ->
                         !OF_JOBS.matcher(one.name).find()

@@ -375,6 +375,16 @@ class ShapeTest {
   }
 
   @Test
+  void findsTheDatabaseOfAMountedFileByItsSectionOrPort() throws IOException {
+    Files.writeString(
+        folder.resolve("app.yaml"),
+        "store:\n  connectAddr: _HOST_:5432\nredis:\n  host: a.acme.io\nsite:\n  host: b.acme.io\n");
+    importing("services:\n  web: {image: acme/a, ports: [80], volumes: ['./app.yaml:/app.yaml']}");
+
+    assertThat(callees("web")).isEqualTo("postgres:database redis:cache");
+  }
+
+  @Test
   void usersCanAddProducts() throws IOException {
     table =
         StackTable.with(

@@ -190,7 +190,7 @@ class StackLimitsTest {
             "desk>rooms timeout 600ms read",
             "rooms slots 48 read",
             "rooms>postgres pool 7 read",
-            "postgres maxConnections 100 default",
+            "postgres maxConnections 400 guess",
             "ingress timeout 9s read");
     assertThat(result.text())
         .containsPattern("preset: gunicorn +# default: command, booking.yaml:18");

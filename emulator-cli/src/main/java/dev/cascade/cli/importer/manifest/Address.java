@@ -38,7 +38,7 @@ record Address(
   private static final int LOWEST_PORT = 80;
 
   private static final Pattern HOST =
-      Pattern.compile("([A-Za-z0-9][\\w.-]{0,252})(?::([0-9]{1,5})?)?(/.*)?");
+      Pattern.compile("(\\w[\\w.-]{0,252})(?::([0-9]{1,5})?)?(/.*)?");
   private static final Pattern TOKEN = Pattern.compile("[^\\s\"'`=;,()\\[\\]{}<>|&\\\\]++");
   private static final Pattern ASSIGNMENT = Pattern.compile("[\"']?\\s{0,40}[=:]");
   private static final Pattern SCHEME = Pattern.compile("[A-Za-z][A-Za-z0-9+:]{0,40}$");

@@ -140,7 +140,11 @@ final class Calls {
               ? shared.isStoreOfOthers(caller, setting, target)
               : shared.isNoEvidence(setting, callee)
                   || (callee != null && isAddressBook(caller, callee, setting));
-      if (isShared) {
+      Product product = address.product();
+      boolean isFeature =
+          product != null
+              && List.of(Product.Kind.SEARCH, Product.Kind.MAIL).contains(product.kind());
+      if (isShared || (isFeature && shared.isOfMainApplication(caller, setting))) {
         notes.gap(
             setting.place(),
             "Shared variables do not show who calls whom. Calls are left out for",

@@ -109,16 +109,25 @@ final class OutsideParts {
           setting.title());
       return null;
     }
-    if (isLocal && !LOOPBACK.matcher(host).matches()) {
-      noteMissingService(setting, host, product != null);
-    }
-    if (!caller.hasStack()) {
+    if (!caller.hasStack() || (isLocal && isMisspelt(setting, host) && product == null)) {
       return null;
     }
     if (product != null) {
       return store(product, host, setting);
     }
-    if (isLocal || setting.kind() == Setting.Kind.FILE) {
+    if (isLocal) {
+      notes.defect(
+          setting.place(),
+          "These address no service of the files, so theirs must run elsewhere",
+          setting.title());
+      // Other repositories deploy into the same cluster, but a compose project has its own network.
+      return caller.service.isInCluster
+              && setting.kind() == Setting.Kind.VARIABLE
+              && isApi(caller, address.key(), true)
+          ? api(address.key(), host, setting)
+          : null;
+    }
+    if (setting.kind() == Setting.Kind.FILE) {
       return null;
     }
     List<String> labels = Products.words(host);
@@ -144,7 +153,7 @@ final class OutsideParts {
   }
 
   /** A host that is nearly the name of a service is no secret, and may be shown. */
-  private void noteMissingService(Setting setting, String host, boolean isStore) {
+  private boolean isMisspelt(Setting setting, String host) {
     List<String> known =
         draft.services.values().stream()
             .filter(one -> !one.isExternal)
@@ -162,12 +171,8 @@ final class OutsideParts {
           setting.place(),
           "No service has this name",
           Shown.of("%s, maybe %s", Shown.ifName(host, "a host"), Shown.name(meant.get())));
-    } else if (!isStore) {
-      notes.defect(
-          setting.place(),
-          "These address no service of the files, so their calls are left out",
-          setting.title());
     }
+    return meant.isPresent();
   }
 
   /** Whether a variable has the address of an API: by its words, or by a credential beside it. */

@@ -117,6 +117,12 @@ final class Probes {
       type = "exec";
     } else if (type.equals("tcpSocket") || (workload.program().isStore() && !type.equals("exec"))) {
       type = "tcp";
+    } else if (isSecondPort(workload.portNumber(action))
+        && workload.program().products.asksDependencies(action.text("path"))) {
+      notes.gap(
+          port,
+          "Probes of a second port that ask dependencies share the server's threads here",
+          name);
     } else if (isSecondPort(workload.portNumber(action))) {
       type = "tcp";
       notes.gap(

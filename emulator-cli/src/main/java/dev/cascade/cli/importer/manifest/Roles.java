@@ -149,7 +149,14 @@ final class Roles {
                     one.listens
                         && one.code.equals(program.code)
                         && !command(one).equals(command(program)))) {
-          service.kind = Product.Kind.WORKER;
+          // Beside a known worker it does something else, and must not stand in for that one.
+          boolean hasWorker =
+              programs.stream()
+                  .filter(one -> one.code.equals(program.code))
+                  .flatMap(one -> Stream.ofNullable(kindOf(one, false)))
+                  .anyMatch(one -> one.kind() == Product.Kind.WORKER);
+          service.kind = hasWorker ? Product.Kind.SCHEDULER : Product.Kind.WORKER;
+          service.role = Role.of(service.kind);
         }
       }
     }

@@ -73,6 +73,18 @@ final class SharedSettings {
             || holders.stream().map(one -> one.code).distinct().count() >= MANY);
   }
 
+  /** Whether most that share a setting run another application, whose mail or search it then is. */
+  boolean isOfMainApplication(Program caller, Setting setting) {
+    List<Program> holders = applications(byPlace.get(place(setting)));
+    return holders.stream()
+        .map(one -> one.code)
+        .distinct()
+        .filter(code -> !code.equals(caller.code))
+        .anyMatch(
+            code ->
+                2 * holders.stream().filter(one -> one.code.equals(code)).count() > holders.size());
+  }
+
   /** Whether the shared address of a store is meant for another application. */
   boolean isStoreOfOthers(Program caller, Setting setting, @Nullable String store) {
     List<Program> holders = applications(byPlace.get(place(setting)));

@@ -8,6 +8,7 @@ import dev.cascade.cli.importer.draft.Shown;
 import dev.cascade.cli.importer.stack.Products;
 import dev.cascade.scenario.config.Product;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -61,6 +62,7 @@ final class UnaddressedStores {
                 .filter(one -> one.value() == null && Address.isHostKey(one.key()))
                 .forEach(one -> byHiddenAddress(caller, one)));
     callers.forEach(this::byOtherSettings);
+    callers.forEach(caller -> callers.forEach(other -> byTwin(caller, other)));
     List.copyOf(draft.services.values()).stream()
         .filter(this::isUnusedStore)
         .forEach(store -> byName(store, callers.stream().filter(Program::isApplication).toList()));
@@ -123,7 +125,7 @@ final class UnaddressedStores {
       notes.gap(
           setting.place(),
           "Calls may be missing, as the files lack the values of",
-          Shown.of("%s of %s", setting.title(), Shown.name(caller.service.name)));
+          setting.title());
     }
   }
 
@@ -170,6 +172,22 @@ final class UnaddressedStores {
             caller.code,
             isDatabase ? lacksDatabase : !caller.missingSources.isEmpty());
       }
+    }
+  }
+
+  /** Two processes of one application that lack the same Secret get the same database from it. */
+  private void byTwin(Program caller, Program twin) {
+    if (twin.code.equals(caller.code)
+        && !Collections.disjoint(caller.missingSources.keySet(), twin.missingSources.keySet())
+        && callees(caller)
+            .noneMatch(one -> one.kind == Product.Kind.DATABASE || one.role == Role.POOLER)) {
+      callees(twin)
+          .filter(one -> one.kind == Product.Kind.DATABASE)
+          .toList()
+          .forEach(
+              store ->
+                  caller.service.dependencies.put(
+                      store.name, Origin.guessed("that of its application")));
     }
   }
 

@@ -93,6 +93,7 @@ final class Workloads {
                 service.config.put(
                     "jobs.every", Shown.name(DurationText.format(every)), schedule.origin()),
             () -> notes.invalid(schedule, "schedule", Shown.name(job.name())));
+    job.spec("jobTemplate", "spec", "template", "spec", "restartPolicy").accept();
     Node policy = job.spec("concurrencyPolicy");
     service.config.put(
         "jobs.maxConcurrency",

@@ -95,6 +95,13 @@ public final class Products {
     return first(rows.stream().filter(row -> isStore(row) && row.ports().indexOf(port) == 0));
   }
 
+  /** Whether a framework's health check under this path asks dependencies by default. */
+  public boolean asksDependencies(String path) {
+    return rows.stream()
+        .flatMap(row -> row.probes().stream())
+        .anyMatch(check -> !check.asks().isEmpty() && Wildcard.matches(check.path(), path));
+  }
+
   /** Whether a port takes traces, metrics or logs. */
   public boolean isTelemetry(int port) {
     return rows.stream()

@@ -63,6 +63,14 @@ fields:
   CronJob:
     - spec.(successful|failed)JobsHistoryLimit spec.timeZone spec.suspend=false
     - spec.jobTemplate.spec.ttlSecondsAfterFinished
+  # Stores of operators. Their programs, users and backups have no effect on requests.
+  Cluster: &store
+    - spec.(description|imageName|imageCatalogRef|imagePull*|bootstrap|backup|monitoring|managed.roles|*uperuser*|certificates)
+    - spec.(image|version|postgresVersion|teamId|users|databases|postgresql.version|(storage|volume).(size|storageClass))
+  postgresql: *store
+  PostgresCluster: *store
+  Kafka:
+    - spec.(entityOperator|kafkaExporter) spec.kafka.(version|metadataVersion|listeners|metricsConfig)
   Service:
     - spec.(ports|clusterIP|clusterIPs|ipFamilies|ipFamilyPolicy|healthCheckNodePort)
     - spec.loadBalancer(IP|Class|SourceRanges) spec.allocateLoadBalancerNodePorts
