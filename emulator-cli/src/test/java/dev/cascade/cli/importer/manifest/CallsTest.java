@@ -67,16 +67,16 @@ class CallsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "postgres://hidden:hidden@hidden.acme.dev/hidden, postgres",
-    "jdbc:mysql://hidden:3306/hidden, mysql",
-    "https://hidden.dev/hidden, ''",
-    "hidden:8080, ''"
+    "postgres://hidden:hidden@hidden.acme.dev/hidden, postgres, false",
+    "jdbc:mysql://hidden:3306/hidden, mysql, false",
+    "https://hidden.dev/hidden, '', true",
+    "hidden:8080, other, true"
   })
-  void neverShowsAHostThatNoFileDescribes(String value, String external) {
+  void neverShowsAHostThatNoFileDescribes(String value, String external, boolean namesVariable) {
     Draft draft = withVariable("OTHER_URL", value);
 
     assertThat(String.join("", draft.service("web").dependencies.keySet())).isEqualTo(external);
-    assertThat(draft.notes.toString().contains("OTHER_URL")).isEqualTo(external.isEmpty());
+    assertThat(draft.notes.toString().contains("OTHER_URL")).isEqualTo(namesVariable);
     assertThat(draft.notes + " " + draft.services.keySet()).doesNotContain("hidden");
   }
 
