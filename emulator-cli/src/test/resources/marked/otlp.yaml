@@ -29,3 +29,4 @@ otlp.json:
         - spans:
             - {traceId: b2, spanId: "05", name: send mail, kind: 5, startTimeUnixNano: 1010000000, endTimeUnixNano: 1012000000,
                links: [{traceId: a1, spanId: "02"}]}
+            - {traceId: c3, spanId: "06", name: status, kind: 2, startTimeUnixNano: 1020000000, endTimeUnixNano: 1021000000}

@@ -60,6 +60,7 @@ final class Conventions {
 
   static void unify(Span span) {
     Tags tags = span.tags;
+    tags.add(Tag.DESTINATION, tags.get(Tag.KAFKA_TOPIC));
     tags.replace(Tag.GRPC_STATUS, Conventions::grpcNumber);
     tags.replace(Tag.STORE, name -> STORES.getOrDefault(name, name).toString());
     if (tags.get(Tag.RPC_METHOD).contains("/")) {

@@ -179,7 +179,8 @@ final class Peers {
             || makeIn(name).filter(make -> make.name().equals(name)).isPresent();
     Service broker = service(isTaken ? name + "-broker" : name);
     if (broker.role != Role.BROKER) {
-      Product row = products.in(name, Kind.QUEUE, Kind.STREAM);
+      Product row =
+          products.in(span.tags.has(Tag.KAFKA_TOPIC) ? "kafka" : name, Kind.QUEUE, Kind.STREAM);
       if (row != null) {
         broker.runs(row);
       } else {

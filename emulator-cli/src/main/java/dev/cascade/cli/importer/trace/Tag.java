@@ -54,8 +54,8 @@ enum Tag {
       "messaging.destination.name",
       "messaging.destination",
       "messaging.source.name",
-      "message_bus.destination",
-      "kafka.topic"),
+      "message_bus.destination"),
+  KAFKA_TOPIC("kafka.topic"),
   MESSAGE_STEP("messaging.operation.type", "messaging.operation"),
   HTTP_STATUS("http.status_code", "http.response.status_code"),
   GRPC_STATUS(
