@@ -47,6 +47,8 @@ class ChangelogTest {
           "traced services and hosts of one name",
           "a traced service that only consumes",
           "for `import`, the spans of pools",
+          "`import` takes one deployment",
+          "`import` loads a compose project",
           "`import` could copy credentials",
           "`import` writes placeholders",
           "a traced host's labels",

@@ -37,12 +37,20 @@ class FileWritingTest {
   /** Classes that may write files by themselves, each with its reason. */
   private static final Map<String, String> EXCEPTIONS =
       Map.of(
-          "dev.cascade.run.WholeFiles", "the one way",
-          "dev.cascade.run.batch.ResultLog", "appends lines, each with a digest that shows a tear",
-          "dev.cascade.cluster.ClusterKey", "keytool writes the key; a failure removes both files",
-          "dev.cascade.models.code.Agent", "a temporary jar for this JVM",
-          "dev.cascade.cli.importer.Inputs", "a temporary copy of the standard input",
-          "dev.cascade.cli.command.DoctorCommand", "an empty probe that is removed at once");
+          "dev.cascade.run.WholeFiles",
+          "the one way",
+          "dev.cascade.run.batch.ResultLog",
+          "appends lines, each with a digest that shows a tear",
+          "dev.cascade.cluster.ClusterKey",
+          "keytool writes the key; a failure removes both files",
+          "dev.cascade.models.code.Agent",
+          "a temporary jar for this JVM",
+          "dev.cascade.cli.importer.Inputs",
+          "a temporary copy of the standard input",
+          "dev.cascade.cli.importer.repository.Scratch",
+          "temporary copies of charts",
+          "dev.cascade.cli.command.DoctorCommand",
+          "an empty probe that is removed at once");
 
   private static final List<Ban> BANS =
       List.of(

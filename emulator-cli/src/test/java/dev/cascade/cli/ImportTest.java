@@ -389,6 +389,19 @@ class ImportTest {
   }
 
   @Test
+  void unclearOrUnknownDeploymentIsAUsageError() {
+    file("prod-eu.yaml", MANIFESTS);
+    file("prod-us.yaml", MANIFESTS);
+
+    Cli.Said unclear = importing(folder.toString());
+    Cli.Said unknown = importing(folder.toString(), "--deployment", "asia");
+
+    assertThat(List.of(unclear.code(), unknown.code())).containsOnly(2);
+    assertThat(unclear.err()).contains("./cascade import " + folder + " --deployment prod-us.yaml");
+    assertThat(unknown.err()).contains("(asia)", "prod-eu.yaml, prod-us.yaml");
+  }
+
+  @Test
   void folderMayHoldPackedAndForeignFiles() throws IOException {
     Path sources = Files.createDirectories(folder.resolve("k8s"));
     try (OutputStream packed =

@@ -32,6 +32,7 @@ import picocli.CommandLine.Parameters;
     sortOptions = false,
     footer = {
       "",
+      "  ./cascade import .",
       "  ./cascade import k8s/ traces.json --out shop/",
       "  helm template shop ./chart | ./cascade import - --out shop/"
     })
@@ -48,6 +49,12 @@ public final class ImportCommand implements Callable<Integer> {
       paramLabel = "DIR",
       description = "Folder for scenario.yaml and values.yaml; ${DEFAULT-VALUE} by default.")
   Path out = Path.of("imported");
+
+  @Option(
+      names = "--deployment",
+      paramLabel = "NAME",
+      description = "Which deployment of a folder to take; by default, production.")
+  List<String> deployments = new ArrayList<>();
 
   @Option(
       names = "--force",
@@ -80,6 +87,7 @@ public final class ImportCommand implements Callable<Integer> {
           "The file (%s) already exists. Maybe --force? It keeps values.yaml."
               .formatted(importer.scenarioFile()));
     }
+    importer.choose(deployments);
     Imported imported = importer.run(sources, System.in);
     if (output.isText()) {
       screen.out().print(ImportSummary.of(imported, output.verbose));

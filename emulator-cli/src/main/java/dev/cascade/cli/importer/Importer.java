@@ -57,6 +57,7 @@ public final class Importer {
   private final StackTable table;
   private final ValuesFile corrections;
   private final Consumer<String> progress;
+  private List<String> deployments = List.of();
 
   /** Prepares an import with the bundled stacks. */
   public Importer(Path out, ScenarioReader reader, Consumer<String> progress) {
@@ -70,6 +71,11 @@ public final class Importer {
     this.out = out;
     this.reader = reader;
     this.progress = progress;
+  }
+
+  /** Takes the deployments of these names from the folders, in place of production. */
+  public void choose(List<String> names) {
+    deployments = List.copyOf(names);
   }
 
   /** The file that an import writes, and replaces. */
@@ -121,7 +127,7 @@ public final class Importer {
     Overlaps overlaps;
     String folder;
     try (Inputs inputs = new Inputs()) {
-      inputs.add(sources, standardInput, out);
+      inputs.add(sources, standardInput, out, deployments);
       progress.accept("reading");
       if (!inputs.manifests.isEmpty()) {
         deployed = Manifests.read(inputs.manifests, table);
@@ -140,7 +146,7 @@ public final class Importer {
       UnaryOperator<String> merged = name -> fitted.contains(name) ? names.tracedName(name) : "";
       demand = Demand.of(requests, merged).withRetriesOf(fit.draft());
       overlaps = new Overlaps(requests, merged);
-      merge.draft().notes.addAll(inputs.notes);
+      merge.draft().notes.addAll(0, inputs.notes);
       folder = commonFolder(inputs.manifests);
     }
     if (merge.draft().services.isEmpty()) {

@@ -6,7 +6,9 @@ import dev.cascade.cli.importer.draft.ImportException;
 import dev.cascade.cli.importer.draft.Input;
 import dev.cascade.cli.importer.draft.Shown;
 import dev.cascade.cli.importer.manifest.Manifests;
+import dev.cascade.cli.importer.repository.Repository;
 import dev.cascade.cli.importer.trace.TraceFiles;
+import dev.cascade.run.Shell;
 import dev.cascade.run.WriteException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,11 +17,14 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The files that the user named, sorted by what they contain. */
@@ -27,9 +32,6 @@ final class Inputs implements AutoCloseable {
   private static final String STANDARD_INPUT = "-";
   private static final String COPY = "cascade-import";
 
-  private static final int MAX_FILES = 200_000;
-  private static final Pattern DATA_FILE =
-      Pattern.compile("(?i).*\\.(ya?ml|json|jsonl|ndjson)(\\.gz)?");
   private static final Pattern SCENARIO = Pattern.compile("(?m)^apiVersion: *cascade/");
   private static final String SOURCES =
       "Kubernetes or Istio manifests, a compose file, or traces as JSON (Jaeger, OTLP, Zipkin v2)";
@@ -45,19 +47,26 @@ final class Inputs implements AutoCloseable {
    * Adds files, folders and, for a hyphen, the standard input.
    *
    * @param output the folder of the results, which is not searched
+   * @param wanted the names of the deployments to take from the folders; none for production
    */
-  void add(List<Path> typed, InputStream standardInput, Path output) {
+  void add(List<Path> typed, InputStream standardInput, Path output, List<String> wanted) {
+    Map<Path, Repository> folders = search(typed, output, wanted);
     for (Path path : typed) {
+      Repository folder = folders.get(path);
       try {
         if (path.toString().equals(STANDARD_INPUT)) {
-          sort(copy("standard input", standardInput), true);
-        } else if (Files.isDirectory(path)) {
-          folder(path, output.toAbsolutePath().normalize());
+          sort(copy("standard input", standardInput));
+        } else if (folder != null) {
+          List<String> elsewhere =
+              wanted.stream().filter(name -> !folder.names().contains(name)).toList();
+          take(folder.read(wanted, name -> command(typed, elsewhere, name)));
         } else if (Files.isRegularFile(path)) {
-          file(path, true);
+          if (seen.add(path.toRealPath())) {
+            sort(new FileInput(path));
+          }
         } else if (Files.exists(path)) {
           try (InputStream pipe = Files.newInputStream(path)) {
-            sort(copy(path.toString(), pipe), true);
+            sort(copy(path.toString(), pipe));
           }
         } else {
           throw new ImportException(path.toString(), "There is no such file or folder.");
@@ -70,7 +79,14 @@ final class Inputs implements AutoCloseable {
     }
     if (manifests.isEmpty() && traces.isEmpty()) {
       throw new ImportException(
-          typed.get(0).toString(), "No file there holds %s. Maybe name another folder?", SOURCES);
+          typed.get(0).toString(),
+          "No file there holds %s. Maybe name another folder?%s",
+          SOURCES,
+          Shown.trusted(
+              notes.stream()
+                  .filter(note -> note.kind() == Draft.Note.Kind.GAP)
+                  .map(note -> "\n  " + note.text())
+                  .collect(Collectors.joining())));
     }
   }
 
@@ -108,60 +124,64 @@ final class Inputs implements AutoCloseable {
     }
   }
 
-  private void folder(Path folder, Path output) throws IOException {
-    List<Path> files;
-    try (Stream<Path> all = Files.walk(folder.resolve("."))) {
-      files =
-          all.map(Path::normalize)
-              .filter(file -> DATA_FILE.matcher(String.valueOf(file.getFileName())).matches())
-              .filter(
-                  file ->
-                      Files.isRegularFile(file) && !isHidden(folder.normalize().relativize(file)))
-              .filter(
-                  file ->
-                      !file.toAbsolutePath().normalize().equals(output.resolve(ValuesFile.NAME)))
-              .limit(MAX_FILES + 1L)
-              .sorted()
-              .toList();
-    }
-    if (files.size() > MAX_FILES) {
-      throw new ImportException(
-          folder.toString(), "It has more than %d files. Maybe name a part of it?", MAX_FILES);
-    }
-    for (Path file : files) {
-      file(file, false);
-    }
-  }
-
-  private static boolean isHidden(Path relative) {
-    for (Path part : relative) {
-      if (part.toString().startsWith(".") || part.toString().equals("node_modules")) {
-        return true;
+  private static Map<Path, Repository> search(List<Path> typed, Path output, List<String> wanted) {
+    Map<Path, Repository> folders = new LinkedHashMap<>();
+    for (Path path : typed) {
+      try {
+        if (Files.isDirectory(path)) {
+          folders.put(
+              path,
+              new Repository(path, output.toAbsolutePath().normalize().resolve(ValuesFile.NAME)));
+        }
+      } catch (IOException failed) {
+        throw unreadable(path, failed);
       }
     }
-    return false;
+    List<String> names =
+        folders.values().stream().flatMap(folder -> folder.names().stream()).toList();
+    for (String name : wanted) {
+      if (!names.contains(name)) {
+        throw new ImportException(
+            typed.get(0).toString(),
+            "It has no such deployment (%s). Maybe %s?",
+            Shown.name(name),
+            names.isEmpty() ? Shown.of("name a repository's folder") : Shown.names(names));
+      }
+    }
+    return folders;
   }
 
-  private void file(Path path, boolean isNamed) throws IOException {
-    if (seen.add(path.toRealPath())) {
-      sort(new FileInput(path.toString(), path, true), isNamed);
+  private static String command(List<Path> typed, List<String> kept, String deployment) {
+    Stream<String> options =
+        Stream.concat(kept.stream(), Stream.of(deployment))
+            .flatMap(name -> Stream.of("--deployment", name));
+    return Stream.concat(typed.stream().map(Path::toString), options)
+        .map(Shell::quoted)
+        .collect(Collectors.joining(" ", "./cascade import ", ""));
+  }
+
+  private void take(Repository.Contents contents) throws IOException {
+    addNew(contents.manifests(), manifests);
+    addNew(contents.traces(), traces);
+    notes.addAll(contents.notes());
+  }
+
+  private void addNew(List<Input> found, List<Input> known) throws IOException {
+    for (Input input : found) {
+      if (!(input instanceof FileInput file) || seen.add(file.path().toRealPath())) {
+        known.add(input);
+      }
     }
   }
 
-  /** An unknown file is an error if the user named it, and a note if it only lies in a folder. */
-  private void sort(FileInput input, boolean isNamed) throws IOException {
+  private void sort(FileInput input) throws IOException {
     String head = input.head();
     if (SCENARIO.matcher(head).find()) {
-      if (isNamed) {
-        throw new ImportException(input.name(), "This is a scenario already. Maybe ./cascade run?");
-      }
+      throw new ImportException(input.name(), "This is a scenario already. Maybe ./cascade run?");
     } else if (TraceFiles.recognises(head)) {
       traces.add(input);
     } else if (Manifests.recognises(head)) {
       manifests.add(input);
-    } else if (!isNamed) {
-      notes.add(
-          Draft.Note.of(input.name() + ":1", "Left out: no manifest, compose file or traces."));
     } else if (head.isBlank()) {
       throw new ImportException(
           input.name(), "It is empty. Maybe the command that wrote it failed?");

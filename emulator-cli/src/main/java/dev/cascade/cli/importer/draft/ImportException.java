@@ -11,4 +11,13 @@ public final class ImportException extends RuntimeException {
   public ImportException(String place, String format, Object... parts) {
     super(Shown.printable(place) + ": " + Shown.of(format, parts));
   }
+
+  private ImportException(ImportException first, Shown more) {
+    super(first.getMessage() + more);
+  }
+
+  /** The same problem, with further advice. */
+  public ImportException followedBy(Shown advice) {
+    return new ImportException(this, advice);
+  }
 }

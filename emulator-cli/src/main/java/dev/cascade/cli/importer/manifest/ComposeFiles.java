@@ -112,8 +112,7 @@ final class ComposeFiles {
         .entries()
         .forEach(
             (key, value) -> {
-              String text =
-                  value.exists() ? value.text() : scope(value).variables().values.get(key);
+              String text = value.exists() ? value.text() : variables.values.get(key);
               if (text != null) {
                 known.values.putIfAbsent(key, text);
               }
@@ -304,11 +303,14 @@ final class ComposeFiles {
       }
       for (Tree item : items) {
         String[] pair = Node.of(item).text().split("=", 2);
+        String inherited =
+            key.equals("environment") ? scope(Node.of(item)).variables().values.get(pair[0]) : null;
+        String text = pair.length > 1 ? pair[1] : inherited;
         Tree value =
             Tree.Scalar.of(
                 item.location(),
-                pair.length > 1 ? pair[1] : "",
-                pair.length > 1 ? Tree.Kind.TEXT : Tree.Kind.NULL);
+                text == null ? "" : text,
+                text == null ? Tree.Kind.NULL : Tree.Kind.TEXT);
         entries.put(pair[0], new Tree.Mapping.Entry(item.location(), value));
       }
     } else if (tree instanceof Tree.Mapping mapping) {

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /** Reads the text and the YAML or JSON documents of a file, within bounds. */
-final class Documents {
+public final class Documents {
   static final String UNRENDERED =
       "This is part of a Helm chart, not a manifest. Render the chart first:"
           + " helm template NAME CHART | cascade import -";
@@ -27,7 +27,8 @@ final class Documents {
 
   private Documents() {}
 
-  static String text(Input input) {
+  /** The whole text of a file. */
+  public static String text(Input input) {
     try (InputStream stream = input.open()) {
       byte[] bytes = stream.readNBytes(ScenarioSource.MAX_BYTES + 1);
       if (bytes.length > ScenarioSource.MAX_BYTES) {
@@ -46,6 +47,11 @@ final class Documents {
 
   /** The documents that are not empty. */
   static List<Node> parse(String name, String text) {
+    return trees(name, text).stream().map(Node::of).filter(Node::exists).toList();
+  }
+
+  /** All documents; a broken one is an {@link ImportException}. */
+  public static List<Tree> trees(String name, String text) {
     Problems problems = new Problems();
     List<Tree> trees =
         YamlParser.parseForeign(
@@ -59,7 +65,7 @@ final class Documents {
           "%s",
           isTemplate ? UNRENDERED : Shown.trusted(first.message()));
     }
-    return trees.stream().map(Node::of).filter(Node::exists).toList();
+    return trees;
   }
 
   /** Parts the objects of several calls of kubectl, and removes an escape that YAML 1.1 lacks. */

@@ -13,7 +13,8 @@ public final class Manifests {
       Pattern.compile("(?m)^(- |\\{\\s{0,20})?[\"']?apiVersion[\"']? *:");
   private static final Pattern SCENARIO = Pattern.compile("(?m)^apiVersion: *[\"']?cascade/");
   private static final Pattern COMPOSE =
-      Pattern.compile("(?m)^(services: *(#.*)?$|services: *[{&]|include: *$|x-[\\w.-]+: *&)");
+      Pattern.compile(
+          "(?m)^(services: *(#.*)?$|services: *[{&]|(include|volumes|networks): *$|x-[\\w.-]+: *&)");
   private static final Pattern JSON =
       Pattern.compile("\"apiVersion\" *: *\"(?!cascade/)|\"services\" *: *\\{");
   private static final Pattern KUSTOMIZATION = Pattern.compile("(?m)^(resources|bases): *\\R *- ");
@@ -66,6 +67,6 @@ public final class Manifests {
   private static boolean isCompose(Node document) {
     return !document.get("apiVersion").exists()
         && document.entries().keySet().stream()
-            .anyMatch(key -> key.matches("services|include|x-.*"));
+            .anyMatch(key -> key.matches("services|include|volumes|networks|x-.*"));
   }
 }

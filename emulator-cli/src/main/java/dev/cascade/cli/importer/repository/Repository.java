@@ -1,0 +1,208 @@
+package dev.cascade.cli.importer.repository;
+
+import dev.cascade.cli.importer.draft.Draft.Note;
+import dev.cascade.cli.importer.draft.FileInput;
+import dev.cascade.cli.importer.draft.ImportException;
+import dev.cascade.cli.importer.draft.Input;
+import dev.cascade.cli.importer.draft.Shown;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The deployments and traces in a folder that the user named. */
+public final class Repository {
+  /** The files of one deployment, the traces beside it, and notes on all else. */
+  public record Contents(List<Input> manifests, List<Input> traces, List<Note> notes) {}
+
+  /** Skipped files of one kind that get a note each; the others are counted. */
+  private static final int MAX_NAMED = 50;
+
+  private final Folder folder;
+  private final Survey survey;
+  private final Tools tools;
+  private final Map<String, Deployment> deployments = new LinkedHashMap<>();
+
+  /** Searches a folder, except for the file of the user's corrections. */
+  public Repository(Path root, Path corrections) throws IOException {
+    this(root, corrections, Tools.installed());
+  }
+
+  Repository(Path root, Path corrections, Tools tools) throws IOException {
+    this.tools = tools;
+    folder = Folder.list(root, corrections);
+    Charts charts = new Charts(folder);
+    survey = new Survey(folder, charts::owns);
+    List<Deployment> all =
+        Stream.of(
+                ManifestSets.find(survey), charts.deployments(survey), ComposeProjects.find(survey))
+            .flatMap(List::stream)
+            .sorted(Comparator.comparing(Deployment::stage))
+            .toList();
+    // Manifests without workloads, such as a mesh's rules, may complete another source.
+    boolean hasWorkloads = all.stream().anyMatch(one -> one.size() > 0);
+    for (Deployment one : all) {
+      if (one.size() > 0 || !hasWorkloads) {
+        String name = one.name();
+        for (int i = 2; deployments.containsKey(name); i++) {
+          name = one.name() + ":" + i;
+        }
+        deployments.put(
+            name, new Deployment(name, one.form(), one.stage(), one.size(), one.parts()));
+      }
+    }
+  }
+
+  /** The names that --deployment takes. */
+  public List<String> names() {
+    return List.copyOf(deployments.keySet());
+  }
+
+  /**
+   * Renders the deployment that has one of the wanted names, or else production.
+   *
+   * @param command gives the command that imports the deployment of a name
+   * @throws ImportException if no deployment stands out, or the chosen one cannot be rendered
+   */
+  public Contents read(List<String> wanted, UnaryOperator<String> command) {
+    try (Scratch scratch = new Scratch()) {
+      Rendering rendering = new Rendering(folder, tools, scratch);
+      if (!deployments.isEmpty()) {
+        render(wanted, command, rendering);
+      }
+      List<Path> traces =
+          survey.traces.stream().filter(file -> deployments.isEmpty() || !isFixture(file)).toList();
+      rendering.used.addAll(traces);
+      noteSkipped(rendering);
+      return new Contents(
+          rendering.manifests,
+          traces.stream().<Input>map(FileInput::new).toList(),
+          rendering.allNotes());
+    }
+  }
+
+  private boolean isFixture(Path file) {
+    return Stage.of(Stage.environmentOfFolders(folder.name(file))).compareTo(Stage.DEVELOPMENT)
+        >= 0;
+  }
+
+  private void render(List<String> wanted, UnaryOperator<String> command, Rendering rendering) {
+    String root = Folder.shown(folder.root());
+    List<Deployment> all = List.copyOf(deployments.values());
+    List<Deployment> chosen = all.stream().filter(one -> wanted.contains(one.name())).toList();
+    Shown reason = Shown.of("as you asked");
+    if (chosen.isEmpty()) {
+      chosen =
+          List.of(
+              Choice.among(all)
+                  .orElseThrow(
+                      () ->
+                          new ImportException(
+                              root,
+                              "It has %d deployments, and none stands out as production. Choose one:%s",
+                              all.size(),
+                              lines(names(), command))));
+      reason =
+          chosen.get(0).stage() == Stage.PRODUCTION
+              ? Shown.of("which looks like production")
+              : Shown.of("the likeliest; none is named production");
+    }
+    List<String> taken = chosen.stream().map(Deployment::name).toList();
+    List<String> others = names().stream().filter(name -> !taken.contains(name)).toList();
+    if (!others.isEmpty()) {
+      rendering.notes.add(
+          Note.of(
+              Note.Kind.CHOICE,
+              "",
+              "Of %d deployments, this is %s, %s.",
+              all.size(),
+              taken.equals(List.of(".")) ? Shown.of("the top folder's") : Shown.names(taken),
+              reason));
+      others.forEach(
+          name ->
+              rendering.notes.add(
+                  Note.of(Note.Kind.CHOICE, "", "%s", Shown.name(command.apply(name)))));
+    }
+    try {
+      chosen.forEach(one -> one.addTo(rendering));
+    } catch (ImportException refused) {
+      throw others.isEmpty()
+          ? refused
+          : refused.followedBy(
+              Shown.of("\nOr import another deployment:%s", lines(others, command)));
+    }
+  }
+
+  private static Shown lines(List<String> names, UnaryOperator<String> command) {
+    return Shown.trusted(
+        names.stream()
+            .map(name -> "\n  " + Shown.name(command.apply(name)))
+            .collect(Collectors.joining()));
+  }
+
+  private void noteSkipped(Rendering rendering) {
+    Set<Path> used = rendering.used;
+    List<Path> templates =
+        survey.templates.stream()
+            .filter(file -> !used.contains(file) && !survey.kustomized.contains(file))
+            .toList();
+    gap(
+        rendering,
+        "Templates and patches are left out; render them and import the result",
+        templates.stream()
+            .filter(file -> Stage.of(folder.name(file)).compareTo(Stage.UNMARKED) <= 0)
+            .toList());
+    gap(
+        rendering,
+        "Charts that Flux or Argo CD install are left out; add their helm template",
+        survey.releases.stream()
+            .filter(
+                file ->
+                    used.contains(file)
+                        || Stage.of(folder.name(file)).compareTo(Stage.UNMARKED) <= 0)
+            .toList());
+    gap(
+        rendering,
+        "Templates are read with their placeholders unfilled",
+        used.stream().filter(Survey::isTemplate).filter(survey.manifests::containsKey).toList());
+    gap(rendering, "Folders that cannot be read are left out", folder.unreadable());
+    leftOut(rendering, "a template or patch", templates);
+    leftOut(
+        rendering,
+        "not part of this deployment",
+        Stream.of(survey.manifests.keySet(), survey.composeFiles, survey.traces)
+            .flatMap(Collection::stream)
+            .filter(
+                file ->
+                    !survey.composeFiles.contains(file)
+                        || deployments.containsKey(folder.name(file)))
+            .toList());
+    leftOut(rendering, "no manifest, compose file or traces", survey.foreign);
+  }
+
+  private void gap(Rendering rendering, String text, List<Path> files) {
+    rendering.gap(folder.root(), text, files.stream().map(folder::name).toList());
+  }
+
+  private void leftOut(Rendering rendering, String reason, List<Path> files) {
+    List<Path> unused = files.stream().filter(file -> !rendering.used.contains(file)).toList();
+    unused.stream()
+        .limit(MAX_NAMED)
+        .forEach(file -> rendering.notes.add(Note.of(file + ":1", "Left out: %s.", reason)));
+    if (unused.size() > MAX_NAMED) {
+      rendering.notes.add(
+          Note.of(
+              Folder.shown(folder.root()),
+              "%d more files are left out: %s.",
+              unused.size() - MAX_NAMED,
+              reason));
+    }
+  }
+}
