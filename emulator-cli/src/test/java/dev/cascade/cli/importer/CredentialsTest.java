@@ -91,7 +91,7 @@ class CredentialsTest {
           """
           kubernetes | path: /actuator/health/readiness; app=web,track=stable; OTEL_ENDPOINT; PAYMENT_URL; name: postgres; hpa:; threads: 40; maxConnections: 6; timeout: 800ms; timeout: 4s; keepAliveTimeout: 9s; capacity: 800
           istio      | end-user: for-web-v2; subsets:; outlierDetection:; Header values are replaced
-          compose    | target: cart; target: db; SEARCH_HOST; MAIL_URL; replicas: 2; workers: 3; capacity: 64; timeout: 750ms; preset: node; maxConnections: 4; maxConnections: 90
+          compose    | target: cart; target: db; SEARCH_HOST; target: mail; replicas: 2; workers: 3; capacity: 64; timeout: 750ms; preset: node; maxConnections: 4; maxConnections: 90
           jaeger     | path: /api/v1/cart; pay-example; path: /select; /shop.Cart/Add; target: stock
           otlp       | path: /carts/id; name: kafka; path: /orders; name: oracle; path: /send-mail
           zipkin     | path: /buy; name: memcache; name: tax; path: /invoices
