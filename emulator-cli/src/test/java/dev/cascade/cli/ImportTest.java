@@ -388,6 +388,17 @@ class ImportTest {
     assertThatThrownBy(this::read).hasMessageContaining("must lie beside the scenario");
   }
 
+  @Tag("incident")
+  @Test
+  void sharedAliasGivesAHealthyScenario() {
+    String project =
+        "services: {web: {image: a/web, ports: [80], environment: {URL: 'http://api'}},"
+            + " blue: &api {image: a/api, networks: {default: {aliases: [api]}}}, green: *api}";
+
+    assertThat(importing(file("compose.yaml", project)).out())
+        .contains("3 services, 2 calls", "healthy: 0 of");
+  }
+
   @Test
   void unclearOrUnknownDeploymentIsAUsageError() {
     file("prod-eu.yaml", MANIFESTS);

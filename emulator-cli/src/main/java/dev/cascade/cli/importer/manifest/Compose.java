@@ -3,12 +3,10 @@ package dev.cascade.cli.importer.manifest;
 import dev.cascade.cli.importer.draft.Draft;
 import dev.cascade.cli.importer.draft.ImportException;
 import dev.cascade.cli.importer.draft.Input;
-import dev.cascade.cli.importer.draft.Keys;
 import dev.cascade.cli.importer.draft.Origin;
 import dev.cascade.cli.importer.draft.Role;
 import dev.cascade.cli.importer.draft.Service;
 import dev.cascade.cli.importer.draft.Shown;
-import dev.cascade.cli.importer.draft.Words;
 import dev.cascade.cli.importer.stack.Products;
 import dev.cascade.scenario.config.Product;
 import dev.cascade.scenario.config.Tree;
@@ -66,10 +64,11 @@ final class Compose implements Calls.Directory {
               }
             });
     files.services().forEach(this::add);
-    shareAliases();
+
     programs.values().forEach(this::readSettings);
     programs.values().forEach(program -> ComposeClues.read(files, program));
     Calls calls = Calls.find(programs.values(), this, draft, notes);
+    ComposeAliases.share(programs.values(), draft, notes);
     programs.values().forEach(this::readOrder);
     programs.values().forEach(this::expose);
     notes.unread.addServices(programs.values(), draft);
@@ -136,39 +135,6 @@ final class Compose implements Calls.Directory {
       notes.invalid(replicas, "replicas", Shown.name(name));
     }
     readResources(service, node);
-  }
-
-  /** An alias that several servers have in one network names them all. */
-  private void shareAliases() {
-    Map<List<String>, List<Program>> owners = new LinkedHashMap<>();
-    for (Program program : programs.values()) {
-      program
-          .place
-          .get("networks")
-          .entries()
-          .forEach(
-              (network, settings) ->
-                  settings.items("aliases").stream()
-                      .map(alias -> List.of(network, lower(alias.name())))
-                      .distinct()
-                      .forEach(
-                          key ->
-                              owners.computeIfAbsent(key, any -> new ArrayList<>()).add(program)));
-    }
-    owners.forEach(
-        (key, members) -> {
-          String alias = key.get(1);
-          if (members.size() > 1
-              && members.stream().allMatch(Program::takesLoad)
-              && Words.isName(alias)
-              && !alias.isEmpty()
-              && !draft.services.containsKey(alias)) {
-            List<String> names = members.stream().map(member -> member.service.name).toList();
-            draft.groups.putIfAbsent(
-                alias, new Draft.Group(alias, names, members.get(0).place.origin(), new Keys()));
-            hosts.put(alias, alias);
-          }
-        });
   }
 
   private static String lower(String host) {
@@ -289,7 +255,7 @@ final class Compose implements Calls.Directory {
     try {
       return file == null ? "" : Documents.text(file);
     } catch (ImportException unreadable) {
-      notes.add(
+      notes.gap(
           place,
           "Mounted files that cannot be read as text are left out",
           Shown.of("line %d", place.location().line()));

@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.cascade.cli.importer.draft.Draft;
 import dev.cascade.cli.importer.draft.Role;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ComposeTest {
@@ -87,10 +86,10 @@ class ComposeTest {
      green: {image: a/api, networks: {default: {aliases: [api]}}}
    """);
 
-    assertThat(calls(draft)).containsExactly("web>api");
-    assertThat(draft.groups.values())
-        .extracting(Draft.Group::members)
-        .containsExactly(List.of("blue", "green"));
+    assertThat(calls(draft)).containsExactly("web>blue", "web>green");
+    assertThat(draft.callsTo.values())
+        .flatMap(Texts::settings)
+        .containsExactly("share=0.5", "share=0.5");
   }
 
   @Test
