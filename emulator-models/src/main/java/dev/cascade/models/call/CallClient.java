@@ -2,32 +2,22 @@ package dev.cascade.models.call;
 
 import dev.cascade.models.discovery.Endpoints;
 import dev.cascade.models.discovery.Upstream;
-import dev.cascade.models.http.ConnectionReuse;
 import dev.cascade.models.http.Ending;
-import dev.cascade.models.http.Headers;
-import dev.cascade.models.http.HttpRequest;
 import dev.cascade.models.http.KeptConnections;
 import dev.cascade.models.http.Retrier;
 import dev.cascade.models.http.RetryOn;
-import dev.cascade.models.http.Sessions;
-import dev.cascade.node.Address;
 import dev.cascade.node.Env;
 import dev.cascade.node.EventInfo;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Outcome;
 import dev.cascade.node.Overflow;
 import dev.cascade.node.ProcessSpec;
-import dev.cascade.node.Purpose;
 import dev.cascade.node.ReplyTo;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
-import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -39,8 +29,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The client of one call in one server process, which all its threads share. An attempt gets a
- * breaker permit and a connection, then sends its request; a call makes as many as its retries or
- * its hedging allow. Its own work costs no CPU.
+ * breaker permit and a connection, then {@link CallTransport} sends it; a call makes as many as its
+ * retries or its hedging allow. Its own work costs no CPU.
  */
 public final class CallClient extends AbstractBehavior<CallClient.Command> {
   /** Messages that this actor handles. */
@@ -76,120 +66,42 @@ public final class CallClient extends AbstractBehavior<CallClient.Command> {
   /** An attempt has a connection of a shared pool. */
   private record Granted(Attempt attempt) implements Command {}
 
-  private record Answered(Attempt attempt, Outcome outcome) implements Command {}
+  record Answered(Attempt attempt, Outcome outcome) implements Command {}
 
-  private record AnsweredOn(KeptConnections.Connection connection, Answered answered)
-      implements Command {}
+  record AnsweredOn(KeptConnections.Connection connection, Answered answered) implements Command {}
 
-  private record ConnectionChanged(KeptConnections.Event event) implements Command {}
+  record ConnectionChanged(KeptConnections.Event event) implements Command {}
 
   private record PendingTimedOut(Attempt attempt) implements Command {}
 
   /** An attempt's timeout is over, of which a slow handshake may have taken a part. */
-  private record AttemptTimedOut(ReplyTo request) implements Command {}
+  record AttemptTimedOut(ReplyTo request) implements Command {}
 
-  private record HedgeDue(Open call) implements Command {}
+  private record HedgeDue(OpenCall call) implements Command {}
 
-  private record ResendDue(Open call) implements Command {}
+  private record ResendDue(OpenCall call) implements Command {}
 
-  private record Moved(Endpoints endpoints) implements Command {}
+  record Moved(Endpoints endpoints) implements Command {}
 
   /** A step that opens or closes connections of the pool. */
-  private record Filling(Runnable step) implements Command {}
+  record Filling(Runnable step) implements Command {}
 
-  private enum SweepDue implements Command {
+  enum SweepDue implements Command {
     INSTANCE
-  }
-
-  /** A call under way. */
-  private static final class Open {
-    final long number;
-    final long startNanos;
-    final long deadlineNanos; // when the thread's own caller stops waiting
-    final long limitNanos; // when the call ends at the latest
-    final long key;
-    final SortedMap<String, String> headers;
-    final Consumer<CallEnding> then;
-    final boolean held; // the connection is that of a transaction
-    final @Nullable ReplyTo served; // the request that the thread serves
-    final List<Attempt> attempts = new ArrayList<>(1); // still open
-    int attemptsMade;
-    boolean asked; // whether any request was sent to the target
-    boolean ended;
-
-    Open(long number, long startNanos, Call config, Make make, @Nullable ReplyTo served) {
-      this.number = number;
-      this.startNanos = startNanos;
-      this.deadlineNanos = make.deadlineNanos() < 0 ? Long.MAX_VALUE : make.deadlineNanos();
-      this.limitNanos = Math.min(deadlineNanos, startNanos + config.timeLimit().toNanos());
-      this.key = make.key();
-      SortedMap<String, String> given =
-          Headers.overriding(Headers.passedOn(make.headers()), config.headers());
-      boolean cancels =
-          config.connectionPool() != null && config.connectionPool().cancelOnTimeout();
-      this.headers =
-          cancels
-              ? Headers.overriding(given, Collections.singletonMap(Sessions.CANCELS, ""))
-              : given;
-      this.then = make.then();
-      this.held = make.held();
-      this.served = served;
-    }
-  }
-
-  /** One attempt of a call. */
-  private final class Attempt implements Borrower {
-    final Open call;
-    final int number;
-    final Breaker.@Nullable Permit permit;
-    CallTargets.@Nullable Receiver receiver; // null until it is sent
-    long giveUpNanos;
-    @Nullable ReplyTo timedRequest; // null unless its handshake has a timeout
-    boolean unreached; // that timeout ended it
-    boolean pending;
-    boolean connected;
-
-    Attempt(Open call, long giveUpNanos, Breaker.@Nullable Permit permit) {
-      this.call = call;
-      this.number = call.attemptsMade++;
-      this.giveUpNanos = giveUpNanos;
-      this.permit = permit;
-    }
-
-    @Override
-    public void granted() {
-      pending = false;
-      if (shared == null) {
-        timers.cancel(pendingTimer());
-        send(this);
-      } else {
-        connected = true;
-        self.tell(new Granted(this)); // another client may have given it back
-      }
-    }
-
-    String pendingTimer() {
-      return "pending " + call.number + " " + number;
-    }
   }
 
   private final Env<Command> env;
   private final TimerScheduler<Command> timers;
   private final Call config;
-  private final String service;
   private final Retrier retrier;
   private final ActorRef<Command> self;
   private final @Nullable SharedPool shared;
   private final Connections<Borrower> connections;
-  private final @Nullable KeptConnections<Command> kept;
-  private final @Nullable ActorRef<Reconnector.Command> reconnector; // in place of kept
-  private final boolean keepsSessions; // each connection holds a slot at the target
   private final @Nullable Breaker breaker;
   private final CallMeter meter;
-  private final CallTargets targets;
+  private final CallTransport transport;
 
   private long calls;
-  private boolean closesSurplus; // a message to do so is on its way
 
   private CallClient(
       Env<Command> env,
@@ -203,48 +115,15 @@ public final class CallClient extends AbstractBehavior<CallClient.Command> {
     this.env = env;
     this.timers = timers;
     this.config = config;
-    this.service = meter.service();
     this.retrier = new Retrier(config.retries(), env.random("backoff"));
     this.self = getContext().getSelf();
     this.shared = shared;
     this.connections =
         shared == null ? new Connections<>(config.connectionPool()) : shared.connections();
-    ConnectionPool pool = config.connectionPool();
-    this.keepsSessions = pool != null && pool.keepsSessions(upstream.sessions());
-    ConnectionReuse reuse = keepsSessions ? config.reuse().withoutDefaultAge() : config.reuse();
-    PoolExtras extras = pool == null ? PoolExtras.NONE : pool.extras();
-    this.kept =
-        reuse.keeps() && extras.offlineQueue() == null
-            ? new KeptConnections<>(env, timers, reuse, usable, ConnectionChanged::new)
-            : null;
     this.breaker = config.circuitBreaker() == null ? null : new Breaker(config.circuitBreaker());
     this.meter = meter;
-    this.targets =
-        new CallTargets(env, config, upstream, kept, meter, now -> self.tell(new Moved(now)));
-    this.reconnector = extras.offlineQueue() == null ? null : reconnector();
-    if (kept != null && extras.exitOnBrokenConnection()) {
-      kept.whenIdleEnds(this::exitIfBroken);
-    }
-    if (shared != null && extras.maxIdle() != null) {
-      shared.whenTransactionEnds(this::closeSurplusSoon);
-    }
-    if (config.outlierDetection() != null) {
-      timers.startTimerWithFixedDelay(SweepDue.INSTANCE, config.outlierDetection().interval());
-    }
-    if (kept != null
-        && keepsSessions
-        && pool != null
-        && pool.minIdle() != null
-        && !connections.isSupplied()) {
-      new PoolFiller<>(env, timers, config, connections, kept, targets::resolve, Filling::new)
-          .start();
-    }
-  }
-
-  private ActorRef<Reconnector.Command> reconnector() {
-    Supplier<ActorRef<Reconnector.Command>> start =
-        () -> env.spawn("connection", Reconnector.spec(config, meter, targets::resolve));
-    return shared == null ? start.get() : shared.reconnector(start);
+    this.transport =
+        new CallTransport(env, timers, config, upstream, shared, connections, usable, meter);
   }
 
   /** The client as a child of its server, with a connection pool of its own. */
@@ -321,7 +200,7 @@ public final class CallClient extends AbstractBehavior<CallClient.Command> {
 
   private Behavior<Command> onMake(Make make) {
     retrier.requested();
-    attempt(new Open(calls++, env.monotonicNanos(), config, make, env.serving()));
+    attempt(new OpenCall(calls++, env.monotonicNanos(), config, make, env.serving()));
     return this;
   }
 
@@ -329,7 +208,7 @@ public final class CallClient extends AbstractBehavior<CallClient.Command> {
     Attempt attempt = granted.attempt();
     timers.cancel(attempt.pendingTimer());
     if (attempt.connected) { // else its call ended meanwhile
-      send(attempt);
+      transport.send(attempt);
     }
     return this;
   }
@@ -340,18 +219,14 @@ public final class CallClient extends AbstractBehavior<CallClient.Command> {
   }
 
   private Behavior<Command> onAnsweredOn(AnsweredOn on) {
-    if (kept != null) {
-      kept.release(on.connection(), on.answered().outcome());
-    }
+    transport.release(on);
     finish(on.answered().attempt(), on.answered().outcome());
-    closeSurplus();
+    transport.closeSurplus();
     return this;
   }
 
   private Behavior<Command> onConnectionChanged(ConnectionChanged changed) {
-    if (kept != null) {
-      kept.handle(changed.event());
-    }
+    transport.handle(changed);
     return this;
   }
 
@@ -387,7 +262,7 @@ public final class CallClient extends AbstractBehavior<CallClient.Command> {
   }
 
   private Behavior<Command> onMoved(Moved moved) {
-    targets.moved(moved.endpoints());
+    transport.targets().moved(moved.endpoints());
     return this;
   }
 
@@ -398,13 +273,13 @@ public final class CallClient extends AbstractBehavior<CallClient.Command> {
   }
 
   private Behavior<Command> onSweepDue(SweepDue due) {
-    targets.sweep();
+    transport.targets().sweep();
     return this;
   }
 
   // ---- an attempt, from its permit to its end
 
-  private void attempt(Open call) {
+  private void attempt(OpenCall call) {
     long now = env.monotonicNanos();
     if (now >= call.limitNanos) {
       endUnlessOthersRun(
@@ -422,11 +297,11 @@ public final class CallClient extends AbstractBehavior<CallClient.Command> {
       }
     }
     long giveUp = Math.min(now + config.attemptLimit().toNanos(), call.limitNanos);
-    Attempt attempt = new Attempt(call, giveUp, permit);
+    Attempt attempt = new Attempt(call, giveUp, permit, this::granted);
     call.attempts.add(attempt);
     awaitHedge(call);
     switch (call.held ? Connections.Grant.TAKEN : connections.acquire(attempt)) {
-      case TAKEN -> send(attempt);
+      case TAKEN -> transport.send(attempt);
       case PENDING -> awaitConnection(attempt);
       case OVERFLOW -> {
         record(attempt, false);
@@ -437,7 +312,7 @@ public final class CallClient extends AbstractBehavior<CallClient.Command> {
   }
 
   /** Handles a denied permit: only a retry with backoff can find the breaker in another state. */
-  private void failFast(Open call) {
+  private void failFast(OpenCall call) {
     if (config.retries() == null || config.retries().backoff() == null) {
       endUnlessOthersRun(call, CallEnding.CIRCUIT_OPEN);
     } else {
@@ -446,7 +321,7 @@ public final class CallClient extends AbstractBehavior<CallClient.Command> {
     }
   }
 
-  private void awaitHedge(Open call) {
+  private void awaitHedge(OpenCall call) {
     if (config.hedging() != null && call.attemptsMade < config.hedging().maxAttempts()) {
       timers.startSingleTimer(
           "hedge " + call.number, new HedgeDue(call), config.hedging().hedgingDelay());
@@ -464,124 +339,18 @@ public final class CallClient extends AbstractBehavior<CallClient.Command> {
         patience == null || patience.compareTo(left) > 0 ? left : patience);
   }
 
-  private void send(Attempt attempt) {
-    attempt.connected = true;
-    attempt.giveUpNanos =
-        Math.min(attempt.giveUpNanos, env.monotonicNanos() + config.timeout().toNanos());
-    if (reconnector != null) {
-      meter.attempted();
-      reconnector.tell(
-          new Reconnector.Send(
-              purpose(attempt.call),
-              request(attempt),
-              attempt.call.served,
-              attempt.giveUpNanos,
-              outcome -> self.tell(new Answered(attempt, outcome))));
-      attempt.call.asked = true;
-      return;
-    }
-    attempt.receiver =
-        keepsSessions && kept != null
-            ? new CallTargets.Receiver(session(kept), null)
-            : targets.choose(attempt.call.headers);
-    if (attempt.receiver == null) {
-      meter.nobodyToAsk();
-      self.tell(new Answered(attempt, new Outcome.Refused()));
-      return;
-    }
-    meter.attempted();
-    ReplyTo before = env.serving(); // may be the request that released the connection
-    env.serve(attempt.call.served);
-    Address target = attempt.receiver.address();
-    Function<ReplyTo, HttpRequest> request = request(attempt);
-    Duration patience = Duration.ofNanos(attempt.giveUpNanos - env.monotonicNanos());
-    Duration connectTimeout = config.connectTimeout();
-    if (connectTimeout != null && connectTimeout.compareTo(patience) < 0) {
-      sendTimingHandshake(attempt, target, connectTimeout, patience);
-    } else if (kept == null) {
-      env.request(
-          purpose(attempt.call),
-          target,
-          request,
-          patience,
-          outcome -> new Answered(attempt, outcome));
+  private void granted(Attempt attempt) {
+    if (shared == null) {
+      timers.cancel(attempt.pendingTimer());
+      transport.send(attempt);
     } else {
-      kept.request(
-          purpose(attempt.call),
-          target,
-          request,
-          patience,
-          (connection, outcome) -> new AnsweredOn(connection, new Answered(attempt, outcome)));
+      attempt.connected = true;
+      self.tell(new Granted(attempt)); // another client may have given it back
     }
-    env.serve(before);
-    attempt.call.asked = true;
-  }
-
-  private Function<ReplyTo, HttpRequest> request(Attempt attempt) {
-    return replyTo ->
-        new HttpRequest(
-            config.path(),
-            replyTo,
-            HttpRequest.UNKNOWN,
-            attempt.giveUpNanos,
-            attempt.call.key,
-            attempt.call.headers,
-            service);
-  }
-
-  /** The kernel counts the patience from the handshake's end, so a timer keeps the timeout. */
-  private void sendTimingHandshake(
-      Attempt attempt, Address target, Duration connectTimeout, Duration patience) {
-    Function<ReplyTo, HttpRequest> request =
-        replyTo -> {
-          attempt.timedRequest = replyTo;
-          timers.startSingleTimer(attempt, new AttemptTimedOut(replyTo), patience);
-          return request(attempt).apply(replyTo);
-        };
-    BiFunction<Outcome, Boolean, Answered> answered =
-        (outcome, connected) -> {
-          attempt.unreached = !connected;
-          return new Answered(attempt, outcome);
-        };
-    Purpose purpose = purpose(attempt.call);
-    if (kept == null) {
-      env.request(purpose, target, request, connectTimeout, patience, answered);
-    } else {
-      kept.request(
-          purpose,
-          target,
-          request,
-          connectTimeout,
-          patience,
-          connection -> answered.andThen(answer -> new AnsweredOn(connection, answer)));
-    }
-  }
-
-  /** Returns the server of a pooled connection to a database, which stays with its host. */
-  private Address session(KeptConnections<Command> pool) {
-    Address server = pool.lastUsed();
-    // A transaction's connection looks idle between its queries, but is not for others to take.
-    if (server == null || pool.loggedIn() < connections.inUse()) {
-      server = targets.resolve();
-      pool.connect(server);
-    }
-    return server;
-  }
-
-  private Purpose purpose(Open call) {
-    if (!call.asked) {
-      return Purpose.REQUEST;
-    }
-    return config.hedging() == null ? Purpose.RETRY : Purpose.HEDGE;
   }
 
   private void finish(Attempt attempt, Outcome outcome) {
-    if (attempt.timedRequest != null) {
-      timers.cancel(attempt);
-    }
-    if (attempt.receiver != null) {
-      targets.ended(attempt.receiver, outcome);
-    }
+    transport.ended(attempt, outcome);
     if (Ending.failure(outcome) == RetryOn.TOO_MANY_REQUESTS) {
       meter.rateLimited();
     }
@@ -603,7 +372,7 @@ public final class CallClient extends AbstractBehavior<CallClient.Command> {
    * @param outcome null if the attempt was never sent
    */
   private void fail(Attempt attempt, CallEnding ending, @Nullable Outcome outcome) {
-    Open call = attempt.call;
+    OpenCall call = attempt.call;
     call.attempts.remove(attempt);
     if (config.hedging() != null) {
       boolean isLate = env.monotonicNanos() >= call.limitNanos;
@@ -630,7 +399,7 @@ public final class CallClient extends AbstractBehavior<CallClient.Command> {
    * @param outcome null if the attempt was never sent
    */
   private void retry(
-      Open call, CallEnding last, @Nullable RetryOn failure, @Nullable Outcome outcome) {
+      OpenCall call, CallEnding last, @Nullable RetryOn failure, @Nullable Outcome outcome) {
     if (env.monotonicNanos() >= call.limitNanos) {
       end(call, last); // without spending a token of the retry budget
       return;
@@ -645,7 +414,7 @@ public final class CallClient extends AbstractBehavior<CallClient.Command> {
     }
   }
 
-  private void resend(Open call, CallEnding last, long wait) {
+  private void resend(OpenCall call, CallEnding last, long wait) {
     if (wait >= call.limitNanos - env.monotonicNanos()) {
       end(call, last); // it would come too late
     } else if (wait == 0) {
@@ -656,14 +425,14 @@ public final class CallClient extends AbstractBehavior<CallClient.Command> {
     }
   }
 
-  private void endUnlessOthersRun(Open call, CallEnding ending) {
+  private void endUnlessOthersRun(OpenCall call, CallEnding ending) {
     boolean hedgeComes = timers.isTimerActive("hedge " + call.number);
     if (call.attempts.isEmpty() && !hedgeComes) {
       end(call, ending);
     }
   }
 
-  private void end(Open call, CallEnding ending) {
+  private void end(OpenCall call, CallEnding ending) {
     call.ended = true;
     timers.cancel("hedge " + call.number);
     // Dequeue waiting attempts first, so that they do not get the released connections.
@@ -704,32 +473,6 @@ public final class CallClient extends AbstractBehavior<CallClient.Command> {
       next.granted();
     }
     noteConnections();
-  }
-
-  /** Closes the idle connections beyond maxIdle; that of a transaction counts as in use. */
-  private void closeSurplus() {
-    closesSurplus = false;
-    ConnectionPool pool = config.connectionPool();
-    Integer maxIdle = pool == null ? null : pool.extras().maxIdle();
-    if (kept != null && maxIdle != null) {
-      kept.shrinkTo((long) connections.inUse() + maxIdle);
-    }
-  }
-
-  /** Like {@link #closeSurplus}, from the turn of another actor. */
-  private void closeSurplusSoon() {
-    if (!closesSurplus) {
-      closesSurplus = true;
-      self.tell(new Filling(this::closeSurplus));
-    }
-  }
-
-  /** An HTTP server may close an idle connection; to a database's driver that is an error. */
-  private void exitIfBroken(Outcome end) {
-    if (keepsSessions || !(end instanceof Outcome.Reply)) {
-      meter.exits();
-      env.crash();
-    }
   }
 
   private void record(Attempt attempt, boolean success) {

@@ -1,0 +1,41 @@
+package dev.cascade.models.call;
+
+import dev.cascade.node.ReplyTo;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** One attempt of a call. */
+final class Attempt implements Borrower {
+  final OpenCall call;
+  final int number;
+  final Breaker.@Nullable Permit permit;
+  private final Consumer<Attempt> whenGranted;
+  CallTargets.@Nullable Receiver receiver; // null until it is sent
+  long giveUpNanos;
+  @Nullable ReplyTo timedRequest; // null unless its handshake has a timeout
+  boolean unreached; // that timeout ended it
+  boolean pending;
+  boolean connected;
+
+  Attempt(
+      OpenCall call,
+      long giveUpNanos,
+      Breaker.@Nullable Permit permit,
+      Consumer<Attempt> whenGranted) {
+    this.call = call;
+    this.number = call.attemptsMade++;
+    this.giveUpNanos = giveUpNanos;
+    this.permit = permit;
+    this.whenGranted = whenGranted;
+  }
+
+  @Override
+  public void granted() {
+    pending = false;
+    whenGranted.accept(this);
+  }
+
+  String pendingTimer() {
+    return "pending " + call.number + " " + number;
+  }
+}
