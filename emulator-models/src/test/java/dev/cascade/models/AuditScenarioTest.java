@@ -181,6 +181,30 @@ class AuditScenarioTest {
     assertThat(first.title()).contains("store").endsWith("spread through recs");
   }
 
+  /** Issue 47: at 5/s, 999 threads fill after 200 s, and two after 0.4 s. */
+  @Test
+  void listsThePartsWhoseLongerWorkItSkips() {
+    String system =
+        """
+        apiVersion: cascade/v1alpha1
+        kind: Scenario
+        metadata: {name: roomy}
+        spec:
+          duration: 1m
+          topology:
+            - {name: front, model: balancer, config: {target: wide}}
+            - {name: wide, model: service, config: {threads: 999, queue: {capacity: 9}, endpoints: [{path: /, calls: [{target: narrow}]}]}}
+            - {name: narrow, model: service, config: {threads: 2, queue: {capacity: 9}, endpoints: [{path: /}]}}
+          load: [{name: users, executor: constant-arrival-rate, target: front, path: /, rate: 5/s, timeout: 2s}]
+        """;
+
+    assertThat(run(Audit.of(emulation(system)).budget(10)).notTried())
+        .filteredOn(sentence -> sentence.startsWith("Longer work"))
+        .containsExactly(
+            "Longer work in wide: at this load, it would fill no threads or pools in time.",
+            "Longer work in front: the fault slow does not apply there.");
+  }
+
   @Test
   void staysWithinItsBudgetAndSaysWhatItLeftOut() {
     AuditReport report = run(Audit.of(emulation(SHOP)).budget(10));

@@ -29,6 +29,8 @@ final class Disturbances {
   final List<String> notTried = new ArrayList<>();
 
   private final Outline outline;
+  private final List<String> roomy = new ArrayList<>(); // longer work there fills no limit in time
+  private final List<String> workless = new ArrayList<>(); // their models lack the fault slow
 
   Disturbances(Outline outline) {
     this.outline = outline;
@@ -47,6 +49,16 @@ final class Disturbances {
     if (!idle.isEmpty()) {
       notTried.add(
           "Faults of %s: no call leads there or from there.".formatted(String.join(", ", idle)));
+    }
+    if (!roomy.isEmpty()) {
+      notTried.add(
+          "Longer work in %s: at this load, it would fill no threads or pools in time."
+              .formatted(FindingWords.list(roomy)));
+    }
+    if (!workless.isEmpty()) {
+      notTried.add(
+          "Longer work in %s: the fault slow does not apply there."
+              .formatted(FindingWords.list(workless)));
     }
     addPlaces();
     Disturbance burst = load(BURST, Timetable.FAULT, Map.of());
@@ -126,6 +138,8 @@ final class Disturbances {
           .forEach(latency -> whole(part, "delay", Map.of("latency", latency)));
       if (part.takesSlowdown()) {
         addLongerWork(part, callers, BELOW * shortest);
+      } else {
+        workless.add(part.label());
       }
       if (part.replicas() > 1 && part.usesCpu()) {
         one(Disturbance.Family.GRAY_REPLICA, part, "cpu", Map.of("percent", "90%"));
@@ -171,6 +185,8 @@ final class Disturbances {
         outline.loads().stream().mapToDouble(CallSite::timeoutSeconds).max().orElse(0);
     if (seconds <= Math.min(MAX_DELAY_SECONDS, OVERLOAD * patience)) {
       whole(part, "slow", Map.of("extra", Timetable.text(seconds)));
+    } else {
+      roomy.add(part.label());
     }
   }
 
