@@ -99,8 +99,10 @@ spec:
   expect:
     base: {no-request-fails: violated, "*": holds}
     pre-stop: {"*": holds}
-    # new connections are refused if any come before the nodes have heard of it
+    # The first two pods go at once. A node writes the first update that it gets, and the other 1 s later;
+    # with a chance of 1/2 the first has both. No request fails only if that is so on all nodes of web:
+    # in about 1/16 of the runs with four nodes, and 1/4 with two.
     finish:
-      no-request-fails: {violatedIn: [0.4, 0.9]}
+      no-request-fails: {violatedIn: [0.75, 1]}
       "*": holds
     retries: {"*": holds}
