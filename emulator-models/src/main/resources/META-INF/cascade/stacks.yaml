@@ -10,6 +10,7 @@
   settings:
     threads: 200
     queue: {capacity: 8092} # maxConnections, less the threads, and acceptCount
+    listenBacklog: 100 # acceptCount
     keepAliveTimeout: 60s
     startTime: 15s
     warmUp: {duration: 30s, slowdown: 3}
@@ -38,6 +39,7 @@
     threads: 4
     maxInFlight: 100000
     queue: {capacity: 4096}
+    listenBacklog: 4096
     keepAliveTimeout: 3650d
     startTime: 15s
     warmUp: {duration: 30s, slowdown: 3}
@@ -63,6 +65,7 @@
     threads: 1
     maxInFlight: 100000
     queue: {capacity: 511}
+    listenBacklog: 511
     keepAliveTimeout: 5s
     startTime: 2s
   guesses: {startTime: loading a small application's modules}
@@ -114,6 +117,7 @@
     threads: 1
     coresPerWorker: 1
     queue: {capacity: 3048} # worker_connections of one worker, and the backlog
+    listenBacklog: 2048
     keepAliveTimeout: 2s
     startTime: 2s
   guesses: {startTime: importing a small application}
@@ -153,6 +157,7 @@
     threads: 1
     maxInFlight: 100000
     queue: {capacity: 2048}
+    listenBacklog: {sameAs: queue.capacity}
     keepAliveTimeout: 5s
     startTime: 2s
   guesses: {startTime: importing a small application}
@@ -180,6 +185,7 @@
     threads: 40
     coresPerWorker: 1
     queue: {capacity: 100000}
+    listenBacklog: 2048
     keepAliveTimeout: 5s
     startTime: 2s
   guesses: {startTime: importing a small application}
@@ -268,6 +274,7 @@
     threads: 64 # so that only the cores limit its CPU
     maxInFlight: 100000
     queue: {capacity: 4096}
+    listenBacklog: 4096
     keepAliveTimeout: 3650d
   alternatives: {maxInFlight: [200]}
   clients: {http: go-http, grpc: grpc-client, sql: database-sql, redis: go-redis}
@@ -284,7 +291,7 @@
   title: Kestrel of ASP.NET Core
   version: "8"
   source: dotnet/aspnetcore, KestrelServerLimits.cs and SocketTransportOptions.cs
-  settings: {queue: {capacity: 512}, keepAliveTimeout: 130s, startTime: 3s}
+  settings: {queue: {capacity: 512}, listenBacklog: 512, keepAliveTimeout: 130s, startTime: 3s}
   guesses: {startTime: a small application on one core}
   clients: {http: dotnet-http, sql: npgsql, redis: stackexchange-redis}
   recognise:
@@ -305,6 +312,7 @@
     threads: 64 # so that only the cores limit its CPU
     maxInFlight: 100000
     queue: {capacity: 4096}
+    listenBacklog: 4096
     keepAliveTimeout: 3650d
     deadlines: true
   alternatives: {maxInFlight: [100]} # Python's server has a thread pool
@@ -830,7 +838,7 @@
   title: PostgreSQL
   version: "15"
   source: postgres/postgres, postgresql.conf.sample
-  settings: {preset: postgresql, maxConnections: 100}
+  settings: {preset: postgresql, maxConnections: 100, listenBacklog: 244}
   recognise:
     products: [postgres]
     arguments: [POSTGRESQL_EXTRA_FLAGS]
@@ -893,6 +901,7 @@
   source: celery/celery, app/defaults.py and worker/worker.py
   settings:
     threads: 4
+    prefork: true
     prefetchPerThread: 4
     acknowledge: early
   guesses: {threads: a process for each of the node's 4 cores}

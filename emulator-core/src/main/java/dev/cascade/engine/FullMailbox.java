@@ -60,7 +60,8 @@ final class FullMailbox {
     }
   }
 
-  private void drop(Message message) {
+  /** Drops a message silently, so that the sender of a request sends it again. */
+  void drop(Message message) {
     count(message);
     HostRuntime host = mailbox.host();
     if (host != null && message.connection != null) {

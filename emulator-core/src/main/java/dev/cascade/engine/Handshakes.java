@@ -5,6 +5,7 @@ import dev.cascade.node.Handshake;
 import dev.cascade.node.KeepaliveProbe;
 import dev.cascade.node.LingeringClose;
 import dev.cascade.node.ReplyTo;
+import dev.cascade.node.TcpRequest;
 import dev.cascade.node.WireMessage;
 import dev.cascade.time.Event;
 import java.util.Objects;
@@ -33,9 +34,18 @@ final class Handshakes {
 
   /** Meets a request that arrives for a process; false if the process is not to see it. */
   boolean passes(HostRuntime host, ProcessQueue process, Message request) {
+    ListenQueue queue = process.listenQueue();
+    boolean wasFull = queue != null && queue.isFull();
+    if (queue != null
+        && process.isPaused()
+        && request.payload instanceof TcpRequest tcp
+        && tcp.opens()
+        && !queue.hold(tcp.socket(), shard.nowNanos())) {
+      process.fullMailbox().drop(request);
+      return false;
+    }
     if (request.payload instanceof Handshake) {
-      ListenQueue queue = process.listenQueue();
-      if (queue != null && queue.isFull()) {
+      if (wasFull) {
         process.fullMailbox().turnAway(request);
       } else {
         answer(host, request, new Handshake.Completed());

@@ -1,6 +1,10 @@
 package dev.cascade.engine;
 
+import dev.cascade.node.ReplyTo;
 import java.util.ArrayDeque;
+import java.util.EnumSet;
+import java.util.LinkedHashSet;
+import java.util.Set;
 
 /**
  * Remembers when a process's listen queue was full. Linux answers a SYN whenever the queue has room
@@ -17,21 +21,47 @@ final class ListenQueue {
   enum Part {
     MAILBOX,
     /** A queue inside the process, such as a pool's. */
-    INSIDE
+    INSIDE,
+    /** The connections that the kernel has made for a frozen process. */
+    BACKLOG
   }
 
   private record Change(long nanos, boolean full) {}
 
   private final ArrayDeque<Change> changes = new ArrayDeque<>(2);
-  private boolean mailboxFull;
-  private boolean insideFull;
+  private final Set<Part> fullParts = EnumSet.noneOf(Part.class);
+  private final Set<ReplyTo> unaccepted = new LinkedHashSet<>(0);
+  private int backlog = -1; // negative if only the mailbox limits a frozen process
+
+  void setBacklog(int connections) {
+    backlog = connections;
+  }
+
+  /** Makes a connection for a frozen process, unless it exists; false if the backlog is full. */
+  boolean hold(ReplyTo socket, long nowNanos) {
+    if (backlog < 0 || unaccepted.contains(socket)) {
+      return true;
+    }
+    if (fullParts.contains(Part.BACKLOG)) {
+      return false;
+    }
+    unaccepted.add(socket);
+    set(Part.BACKLOG, unaccepted.size() > backlog, nowNanos); // sk_acceptq_is_full
+    return true;
+  }
+
+  /** Empties the backlog, as the process runs again. */
+  void acceptAll(long nowNanos) {
+    unaccepted.clear();
+    set(Part.BACKLOG, false, nowNanos);
+  }
 
   void set(Part part, boolean full, long nowNanos) {
     boolean before = isFull();
-    if (part == Part.MAILBOX) {
-      mailboxFull = full;
+    if (full) {
+      fullParts.add(part);
     } else {
-      insideFull = full;
+      fullParts.remove(part);
     }
     if (isFull() != before) {
       while (changes.size() == CHANGES_MAX
@@ -43,7 +73,7 @@ final class ListenQueue {
   }
 
   boolean isFull() {
-    return mailboxFull || insideFull;
+    return !fullParts.isEmpty();
   }
 
   boolean wasFullAt(long nanos) {

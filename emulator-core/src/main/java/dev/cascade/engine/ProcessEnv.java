@@ -253,6 +253,11 @@ final class ProcessEnv<C> implements Env<C>, HostControl, Fleet {
   }
 
   @Override
+  public void listenBacklog(int connections) {
+    queue.openListenQueue().setBacklog(connections);
+  }
+
+  @Override
   public void listen(boolean open) {
     queue.isPortClosed = !open;
   }

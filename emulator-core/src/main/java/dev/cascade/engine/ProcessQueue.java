@@ -61,7 +61,7 @@ final class ProcessQueue
   private @Nullable MessageType lastType;
   private @Nullable CostFunction<Object> cost;
   private @Nullable FullMailbox full;
-  private @Nullable ListenQueue listenQueue; // created when it first fills
+  private @Nullable ListenQueue listenQueue; // created when it first fills, or gets a backlog
   private @Nullable Service service;
   private @Nullable Cost unpaid; // served before the next message
   private long traceKey;
@@ -336,12 +336,16 @@ final class ProcessQueue
   }
 
   void setFull(ListenQueue.Part part, boolean isFull) {
-    if (listenQueue == null && isFull) {
+    if (listenQueue != null || isFull) {
+      openListenQueue().set(part, isFull, shard.nowNanos());
+    }
+  }
+
+  ListenQueue openListenQueue() {
+    if (listenQueue == null) {
       listenQueue = new ListenQueue();
     }
-    if (listenQueue != null) {
-      listenQueue.set(part, isFull, shard.nowNanos());
-    }
+    return listenQueue;
   }
 
   @Nullable ListenQueue listenQueue() {
@@ -523,6 +527,9 @@ final class ProcessQueue
 
   /** Called for each of a host's queues when the host is held or released. */
   void heldChanged() {
+    if (listenQueue != null && !isPaused()) {
+      listenQueue.acceptAll(shard.nowNanos());
+    }
     if (cgroup != null) {
       cgroup.freeze(isPaused());
     }

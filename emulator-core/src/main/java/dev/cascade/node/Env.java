@@ -169,6 +169,13 @@ public interface Env<C> {
   default void listenQueueFull(boolean full) {}
 
   /**
+   * Sets the backlog of listen(2). While this process is frozen, the kernel makes one connection
+   * more than that for it, as Linux does, and drops further SYNs. Requests on open connections are
+   * limited only by the mailbox.
+   */
+  default void listenBacklog(int connections) {}
+
+  /**
    * Closes or opens this process's port, which is open from its start. While it is closed, the
    * kernel refuses requests as if the process did not run.
    *

@@ -119,4 +119,13 @@ public interface Forecast<C> {
   default List<ResourceCheck> checks(String entry, C wanted, C running, Load load) {
     return List.of();
   }
+
+  /**
+   * Sentences for {@code validate} about work that runs leave out, and that matters at this load.
+   *
+   * @param entry its name, or that of one of its services, {@code <entry>/<service>}
+   */
+  default List<String> warnings(String entry, C config, List<Demand> asked, Surroundings others) {
+    return List.of();
+  }
 }

@@ -324,4 +324,24 @@ public record WorkerPool<R>(
         queue.overflow() == QueueSpec.WhenFull.REFUSE ? Overflow.REFUSE : Overflow.DROP_NEWEST;
     return socket.mailbox(queue.capacity() + workers, overflow);
   }
+
+  /**
+   * The pool as a process for which the kernel makes few connections while it is frozen.
+   *
+   * @param backlog see {@link Env#listenBacklog}; if null, as many as the pool holds
+   */
+  public ProcessSpec<R> spec(Duration startTime, @Nullable Integer backlog) {
+    if (backlog == null) {
+      return spec(startTime);
+    }
+    ProcessSpec<R> socket =
+        ProcessSpec.of(
+            env -> {
+              env.listenBacklog(backlog);
+              return PoolSocket.create(env, this, startTime);
+            });
+    // Three messages for each connection: its opening, its request and its close.
+    long messages = 3 * (1L + backlog + queue.capacity() + workers);
+    return socket.mailbox((int) Math.min(Integer.MAX_VALUE, messages), Overflow.DROP_NEWEST);
+  }
 }

@@ -1,6 +1,7 @@
 package dev.cascade.cli.command;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import dev.cascade.analysis.capacity.LoadWarnings;
 import dev.cascade.cli.option.OutputOptions;
 import dev.cascade.cli.option.ScenarioNames;
 import dev.cascade.cli.process.ExitCode;
@@ -56,6 +57,11 @@ public final class ValidateCommand implements Callable<Integer> {
         DryRun.of(file.scenario());
         file.experiments().forEach(one -> DryRun.of(file.experiment(one.name()).scenario()));
         problems.addAll(file.warnings());
+        for (String warning : LoadWarnings.of(file.scenario())) {
+          problems.add(
+              new ScenarioProblem(
+                  ScenarioProblem.Severity.WARNING, Location.of(scenario), warning));
+        }
       } catch (ScenarioException invalid) {
         problems.addAll(invalid.problems());
       } catch (UsageException | UnsupportedScenarioException invalid) {

@@ -560,6 +560,21 @@ public final class CorrectionTable {
                       .noSetting()),
           new Row(
               THIRD,
+              "tcp probes",
+              "A tcp probe fails while the listen queue is full.",
+              run -> run.deployments().onlyIf(run.mentions("\\btcp\\b")).noSetting()),
+          new Row(
+              THIRD,
+              "PostgreSQL's backlog",
+              "Clients of a frozen postgresql database wait in its listen queue.",
+              run ->
+                  run.settings()
+                      .where("preset", "postgresql")
+                      .onlyIf(
+                          run.steps("pause").exist() || run.mentions("\\b(tcp|connectTimeout)\\b"))
+                      .noSetting()),
+          new Row(
+              THIRD,
               "a threshold's tag",
               "A backslash in the tag of a threshold counts as written.",
               run ->

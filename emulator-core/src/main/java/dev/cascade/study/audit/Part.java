@@ -49,6 +49,13 @@ record Part(
     return (int) config.get("workers").number(1);
   }
 
+  /** Like {@link #workers}, but also for a worker of a queue whose threads are processes. */
+  int processes() {
+    return config.get("prefork").text().equals("true")
+        ? (int) config.get("threads").number(1)
+        : workers();
+  }
+
   /** The requests that all replicas serve at once; infinite if its settings do not tell. */
   double slots() {
     if (config.get("queries").isAccepted()) { // its writes go to one host

@@ -32,7 +32,8 @@ final class Slack {
       least = Math.min(least, slack.toFill(caller.slots(), own));
       for (List<CallSite> sharing : byPool(own).values()) {
         double size = pool(sharing.get(0)).get("maxConnections").number(Double.POSITIVE_INFINITY);
-        least = Math.min(least, slack.toFill(size * caller.replicas() * caller.workers(), sharing));
+        least =
+            Math.min(least, slack.toFill(size * caller.replicas() * caller.processes(), sharing));
       }
     }
     return least;

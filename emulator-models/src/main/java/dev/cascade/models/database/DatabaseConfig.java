@@ -79,6 +79,15 @@ public record DatabaseConfig(
   /** Default of max_connections in MySQL 8 and MariaDB 10.11. */
   private static final int MYSQL_CONNECTIONS = 151;
 
+  /**
+   * Autovacuum, background and WAL sender processes at PostgreSQL 15's defaults. It listens with
+   * twice the sum of these and max_connections (StreamServerPort in pqcomm.c).
+   */
+  private static final int POSTGRESQL_OTHER_BACKENDS = 22;
+
+  /** Default of net.core.somaxconn since Linux 5.4, which caps every backlog. */
+  private static final int SOMAXCONN = 4096;
+
   public DatabaseConfig {
     queries = List.copyOf(queries);
     if (givenMaxConnections != null && givenMaxConnections < 1) {
@@ -218,6 +227,14 @@ public record DatabaseConfig(
   /** The connections of each host that clients can have. */
   int slots() {
     return maxConnections() - (hasPooler() ? 0 : sessions.reserved(preset));
+  }
+
+  /** The given backlog, or that of the preset; null if there is neither. */
+  @Nullable Integer listenBacklog() {
+    if (extras.listenBacklog() != null || preset != Preset.POSTGRESQL) {
+      return extras.listenBacklog();
+    }
+    return (int) Math.min(SOMAXCONN, 2 * ((long) maxConnections() + POSTGRESQL_OTHER_BACKENDS));
   }
 
   /** Whether maxConnections and queue describe a pooler: the preset's database has no queue. */

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /** The settings that {@link DatabaseConfig} gained after its release. */
 record DatabaseExtras(
     @JsonPropertyDescription(
-            "Connections that the kernel accepts while the server is frozen; further SYNs are lost, and come again. PostgreSQL 15 has 2 x (max_connections + 22). If absent, a frozen server refuses what its maxConnections and queue cannot hold.")
+            "Connections that the kernel accepts while the server is frozen; further SYNs are lost, and come again. If absent, the preset postgresql has 2 x (maxConnections + 22), and any other frozen server refuses what its maxConnections and queue cannot hold.")
         @Nullable Integer listenBacklog) {
   static final DatabaseExtras NONE = new DatabaseExtras(null);
 

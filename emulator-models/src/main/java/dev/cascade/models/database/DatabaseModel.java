@@ -318,6 +318,16 @@ public final class DatabaseModel implements Workload<DatabaseConfig>, Roles {
       }
 
       @Override
+      public List<String> warnings(
+          String entry, DatabaseConfig config, List<Demand> asked, Surroundings others) {
+        return queryLoad(entry, config, asked, others)
+            .loginWarning(entry)
+            .filter(warning -> others.pools(entry).isEmpty())
+            .stream()
+            .toList();
+      }
+
+      @Override
       protected @Nullable MemoryUse memory(DatabaseConfig config) {
         return config.memory();
       }
@@ -376,10 +386,15 @@ public final class DatabaseModel implements Workload<DatabaseConfig>, Roles {
   @Override
   public List<Utilization> utilization(
       String entry, DatabaseConfig config, List<Demand> asked, Surroundings others) {
+    return queryLoad(entry, config, asked, others).utilization();
+  }
+
+  private static QueryLoad queryLoad(
+      String entry, DatabaseConfig config, List<Demand> asked, Surroundings others) {
     int hosts = others.replicas(Reference.owner(entry));
     int readers = hostsBehind(entry, others);
     double cores = others.cores(entry, OnHost.cores(config.cores(), config.resources()));
-    return new QueryLoad(config, asked, hosts, readers, cores).utilization();
+    return new QueryLoad(config, asked, hosts, readers, cores);
   }
 
   @Override

@@ -16,10 +16,10 @@ import dev.cascade.node.Env;
 import dev.cascade.node.MemoryAccount;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Metrics;
-import dev.cascade.node.Overflow;
 import dev.cascade.node.ProcessSpec;
 import dev.cascade.node.TcpRequest;
 import dev.cascade.node.WorkerPool;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -81,7 +81,7 @@ final class DatabaseServer implements WorkerPool.Service<HttpRequest> {
             peers,
             request -> config.sessions().cancelAtNanos(request, env.monotonicNanos()));
     this.hasQueue = config.queue().capacity() > 0;
-    this.hasBacklog = config.extras().listenBacklog() != null;
+    this.hasBacklog = config.listenBacklog() != null;
     this.sessions = sessions(env, config, config.slots(), meter(env, database));
     this.kept = hasQueue ? sessions(env, config, Integer.MAX_VALUE, UNMEASURED) : sessions;
     this.pooler = front == null ? null : env.self().child(POOLER);
@@ -143,16 +143,12 @@ final class DatabaseServer implements WorkerPool.Service<HttpRequest> {
       Member.Peers peers) {
     PoolerConfig front = config.hasPooler() ? config.pooler(database) : null;
     DatabaseConfig server = front == null ? config : config.behindPooler();
-    ProcessSpec<HttpRequest> spec =
-        new WorkerPool<HttpRequest>(
-                server.slots(),
-                server.queue(),
-                new WorkerPool.Names("database", "query", List.of("database", database)),
-                env -> new DatabaseServer(env, database, server, rows, role, peers, front))
-            .spec();
-    Integer backlog = config.extras().listenBacklog();
-    // A pool's new connection is two messages: its Connect, and its first query.
-    return backlog == null ? spec : spec.mailbox(2 * backlog, Overflow.DROP_NEWEST);
+    return new WorkerPool<HttpRequest>(
+            server.slots(),
+            server.queue(),
+            new WorkerPool.Names("database", "query", List.of("database", database)),
+            env -> new DatabaseServer(env, database, server, rows, role, peers, front))
+        .spec(Duration.ZERO, server.listenBacklog());
   }
 
   static List<MetricInfo> metrics() {

@@ -159,6 +159,16 @@ final class ClusterForecast implements Forecast<ClusterConfig> {
   // ---- checks
 
   @Override
+  public List<String> warnings(
+      String entry, ClusterConfig config, List<Demand> asked, Surroundings others) {
+    return new ClusterPrograms(config)
+        .at(entry, others)
+        .filter(pods -> pods.replicas() > 0)
+        .map(pods -> pods.warnings(Reference.owner(entry), asked, others))
+        .orElse(List.of());
+  }
+
+  @Override
   public List<ResourceCheck> checks(
       String entry, ClusterConfig wanted, ClusterConfig running, Load load) {
     List<ResourceCheck> checks = new ArrayList<>(room(entry, wanted, load.others()));

@@ -124,7 +124,7 @@ public final class KubernetesModel implements Model<ClusterConfig>, Reconfigurab
               + " or a warmup instead?");
     }
     NodeRoom nodes = new NodeRoom(entry, config, others);
-    config.deployments().forEach(new PodWarnings(entry, nodes, others)::check);
+    config.deployments().forEach(new PodWarnings(entry, config, nodes, others)::check);
     if (config.deployments().stream().anyMatch(deployment -> deployment.diskUse() != null)
         && nodes.disks().isEmpty()) {
       others.problem(

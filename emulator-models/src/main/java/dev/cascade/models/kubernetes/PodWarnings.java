@@ -1,15 +1,25 @@
 package dev.cascade.models.kubernetes;
 
+import dev.cascade.models.call.Call;
+import dev.cascade.models.service.ServerConfig;
 import dev.cascade.models.service.ServiceConfig;
 import dev.cascade.node.Surroundings;
 import dev.cascade.node.WorkloadConfig;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Warns of deployments that a simplification of the model makes look safer than they are. */
-record PodWarnings(String entry, NodeRoom nodes, Surroundings others) {
+record PodWarnings(String entry, ClusterConfig cluster, NodeRoom nodes, Surroundings others) {
+  /** The proxy-read-timeout of ingress-nginx 1.15, after which it tries the next pod. */
+  private static final Duration READ_TIMEOUT = Duration.ofSeconds(60);
+
   void check(DeploymentConfig deployment) {
     checkStart(deployment);
+    if (deployment.ingress() != null) {
+      new TreeSet<>(deployment.ingress().routes().values()).forEach(this::checkRetries);
+    }
     if (deployment.programLogs() != null
         && deployment.diskUse() == null
         && !nodes.disks().isEmpty()) {
@@ -26,6 +36,27 @@ record PodWarnings(String entry, NodeRoom nodes, Surroundings others) {
           "The volumes of (%s) only count against a maxVolumes, which no node has. A real volume also ties its pod to a zone and takes time to move, so the loss of a node or zone costs more than here. Maybe set node.maxVolumes, or leave them out?"
               .formatted(deployment.name()));
     }
+  }
+
+  /** An ingress sends each request once, which spares pods that a request kills or holds up. */
+  private void checkRetries(String service) {
+    if (cluster.serversOf(service).stream()
+        .map(ServiceConfig::server)
+        .anyMatch(PodWarnings::causesRetries)) {
+      others.warning(
+          entry,
+          "ingress",
+          "A request to (%s) can take more than %d s, or get its worker killed. A real ingress-nginx then sends it to up to two more pods, which this ingress does not. Maybe a balancer with preset: ingress-nginx in its place?"
+              .formatted(service, READ_TIMEOUT.toSeconds()));
+    }
+  }
+
+  private static boolean causesRetries(ServerConfig server) {
+    return server.workerTimeout() != null
+        || Stream.concat(
+                server.calls().stream().map(Call::timeLimit),
+                server.endpoints().stream().map(one -> one.cpu().mean().plus(one.hold().mean())))
+            .anyMatch(time -> time.compareTo(READ_TIMEOUT) > 0);
   }
 
   /** A run's first pods skip their startup work, and so pass a probe that kills all later ones. */

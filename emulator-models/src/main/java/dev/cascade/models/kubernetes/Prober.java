@@ -1,5 +1,6 @@
 package dev.cascade.models.kubernetes;
 
+import static dev.cascade.node.Purpose.HEALTH_CHECK;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.cascade.models.http.HttpChecker;
@@ -7,6 +8,7 @@ import dev.cascade.models.http.HttpResponse;
 import dev.cascade.models.service.Server;
 import dev.cascade.node.Address;
 import dev.cascade.node.Env;
+import dev.cascade.node.Handshake;
 import dev.cascade.node.Outcome;
 import dev.cascade.node.ProcessSpec;
 import dev.cascade.property.Result;
@@ -103,10 +105,7 @@ final class Prober extends HttpChecker<Prober.ProbeDue, Prober.Probed> {
     isProbing = true;
     isDue = false;
     if (config.type() == ProbeConfig.Type.TCP) {
-      boolean listens = env.control().listens(pod.process());
-      getContext()
-          .getSelf()
-          .tell(new Probed(listens ? new Outcome.Reply(HttpResponse.OK) : new Outcome.Refused()));
+      connect();
     } else {
       Address target =
           config.type() == ProbeConfig.Type.EXEC ? env.self().child(ProbeCommand.NAME) : pod;
@@ -116,6 +115,27 @@ final class Prober extends HttpChecker<Prober.ProbeDue, Prober.Probed> {
           config.timeout(),
           Probed::new);
     }
+  }
+
+  /**
+   * Fails at a closed port, or when a full listen queue drops the SYN. A program that refuses
+   * clients at an open port has accepted their connections first, so it passes.
+   */
+  private void connect() {
+    if (!env.control().listens(pod.process())) {
+      getContext().getSelf().tell(new Probed(new Outcome.Refused()));
+      return;
+    }
+    env.request(
+        HEALTH_CHECK,
+        pod,
+        Handshake::new,
+        config.timeout(),
+        outcome ->
+            new Probed(
+                outcome instanceof Outcome.TimedOut
+                    ? outcome
+                    : new Outcome.Reply(HttpResponse.OK)));
   }
 
   @Override

@@ -75,6 +75,11 @@ public record WorkerConfig(
       throw new IllegalArgumentException(
           "The threads (" + threads + ") must be 1 to " + MAX_PREFETCH + ". Maybe 10?");
     }
+    if (extras.prefork() && threads > ServerConfig.MAX_WORKERS) {
+      throw new IllegalArgumentException(
+          "The threads (%d) are processes, and must not exceed %d. Maybe prefork: false, for green threads?"
+              .formatted(threads, ServerConfig.MAX_WORKERS));
+    }
     if (prefetch != null && (prefetch < threads || prefetch > MAX_PREFETCH)) {
       throw new IllegalArgumentException(
           "The prefetch ("
@@ -181,6 +186,11 @@ public record WorkerConfig(
         + new CallList(calls).seconds(others::secondsToAnswer);
   }
 
+  /** The processes of one worker, each of which has its own pools. */
+  int processes() {
+    return extras.prefork() ? threads : 1;
+  }
+
   /** Messages that a worker holds at once. */
   int places() {
     return prefetch == null ? (int) extras.places(threads) : prefetch;
@@ -190,8 +200,8 @@ public record WorkerConfig(
   ServerConfig program() {
     Endpoint job =
         new Endpoint("job", Worker.PATH, cpu, hold, null).calls(calls.toArray(Call[]::new));
-    return ServerConfigCopy.of(new ServerConfig(threads, QueueSpec.of(places()), List.of(job)))
-        .memory(memory)
-        .build();
+    ServerConfig server =
+        new ServerConfig(threads / processes(), QueueSpec.of(places()), List.of(job));
+    return ServerConfigCopy.of(server.workers(processes())).memory(memory).build();
   }
 }

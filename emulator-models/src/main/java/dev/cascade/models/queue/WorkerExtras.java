@@ -16,7 +16,11 @@ record WorkerExtras(
         @Nullable Retries jobRetries,
     @JsonPropertyDescription(
             "Unacknowledged messages that a worker holds for each thread, unless it has a prefetch: Celery's worker_prefetch_multiplier, 4. Jobs that were acknowledged early come on top.")
-        @Nullable Integer prefetchPerThread) {
+        @Nullable Integer prefetchPerThread,
+    @JsonProperty(defaultValue = "false")
+        @JsonPropertyDescription(
+            "Makes each of the threads a process with its own pools, connections and breakers, as in Celery's prefork pool.")
+        boolean prefork) {
   /** The moment of a message's acknowledgement. */
   enum Acknowledge {
     EARLY,

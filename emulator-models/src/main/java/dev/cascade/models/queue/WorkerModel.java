@@ -94,7 +94,9 @@ public final class WorkerModel implements Workload<WorkerConfig> {
 
   @Override
   public void check(String entry, WorkerConfig config, Surroundings others) {
-    new CallList(config.calls()).all().forEach(call -> call.check(entry, others));
+    new CallList(config.calls())
+        .all()
+        .forEach(call -> call.check(entry, config.processes(), others));
     QueueConfig queue = others.configs(QueueConfig.class).get(config.queue());
     Duration heartbeat = config.heartbeatInterval();
     if (queue == null || heartbeat == null) {

@@ -200,7 +200,7 @@ public final class Server implements WorkerPool.Service<HttpRequest> {
             config.queue(),
             new WorkerPool.Names("service", "path", List.of("service", service)),
             env -> new Server(env, process(env), program))
-        .spec(isCold ? config.startTime() : Duration.ZERO)
+        .spec(isCold ? config.startTime() : Duration.ZERO, config.extras().listenBacklog())
         .cpuLimit(config.cpuLimit());
   }
 

@@ -79,6 +79,9 @@ public record ServerConfig(
             "Ephemeral ports for the connections of its calls; unlimited if absent.")
         @Nullable EphemeralPorts ports,
     @JsonUnwrapped ServerExtras extras) {
+  /** Sanity limit of the workers, as each has the actors of all calls. */
+  public static final int MAX_WORKERS = 1000;
+
   /** Default limit of in-flight requests in an asynchronous server: a guess. */
   static final int DEFAULT_IN_FLIGHT = 1024;
 
@@ -252,6 +255,18 @@ public record ServerConfig(
   /** Returns the number of worker processes. */
   public int workers() {
     return extras.workers();
+  }
+
+  /** Returns a copy with this number of worker processes. */
+  public ServerConfig workers(int count) {
+    return ServerConfigCopy.of(this)
+        .extras(ServerExtrasCopy.of(extras).workers(count).build())
+        .build();
+  }
+
+  /** Time after which a request's worker process is killed; null if there is none. */
+  public @Nullable Duration workerTimeout() {
+    return extras.workerTimeout();
   }
 
   /** Returns the time for which a server refuses connections after its start. */

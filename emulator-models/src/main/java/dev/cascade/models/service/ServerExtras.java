@@ -4,10 +4,12 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.node.Durations;
 import dev.cascade.random.DurationText;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /** The group of further settings of a {@link ServerConfig}. */
+@RecordBuilder
 record ServerExtras(
     @JsonProperty(defaultValue = "1")
         @JsonPropertyDescription(
@@ -42,19 +44,26 @@ record ServerExtras(
     @JsonPropertyDescription(
             "Slowness of a server after its start; none if absent. Servers that the run begins with"
                 + " are warm.")
-        @Nullable WarmUp warmUp) {
-  /** Sanity limit, as each worker has the actors of all calls. */
-  private static final int MAX_WORKERS = 1000;
-
+        @Nullable WarmUp warmUp,
+    @JsonPropertyDescription(
+            "Backlog of listen(2): the new connections that the kernel makes while the server is"
+                + " frozen. Further SYNs are lost, and come again. If absent, a frozen server takes"
+                + " as many requests as its threads and queue hold.")
+        @Nullable Integer listenBacklog) {
   ServerExtras {
-    if (workers < 1 || workers > MAX_WORKERS) {
+    if (workers < 1 || workers > ServerConfig.MAX_WORKERS) {
       throw new IllegalArgumentException(
-          "The workers (%d) must range from 1 to %d. Maybe 2?".formatted(workers, MAX_WORKERS));
+          "The workers (%d) must range from 1 to %d. Maybe 2?"
+              .formatted(workers, ServerConfig.MAX_WORKERS));
     }
     if (coresPerWorker != null && coresPerWorker < 1) {
       throw new IllegalArgumentException(
           "The coresPerWorker (%d) must be at least 1. Maybe resources, for a part of a core?"
               .formatted(coresPerWorker));
+    }
+    if (listenBacklog != null && listenBacklog < 0) {
+      throw new IllegalArgumentException(
+          "The listenBacklog (%d) cannot be negative. Maybe 511?".formatted(listenBacklog));
     }
     if (workerTimeout != null) {
       Durations.requirePositive("workerTimeout", workerTimeout);

@@ -123,6 +123,11 @@ public record WorkloadPods<C>(
         : model().utilization(name, config(), asked, view(cluster, others));
   }
 
+  /** The model's warnings for this load. */
+  public List<String> warnings(String cluster, List<Demand> asked, Surroundings others) {
+    return model().forecast().warnings(name, config(), asked, view(cluster, others));
+  }
+
   /** The memory of one pod; empty if it is unknown. */
   public Optional<Footprint> footprint(String cluster, List<Demand> asked, Surroundings others) {
     return model().forecast().footprint(name, config(), asked, view(cluster, others));

@@ -53,7 +53,11 @@ class SessionsScenarioTest {
 
   /** 30 connections meet 10 slots, at a server that is frozen from 4 s on. */
   @ParameterizedTest
-  @CsvSource({"topology.db.cores=4, true", "topology.db.listenBacklog=8, false"})
+  @CsvSource({
+    "topology.db.preset=innodb, true",
+    "topology.db.preset=postgresql, false",
+    "topology.db.listenBacklog=8, false"
+  })
   void frozenServerWithABacklogRefusesNothing(String setting, boolean refuses) {
     try (Emulation run =
         start(
@@ -386,5 +390,25 @@ class SessionsScenarioTest {
         .hasMessageContaining("cannot balance");
     assertThatThrownBy(() -> warnings(BURST, POOL + "protocol=grpc"))
         .hasMessageContaining("protocol");
+  }
+
+  /** Issue 47: four jobs at once, with a pool of one connection in each process. */
+  @ParameterizedTest
+  @CsvSource({"celery, 4", "sidekiq, 1"})
+  void eachProcessOfAWorkerHasItsOwnPool(String preset, int connections) {
+    String spec =
+        """
+        duration: 5s
+        topology:
+          - {name: db, model: database, config: {preset: postgresql, queries: [{path: /, hold: 10s}]}}
+          - {name: jobs, model: work-queue, config: {}}
+          - name: worker
+            model: worker
+            config: {queue: jobs, threads: 4, calls: [{target: db, preset: sqlalchemy, connectionPool: {maxConnections: 1}}]}
+        load: [{name: users, executor: constant-arrival-rate, target: jobs, path: /, rate: 10/s, timeout: 1s}]
+        """;
+    try (Emulation run = start(spec, "topology.worker.preset=" + preset)) {
+      assertThat(gaugeAt(run, 4, "database_connections")).isEqualTo(connections);
+    }
   }
 }

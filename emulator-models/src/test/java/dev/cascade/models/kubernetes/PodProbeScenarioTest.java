@@ -118,6 +118,35 @@ class PodProbeScenarioTest {
     assertThat(events(run, "pod-restarted")).isEmpty();
   }
 
+  /** Each probe leaves a connection in the backlog. */
+  @Test
+  void pausedProgramFailsATcpProbeOnceItsBacklogIsFull() {
+    RunResult run =
+        Pods.web(
+                "readiness: {type: tcp, period: 1s}, server: {preset: go, listenBacklog: 5, endpoints: [{path: /}]}")
+            .step("{name: hang, at: 10s, action: pause, target: cluster/web}")
+            .run("30s");
+
+    assertThat(events(run, "pod-unready")).hasSize(1);
+  }
+
+  /** A program that turns clients away has accepted their connections. */
+  @ParameterizedTest
+  @CsvSource({"'', true", "', overflow: refuse', false", "', overflow: reject', false"})
+  void tcpProbeFailsAtAFullListenQueue(String overflow, boolean fails) {
+    RunResult run =
+        Pods.web(
+                """
+                nodePorts: [30080], readiness: {type: tcp, period: 2s}, \
+                server: {threads: 1, queue: {capacity: 2%s}, endpoints: [{path: /, hold: 1m}]}"""
+                    .formatted(overflow))
+            .load("executor: constant-vus, vus: 3, thinkTime: 1s, timeout: 30s")
+            .run("30s");
+
+    assertThat(events(run, "pod-ready")).isNotEmpty();
+    assertThat(!events(run, "pod-unready").isEmpty()).isEqualTo(fails);
+  }
+
   /** The signal stays pending while the program is stopped, and ends it when it continues. */
   @Test
   void pausedProgramHandlesSigtermWhenItContinues() {
