@@ -317,6 +317,6 @@ apply: 1ms
 #   count: 9
 
 # Connections that the kernel accepts while the server is frozen; further SYNs are lost, and come
-# again. PostgreSQL 15 has 2 x (max_connections + 22). If absent, a frozen server refuses what its
-# maxConnections and queue cannot hold. (a whole number)
+# again. If absent, the preset postgresql has 2 x (maxConnections + 22), and any other frozen server
+# refuses what its maxConnections and queue cannot hold. (a whole number)
 # listenBacklog:

@@ -768,6 +768,11 @@ deployments: []
 #       (a number; required)
 #       slowdown:
 
+#     Backlog of listen(2): the new connections that the kernel makes while the server is frozen.
+#     Further SYNs are lost, and come again. If absent, a frozen server takes as many requests as
+#     its threads and queue hold. (a whole number)
+#     listenBacklog:
+
 #   Reverse proxy that runs in each pod; omit it for a server or a model. (a mapping)
 #   ingress:
 

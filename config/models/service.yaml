@@ -736,6 +736,11 @@ startTime: 0s
 #   number; required)
 #   slowdown:
 
+# Backlog of listen(2): the new connections that the kernel makes while the server is frozen.
+# Further SYNs are lost, and come again. If absent, a frozen server takes as many requests as its
+# threads and queue hold. (a whole number)
+# listenBacklog:
+
 # Number of CPU cores of each host. The default is a guess: a small instance. (a whole number)
 cores: 4
 

@@ -530,3 +530,7 @@ acknowledge: late
 # Unacknowledged messages that a worker holds for each thread, unless it has a prefetch: Celery's
 # worker_prefetch_multiplier, 4. Jobs that were acknowledged early come on top. (a whole number)
 # prefetchPerThread:
+
+# Makes each of the threads a process with its own pools, connections and breakers, as in Celery's
+# prefork pool. (true or false)
+prefork: false
