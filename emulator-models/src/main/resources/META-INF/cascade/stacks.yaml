@@ -838,7 +838,7 @@
   title: PostgreSQL
   version: "15"
   source: postgres/postgres, postgresql.conf.sample
-  settings: {preset: postgresql, maxConnections: 100, listenBacklog: 244}
+  settings: {preset: postgresql, maxConnections: 100} # the preset derives its listenBacklog, here 244
   recognise:
     products: [postgres]
     arguments: [POSTGRESQL_EXTRA_FLAGS]
