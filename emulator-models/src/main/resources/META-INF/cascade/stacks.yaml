@@ -1094,7 +1094,7 @@
 - {name: smtp, kind: mail, words: [smtp, smtps, mail-host, email-host, mail-server, mailhog, mailpit, mailcatcher, maildev, postfix, exim]}
 
 # A row that is named after its kind stands for an unknown make.
-- {name: queue, kind: queue, words: [broker-url, queue-url]}
+- {name: queue, kind: queue, words: [broker-url, broker-host, queue-url]}
 - {name: cache, kind: cache, words: [cache-url, cache-host]}
 - {name: database, kind: database, words: [db, dbhost, database, datasource, jdbc, sql, sqlalchemy, rds]}
 
@@ -1108,7 +1108,7 @@
 
 - name: telemetry
   kind: telemetry
-  words: [jaeger, zipkin, otel, otelcol, otlp, opentelemetry, prometheus, statsd, dogstatsd, datadog, newrelic, new-relic, fluentd, fluent-bit, fluentbit, promtail,
+  words: [jaeger, zipkin, otel, otelcol, otlp, opentelemetry, prometheus, statsd, dogstatsd, datadog, dd-agent, newrelic, new-relic, fluentd, fluent-bit, fluentbit, promtail,
           cadvisor, filebeat, logstash, kibana, grafana, telegraf, alertmanager, pyroscope, kube-state, node-exporter, jmx-exporter, sentry-dsn]
   vendors: [jaegertracing, prom, prometheus, prometheuscommunity, grafana, timberio]
   ports: [4317, 4318, 9411, 6831, 6832, 14250, 14268, 8125, 8126, 9125]
@@ -1116,7 +1116,7 @@
 - {name: sidecar, kind: sidecar, words: [istio, linkerd, envoy, oauth2-proxy, vault, daprd, reloader, sidecar, busybox]}
 - {name: name-server, kind: name-server, words: [unbound, coredns, dnsmasq, bind9]}
 
-- {name: scheduler, kind: scheduler, words: [beat, celerybeat, scheduler, schedule, cron, crond, cronjob, supercronic, clock, clockwork]}
+- {name: scheduler, kind: scheduler, words: [beat, celerybeat, scheduler, schedule, cron, crond, cronjob, supercronic, clock, clockwork, backup]}
 - {name: sidekiq, kind: worker, words: [sidekiq], store: redis}
 - {name: celery, kind: worker, words: [celery, celeryworker]}
 - {name: resque, kind: worker, words: [resque, rq, rqworker, bullmq, horizon, arq], store: redis}

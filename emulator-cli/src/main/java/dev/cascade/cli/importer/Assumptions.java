@@ -42,6 +42,12 @@ final class Assumptions {
         if (call.keys().get(FALLBACK) != null || call.keys().get("await") != null) {
           continue;
         }
+        Service keeper = Calls.behind(draft, call.target()).get(0).keptIn;
+        if (keeper != null && keeper.role != Role.BROKER) {
+          // The call to the store itself says whether it is needed.
+          call.keys().put(FALLBACK, true, Lines.STRUCTURE);
+          continue;
+        }
         isAnyGuessed = true;
         if (isOptional(Calls.behind(draft, call.target()).get(0))) {
           optional.add(call.target());
@@ -49,7 +55,8 @@ final class Assumptions {
               .put(
                   FALLBACK,
                   OPTIONAL,
-                  Origin.guessed("most requests can do without a cache, search, files or mail"));
+                  Origin.guessed(
+                      "most requests can do without a cache, search, files, mail, or a service that may not exist"));
         } else {
           call.keys().put(FALLBACK, NEEDED, Origin.guessed("a request fails if this call does"));
         }
@@ -76,6 +83,9 @@ final class Assumptions {
    * it.
    */
   private static boolean isOptional(Service callee) {
+    if (callee.mayBeAbsent) {
+      return true;
+    }
     return callee.kind != null
         && OPTIONAL_KINDS.contains(callee.kind)
         && callee.role != Role.BROKER

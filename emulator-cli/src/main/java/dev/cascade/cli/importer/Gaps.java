@@ -89,7 +89,9 @@ final class Gaps {
 
       service.dependencies.forEach(
           (target, origin) -> {
-            if (service.source == null || !isQueue(target)) {
+            if (service.source == null
+                || !isQueue(target)
+                || mayPublish(service, draft.service(target))) {
               call(service, target, origin).ifPresent(calls::add);
             }
           });
@@ -138,7 +140,9 @@ final class Gaps {
             && Calls.of(first).findAny().isPresent()
             && traced.contains(caller.name);
     boolean mayFeedItself =
-        caller.role == Role.WORKER && callees.stream().anyMatch(this::publishes);
+        caller.role == Role.WORKER
+            && !isQueue(target)
+            && callees.stream().anyMatch(this::publishes);
     if (isCircle
         || mayReturn
         || mayFeedItself
@@ -149,6 +153,26 @@ final class Gaps {
     }
     visits.merge(caller.name, more, Integer::sum);
     return Optional.of(new Call(target, path, origin, new Keys(), List.of()));
+  }
+
+  /** A worker sends a message for each job, unless that would come back to it for ever. */
+  private boolean mayPublish(Service worker, Service queue) {
+    Set<Service> fed = new LinkedHashSet<>(List.of(queue));
+    for (int known = 0; known < fed.size(); ) {
+      known = fed.size();
+      fed.addAll(
+          Calls.reachedFrom(
+              draft, fed.stream().flatMap(one -> Queues.workersOf(draft, one).stream()).toList()));
+    }
+    if (fed.contains(worker) && !queue.equals(worker.source)) {
+      draft.note(
+          Draft.Note.Kind.GAP,
+          "",
+          "Left out: the messages from %s to %s, which could come back to it.",
+          Shown.name(worker.name),
+          Shown.name(queue.name));
+    }
+    return !fed.contains(worker);
   }
 
   private boolean isQueue(String name) {

@@ -109,6 +109,10 @@ public final class ImportSummary {
                     + (file.isEmpty() ? "" : file + ": ")
                     + text,
                 11));
+    int end = Math.max(text.lastIndexOf(". "), text.endsWith(").") ? text.lastIndexOf(" (") : -1);
+    if (lines.size() > LINES_OF_NOTE && end > 0) {
+      return note(new Draft.Note(note.place(), text.substring(0, end) + ".", note.kind()));
+    }
     if (lines.size() > LINES_OF_NOTE) {
       lines.subList(LINES_OF_NOTE, lines.size()).clear();
       lines.set(LINES_OF_NOTE - 1, lines.get(LINES_OF_NOTE - 1).replaceFirst("\\S*$", "…"));

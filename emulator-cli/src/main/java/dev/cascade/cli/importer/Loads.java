@@ -83,7 +83,7 @@ final class Loads {
     if (loads.isEmpty()) {
       throw new ImportException(
           scenario.toString(),
-          "Not written, since nothing in the files takes requests or jobs. Maybe add those of the applications, or traces?");
+          "Not written, since the files have no server and no worker to give a load to. Maybe add those of the applications, or traces?");
     }
   }
 
@@ -180,7 +180,7 @@ final class Loads {
             .map(one -> one.name)
             .toList();
     draft.note(
-        servers.size() > 1 ? Draft.Note.Kind.GAP : Draft.Note.Kind.CHOICE,
+        servers.size() > 1 ? Draft.Note.Kind.GAP : Draft.Note.Kind.DETAIL,
         "",
         "The files expose no service. The guess is that users call %s.",
         entries.size() > 3

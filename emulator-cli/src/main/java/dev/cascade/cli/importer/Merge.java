@@ -143,6 +143,8 @@ final class Merge {
     service.proxy = given.proxy == null ? null : given.proxy.renamed(this::deployedName);
     service.isExternal = given.isExternal;
     service.slots = given.slots;
+    service.mayBeAbsent = given.mayBeAbsent;
+    service.isWorkerByImage = given.isWorkerByImage;
     service.clues = given.clues.renamed(this::deployedName);
     service.deployment.merge(given.deployment);
     service.config.merge(given.config);

@@ -80,6 +80,10 @@ final class Queues {
       service.role = Role.SERVER;
       return;
     }
+    if (!isStarted && service.isWorkerByImage && store.filter(one -> !isSql(one)).isEmpty()) {
+      service.role = Role.SCHEDULED;
+      return;
+    }
     Service queue = store.map(this::queueIn).orElseGet(() -> unnamedQueue(service));
     service.role = Role.WORKER;
     service.source = queue;

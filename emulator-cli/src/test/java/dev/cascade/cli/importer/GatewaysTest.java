@@ -397,7 +397,7 @@ class GatewaysTest {
 
     assertThatThrownBy(() -> importer.run(List.of(file), InputStream.nullInputStream()))
         .isInstanceOf(ImportException.class)
-        .hasMessageContaining("takes requests or jobs");
+        .hasMessageContaining("no server and no worker");
   }
 
   @Test

@@ -2,6 +2,7 @@ package dev.cascade.cli.importer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.cascade.cli.importer.draft.Call;
 import dev.cascade.cli.importer.draft.Draft;
 import dev.cascade.cli.importer.draft.Role;
 import dev.cascade.cli.importer.draft.Service;
@@ -107,6 +108,8 @@ class ShapeTest {
           env: [{name: STORE, value: 'hidden.acme.io:5432'}]                         | postgres:database
           env: [{name: KAFKA_BROKERS, value: 'hidden.io:9092,b.hidden.io:9092'}]     | kafka:broker
           env: [{name: PG_POOL, value: '5'}], envFrom: [{secretRef: {name: all}}]    | postgres:database
+          env: [{name: DD_DATABASE_HOST, value: hidden.io}]                          | database:database
+          env: [{name: REDIS_URI, value: 'redis://:6379/0'}]                         | redis:cache
           envFrom: [{secretRef: {name: shop-redis}}]                                 | redis:cache
           env: [{name: PAYMENTS_URL, value: 'https://api.hidden.com/v1'}]            | payments:service
           env: [{name: TAX_URL, value: 'https://hidden.com'}, {name: TAX_TOKEN}]     | tax:service
@@ -174,6 +177,8 @@ class ShapeTest {
           other  | command: ./mailer                              | WORKER    | redis
           worker | expose: [9100]                                 | WORKER    | redis
           other  | command: celery -A shop beat                   | SCHEDULED | ''
+          other  | command: celery worker & gunicorn, ports: [81] | SERVER    | ''
+          other  | command: console consume scheduler async       | WORKER    | redis
           other  | command: celery flower, ports: [5555]          | SERVER    | ''
           other  | command: gunicorn -k a.workers.B, ports: [81]  | SERVER    | ''
           """)
@@ -385,6 +390,29 @@ class ShapeTest {
   }
 
   @Test
+  void outsideStoresOfOneNameKeepTheirNamespaces() throws IOException {
+    importing(web("env: [{name: A_DB_HOST, value: db.a.svc}, {name: B_DB_HOST, value: db.b.svc}]"));
+
+    assertThat(callees("web")).isEqualTo("database:database database-2:database");
+  }
+
+  @Test
+  void workerPublishesToAnotherBroker() throws IOException {
+    importing(
+        "services:\n  jobs: {image: a, command: sidekiq, depends_on: [redis, bus]}\n  redis: {image: redis}\n  bus: {image: kafka}");
+
+    assertThat(Calls.of(draft().service("jobs"))).extracting(Call::target).containsExactly("bus");
+  }
+
+  @Test
+  void secondCommandOfAnImageInventsNoQueue() throws IOException {
+    importing(DATABASE + web("") + pod("assets", "acme/shop", "args: [watch]"));
+
+    assertThat(draft().services).containsOnlyKeys("db", "web", "assets");
+    assertThat(draft().service("assets").role).isEqualTo(Role.SCHEDULED);
+  }
+
+  @Test
   void usersCanAddProducts() throws IOException {
     table =
         StackTable.with(
@@ -443,5 +471,6 @@ class ShapeTest {
     assertThat(defects().toString())
         .contains("invoces, maybe invoices", "TAX_URL")
         .doesNotContain("hidden");
+    assertThat(Calls.of(draft().service("web"))).singleElement().matches(Assumptions::hasFallback);
   }
 }

@@ -35,6 +35,12 @@ public final class Service {
   /** The topics that traces show of a broker, or the one of a consumer. */
   public final List<String> topics = new ArrayList<>();
 
+  /** Whether it counts as a worker only because it runs a server's image without a port. */
+  public boolean isWorkerByImage;
+
+  /** Whether its address is in the cluster, where the files have no such service. */
+  public boolean mayBeAbsent;
+
   /** The store in which a queue's jobs really wait, if that is a service of its own. */
   public @Nullable Service keptIn;
 

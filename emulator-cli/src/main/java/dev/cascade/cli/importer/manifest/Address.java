@@ -68,7 +68,7 @@ record Address(
           "cors|csrf|csp|origins?|allow(ed|list)?|whitelist|trusted|noproxy|advertised?|listen(ers?)?"
               + "|bind|public|redirect|audience|issuer|xmlns");
   private static final Pattern TELEMETRY_WORD =
-      Pattern.compile("tracing|traces?|tracer|metrics?|telemetry|apm|dd|syslog|loki|tempo");
+      Pattern.compile("tracing|traces?|tracer|metrics?|telemetry|apm|syslog|loki|tempo");
 
   /** The hosts in a setting. */
   static List<Address> in(Setting setting, Products products) {

@@ -121,7 +121,9 @@ final class Calls {
       }
       Program callee = target == null ? null : programs.get(target);
       Role role = roleOf(mention);
-      if (caller.service.role == Role.POOLER && role != Role.DATABASE) {
+      if (caller.service.role == Role.POOLER
+          ? role != Role.DATABASE
+          : role.isStore() && !caller.isApplication() && !shared.isOwn(setting)) {
         continue;
       }
       boolean isTelemetry =

@@ -70,6 +70,8 @@ public final class ComposeDefaults {
             .flatMap(
                 word ->
                     Stream.of(
+                        path + "." + word + "_docker",
+                        path + ".docker." + word,
                         path + "." + word,
                         path + "-" + word,
                         path + "_" + word,

@@ -55,6 +55,8 @@ final class OutsideParts {
   private static final Keys.Guess CONNECTIONS =
       new Keys.Guess("managed-connections", 400, List.of(100, 5000));
 
+  private static final String NO_SERVICE = "These address a service that the files lack";
+
   private final Draft draft;
   private final Notes notes;
   private final Map<List<String>, String> names = new LinkedHashMap<>();
@@ -101,6 +103,12 @@ final class OutsideParts {
     Setting setting = mention.setting();
     String host = address.host().replaceFirst("\\.[^.]+\\.svc(\\..*)?$", "");
     boolean isLocal = LOCAL.matcher(address.host()).matches();
+    String identity =
+        !isLocal
+            ? host
+            : host.equals(address.host())
+                ? host + "." + (caller.namespace.isEmpty() ? "default" : caller.namespace)
+                : address.host().replaceFirst("\\.svc(\\..*)?$", "");
     Product product = address.product();
     if (isLocal && product != null && isUnusedOption(caller, setting, product)) {
       notes.add(
@@ -113,19 +121,24 @@ final class OutsideParts {
       return null;
     }
     if (product != null) {
-      return store(product, host, setting);
+      if (isLocal
+          && draft.services.values().stream()
+              .anyMatch(one -> !one.isExternal && one.kind == product.kind())) {
+        notes.defect(setting.place(), NO_SERVICE, setting.title());
+      }
+      return store(product, identity, setting);
     }
     if (isLocal) {
-      notes.defect(
-          setting.place(),
-          "These address no service of the files, so theirs must run elsewhere",
-          setting.title());
+      notes.defect(setting.place(), NO_SERVICE, setting.title());
       // Other repositories deploy into the same cluster, but a compose project has its own network.
-      return caller.service.isInCluster
-              && setting.kind() == Setting.Kind.VARIABLE
-              && isApi(caller, address.key(), true)
-          ? api(address.key(), host, setting)
-          : null;
+      if (!caller.service.isInCluster
+          || setting.kind() != Setting.Kind.VARIABLE
+          || !isApi(caller, address.key(), true)) {
+        return null;
+      }
+      Service absent = draft.service(api(address.key(), identity, setting));
+      absent.mayBeAbsent = true;
+      return absent.name;
     }
     if (setting.kind() == Setting.Kind.FILE) {
       return null;
@@ -137,7 +150,7 @@ final class OutsideParts {
             .anyMatch(word -> labels.contains(word) && !Products.words(caller.code).contains(word));
     if (!ownHosts.contains(host)
         && isApi(caller, address.key(), isNamedAlike || has(labels, API))) {
-      return api(address.key(), host, setting);
+      return api(address.key(), identity, setting);
     }
     notes.add(
         setting.place(), "Outside addresses that look like links are no calls", setting.title());
@@ -163,7 +176,7 @@ final class OutsideParts {
         known.stream()
             .filter(
                 name ->
-                    !name.equals(host)
+                    !name.replaceAll("[0-9]", "").equals(host.replaceAll("[0-9]", ""))
                         && Suggestion.distance(host, name) <= Math.min(2, name.length() / 4))
             .findFirst();
     if (meant.isPresent()) {

@@ -66,7 +66,9 @@ final class Program {
     listens |= !ports.isEmpty();
     isTelemetry = products.isTelemetry(image);
     String name = repository.substring(repository.lastIndexOf('/') + 1);
-    isProxy = products.in(name, Product.Kind.PROXY) != null;
+    isProxy =
+        products.in(name, Product.Kind.PROXY) != null
+            || products.in(command.strip().split("\\s", 2)[0], Product.Kind.PROXY) != null;
     Product product = products.ofImage(image);
     if ((product == null || product.hasUnknownMake()) && ports.size() == 1) {
       Product byPort = products.ofPort(ports.get(0));

@@ -8,6 +8,7 @@ import dev.cascade.cli.importer.stack.Products;
 import dev.cascade.scenario.config.Product;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class Roles {
   /** Words of programs that only show or feed workers, as worker-api and celery flower do. */
   private static final List<String> SERVING =
-      List.of("web", "ui", "api", "dashboard", "server", "flower", "portal");
+      List.of("web", "ui", "api", "dashboard", "server", "flower", "portal", "websocket");
 
   /** A flag with its value. A program follows a shell's -c and Python's -m. */
   private static final Pattern OPTION =
@@ -94,17 +95,25 @@ final class Roles {
     return ofName(products, FOLDER.matcher(last).replaceAll(" "));
   }
 
+  private static boolean isServing(String name) {
+    List<String> words = Products.words(name);
+    return !words.isEmpty() && SERVING.contains(words.get(words.size() - 1));
+  }
+
   /** The same for a name. */
   static @Nullable Product ofName(Products products, String name) {
     List<String> words = Products.words(name);
-    if (words.isEmpty() || SERVING.contains(words.get(words.size() - 1))) {
+    if (words.isEmpty() || isServing(name)) {
       return null;
     }
     // A worker's queue may be named scheduler.
     Product worker = products.in(name, Product.Kind.WORKER);
     Product scheduler = products.in(name, Product.Kind.SCHEDULER);
     return scheduler == null
-            || (worker != null && (worker.store() != null || words.contains("worker")))
+            || (worker != null
+                && (worker.store() != null
+                    || words.contains("worker")
+                    || words.contains("consume")))
         ? worker
         : scheduler;
   }
@@ -141,13 +150,19 @@ final class Roles {
         draft.entries.removeIf(entry -> entry.target().equals(service.name));
         callers.forEach(caller -> caller.dependencies.remove(service.name));
         names.forEach(draft.groups::remove);
-      } else if (!program.listens && !isExposed && callers.isEmpty() && names.size() == 1) {
+      } else if (!program.listens
+          && !isExposed
+          && callers.isEmpty()
+          && names.size() == 1
+          && !isServing(service.name)) {
         service.role = Role.WORKER;
         if (programs.stream()
             .anyMatch(
                 one ->
                     one.listens
                         && one.code.equals(program.code)
+                        && !Collections.disjoint(
+                            one.service.dependencies.keySet(), service.dependencies.keySet())
                         && !command(one).equals(command(program)))) {
           // Beside a known worker it does something else, and must not stand in for that one.
           boolean hasWorker =
@@ -157,6 +172,7 @@ final class Roles {
                   .anyMatch(one -> one.kind() == Product.Kind.WORKER);
           service.kind = hasWorker ? Product.Kind.SCHEDULER : Product.Kind.WORKER;
           service.role = Role.of(service.kind);
+          service.isWorkerByImage = true;
         }
       }
     }
@@ -172,6 +188,10 @@ final class Roles {
   /** A name outweighs a port only if it says worker, and never an Ingress. */
   private static @Nullable Product kindOf(Program program, boolean isExposed) {
     Service service = program.service;
+    // A worker that is started beside a server leaves that server its users.
+    if (isExposed && command(program).contains(" & ")) {
+      return null;
+    }
     Product byCommand = ofCommand(program.products, command(program));
     Product byName = ofName(program.products, service.name);
     if (byCommand != null

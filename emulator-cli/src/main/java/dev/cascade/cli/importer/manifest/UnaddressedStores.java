@@ -163,14 +163,15 @@ final class UnaddressedStores {
                       one.kind == Product.Kind.DATABASE
                           && (!one.isExternal
                               || caller.service.dependencies.containsKey(one.name)));
+      boolean isUrl = String.valueOf(setting.value()).startsWith(product.name() + "://");
       boolean isSet = !"".equals(setting.value());
       if (isDatabase ? !isEmbedded && (isSet || lacksDatabase) : isSet) {
         guess(
             caller,
             product,
             setting,
-            caller.code,
-            isDatabase ? lacksDatabase : !caller.missingSources.isEmpty());
+            isUrl ? String.valueOf(setting.value()) : caller.code,
+            isDatabase ? lacksDatabase : !caller.missingSources.isEmpty() || isUrl);
       }
     }
   }

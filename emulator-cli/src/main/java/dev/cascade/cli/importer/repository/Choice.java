@@ -1,10 +1,11 @@
 package dev.cascade.cli.importer.repository;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
-import java.util.function.ToIntFunction;
+import java.util.function.Function;
 
 /** Tells which of several deployments serves the users. */
 final class Choice {
@@ -15,7 +16,7 @@ final class Choice {
 
   /** The deployment that looks like production; empty if none stands out. */
   static Optional<Deployment> among(List<Deployment> all) {
-    List<Deployment> best = least(all, one -> one.stage().ordinal());
+    List<Deployment> best = least(all, Deployment::stage);
     if (best.get(0).stage().compareTo(Stage.OPTION) > 0
         && all.stream().filter(one -> one.stage() != Stage.EXAMPLE).count() > 1) {
       return Optional.empty();
@@ -71,8 +72,9 @@ final class Choice {
     return deployment.name().split("/", -1).length;
   }
 
-  private static List<Deployment> least(List<Deployment> all, ToIntFunction<Deployment> rank) {
-    int least = all.stream().mapToInt(rank).min().orElse(0);
-    return all.stream().filter(one -> rank.applyAsInt(one) == least).toList();
+  private static <T extends Comparable<T>> List<Deployment> least(
+      List<Deployment> all, Function<Deployment, T> rank) {
+    Optional<T> least = all.stream().map(rank).min(Comparator.naturalOrder());
+    return all.stream().filter(one -> least.equals(Optional.of(rank.apply(one)))).toList();
   }
 }

@@ -108,6 +108,10 @@ final class ManifestSets {
                       .anyMatch(word -> word.matches("prod|production|staging"))
                   || environments.getOrDefault(Stage.otherWords(one.path()), Set.of()).size() > 1
                   || all.stream()
+                      .filter(
+                          other ->
+                              one.workloads().stream()
+                                  .noneMatch(name -> Stage.words(name).contains(one.environment())))
                       .anyMatch(
                           other ->
                               !other.environment().equals(one.environment())
@@ -146,13 +150,20 @@ final class ManifestSets {
       if (!rivals.isEmpty()) {
         // Among the rivals for an environment, its own files displace unmarked ones.
         boolean hasOwn = rivals.values().stream().anyMatch(ManifestSets::isMarked);
+        // Services whose overlays have the same names go together, not in every combination.
+        List<String> matching =
+            rivals.keySet().stream()
+                .filter(
+                    name ->
+                        taken.stream().anyMatch(other -> lastName(other).equals(lastName(name))))
+                .toList();
         rivals.forEach(
             (name, kept) -> {
               List<Piece> rest = new ArrayList<>(set);
               rivals.values().stream()
                   .filter(other -> !other.equals(kept) && overlap(kept, other))
                   .forEach(rest::removeAll);
-              if (!hasOwn || isMarked(kept)) {
+              if ((!hasOwn || isMarked(kept)) && (matching.isEmpty() || matching.contains(name))) {
                 split(
                     rest,
                     environment,
@@ -173,7 +184,11 @@ final class ManifestSets {
         Deployment.nameOf(
             paths.isEmpty() ? own.stream().map(Piece::path).toList() : paths, environment);
     if (!taken.stream().allMatch(name::startsWith)) {
-      name = Deployment.nameOf(List.of(String.join("+", taken)), environment);
+      List<String> last = taken.stream().map(ManifestSets::lastName).distinct().toList();
+      name =
+          Deployment.nameOf(
+              taken.size() > 1 && last.size() == 1 ? last : List.of(String.join("+", taken)),
+              environment);
     }
     found.putIfAbsent(
         set,
@@ -183,6 +198,10 @@ final class ManifestSets {
             Stage.of(environment),
             workloads(set, false).size(),
             set.stream().map(Piece::part).toList()));
+  }
+
+  private static String lastName(String path) {
+    return path.substring(path.lastIndexOf('/') + 1);
   }
 
   /** The first folder or file of a depth that has rivals, and those, by their paths. */

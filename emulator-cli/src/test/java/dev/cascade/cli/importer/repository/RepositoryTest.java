@@ -86,6 +86,17 @@ class RepositoryTest {
   }
 
   @Test
+  void overlaysOfOneNameGoTogether() throws IOException {
+    Checkout checkout =
+        new Checkout(top)
+            .files("a/prod/d.yaml=+a; a/prod-eu/d.yaml=+a; b/prod/d.yaml=+b; b/prod-eu/d.yaml=+b");
+
+    assertThat(Checkout.notes(checkout.read(), Draft.Note.Kind.CHOICE))
+        .containsExactly(
+            "Of 2 deployments, this is prod, which looks like production.", "take prod-eu");
+  }
+
+  @Test
   void takesTracesButNoFixturesAndNamesSkippedManifests() throws IOException {
     String trace = "[{\"traceId\":\"1\",\"id\":\"1\",\"localEndpoint\":{}}]";
     Checkout checkout =
