@@ -36,6 +36,9 @@ final class Gaps {
   /** Requests that one guessed request may cause; beyond it, callees make no further calls. */
   private static final int MAX_VISITS = 50;
 
+  /** The key of a deployment whose nodes serve only their own pods. */
+  static final String TRAFFIC_POLICY = "externalTrafficPolicy";
+
   private static final Origin OWN_TIME = Origin.guessed("a small request; traces would measure it");
 
   private final Draft draft;
@@ -300,6 +303,7 @@ final class Gaps {
       Origin forLoad = Origin.guessed("four times what the traced load needs");
       Keys guesses = new Keys();
       leaveOutUnfit(draft, service);
+      settleTrafficPolicy(draft, service);
       switch (Model.of(service)) {
         case DATABASE -> {
           service.config.remove("queue");
@@ -328,6 +332,25 @@ final class Gaps {
       }
       service.config.merge(guesses);
     }
+  }
+
+  /** The cloud's balancer finds the nodes with pods by a request, which only a server answers. */
+  private static void settleTrafficPolicy(Draft draft, Service service) {
+    Keys.Setting policy = service.deployment.get(TRAFFIC_POLICY);
+    if (policy == null) {
+      return;
+    }
+    boolean isServer = Model.of(service) == Model.SERVICE;
+    if (!isServer) {
+      service.deployment.remove(TRAFFIC_POLICY);
+    }
+    draft.note(
+        Draft.Note.Kind.GAP,
+        policy.origin().detail(),
+        isServer
+            ? "The balancer of %s checks its pods here, not kube-proxy, so overload can take a node out."
+            : "Left out: the externalTrafficPolicy of %s.",
+        Shown.name(service.name));
   }
 
   /** Databases do not scale by themselves here, and a queue is one broker. */

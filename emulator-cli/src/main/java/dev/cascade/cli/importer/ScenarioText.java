@@ -6,6 +6,7 @@ import dev.cascade.cli.importer.draft.Origin;
 import dev.cascade.cli.importer.draft.Service;
 import dev.cascade.cli.importer.draft.Shown;
 import dev.cascade.cli.importer.stack.StackTable;
+import dev.cascade.models.service.Server;
 import dev.cascade.random.DurationText;
 import dev.cascade.scenario.ScenarioReader;
 import java.math.BigDecimal;
@@ -55,7 +56,10 @@ final class ScenarioText {
   }
 
   long warmupSeconds() {
-    return Math.max(10, (long) Math.ceil(demand.longestSeconds() / 10) * 10);
+    // Two failed checks take 8 s, and requests to a node without a pod time out 10 s later.
+    boolean findsNodes =
+        placement.balancers().keySet().stream().anyMatch(target -> !healthCheck(target).isEmpty());
+    return Math.max(findsNodes ? 20 : 10, (long) Math.ceil(demand.longestSeconds() / 10) * 10);
   }
 
   /** The text with these lines under properties; without any, it names no values file either. */
@@ -190,7 +194,7 @@ final class ScenarioText {
                             "preset",
                             "haproxy",
                             "healthCheck",
-                            Map.of(),
+                            healthCheck(target),
                             "timeout",
                             "none"))));
     lines.line(0, "");
@@ -228,6 +232,16 @@ final class ScenarioText {
       new ServiceText(lines, context.values(), placement, service).asDeployment(10);
       lines.line(0, "");
     }
+  }
+
+  /**
+   * A node accepts a connection also without a local pod, so only a request finds those with one.
+   */
+  private Map<String, Object> healthCheck(String target) {
+    return Calls.behind(draft, target).stream()
+            .anyMatch(one -> one.deployment.get(Gaps.TRAFFIC_POLICY) != null)
+        ? Keys.map("path", Server.GRPC_HEALTH, "unhealthyThreshold", 2)
+        : Map.of();
   }
 
   private Keys load(Load load) {

@@ -413,6 +413,29 @@ class ShapeTest {
   }
 
   @Test
+  void balancerAvoidsNodesWithoutALocalPod() throws IOException {
+    ScenarioFile file =
+        importing(
+            web("")
+                .replace("type: LoadBalancer", "type: LoadBalancer, externalTrafficPolicy: Local"));
+
+    assertThat(text).contains("externalTrafficPolicy: local");
+    try (Emulation run = after(30, file)) {
+      assertThat(run.value("total('http_client_requests_total')")).isPositive();
+      assertThat(run.value("total('http_client_requests_failed')")).isZero();
+    }
+  }
+
+  @Test
+  void hostOfAnIngressIsNoMissingService() throws IOException {
+    importing(
+        web("env: [{name: BASE_URL, value: 'http://shop'}]")
+            + object("networking.k8s.io/v1", "Ingress", "in", "rules: [{host: shop}]"));
+
+    assertThat(defects()).isEmpty();
+  }
+
+  @Test
   void usersCanAddProducts() throws IOException {
     table =
         StackTable.with(

@@ -214,11 +214,8 @@ final class ClusterNames implements Calls.Directory {
 
   @Override
   public @Nullable String find(Program caller, String host) {
-    return publicHosts.contains(host)
-            && host.contains(".")
-            && backend(caller.namespace, host) == null
-        ? ""
-        : find(caller.namespace, host);
+    String found = find(caller.namespace, host);
+    return found == null && publicHosts.contains(host) && !host.equals("localhost") ? "" : found;
   }
 
   @Override

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** A kustomization, and all files that it refers to (kustomize 5, api/types/kustomization.go). */
 final class Kustomization implements Deployment.Part {
@@ -191,7 +192,7 @@ final class Kustomization implements Deployment.Part {
     files.stream()
         .filter(Files::isRegularFile)
         .forEach(one -> rendering.scratch.copy(one, below(top, one)));
-    missing.forEach(one -> rendering.scratch.write(below(top, one), ""));
+    missing.forEach(one -> rendering.scratch.write(below(top, one), example(one)));
     rendering.gap(
         file,
         "Calls may be missing, as files of its generators are not there",
@@ -199,6 +200,16 @@ final class Kustomization implements Deployment.Part {
             .map(one -> Shown.ifName(Folder.fileName(one), "a file").toString())
             .toList());
     return Folder.parent(below(top, file));
+  }
+
+  /** The text of the example that stands in for a missing file; empty if there is none. */
+  private static String example(Path file) {
+    return Stream.of(".example", "_example", ".sample", "_sample")
+        .map(end -> file.resolveSibling(Folder.fileName(file) + end))
+        .filter(Files::isRegularFile)
+        .findFirst()
+        .map(Yaml::text)
+        .orElse("");
   }
 
   private static Path below(Path top, Path path) {
