@@ -31,7 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** From spans to a valid scenario, without a run. */
+/** Checks that spans give a valid scenario, without running it. */
 class TracedSystemTest {
 
   private static final ScenarioReader READER = new ScenarioReader(Models.catalog());

@@ -138,7 +138,7 @@ final class ProxyReader {
     }
   }
 
-  /** Of several applications that share a file with routes, only the gateway acts on them. */
+  /** Only the gateway uses the routes of a file that several applications share. */
   private boolean readSpring(Gateway gateway, SpringFiles spring, Node place) {
     if (!SpringRoutes.areIn(spring.properties)
         || (!spring.isNamedAsGateway() && sharesRoutes(gateway.program))) {

@@ -238,7 +238,7 @@ final class ManifestSets {
     return Map.of();
   }
 
-  /** Of two such files with the same object, the later one counts, as for kubectl apply. */
+  /** A later loose file replaces the objects of an earlier one, as with kubectl apply. */
   private static boolean isLooseFile(String name, List<Piece> group) {
     return group.get(0).isPlain()
         && group.get(0).path().equals(name)
