@@ -55,7 +55,7 @@ final class Bench {
     Map<String, String> keys = new LinkedHashMap<>();
     for (String name : group.writtenKeys()) {
       if (!List.of(without).contains(name)) {
-        keys.put(name, group.get(name).written());
+        keys.put(name, group.named(name).written());
       }
     }
     return keys;

@@ -69,7 +69,7 @@ final class CallChallenges {
       addHang(change, pair);
       return;
     }
-    Setting fallback = pair.now().call().get("fallback");
+    Setting fallback = pair.now().call().get(Key.FALLBACK);
     if (limit(pair.now()) == limit(pair.old())
         || (Differences.isStated(fallback) && fallback.text().equals("true"))) {
       return;
@@ -78,7 +78,7 @@ final class CallChallenges {
         DoubleStream.concat(
                 statedBefore(),
                 part.old.system().outline.callees(pair.old()).stream()
-                    .mapToDouble(callee -> stated(callee.config().get("workerTimeout"))))
+                    .mapToDouble(callee -> stated(callee.config().get(Key.WORKER_TIMEOUT))))
             .toArray();
     Double seconds = between(change, limit(pair.old()), limit(pair.now()), others);
     if (seconds != null) {
@@ -114,7 +114,7 @@ final class CallChallenges {
   private DoubleStream statedBefore() {
     Outline outline = part.old.system().outline;
     return DoubleStream.concat(
-        DoubleStream.of(stated(part.old.part().config().get("workerTimeout"))),
+        DoubleStream.of(stated(part.old.part().config().get(Key.WORKER_TIMEOUT))),
         outline.calls.stream()
             .filter(site -> outline.callees(site).contains(part.old.part()))
             .mapToDouble(
@@ -186,8 +186,8 @@ final class CallChallenges {
   }
 
   private void addOwnLimit(Difference change) {
-    double old = part.old.part().config().get(change.key()).seconds(Double.POSITIVE_INFINITY);
-    double now = part.now.part().config().get(change.key()).seconds(Double.POSITIVE_INFINITY);
+    double old = part.old.part().config().named(change.key()).seconds(Double.POSITIVE_INFINITY);
+    double now = part.now.part().config().named(change.key()).seconds(Double.POSITIVE_INFINITY);
     Double seconds = between(change, old, now, statedBefore().toArray());
     if (seconds == null) {
       return;

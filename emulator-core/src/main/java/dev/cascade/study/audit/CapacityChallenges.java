@@ -64,17 +64,17 @@ final class CapacityChallenges {
   }
 
   private static Setting hpa(Side side) {
-    return side.part().outer().get("hpa");
+    return side.part().outer().get(Key.HPA);
   }
 
   static int fewest(Side side) {
     return hpa(side).isGiven()
-        ? (int) hpa(side).get("minReplicas").number(1)
+        ? (int) hpa(side).get(Key.MIN_REPLICAS).number(1)
         : side.part().replicas();
   }
 
   private static int most(Side side) {
-    return (int) hpa(side).get("maxReplicas").number(side.part().replicas());
+    return (int) hpa(side).get(Key.MAX_REPLICAS).number(side.part().replicas());
   }
 
   private Replicas replicas(String name, ToIntFunction<Side> count, String keys, String state) {
@@ -121,7 +121,7 @@ final class CapacityChallenges {
 
   /** The pods that a rollout leaves of the new side's; Kubernetes rounds a share down. */
   private int available(Side side) {
-    Setting limit = side.part().outer().get("rollingUpdate").get("maxUnavailable");
+    Setting limit = side.part().outer().get(Key.ROLLING_UPDATE).get(Key.MAX_UNAVAILABLE);
     double given = limit.number(0);
     int all = fewest(part.now);
     return all - (int) (limit.text().endsWith("%") ? all * given / 100 : given);
@@ -145,7 +145,7 @@ final class CapacityChallenges {
   private static double target(Side side) {
     Setting resources = side.part().outer().get(Key.RESOURCES);
     Setting request = resources.get(Key.REQUESTS).get(Key.CPU);
-    Setting share = hpa(side).get("averageUtilization");
+    Setting share = hpa(side).get(Key.AVERAGE_UTILIZATION);
     double given = share.number(0);
     return (share.text().endsWith("%") || given > 1 ? given / 100 : given)
         * (request.isGiven() ? request : resources.get(Key.LIMITS).get(Key.CPU)).cores();
@@ -190,7 +190,7 @@ final class CapacityChallenges {
 
   /** The product of its preset, without a variant such as gunicorn's kind of worker. */
   private static String stack(Side side) {
-    return side.part().config().get("preset").text().split("-", 2)[0];
+    return side.part().config().get(Key.PRESET).text().split("-", 2)[0];
   }
 
   private boolean knowsSlots(Side side) {
@@ -294,7 +294,7 @@ final class CapacityChallenges {
         continue;
       }
       ToDoubleFunction<Side> units =
-          side -> side.part().config().get(change.key()).number(Presets.NO_LIMIT);
+          side -> side.part().config().named(change.key()).number(Presets.NO_LIMIT);
       between(
           "fewer-connections",
           null,

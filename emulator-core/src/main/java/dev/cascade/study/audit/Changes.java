@@ -99,11 +99,11 @@ final class Changes {
     Change budget = add("a retry budget of 10 %% for %s".formatted(callers(retrying)));
     Change jitter = add("back-off with full jitter for %s".formatted(callers(retrying)));
     for (CallSite site : retrying) {
-      Setting retries = site.call().get("retries");
+      Setting retries = site.call().get(Key.RETRIES);
       budget
-          .set(retries.get("budget").get("ratio"), "10%")
-          .set(retries.get("budgetPercent"), "10%");
-      jitter.set(retries.get("backoff"), "{base: 1s, max: 30s, jitter: full}");
+          .set(retries.get(Key.BUDGET).get(Key.RATIO), "10%")
+          .set(retries.get(Key.BUDGET_PERCENT), "10%");
+      jitter.set(retries.get(Key.BACKOFF), "{base: 1s, max: 30s, jitter: full}");
     }
     caches();
     for (Part part : crowded()) {
@@ -118,32 +118,32 @@ final class Changes {
 
   private void caches() {
     List<CallSite> cached =
-        towards.stream().filter(site -> site.call().get("cache").isGiven()).toList();
+        towards.stream().filter(site -> site.call().get(Key.CACHE).isGiven()).toList();
     for (String how : List.of("single-flight", "lease")) {
       Change change = add("coalescing of misses (%s) for %s".formatted(how, callers(cached)));
-      cached.forEach(site -> change.set(site.call().get("cache").get("coalescing"), how));
+      cached.forEach(site -> change.set(site.call().get(Key.CACHE).get(Key.COALESCING), how));
     }
     outline.parts.values().stream()
-        .filter(part -> part.config().get("origin").isGiven())
+        .filter(part -> part.config().get(Key.ORIGIN).isGiven())
         .forEach(
             part ->
                 add("a cache lock in %s".formatted(part.label()))
-                    .set(part.config().get("origin").get("cacheLock"), true));
+                    .set(part.config().get(Key.ORIGIN).get(Key.CACHE_LOCK), true));
   }
 
   private void queue(Part part) {
-    Setting queue = part.config().get("queue");
-    if (queue.get("discipline").isAccepted() && queue.isGiven()) {
+    Setting queue = part.config().get(Key.QUEUE);
+    if (queue.get(Key.DISCIPLINE).isAccepted() && queue.isGiven()) {
       add("a newest-first queue in %s".formatted(part.label()))
-          .set(queue.get("discipline"), "lifo");
+          .set(queue.get(Key.DISCIPLINE), "lifo");
       for (int divisor : List.of(STEP, STEP * STEP)) {
-        long capacity = Math.round(queue.get("capacity").number(0) / divisor);
+        long capacity = Math.round(queue.get(Key.CAPACITY).number(0) / divisor);
         add("a queue of %d in %s".formatted(capacity, part.label()))
-            .set(queue.get("capacity"), capacity);
+            .set(queue.get(Key.CAPACITY), capacity);
       }
     }
     add("deadlines in %s, which drop expired requests".formatted(part.label()))
-        .set(part.config().get("deadlines"), true);
+        .set(part.config().get(Key.DEADLINES), true);
   }
 
   private List<CallSite> directCalls(List<Part> parts) {
@@ -163,21 +163,25 @@ final class Changes {
         towards.stream().filter(site -> site.caller().equals(meeting.name())).toList();
     List<Setting> endpoints =
         leaving.stream().map(CallSite::endpoint).filter(Objects::nonNull).distinct().toList();
-    boolean isAsync = meeting.config().get("style").text().equals("async");
-    int given = (int) meeting.config().get(isAsync ? "maxInFlight" : "threads").number(0);
+    boolean isAsync = meeting.config().get(Key.STYLE).text().equals("async");
+    int given = (int) meeting.config().get(isAsync ? Key.MAX_IN_FLIGHT : Key.THREADS).number(0);
     int threads = given < Presets.NO_LIMIT ? given : ample(leaving);
     List<CallSite> pooled =
         outline.calls.stream()
             .filter(
                 site ->
                     site.caller().equals(meeting.name())
-                        && site.call().get("connectionPool").get("name").isGiven())
+                        && site.call().get(Key.CONNECTION_POOL).get(Key.NAME).isGiven())
             .toList();
     int slots =
         pooled.stream()
             .mapToInt(
                 site ->
-                    (int) site.call().get("connectionPool").get("maxConnections").number(threads))
+                    (int)
+                        site.call()
+                            .get(Key.CONNECTION_POOL)
+                            .get(Key.MAX_CONNECTIONS)
+                            .number(threads))
             .min()
             .orElse(threads);
     for (int limit :
@@ -189,9 +193,11 @@ final class Changes {
                   .formatted(
                       each,
                       FindingWords.list(
-                          endpoints.stream().map(endpoint -> endpoint.get("path").text()).toList()),
+                          endpoints.stream()
+                              .map(endpoint -> endpoint.get(Key.PATH).text())
+                              .toList()),
                       meeting.label()));
-      endpoints.forEach(endpoint -> bulkhead.set(endpoint.get("maxConcurrency"), each));
+      endpoints.forEach(endpoint -> bulkhead.set(endpoint.get(Key.MAX_CONCURRENCY), each));
     }
     pool(leaving, Math.max(1, threads / 2 / Math.max(1, leaving.size())));
     timeouts(add("short time-outs for %s".formatted(callers(leaving))), leaving);
@@ -199,7 +205,7 @@ final class Changes {
     Change larger =
         add("connection pools %d times as large in %s".formatted(STEP, meeting.label()));
     pooled.stream()
-        .map(site -> site.call().get("connectionPool").get("maxConnections"))
+        .map(site -> site.call().get(Key.CONNECTION_POOL).get(Key.MAX_CONNECTIONS))
         .filter(size -> size.number(1) < Presets.NO_LIMIT)
         .forEach(size -> larger.set(size, (int) (STEP * size.number(1))));
     caches();
@@ -224,8 +230,9 @@ final class Changes {
 
   /** Whether a call shares a pool that limits it. */
   private static boolean sharesALimit(CallSite site) {
-    Setting pool = site.call().get("connectionPool");
-    return pool.get("name").isGiven() && pool.get("maxConnections").number(0) < Presets.NO_LIMIT;
+    Setting pool = site.call().get(Key.CONNECTION_POOL);
+    return pool.get(Key.NAME).isGiven()
+        && pool.get(Key.MAX_CONNECTIONS).number(0) < Presets.NO_LIMIT;
   }
 
   private void timeouts(Change change, List<CallSite> sites) {
@@ -237,7 +244,7 @@ final class Changes {
               ? Double.POSITIVE_INFINITY
               : Math.max(MIN_TIMEOUT_SECONDS, TIMEOUT_FACTOR * p99);
       if (seconds < site.timeoutSeconds()) {
-        change.set(site.call().get("timeout"), Timetable.text(seconds));
+        change.set(site.call().get(Key.TIMEOUT), Timetable.text(seconds));
       }
     }
   }
@@ -245,7 +252,7 @@ final class Changes {
   private void breaker(List<CallSite> sites, boolean withTimeouts) {
     List<CallSite> open =
         sites.stream()
-            .filter(site -> site.isCall() && !site.call().get("circuitBreaker").isGiven())
+            .filter(site -> site.isCall() && !site.call().get(Key.CIRCUIT_BREAKER).isGiven())
             .toList();
     Change change =
         add(
@@ -254,7 +261,7 @@ final class Changes {
     open.forEach(
         site ->
             change.set(
-                site.call().get("circuitBreaker"),
+                site.call().get(Key.CIRCUIT_BREAKER),
                 "{slidingWindowSize: 20, minimumNumberOfCalls: 10, waitDurationInOpenState: 5s, permittedNumberOfCallsInHalfOpenState: 3}"));
     timeouts(change, withTimeouts ? open : List.of());
   }
@@ -265,26 +272,26 @@ final class Changes {
     Change change =
         add("at most %d open calls, and none waiting, for %s".formatted(size, callers(own)));
     own.stream()
-        .map(site -> site.call().get("connectionPool"))
+        .map(site -> site.call().get(Key.CONNECTION_POOL))
         .forEach(
             pool ->
                 change
-                    .set(pool.get("maxConnections"), size)
-                    .set(pool.get("maxPendingRequests"), 0));
+                    .set(pool.get(Key.MAX_CONNECTIONS), size)
+                    .set(pool.get(Key.MAX_PENDING_REQUESTS), 0));
   }
 
   /** A probe that needs a thread or a dependency takes pods out when they are needed most. */
   private void probes(Part part) {
     Change both =
         new Change("readiness and liveness probes of %s that only connect".formatted(part.label()));
-    for (String key : List.of("readiness", "liveness")) {
+    for (Key key : List.of(Key.READINESS, Key.LIVENESS)) {
       Setting probe = part.outer().get(key);
-      if (probe.isGiven() && !probe.get("type").text().matches("tcp|exec")) {
+      if (probe.isGiven() && !probe.get(Key.TYPE).text().matches("tcp|exec")) {
         Change change =
-            add("a %s probe of %s that only connects".formatted(key, part.label()))
-                .set(probe.get("type"), "tcp");
-        if (probe.get("path").isGiven()) {
-          change.set(probe.get("path"), "null");
+            add("a %s probe of %s that only connects".formatted(key.text, part.label()))
+                .set(probe.get(Key.TYPE), "tcp");
+        if (probe.get(Key.PATH).isGiven()) {
+          change.set(probe.get(Key.PATH), "null");
         }
         both.values().putAll(change.values());
       }
@@ -293,13 +300,16 @@ final class Changes {
   }
 
   private void capacity(Part part) {
-    String key = part.config().get("workers").isGiven() ? "workers" : "threads";
+    Key key = part.config().get(Key.WORKERS).isGiven() ? Key.WORKERS : Key.THREADS;
     Setting slots = part.config().get(key);
-    add("%d times the %s in %s".formatted(STEP, key, part.label()))
+    add("%d times the %s in %s".formatted(STEP, key.text, part.label()))
         .set(slots, (long) (STEP * slots.number(1)));
     Setting limit =
-        (part.isPod() ? part.outer() : part.config()).get("resources").get("limits").get("cpu");
-    Setting cores = limit.isGiven() || part.isPod() ? limit : part.config().get("cores");
+        (part.isPod() ? part.outer() : part.config())
+            .get(Key.RESOURCES)
+            .get(Key.LIMITS)
+            .get(Key.CPU);
+    Setting cores = limit.isGiven() || part.isPod() ? limit : part.config().get(Key.CORES);
     if (cores.cores() > 0) {
       add("twice the CPU for %s".formatted(part.label()))
           .set(cores, BigDecimal.valueOf(2 * cores.cores()).stripTrailingZeros().toPlainString());
@@ -312,16 +322,18 @@ final class Changes {
 
   /** More replicas of a store would not share its data. */
   private static Change replicas(Change change, Part part, int count) {
-    if (part.config().get("queries").isAccepted() || part.isCache()) {
+    if (part.config().get(Key.QUERIES).isAccepted() || part.isCache()) {
       return change;
     }
-    Setting hpa = part.outer().get("hpa");
+    Setting hpa = part.outer().get(Key.HPA);
     if (hpa.isGiven()) {
       change
-          .set(hpa.get("minReplicas"), count)
-          .set(hpa.get("maxReplicas"), (int) Math.max(count, hpa.get("maxReplicas").number(1)));
+          .set(hpa.get(Key.MIN_REPLICAS), count)
+          .set(
+              hpa.get(Key.MAX_REPLICAS),
+              (int) Math.max(count, hpa.get(Key.MAX_REPLICAS).number(1)));
     }
-    return change.set(part.outer().get("replicas"), count);
+    return change.set(part.outer().get(Key.REPLICAS), count);
   }
 
   private void againstLoss() {
@@ -343,7 +355,7 @@ final class Changes {
         }
         List<CallSite> optional =
             towards.stream()
-                .filter(site -> site.call().get("fallback").text().equals("true"))
+                .filter(site -> site.call().get(Key.FALLBACK).text().equals("true"))
                 .toList();
         timeouts(add("short time-outs for %s".formatted(callers(optional))), optional);
         breaker(optional, true);
@@ -355,12 +367,12 @@ final class Changes {
       case ROLLOUT -> {
         if (part != null) {
           add("a pause of 5s before pods of %s stop, and a graceful end".formatted(part.label()))
-              .set(part.outer().get("preStop"), "5s")
-              .set(part.outer().get("onSigterm"), "finish");
+              .set(part.outer().get(Key.PRE_STOP), "5s")
+              .set(part.outer().get(Key.ON_SIGTERM), "finish");
           add("no unavailable pods in a rollout of %s".formatted(part.label()))
-              .set(part.outer().get("rollingUpdate").get("maxUnavailable"), 0)
-              .set(part.outer().get("rollingUpdate").get("maxSurge"), 1);
-          Setting readiness = part.outer().get("readiness");
+              .set(part.outer().get(Key.ROLLING_UPDATE).get(Key.MAX_UNAVAILABLE), 0)
+              .set(part.outer().get(Key.ROLLING_UPDATE).get(Key.MAX_SURGE), 1);
+          Setting readiness = part.outer().get(Key.READINESS);
           if (!readiness.isGiven()) {
             add("a readiness probe for " + part.label()).set(readiness, "{type: tcp, period: 2s}");
           }
@@ -399,14 +411,14 @@ final class Changes {
     List<CallSite> sites = directCalls(parts);
     List<CallSite> choosing =
         sites.stream()
-            .filter(site -> !site.isLoad() && site.call().get("lbPolicy").isAccepted())
+            .filter(site -> !site.isLoad() && site.call().get(Key.LB_POLICY).isAccepted())
             .toList();
     Change least = add("least-request balancing for %s".formatted(callers(choosing)));
     Change outliers = add("outlier detection for %s".formatted(callers(choosing)));
     for (CallSite site : choosing) {
-      least.set(site.call().get("lbPolicy"), "least-request");
+      least.set(site.call().get(Key.LB_POLICY), "least-request");
       outliers.set(
-          site.call().get("outlierDetection"),
+          site.call().get(Key.OUTLIER_DETECTION),
           "{consecutive5xx: 3, maxEjectionPercent: 50%, successfulActiveHealthCheckUnejectHost: false}");
     }
     retries(add("retries of unanswered requests for %s".formatted(callers(sites))), sites);
@@ -415,11 +427,11 @@ final class Changes {
 
   private static Change retries(Change change, List<CallSite> sites) {
     sites.stream()
-        .filter(site -> !site.call().get("retries").isGiven())
+        .filter(site -> !site.call().get(Key.RETRIES).isGiven())
         .forEach(
             site ->
                 change.set(
-                    site.call().get("retries"),
+                    site.call().get(Key.RETRIES),
                     site.isCall() || site.isLoad()
                         ? "{max: 4, retryOn: [reset], budget: {ratio: 100%, burst: 100}}"
                         : "{max: 2, retryOn: [reset]}"));

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Compares two versions of a system setting by setting, with presets and defaults applied. */
 final class Differences {
-  static final List<String> PROBES = List.of("startupProbe", "liveness", "readiness");
+  static final List<Key> PROBES = List.of(Key.STARTUP_PROBE, Key.LIVENESS, Key.READINESS);
 
   /** Keys of a part that hold its program or other parts, or that import numbers by itself. */
   private static final List<String> SKIPPED =
@@ -95,18 +95,18 @@ final class Differences {
     Walk walk = new Walk(old, now);
     walk.keys("", null, old.outer(), now.outer());
     walk.keys("", null, old.config(), now.config());
-    for (String probe : PROBES) {
+    for (Key probe : PROBES) {
       String before = String.join(", ", askedBy(old, probe));
       String after = String.join(", ", askedBy(now, probe));
       if (!before.equals(after) && now.outer().get(probe).isGiven()) {
         settings.add(
-            new Difference(now, probe + ".asks", null, now.outer().get(probe), before, after));
+            new Difference(now, probe.text + ".asks", null, now.outer().get(probe), before, after));
       }
     }
   }
 
   /** The parts that a probe's endpoint is known to call. */
-  static Set<String> askedBy(Part part, String probe) {
+  static Set<String> askedBy(Part part, Key probe) {
     Setting path = part.outer().get(probe).get(Key.PATH);
     return part.operations().stream()
         .filter(endpoint -> path.isGiven() && endpoint.get(Key.PATH).text().equals(path.text()))
@@ -134,7 +134,7 @@ final class Differences {
     void keys(String prefix, @Nullable String callee, Setting before, Setting after) {
       for (String name : after.keyNames()) {
         if (!prefix.isEmpty() || !SKIPPED.contains(name)) {
-          setting(prefix + name, callee, before.get(name), after.get(name));
+          setting(prefix + name, callee, before.named(name), after.named(name));
         }
       }
     }
@@ -190,7 +190,7 @@ final class Differences {
     private Map<String, Setting> byName(Setting list) {
       Function<Setting, String> name =
           item ->
-              Stream.of("target", "path", "prefix", "host", "name")
+              Stream.of(Key.TARGET, Key.PATH, Key.PREFIX, Key.HOST, Key.NAME)
                   .map(key -> item.get(key).text())
                   .collect(Collectors.joining(" "));
       return list.items().stream()

@@ -102,8 +102,8 @@ final class Disturbances {
             .toList();
     return part.replicas() == 1
         && !part.isPod()
-        && part.config().get("healthCheck").isAccepted()
-        && !part.outer().get("zones").isGiven()
+        && part.config().get(Key.HEALTH_CHECK).isAccepted()
+        && !part.outer().get(Key.ZONES).isGiven()
         && outline.clusters.stream().anyMatch(cluster -> behind.contains(cluster.name()));
   }
 
@@ -153,7 +153,7 @@ final class Disturbances {
         one(Disturbance.Family.GRAY_REPLICA, part, "delay", Map.of("latency", beyond));
       }
     }
-    if (part.config().get("replication").get("failover").isGiven()) {
+    if (part.config().get(Key.REPLICATION).get(Key.FAILOVER).isGiven()) {
       add(
           Disturbance.Family.FAILOVER,
           part,
@@ -162,7 +162,7 @@ final class Disturbances {
       one(Disturbance.Family.LOST_REPLICA, part, "crash", Map.of());
     }
     if (part.isCache()
-        && (part.config().get("origin").isGiven()
+        && (part.config().get(Key.ORIGIN).isGiven()
             || outline.calls.stream()
                 .anyMatch(site -> outline.cacheOf(site).equals(Optional.of(part.name()))))) {
       add(
@@ -170,7 +170,7 @@ final class Disturbances {
           part,
           new Trigger("restart", part.name(), null, Map.of(), 0));
     }
-    if (part.isPod() && !part.isCache() && !part.config().get("queries").isAccepted()) {
+    if (part.isPod() && !part.isCache() && !part.config().get(Key.QUERIES).isAccepted()) {
       add(Disturbance.Family.ROLLOUT, part, new Trigger("rollout", part.name(), null, Map.of(), 0));
     }
   }
@@ -202,7 +202,7 @@ final class Disturbances {
 
   private double timeout(CallSite site, Part part) {
     return outline.cacheOf(site).equals(Optional.of(part.name()))
-        ? site.call().get("cache").get("timeout").seconds(1)
+        ? site.call().get(Key.CACHE).get(Key.TIMEOUT).seconds(1)
         : site.timeoutSeconds();
   }
 
@@ -283,8 +283,8 @@ final class Disturbances {
         outline.loads().stream()
             .filter(
                 load ->
-                    load.call().get("executor").text().endsWith("arrival-rate")
-                        && load.call().get("rate").number(1) > 0)
+                    load.call().get(Key.EXECUTOR).text().endsWith("arrival-rate")
+                        && load.call().get(Key.RATE).number(1) > 0)
             .map(load -> new Trigger(Trigger.CHANGE_RATE, load.caller(), null, settings, seconds))
             .toList());
   }

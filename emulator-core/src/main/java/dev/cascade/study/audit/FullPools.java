@@ -34,17 +34,17 @@ final class FullPools {
     for (Part client : outline.parts.values()) {
       Map<String, Double> pools = new TreeMap<>();
       for (CallSite site : outline.calls) {
-        Setting pool = site.call().get("connectionPool");
+        Setting pool = site.call().get(Key.CONNECTION_POOL);
         if (site.caller().equals(client.name())
             && pool.isGiven()
             && outline.callees(site).contains(database)) {
           pools.put(
-              pool.get("name").isGiven() ? pool.get("name").text() : pool.path,
-              pool.get("minIdle").isGiven()
-                  ? client.processes() * pool.get("maxConnections").number(0)
+              pool.get(Key.NAME).isGiven() ? pool.get(Key.NAME).text() : pool.path,
+              pool.get(Key.MIN_IDLE).isGiven()
+                  ? client.processes() * pool.get(Key.MAX_CONNECTIONS).number(0)
                   : Math.min(
                       client.slots() / Math.max(1, client.replicas()),
-                      client.processes() * pool.get("maxConnections").number(0)));
+                      client.processes() * pool.get(Key.MAX_CONNECTIONS).number(0)));
         }
       }
       double each = pools.values().stream().mapToDouble(size -> size).sum();
@@ -56,12 +56,13 @@ final class FullPools {
   }
 
   private static int most(Part part) {
-    return (int) Math.max(part.replicas(), part.outer().get("hpa").get("maxReplicas").number(0));
+    return (int)
+        Math.max(part.replicas(), part.outer().get(Key.HPA).get(Key.MAX_REPLICAS).number(0));
   }
 
   private static int surge(Part part) {
-    Setting surge = part.outer().get("rollingUpdate").get("maxSurge");
-    if (!part.isPod() || part.outer().get("kind").text().equals("StatefulSet")) {
+    Setting surge = part.outer().get(Key.ROLLING_UPDATE).get(Key.MAX_SURGE);
+    if (!part.isPod() || part.outer().get(Key.KIND).text().equals("StatefulSet")) {
       return 0;
     }
     double given = surge.number(0);
@@ -124,7 +125,7 @@ final class FullPools {
       triggers.addAll(loads.load(wanted / perSecond, Timetable.FAULT, Map.of()).triggers());
     }
     for (Part client : clients.keySet()) {
-      Setting least = client.outer().get("hpa").get("minReplicas");
+      Setting least = client.outer().get(Key.HPA).get(Key.MIN_REPLICAS);
       if (most(client) > client.replicas()) {
         triggers.add(
             Operations.release(client, Map.of(least, String.valueOf(most(client))))

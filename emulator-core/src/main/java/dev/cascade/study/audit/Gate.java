@@ -45,7 +45,7 @@ final class Gate {
     this.isLoadGuessed =
         isImported
             && now.outline.loads().stream()
-                .allMatch(load -> differences.isGuess(load.call().get("rate")));
+                .allMatch(load -> differences.isGuess(load.call().get(Key.RATE)));
   }
 
   AuditReport run() {
@@ -57,7 +57,8 @@ final class Gate {
     } else {
       differences.settings.stream()
           .filter(
-              one -> one.key().endsWith(".memory") && !one.part().config().get("memory").isGiven())
+              one ->
+                  one.key().endsWith(".memory") && !one.part().config().get(Key.MEMORY).isGiven())
           .forEach(one -> open.put(one, "the scenario does not tell its use of memory"));
     }
     Subject before = withGuessesOf(old, now);

@@ -62,11 +62,11 @@ record Guess(GuessedValue value, Topic topic, String owner, @Nullable Part calle
     Map<String, Part> callees = new LinkedHashMap<>();
     for (Part part : outline.parts.values()) {
       for (Setting call : calls(part)) {
-        Part callee = outline.part(call.get("target").text());
+        Part callee = outline.part(call.get(Key.TARGET).text());
         for (String path :
             List.of(
                 call.path,
-                call.get("connectionPool").get("name").path.replaceFirst("\\.name$", ""))) {
+                call.get(Key.CONNECTION_POOL).get(Key.NAME).path.replaceFirst("\\.name$", ""))) {
           if (callee != null) {
             owners.putIfAbsent(path + ".", part.name());
             callees.putIfAbsent(path + ".", callee);
@@ -105,13 +105,13 @@ record Guess(GuessedValue value, Topic topic, String owner, @Nullable Part calle
 
   /** All calls of a part, also those that no request makes with the guessed share. */
   private static List<Setting> calls(Part part) {
-    List<Setting> calls = new ArrayList<>(part.config().get("calls").items());
+    List<Setting> calls = new ArrayList<>(part.config().get(Key.CALLS).items());
     part.config()
-        .get("endpoints")
+        .get(Key.ENDPOINTS)
         .items()
-        .forEach(endpoint -> calls.addAll(endpoint.get("calls").items()));
+        .forEach(endpoint -> calls.addAll(endpoint.get(Key.CALLS).items()));
     for (int i = 0; i < calls.size(); i++) {
-      calls.addAll(calls.get(i).get("then").items());
+      calls.addAll(calls.get(i).get(Key.THEN).items());
     }
     return calls;
   }

@@ -92,7 +92,7 @@ final class Headroom {
 
   private boolean scales() {
     return subject.outline.parts.values().stream()
-        .anyMatch(part -> part.outer().get("hpa").isGiven() || !subject.outline.isCalled(part));
+        .anyMatch(part -> part.outer().get(Key.HPA).isGiven() || !subject.outline.isCalled(part));
   }
 
   private Optional<Boolean> bears(double factor, @Nullable String zone) {

@@ -17,7 +17,7 @@ final class NestedTimeouts {
       outline.nestedIn(outer).stream()
           .filter(
               inner ->
-                  !inner.call().get("await").text().equals("false")
+                  !inner.call().get(Key.AWAIT).text().equals("false")
                       && !hasDeadlines(outline.part(inner.caller())))
           .max(Comparator.comparingDouble(CallSite::longestSeconds))
           .filter(inner -> inner.longestSeconds() > outer.timeoutSeconds())
@@ -39,10 +39,10 @@ final class NestedTimeouts {
   }
 
   private static boolean isGuess(CallSite site) {
-    return site.call().get("timeout").isGuess();
+    return site.call().get(Key.TIMEOUT).isGuess();
   }
 
   private static boolean hasDeadlines(@Nullable Part part) {
-    return part != null && part.config().get("deadlines").text().equals("true");
+    return part != null && part.config().get(Key.DEADLINES).text().equals("true");
   }
 }

@@ -75,7 +75,7 @@ final class Operations {
   }
 
   private void addBlockedDrain(Part part) {
-    if (part.outer().get("disruptionBudget").isGiven()) {
+    if (part.outer().get(Key.DISRUPTION_BUDGET).isGiven()) {
       add(
           Disturbance.Family.DRAIN,
           part,
@@ -85,7 +85,7 @@ final class Operations {
 
   /** Whether a release overloads a system depends on its load, so a guessed one tells nothing. */
   private void addReleases(Part part) {
-    if (outline.loads().stream().allMatch(load -> load.call().get("rate").isGuess())) {
+    if (outline.loads().stream().allMatch(load -> load.call().get(Key.RATE).isGuess())) {
       unmeasured.add(part.label());
       return;
     }
@@ -99,7 +99,7 @@ final class Operations {
     Map<Setting, String> repeats = new LinkedHashMap<>();
     outline.calls.stream()
         .filter(site -> site.caller().equals(part.name()) && site.isCall())
-        .map(site -> site.call().get("repeat"))
+        .map(site -> site.call().get(Key.REPEAT))
         .filter(repeat -> repeat.isAccepted() && repeat.path.startsWith(part.outer().path + "."))
         .forEach(
             repeat ->
@@ -129,7 +129,7 @@ final class Operations {
   }
 
   private void addSlowStart(Part part) {
-    Setting start = part.config().get("startTime");
+    Setting start = part.config().get(Key.START_TIME);
     if (part.isPod() && start.isAccepted() && start.path.startsWith(part.outer().path + ".")) {
       String time = Timetable.text(Math.max(SLOW_START_SECONDS, 2 * start.seconds(0)));
       add(
@@ -142,15 +142,15 @@ final class Operations {
 
   /** Only a delay that the callers would bear shows what the probe adds. */
   private void addLateProbe(Part part) {
-    Setting probe = part.outer().get("liveness");
-    double late = LATE * probe.get("timeout").seconds(1);
-    if (probe.get("path").isGiven()
+    Setting probe = part.outer().get(Key.LIVENESS);
+    double late = LATE * probe.get(Key.TIMEOUT).seconds(1);
+    if (probe.get(Key.PATH).isGiven()
         && outline.calls.stream()
             .filter(site -> outline.usedBy(site).contains(part.name()))
             .allMatch(site -> site.timeoutSeconds() > late)) {
       Map<String, String> settings = new LinkedHashMap<>();
       settings.put("latency", Timetable.text(late));
-      settings.put("path", YamlWriter.inFlow(probe.get("path").text()));
+      settings.put("path", YamlWriter.inFlow(probe.get(Key.PATH).text()));
       add(
           Disturbance.Family.LATE_PROBE,
           part,
@@ -165,7 +165,7 @@ final class Operations {
         .filter(site -> outline.usedBy(site).contains(part.name()))
         .anyMatch(
             site ->
-                site.call().get("stream").isGiven()
+                site.call().get(Key.STREAM).isGiven()
                     || ((site.isLoad() || site.isCall()) && site.retries() > 0))) {
       add(
           Disturbance.Family.RESTART,

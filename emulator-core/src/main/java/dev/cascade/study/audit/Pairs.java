@@ -69,7 +69,7 @@ final class Pairs {
           outline.calls.stream()
               .anyMatch(
                   site ->
-                      site.call().get("fallbackCost").isGiven()
+                      site.call().get(Key.FALLBACK_COST).isGiven()
                           && !Collections.disjoint(outline.usedBy(site), one.parts()));
       return hasCostlyFallback
               || (one.family() != Disturbance.Family.WHOLE
@@ -142,6 +142,6 @@ final class Pairs {
     Setting endpoint = site.endpoint();
     return endpoint == null
         ? Double.POSITIVE_INFINITY
-        : endpoint.get("maxConcurrency").number(Double.POSITIVE_INFINITY);
+        : endpoint.get(Key.MAX_CONCURRENCY).number(Double.POSITIVE_INFINITY);
   }
 }

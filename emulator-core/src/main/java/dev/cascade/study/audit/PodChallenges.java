@@ -33,7 +33,7 @@ final class PodChallenges {
   /** A probe, with Kubernetes' defaults applied. */
   private record Probe(Setting keys) {
     double period() {
-      return keys.get("period").seconds(0);
+      return keys.get(Key.PERIOD).seconds(0);
     }
 
     double timeout() {
@@ -42,7 +42,7 @@ final class PodChallenges {
 
     /** Failures for less time never reach its threshold, whatever its phase. */
     double bears() {
-      return period() * (keys.get("failureThreshold").number(1) - 1);
+      return period() * (keys.get(Key.FAILURE_THRESHOLD).number(1) - 1);
     }
 
     /** Failures for more time always do. */
@@ -51,12 +51,12 @@ final class PodChallenges {
     }
 
     double initialDelay() {
-      return keys.get("initialDelay").seconds(0);
+      return keys.get(Key.INITIAL_DELAY).seconds(0);
     }
 
     /** Whether the program itself must answer it. */
     boolean needsThread() {
-      return keys.get(Key.PATH).isGiven() || keys.get("type").text().equals("grpc");
+      return keys.get(Key.PATH).isGiven() || keys.get(Key.TYPE).text().equals("grpc");
     }
   }
 
@@ -82,18 +82,18 @@ final class PodChallenges {
     }
   }
 
-  private static Probe probe(Side side, String name) {
+  private static Probe probe(Side side, Key name) {
     return new Probe(side.part().outer().get(name));
   }
 
   /** The stand-in's probes ask a path of their own name, so that a fault can single one out. */
-  private static Map<String, String> probes(Side side, String... names) {
+  private static Map<String, String> probes(Side side, Key... names) {
     Map<String, String> probes = new LinkedHashMap<>();
-    for (String name : names) {
+    for (Key name : names) {
       if (probe(side, name).keys().isGiven()) {
         Map<String, String> keys = Bench.keys(probe(side, name).keys(), "type", "cpu");
-        keys.put("path", "/" + name);
-        probes.put(name, Bench.flow(keys));
+        keys.put("path", "/" + name.text);
+        probes.put(name.text, Bench.flow(keys));
       }
     }
     return probes;
@@ -124,7 +124,7 @@ final class PodChallenges {
     pods.server.put(
         "endpoints",
         Differences.PROBES.stream()
-            .map(name -> "{path: /%s%s}".formatted(name, pods.probeCalls))
+            .map(name -> "{path: /%s%s}".formatted(name.text, pods.probeCalls))
             .collect(
                 Collectors.joining(", ", "[{path: %s%s}, ".formatted(Bench.PATH, pods.work), "]")));
     pods.deployment.put("name", YamlWriter.inFlow(part.label()));
@@ -148,18 +148,19 @@ final class PodChallenges {
     return new Trigger("rollout", target, null, Map.of(), 0);
   }
 
-  private Trigger onProbe(String action, String name, String key, String value, double seconds) {
+  private Trigger onProbe(String action, Key name, String key, String value, double seconds) {
     return new Trigger(
         action,
         target,
         null,
-        Bench.pairs("path", "/" + name, key, value),
+        Bench.pairs("path", "/" + name.text, key, value),
         (int) Math.round(seconds));
   }
 
   /** The probe that kills a container that does not start. */
   private static Probe guard(Side side) {
-    return probe(side, probe(side, "startupProbe").keys().isGiven() ? "startupProbe" : "liveness");
+    return probe(
+        side, probe(side, Key.STARTUP_PROBE).keys().isGiven() ? Key.STARTUP_PROBE : Key.LIVENESS);
   }
 
   private void addStart() {
@@ -182,7 +183,9 @@ final class PodChallenges {
       part.challenge("less-start-time", null, causes, part.label() + " has less time to start")
           .add(
               "a release of %s needs %s to start".formatted(part.label(), Timetable.text(start)),
-              with(side -> new Pods(probes(side, "startupProbe", "liveness")).startingIn(start)),
+              with(
+                  side ->
+                      new Pods(probes(side, Key.STARTUP_PROBE, Key.LIVENESS)).startingIn(start)),
               start + 2 * SETTLE,
               rollout());
     } else if (fails < bears + old.period()) {
@@ -191,30 +194,30 @@ final class PodChallenges {
     }
   }
 
-  private void addProbe(String name) {
+  private void addProbe(Key name) {
     Probe old = probe(part.old, name);
     Probe now = probe(part.now, name);
     addDependencies(name);
     if (!now.keys().isGiven()) {
-      if (name.equals("liveness") && old.keys().isGiven()) {
+      if (name == Key.LIVENESS && old.keys().isGiven()) {
         addFreeze(old);
       }
       return;
     }
     if (!old.keys().isGiven()) {
-      if (name.equals("liveness")) {
+      if (name == Key.LIVENESS) {
         part.leaveOpen(
-            part.changes(name),
+            part.changes(name.text),
             "no file tells how long %s starts or stalls".formatted(part.label()));
       }
       return;
     }
     addCheck(name, old, now);
-    boolean isStartup = name.equals("startupProbe");
-    String harm = name.equals("readiness") ? " takes it out of service" : " kills it";
+    boolean isStartup = name == Key.STARTUP_PROBE;
+    String harm = name == Key.READINESS ? " takes it out of service" : " kills it";
     String title =
-        "The %s probe of %s%s sooner".formatted(name.replace("Probe", ""), part.label(), harm);
-    List<Difference> timeout = part.take(name + "\\.timeout");
+        "The %s probe of %s%s sooner".formatted(name.text.replace("Probe", ""), part.label(), harm);
+    List<Difference> timeout = part.take(name.text + "\\.timeout");
     if (now.timeout() < old.timeout()) {
       String late =
           Timetable.text(Math.min(1.5 * now.timeout(), (now.timeout() + old.timeout()) / 2));
@@ -224,27 +227,27 @@ final class PodChallenges {
               + now.timeout()
               + 2 * SETTLE;
       Trigger delay = onProbe("delay", name, "latency", late, seconds);
-      part.challenge("stricter-" + name, null, timeout, title)
+      part.challenge("stricter-" + name.text, null, timeout, title)
           .add(
               "the probe's check takes %s, as under load".formatted(late),
               with(side -> new Pods(probes(side, name))),
               seconds + SETTLE,
               isStartup ? new Trigger[] {delay, rollout()} : new Trigger[] {delay});
     }
-    List<Difference> patience = part.take(name + "\\.(period|failureThreshold)");
+    List<Difference> patience = part.take(name.text + "\\.(period|failureThreshold)");
     if (!isStartup && now.failsAfter() < old.failsAfter()) {
       addStall(name, old, now, patience, title);
     }
   }
 
-  private void addStall(String name, Probe old, Probe now, List<Difference> causes, String title) {
+  private void addStall(Key name, Probe old, Probe now, List<Difference> causes, String title) {
     // Users must have time to meet a service without pods.
     double seconds = Math.min(old.bears(), now.failsAfter() + SETTLE);
     if (seconds < now.failsAfter() || seconds > LONGEST) {
       part.leaveOpen(causes, ChangedPart.TOO_CLOSE);
       return;
     }
-    part.challenge("stricter-" + name, null, causes, title)
+    part.challenge("stricter-" + name.text, null, causes, title)
         .add(
             "the probe's check fails for " + Timetable.text(seconds),
             with(side -> new Pods(probes(side, name))),
@@ -253,16 +256,16 @@ final class PodChallenges {
   }
 
   /** Another kind of check, or another path. */
-  private void addCheck(String name, Probe old, Probe now) {
-    List<Difference> causes = part.changes(name + "\\.(type|path)");
+  private void addCheck(Key name, Probe old, Probe now) {
+    List<Difference> causes = part.changes(name.text + "\\.(type|path)");
     if (!Differences.askedBy(part.now.part(), name)
         .containsAll(Differences.askedBy(part.old.part(), name))) {
-      part.take(name + "\\.(type|path)");
+      part.take(name.text + "\\.(type|path)");
     } else {
       part.leaveOpen(causes, "no file tells what this check does");
     }
-    if (!name.equals("liveness")
-        || !old.keys().get("type").text().equals("tcp")
+    if (name != Key.LIVENESS
+        || !old.keys().get(Key.TYPE).text().equals("tcp")
         || !now.needsThread()
         || causes.isEmpty()) {
       return;
@@ -281,7 +284,7 @@ final class PodChallenges {
                 side -> {
                   Pods pods = new Pods(probes(side, name));
                   if (side.equals(part.old)) {
-                    pods.deployment.put(name, old.keys().written());
+                    pods.deployment.put(name.text, old.keys().written());
                   }
                   pods.server.clear();
                   pods.server.putAll(Bench.threads(1, 1));
@@ -294,31 +297,31 @@ final class PodChallenges {
                 "slow", target, null, Map.of("extra", Timetable.text(seconds)), Timetable.BUCKET));
   }
 
-  private void addDependencies(String name) {
-    List<Difference> asks = part.take(name + "\\.asks");
+  private void addDependencies(Key name) {
+    List<Difference> asks = part.take(name.text + "\\.asks");
     Set<String> added = new TreeSet<>(Differences.askedBy(part.now.part(), name));
     added.removeAll(Differences.askedBy(part.old.part(), name));
-    boolean isNewReadiness = name.equals("readiness") && !probe(part.old, name).keys().isGiven();
+    boolean isNewReadiness = name == Key.READINESS && !probe(part.old, name).keys().isGiven();
     if (added.isEmpty()) {
       return;
     }
-    if (name.equals("startupProbe") || isNewReadiness) {
+    if (name == Key.STARTUP_PROBE || isNewReadiness) {
       part.leaveOpen(asks, "no file tells whether requests can do without it");
       return;
     }
     String callee = added.iterator().next();
     double seconds = probe(part.now, name).failsAfter() + 2 * SETTLE;
     part.challenge(
-            "deeper-" + name,
+            "deeper-" + name.text,
             null,
-            part.changes(name + "(\\.(asks|path|type))?"),
-            "The %s probe of %s fails with %s".formatted(name, part.label(), callee))
+            part.changes(name.text + "(\\.(asks|path|type))?"),
+            "The %s probe of %s fails with %s".formatted(name.text, part.label(), callee))
         .add(
             "%s fails for %s%s"
                 .formatted(
                     callee,
                     Timetable.text(seconds),
-                    name.equals("readiness") ? ", and some requests do not need it" : ""),
+                    name == Key.READINESS ? ", and some requests do not need it" : ""),
             side -> {
               Pods pods = new Pods(probes(side, name));
               if (Differences.askedBy(side.part(), name).contains(callee)) {
@@ -346,7 +349,7 @@ final class PodChallenges {
             "a pod of %s hangs".formatted(part.label()),
             with(
                 side -> {
-                  Pods pods = new Pods(probes(side, "liveness"));
+                  Pods pods = new Pods(probes(side, Key.LIVENESS));
                   pods.deployment.put("terminationGracePeriod", "2s");
                   return pods;
                 }),
@@ -373,11 +376,12 @@ final class PodChallenges {
             "a release of %s needs %s to start".formatted(part.label(), Timetable.text(START)),
             with(
                 side -> {
-                  Pods pods = new Pods(probes(side, "startupProbe", "readiness")).startingIn(START);
+                  Pods pods =
+                      new Pods(probes(side, Key.STARTUP_PROBE, Key.READINESS)).startingIn(START);
                   pods.deployment.put("replicas", String.valueOf(replicas));
                   pods.deployment.put("preStop", "5s");
                   pods.deployment.put(
-                      "rollingUpdate", side.part().outer().get("rollingUpdate").written());
+                      "rollingUpdate", side.part().outer().get(Key.ROLLING_UPDATE).written());
                   return pods;
                 }),
             4 * (START + SETTLE),
@@ -385,11 +389,11 @@ final class PodChallenges {
   }
 
   private static double grace(Side side) {
-    return side.part().outer().get("terminationGracePeriod").seconds(30);
+    return side.part().outer().get(Key.TERMINATION_GRACE_PERIOD).seconds(30);
   }
 
   private static double preStop(Side side) {
-    return Math.min(grace(side), side.part().outer().get("preStop").seconds(0));
+    return Math.min(grace(side), side.part().outer().get(Key.PRE_STOP).seconds(0));
   }
 
   private Pods stopping(Side side) {

@@ -36,7 +36,7 @@ final class Ranking {
   /** Orders findings that are given with the most harmful first. */
   static <T> List<T> of(List<T> findings, Function<T, Traits> traits, Outline outline) {
     boolean isLoadGuessed =
-        outline.loads().stream().allMatch(load -> load.call().get("rate").isGuess());
+        outline.loads().stream().allMatch(load -> load.call().get(Key.RATE).isGuess());
     List<T> ranked = new ArrayList<>(findings);
     ranked.sort(
         Comparator.comparing(

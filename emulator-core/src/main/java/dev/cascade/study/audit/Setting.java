@@ -98,7 +98,8 @@ final class Setting {
     return child(key.text);
   }
 
-  Setting get(String name) {
+  /** The same for a name that was read from a record or a file, and not written in code. */
+  Setting named(String name) {
     return child(name);
   }
 

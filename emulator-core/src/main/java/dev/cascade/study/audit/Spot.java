@@ -90,11 +90,11 @@ record Spot(
     }
     Setting own =
         switch (kind == Kind.DIRECT ? family() : Disturbance.Family.PAIR) {
-          case WHOLE, LOST_REPLICA -> part.outer().get("replicas");
-          case DRAIN -> part.outer().get("disruptionBudget");
-          case LATE_PROBE, SLOW_START -> part.outer().get("liveness");
-          case ROLLOUT -> part.outer().get("preStop");
-          case FULL_POOLS -> part.config().get("maxConnections");
+          case WHOLE, LOST_REPLICA -> part.outer().get(Key.REPLICAS);
+          case DRAIN -> part.outer().get(Key.DISRUPTION_BUDGET);
+          case LATE_PROBE, SLOW_START -> part.outer().get(Key.LIVENESS);
+          case ROLLOUT -> part.outer().get(Key.PRE_STOP);
+          case FULL_POOLS -> part.config().get(Key.MAX_CONNECTIONS);
           default -> part.outer();
         };
     return own.isGiven() ? own.path : part.outer().path;

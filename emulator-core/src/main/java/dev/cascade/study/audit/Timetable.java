@@ -37,7 +37,7 @@ record Timetable(int warmup, int start, int grace) {
     Outline outline = subject.outline;
     boolean startsPods =
         outline.clusters.stream()
-            .anyMatch(cluster -> !cluster.config().get("warmStart").text().equals("true"));
+            .anyMatch(cluster -> !cluster.config().get(Key.WARM_START).text().equals("true"));
     double warmup =
         Math.max(subject.scenario().timing().warmup().toSeconds(), startsPods ? POD_START : CALM);
     double grace = 0;
@@ -52,11 +52,11 @@ record Timetable(int warmup, int start, int grace) {
   private static double peakSeconds(CallSite load) {
     double time = 0;
     double peakTime = 0;
-    double peak = load.call().get("startRate").number(0);
-    for (Setting stage : load.call().get("stages").items()) {
-      time += stage.get("duration").seconds(0);
-      if (stage.get("target").number(0) > peak) {
-        peak = stage.get("target").number(0);
+    double peak = load.call().get(Key.START_RATE).number(0);
+    for (Setting stage : load.call().get(Key.STAGES).items()) {
+      time += stage.get(Key.DURATION).seconds(0);
+      if (stage.get(Key.TARGET).number(0) > peak) {
+        peak = stage.get(Key.TARGET).number(0);
         peakTime = time;
       }
     }

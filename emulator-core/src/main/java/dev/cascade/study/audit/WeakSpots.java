@@ -195,7 +195,7 @@ final class WeakSpots {
                   part ->
                       part != null
                           && part.replicas() == 1
-                          && (part.isPod() || part.outer().get("zones").isGiven()));
+                          && (part.isPod() || part.outer().get(Key.ZONES).isGiven()));
       default -> false;
     };
   }
