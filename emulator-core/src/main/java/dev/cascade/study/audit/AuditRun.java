@@ -388,8 +388,7 @@ final class AuditRun {
             new Findings.Wishes(
                 wishes.baseline() != null || wishes.baselineProblem() != null,
                 wishes.remedies(),
-                wishes.accepted(),
-                List.of()),
+                wishes.accepted()),
             this::stage);
     List<Finding> findings = found.of(members, changes);
     ranks.putAll(found.ranks);

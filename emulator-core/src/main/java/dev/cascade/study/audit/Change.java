@@ -25,6 +25,11 @@ record Change(String words, Map<String, String> values) {
     return this;
   }
 
+  /** A copy with further words, to which their values are to be added. */
+  Change and(String more) {
+    return new Change(words + ", and " + more, new LinkedHashMap<>(values));
+  }
+
   /** The values of several changes; the first to set a path wins. */
   static Map<String, String> merged(List<Change> changes) {
     Map<String, String> merged = new LinkedHashMap<>();

@@ -295,6 +295,10 @@ final class FindingWords {
     return counts != null && counts.failedShare() > 0;
   }
 
+  static String labels(List<Part> parts) {
+    return list(parts.stream().map(Part::label).toList());
+  }
+
   static String list(List<String> words) {
     if (words.size() > MAX_FLOWS + 1) {
       return String.join(", ", words.subList(0, MAX_FLOWS))

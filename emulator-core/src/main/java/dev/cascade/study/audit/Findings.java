@@ -6,10 +6,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -27,13 +26,8 @@ final class Findings {
    * What is asked for.
    *
    * @param hasBaseline whether only new and worse findings get further runs
-   * @param suggested changes to try before those that a finding's chain points to
    */
-  record Wishes(
-      boolean hasBaseline,
-      int remedies,
-      Map<String, Acceptance> accepted,
-      List<Change> suggested) {}
+  record Wishes(boolean hasBaseline, int remedies, Map<String, Acceptance> accepted) {}
 
   /**
    * A mechanism with what it rests on.
@@ -90,33 +84,71 @@ final class Findings {
     }
     runsBeforeRemedies = lab.runs();
 
-    Map<String, Subject> remedied = new TreeMap<>();
-    Set<String> ids = new TreeSet<>();
-    List<Finding> findings = new ArrayList<>();
-    int sought = 0;
+    Map<String, Entry> byId = new LinkedHashMap<>();
     for (Entry entry : entries) {
       String id = entry.spot().id();
-      for (int number = 2; !ids.add(id); number++) {
+      for (int number = 2; byId.putIfAbsent(id, entry) != null; number++) {
         id = entry.spot().id() + "/" + number;
       }
-      RemedySearch.Outcome outcome = new RemedySearch.Outcome(null, "No remedy was sought.");
+    }
+    Map<String, RemedySearch.Outcome> outcomes = remedies(byId, isWanted);
+    List<Finding> findings = new ArrayList<>();
+    byId.forEach(
+        (id, entry) ->
+            findings.add(
+                finding(
+                    id,
+                    entry,
+                    outcomes.getOrDefault(
+                        id, new RemedySearch.Outcome(null, "No remedy was sought.")),
+                    changes.get(entry.spot()))));
+    questions.addAll(Questions.of(findings, wishes.hasBaseline()));
+    return findings;
+  }
+
+  /**
+   * The first finding gets its whole search. The others get single changes before any gets sets, so
+   * that one without a remedy cannot use up the runs of the next.
+   */
+  private Map<String, RemedySearch.Outcome> remedies(
+      Map<String, Entry> byId, Predicate<Entry> isWanted) {
+    Map<String, Subject> remedied = new TreeMap<>();
+    Map<String, RemedySearch.Outcome> outcomes = new TreeMap<>();
+    List<Runnable> later = new ArrayList<>();
+    int sought = 0;
+    int rank = 0;
+    for (Map.Entry<String, Entry> one : byId.entrySet()) {
+      String id = one.getKey();
+      Entry entry = one.getValue();
+      String words = "a remedy for finding " + ++rank;
       if (!entry.alternatives().isEmpty()) {
-        outcome =
-            new RemedySearch.Outcome(null, "A remedy is sought once the question is answered.");
+        outcomes.put(
+            id,
+            new RemedySearch.Outcome(null, "A remedy is sought once the question is answered."));
       } else if (isWanted.test(entry)
           && !wishes.accepted().containsKey(id)
           && sought < wishes.remedies()) {
         RemedySearch search = new RemedySearch(lab, subject, entry.spot(), effects, remedied);
-        if (search.hasCandidates(wishes.suggested())) {
-          sought++;
-          stage.accept("a remedy for finding " + (findings.size() + 1));
+        IntConsumer run =
+            most -> {
+              if (search.hasCandidates() && !lab.isSpent()) {
+                stage.accept(words);
+              }
+              outcomes.put(id, search.run(most));
+            };
+        sought += search.hasCandidates() ? 1 : 0;
+        boolean isFirst = sought <= 1;
+        if (isFirst || !entry.spot().isPlain()) {
+          run.accept(isFirst ? RemedySearch.MAX_CHANGES : 1);
         }
-        outcome = search.run(wishes.suggested());
+        RemedySearch.Outcome outcome = outcomes.get(id);
+        if (!isFirst && (outcome == null || outcome.remedy() == null)) {
+          later.add(() -> run.accept(RemedySearch.MAX_CHANGES));
+        }
       }
-      findings.add(finding(id, entry, outcome, changes.get(entry.spot())));
     }
-    questions.addAll(Questions.of(findings, wishes.hasBaseline()));
-    return findings;
+    later.forEach(Runnable::run);
+    return outcomes;
   }
 
   private List<Entry> withAssumptions(Collection<Spot> spots, Predicate<Entry> isWanted) {

@@ -22,6 +22,9 @@ final class FullPools {
   /** Beyond this many queries a second, runs get long. */
   private static final double MAX_PER_SECOND = 500;
 
+  /** Our choice: the share of a database's connections that pools may take; operators need some. */
+  private static final double ROOM = 0.9;
+
   private final Outline outline;
   private final Part database;
 
@@ -103,6 +106,37 @@ final class FullPools {
             isRollingOut ? " in a rollout" : "",
             database.label(),
             database.slots());
+  }
+
+  /** Pools that fit at the most pods of a rollout, or else a database that allows their sum. */
+  List<Change> changes() {
+    double share = ROOM * database.slots() / connections(true);
+    Change smaller = new Change("");
+    for (CallSite site : outline.calls) {
+      Part client = outline.parts.get(site.caller());
+      Double each = clients.get(client);
+      Setting pool = site.call().get(Key.CONNECTION_POOL);
+      if (client != null
+          && each != null
+          && pool.isGiven()
+          && outline.callees(site).contains(database)) {
+        long size = Math.max(1, (long) (share * each / client.processes()));
+        smaller.set(pool.get(Key.MAX_CONNECTIONS), size);
+        if (pool.get(Key.MIN_IDLE).number(0) > size) {
+          smaller.set(pool.get(Key.MIN_IDLE), size);
+        }
+      }
+    }
+    long allowed = (long) Math.ceil(connections(true) / ROOM);
+    return List.of(
+        new Change(
+            "pools of %s connections in %s"
+                .formatted(
+                    FindingWords.list(smaller.values().values().stream().distinct().toList()),
+                    FindingWords.labels(List.copyOf(clients.keySet()))),
+            smaller.values()),
+        new Change("%d connections in %s".formatted(allowed, database.label()))
+            .set(database.config().get(Key.MAX_CONNECTIONS), allowed));
   }
 
   /** The experiment; empty if the pools fit, or no load can be raised to fill them. */

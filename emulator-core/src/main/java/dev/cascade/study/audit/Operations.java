@@ -85,7 +85,7 @@ final class Operations {
 
   /** Whether a release overloads a system depends on its load, so a guessed one tells nothing. */
   private void addReleases(Part part) {
-    if (outline.loads().stream().allMatch(load -> load.call().get(Key.RATE).isGuess())) {
+    if (outline.isLoadGuessed()) {
       unmeasured.add(part.label());
       return;
     }
@@ -170,7 +170,9 @@ final class Operations {
       add(
           Disturbance.Family.RESTART,
           part,
-          new Trigger("restart", part.name(), null, Map.of(), 0).told(part.label() + " restarts"));
+          new Trigger("restart", part.name(), null, Map.of(), 0)
+              .at(part.name(), part.process())
+              .told(part.label() + " restarts"));
     }
   }
 }

@@ -248,6 +248,11 @@ final class Outline {
     return calls.stream().filter(CallSite::isLoad).toList();
   }
 
+  /** Whether no rate of requests is known, as after an import without traces. */
+  boolean isLoadGuessed() {
+    return loads().stream().allMatch(load -> load.call().get(Key.RATE).isGuess());
+  }
+
   /** The parts that a flow's requests may pass. */
   Set<String> usedBy(Flow flow) {
     if (flow.hasMessages()) {

@@ -33,6 +33,7 @@ final class Questions {
         ranks.computeIfAbsent(assumption.question(), any -> new ArrayList<>()).add(rank);
       }
       if (finding.accepted() == null
+          && !finding.isPlain()
           && (!hasBaseline || finding.change() != null)
           && !finding.dependsOn().isEmpty()) {
         Assumption assumption = finding.dependsOn().get(0);

@@ -35,8 +35,7 @@ final class Ranking {
 
   /** Orders findings that are given with the most harmful first. */
   static <T> List<T> of(List<T> findings, Function<T, Traits> traits, Outline outline) {
-    boolean isLoadGuessed =
-        outline.loads().stream().allMatch(load -> load.call().get(Key.RATE).isGuess());
+    boolean isLoadGuessed = outline.isLoadGuessed();
     List<T> ranked = new ArrayList<>(findings);
     ranked.sort(
         Comparator.comparing(

@@ -38,7 +38,9 @@ public final class RemedyCheck {
     Disturbance disturbance = disturbance(remedy.faults());
     Lab.Trial control = new Lab.Trial(audited, disturbance, lab.seed);
     Lab.Trial trial = new Lab.Trial(subject, disturbance, lab.seed);
-    var effects = lab.glances(List.of(control, trial));
+    List<Lab.Trial> both = List.of(control, trial);
+    var effects =
+        Spot.includesStart(finding.kind(), finding.chain()) ? lab.effects(both) : lab.glances(both);
     Effect before = effects.get(control);
     Effect after = effects.get(trial);
     if (before == null

@@ -6,10 +6,13 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -17,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds the smallest set of changes that ends a mechanism and opens no other hole. */
 final class RemedySearch {
-  private static final int MAX_CHANGES = 3;
+  static final int MAX_CHANGES = 3;
 
   /** Sets that work and are checked against all experiments, until one passes. */
   private static final int MAX_CHECKS = 3;
@@ -44,8 +47,9 @@ final class RemedySearch {
   private final List<Effect> experiments;
   private final List<Disturbance> targets;
   private final Map<String, Subject> subjects;
-  private final List<String> rejected = new ArrayList<>();
-  private int tried;
+  private final Changes changes;
+  private final Set<String> rejected = new LinkedHashSet<>();
+  private final Set<List<Change>> tried = new LinkedHashSet<>();
 
   /**
    * Prepares the search.
@@ -63,6 +67,8 @@ final class RemedySearch {
     this.spot = spot;
     this.experiments = experiments;
     this.subjects = subjects;
+    this.changes =
+        Changes.of(spot, original.outline, Objects.requireNonNull(lab.usual(original, lab.seed)));
     Map<String, Disturbance> byAction = new LinkedHashMap<>();
     byAction.put(
         spot.smallest().disturbance().triggers().get(0).action(),
@@ -93,34 +99,28 @@ final class RemedySearch {
   }
 
   /** Whether there is any change to try; it costs no run. */
-  boolean hasCandidates(List<Change> suggested) {
-    return !changes(suggested).isEmpty();
+  boolean hasCandidates() {
+    return !changes.all().isEmpty();
   }
 
-  private List<Change> changes(List<Change> suggested) {
-    Observation usual = Objects.requireNonNull(lab.usual(original, lab.seed));
-    return Stream.concat(suggested.stream(), Changes.of(spot, original.outline, usual).stream())
-        .toList();
-  }
-
-  Outcome run(List<Change> suggested) {
-    List<Change> changes = changes(suggested);
-    if (changes.isEmpty()) {
-      return new Outcome(null, "None of the usual changes applies here.");
+  /**
+   * Tries the changes of causes alone, then the others, then sets. The lab keeps its runs, so a
+   * second search with a higher limit repeats none.
+   *
+   * @param most the number of changes in a set
+   */
+  Outcome run(int most) {
+    if (!hasCandidates()) {
+      return new Outcome(null, "No setting that Cascade can change bears on it.");
     }
+    rejected.clear();
+    tried.clear();
+    Remedy remedy = firstConfirmed(round(List.of(), changes.ofCauses()));
     List<Change> chosen = List.of();
     double harm = Double.POSITIVE_INFINITY;
-    while (chosen.size() < MAX_CHANGES && !lab.isSpent() && rejected.size() < MAX_CHECKS) {
-      List<Candidate> round = round(chosen, changes);
-      for (Candidate candidate : round) {
-        Remedy remedy =
-            candidate.harm() == 0 && rejected.size() < MAX_CHECKS
-                ? confirmed(pruned(candidate))
-                : null;
-        if (remedy != null) {
-          return new Outcome(remedy, String.join(" ", rejected));
-        }
-      }
+    while (remedy == null && chosen.size() < most && rejected.size() < MAX_CHECKS) {
+      List<Candidate> round = round(chosen, changes.all());
+      remedy = firstConfirmed(round);
       Candidate best =
           round.stream().filter(candidate -> candidate.harm() > 0).findFirst().orElse(null);
       if (best == null || best.harm() >= harm) {
@@ -129,18 +129,34 @@ final class RemedySearch {
       chosen = best.changes();
       harm = best.harm();
     }
+    if (remedy != null) {
+      return new Outcome(remedy, String.join(" ", rejected));
+    }
     String end =
         lab.isSpent()
             ? "No remedy was confirmed before " + lab.whySpent() + "."
-            : "No remedy was confirmed among %d sets of usual changes.".formatted(tried);
+            : "No remedy was confirmed among %d sets of changes.".formatted(tried.size());
     return new Outcome(
         null, Stream.concat(Stream.of(end), rejected.stream()).collect(Collectors.joining(" ")));
   }
 
+  private @Nullable Remedy firstConfirmed(List<Candidate> round) {
+    for (Candidate candidate : round) {
+      Remedy remedy =
+          candidate.harm() == 0 && rejected.size() < MAX_CHECKS
+              ? confirmed(pruned(candidate))
+              : null;
+      if (remedy != null) {
+        return remedy;
+      }
+    }
+    return null;
+  }
+
   /** Each further change on top of the chosen ones: the least harm first, then the lowest price. */
-  private List<Candidate> round(List<Change> chosen, List<Change> changes) {
+  private List<Candidate> round(List<Change> chosen, List<Change> further) {
     List<List<Change>> sets =
-        changes.stream()
+        further.stream()
             .filter(
                 change ->
                     chosen.stream()
@@ -151,13 +167,13 @@ final class RemedySearch {
             .map(change -> Stream.concat(chosen.stream(), Stream.of(change)).toList())
             .filter(set -> subject(set) != null)
             .toList();
-    lab.glances(
+    judged(
         sets.stream()
             .map(
                 set ->
                     new Lab.Trial(Objects.requireNonNull(subject(set)), targets.get(0), lab.seed))
             .toList());
-    tried += sets.size();
+    tried.addAll(sets);
     return sets.stream()
         .map(this::candidate)
         .filter(Objects::nonNull)
@@ -225,7 +241,13 @@ final class RemedySearch {
 
   private @Nullable Effect glance(Subject subject, Disturbance disturbance, long seed) {
     Lab.Trial trial = new Lab.Trial(subject, disturbance, seed);
-    return lab.glances(List.of(trial)).get(trial);
+    return judged(List.of(trial)).get(trial);
+  }
+
+  private Map<Lab.Trial, Effect> judged(List<Lab.Trial> trials) {
+    return Spot.includesStart(spot.kind(), spot.chain())
+        ? lab.effects(trials)
+        : lab.glances(trials);
   }
 
   private List<Double> harmedShares(Subject subject) {
@@ -249,7 +271,8 @@ final class RemedySearch {
   /** The same for a mechanism of this kind, whose harm was that of another experiment. */
   static double harm(Kind kind, Effect effect, Effect before) {
     return switch (kind) {
-      case METASTABLE -> effect.isUnsettled() ? effect.lostSeconds() : 0;
+      case METASTABLE ->
+          effect.isUnsettled() || effect.kind() == Kind.METASTABLE ? effect.lostSeconds() : 0;
       case SPREADS ->
           effect.kind() == null || !effect.spreads()
               ? 0
@@ -292,15 +315,17 @@ final class RemedySearch {
             .toList();
     List<Lab.Trial> again =
         seeds.stream().map(seed -> new Lab.Trial(subject, targets.get(0), seed)).toList();
-    Collection<Effect> repeated = lab.glances(again).values();
+    Collection<Effect> repeated = judged(again).values();
     if (repeated.size() < seeds.size()
         || repeated.stream().anyMatch(effect -> !effect.isValid() || harm(effect) > 0)) {
       return null;
     }
+    Set<String> near = near(candidate.changes());
     // A hole is likeliest where the changed settings are used, so those experiments come first.
     List<Disturbance> others =
         Stream.concat(fresh(subject).stream(), experiments.stream().map(Effect::disturbance))
             .distinct()
+            .filter(one -> one.parts().isEmpty() || !Collections.disjoint(one.parts(), near))
             .sorted(
                 Comparator.comparing(
                     one ->
@@ -361,6 +386,32 @@ final class RemedySearch {
         seeds,
         checked,
         remaining);
+  }
+
+  /** The parts whose faults can meet changed settings: all on a path with a changed part. */
+  private Set<String> near(List<Change> set) {
+    Outline outline = original.outline;
+    Set<String> near = new TreeSet<>();
+    for (String path : Change.merged(set).keySet()) {
+      Part changed =
+          outline.parts.values().stream()
+              .filter(part -> path.startsWith(part.outer().path + "."))
+              .findFirst()
+              .orElse(null);
+      if (changed == null) { // a load's, or a value that several share
+        return outline.parts.keySet();
+      }
+      near.add(changed.name());
+      near.addAll(outline.calledBy(changed.name()));
+      outline.parts.keySet().stream()
+          .filter(name -> outline.calledBy(name).contains(changed.name()))
+          .forEach(
+              name -> {
+                near.add(name);
+                near.addAll(outline.calledBy(name));
+              });
+    }
+    return near;
   }
 
   /**

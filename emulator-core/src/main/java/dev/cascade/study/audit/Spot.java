@@ -51,6 +51,12 @@ record Spot(
     return kind == Kind.DIRECT && part != null && part.label().equals(smallest.killedCaller());
   }
 
+  /** Whether a start is part of it, so that even a remedied system needs long to recover. */
+  static boolean includesStart(Kind kind, List<ChainLink> chain) {
+    return kind == Kind.METASTABLE
+        && chain.stream().anyMatch(link -> "start-up".equals(link.reason()));
+  }
+
   /** Whether an experiment on another system still shows it; one that lasts needs a long run. */
   boolean remainsIn(Effect effect) {
     return killsCaller() ? effect.killedCaller() != null : effect.shows(kind);

@@ -81,7 +81,7 @@ public record Trigger(
 
   /** Its action; {@code kill} for the crash of a process, whose host then refuses connections. */
   String sort() {
-    return process == null ? action : "kill";
+    return process != null && action.equals("crash") ? "kill" : action;
   }
 
   /** The same at half its strength; null if it has none to halve. */

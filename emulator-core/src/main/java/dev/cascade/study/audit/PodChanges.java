@@ -1,0 +1,142 @@
+package dev.cascade.study.audit;
+
+import dev.cascade.node.Profile;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** Changes of how pods are probed, replaced and evicted. */
+final class PodChanges {
+  /** Five minutes, as in Kubernetes' example "Protect slow starting containers" (1.30). */
+  private static final int START_SECONDS = 300;
+
+  /** Our choices: a probe's time-out that a busy program meets, and a minute of failures. */
+  private static final int PATIENT_SECONDS = 5;
+
+  private static final int FAILING_SECONDS = 60;
+
+  /** Our choice: far more than routes need to learn that a pod is gone. */
+  private static final int PRE_STOP_SECONDS = 5;
+
+  private PodChanges() {}
+
+  private static long tries(Setting probe, double seconds) {
+    return (long) Math.ceil(seconds / Math.max(1, probe.get(Key.PERIOD).seconds(10)));
+  }
+
+  /** A new one asks as the liveness probe does. */
+  static Change startupProbe(Part part) {
+    Setting probe = part.outer().get(Key.STARTUP_PROBE);
+    Setting liveness = part.outer().get(Key.LIVENESS);
+    double start =
+        part.config().get(Key.START_TIME).seconds(0)
+            + part.outer().get(Key.STARTUP).get(Key.CPU).seconds(0);
+    double seconds = Math.max(START_SECONDS, 3 * start);
+    Change change =
+        new Change(
+            "a startup probe that gives %s %s to start"
+                .formatted(part.label(), Timetable.text(seconds)));
+    long tries = tries(probe, seconds);
+    if (probe.isGiven()) {
+      Setting threshold = probe.get(Key.FAILURE_THRESHOLD);
+      return tries > threshold.number(0) ? change.set(threshold, tries) : change;
+    }
+    Map<String, String> keys = Bench.keys(liveness, "initialDelay", "period", "successThreshold");
+    keys.put(Key.FAILURE_THRESHOLD.text, String.valueOf(tries));
+    return liveness.isGiven() ? change.set(probe, Bench.flow(keys)) : change;
+  }
+
+  /** A probe that needs a thread or a dependency takes pods out when they are needed most. */
+  static List<Change> calmerProbes(Part part) {
+    List<Change> all = new ArrayList<>();
+    Setting liveness = part.outer().get(Key.LIVENESS);
+    if (liveness.isGiven()) {
+      Change patient =
+          new Change(
+              "a liveness probe of %s that waits %ds for an answer, and bears a minute of failures"
+                  .formatted(part.label(), PATIENT_SECONDS));
+      Setting threshold = liveness.get(Key.FAILURE_THRESHOLD);
+      if (liveness.get(Key.TIMEOUT).seconds(0) < PATIENT_SECONDS) {
+        long tries = tries(liveness, FAILING_SECONDS);
+        all.add(
+            patient
+                .set(liveness.get(Key.TIMEOUT), PATIENT_SECONDS + "s")
+                .set(threshold, Math.max(tries, (long) threshold.number(0))));
+      }
+    }
+    Change both =
+        new Change("readiness and liveness probes of %s that only connect".formatted(part.label()));
+    for (Key key : List.of(Key.READINESS, Key.LIVENESS)) {
+      Setting probe = part.outer().get(key);
+      if (probe.isGiven() && !probe.get(Key.TYPE).text().matches("tcp|exec")) {
+        Change change =
+            new Change("a %s probe of %s that only connects".formatted(key.text, part.label()))
+                .set(probe.get(Key.TYPE), "tcp");
+        if (probe.get(Key.PATH).isGiven()) {
+          change.set(probe.get(Key.PATH), "null");
+        }
+        both.values().putAll(change.values());
+        // More patience only puts off the kill by a probe that asks a failed callee.
+        all.add(Differences.askedBy(part, key).isEmpty() ? all.size() : 0, change);
+      }
+    }
+    all.add(both);
+    return all;
+  }
+
+  private static List<Part> serving(List<Part> parts) {
+    return parts.stream()
+        .filter(
+            part ->
+                part.isPod()
+                    && (parts.size() == 1
+                        || part.kind() == Profile.Kind.SERVER
+                        || part.kind() == Profile.Kind.PROXY))
+        .toList();
+  }
+
+  static List<Change> readyFirst(List<Part> parts) {
+    List<Part> unprobed =
+        serving(parts).stream().filter(part -> !part.outer().get(Key.READINESS).isGiven()).toList();
+    Change probe = new Change("a readiness probe for " + FindingWords.labels(unprobed));
+    unprobed.forEach(part -> probe.set(part.outer().get(Key.READINESS), "{type: tcp, period: 2s}"));
+    Change surge =
+        new Change("no unavailable pods in a rollout of " + FindingWords.labels(serving(parts)));
+    for (Part part : serving(parts)) {
+      Setting update = part.outer().get(Key.ROLLING_UPDATE);
+      surge.set(update.get(Key.MAX_UNAVAILABLE), 0).set(update.get(Key.MAX_SURGE), 1);
+    }
+    return List.of(probe, surge);
+  }
+
+  static Change gracefulStop(List<Part> parts) {
+    Change change =
+        new Change(
+            "a pause of %ds before pods of %s stop, and a graceful end"
+                .formatted(PRE_STOP_SECONDS, FindingWords.labels(serving(parts))));
+    for (Part part : serving(parts)) {
+      Setting preStop = part.outer().get(Key.PRE_STOP);
+      if (preStop.seconds(0) < PRE_STOP_SECONDS) {
+        change.set(preStop, PRE_STOP_SECONDS + "s");
+      }
+      change.set(part.outer().get(Key.ON_SIGTERM), "finish");
+    }
+    return change;
+  }
+
+  /** With one replica, a budget that lets it go would turn each drain into an outage. */
+  static List<Change> roomInBudget(Part part) {
+    Setting budget = part.outer().get(Key.DISRUPTION_BUDGET);
+    Change looser =
+        new Change("a disruption budget that lets one pod of %s go".formatted(part.label()))
+            .set(budget, "{maxUnavailable: 1}");
+    int replicas = part.replicas() + 1;
+    Change more =
+        LimitChanges.replicas(
+            new Change("%d replicas of %s".formatted(replicas, part.label())), part, replicas);
+    if (part.replicas() > 1 || more.values().isEmpty()) {
+      return List.of(looser, more);
+    }
+    return List.of(more, more.and(looser.words()).set(budget, "{maxUnavailable: 1}"));
+  }
+}
