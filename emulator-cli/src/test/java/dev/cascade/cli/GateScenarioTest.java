@@ -223,6 +223,36 @@ class GateScenarioTest {
   }
 
   @Test
+  void labelsThatConfigureAProxyAreNotJudged() {
+    String compose =
+        "services: {web: {image: example/shop, ports: ['80:80'], labels: {caddy.reverse_proxy.lb_retries: 2}}}";
+
+    Cli.Said said = gate(compose, compose.replace("lb_retries: 2", "lb_retries: 0"));
+
+    assertThat(said.code()).isZero();
+    assertThat(said.out()).contains("could not be judged", "lb_retries");
+  }
+
+  @Test
+  void objectsOnceToTwoSettingsOfAProbeAndUndoesBoth() throws IOException {
+    String changed =
+        MANIFESTS.replace("failureThreshold: 6", "failureThreshold: 1, timeoutSeconds: 1");
+
+    JsonNode report =
+        json(
+            gate(
+                MANIFESTS.replace("failureThreshold: 6", "failureThreshold: 6, timeoutSeconds: 4"),
+                changed,
+                "-o",
+                "json"),
+            1);
+
+    assertThat(report.at("/findings")).hasSize(1);
+    assertThat(report.at("/findings/0/remedies/0/settings").toString())
+        .contains("readiness.timeout", "readiness.failureThreshold");
+  }
+
+  @Test
   void changesThatNoRunShowsAreNotJudged() {
     String changed =
         MANIFESTS

@@ -68,6 +68,7 @@ class AuditOperationsScenarioTest {
     assertThat(report.findings().get(0).id()).isEqualTo("blocked-drain/web");
     // A blocked drain loses no request, so a change that has no effect must not count as its end.
     assertThat(report.findings().get(0).remedies())
+        .isNotEmpty()
         .allMatch(
             remedy ->
                 remedy.settings().keySet().stream()

@@ -130,8 +130,9 @@ public final class AuditCommand implements Callable<Integer> {
       report =
           runs.run(
               runner ->
-                  UserFiles.added(
-                      sides.completed(audit.run(runner)), sides.scenarioFile(), runner));
+                  sides.withLastingPlaces(
+                      UserFiles.added(
+                          sides.completed(audit.run(runner)), sides.scenarioFile(), runner)));
     }
     runs.conclude(() -> printAndSave(system.scenario(), accepted.notedIn(report)));
     ExitCode verdict =

@@ -31,7 +31,6 @@ final class AlternativeSearch {
 
   private final Lab lab;
   private final Variants variants;
-  private final List<Effect> effects;
   private final Set<WeakSpots.Mechanism> known = new LinkedHashSet<>();
   private final List<Found> found = new ArrayList<>();
   private int skipped;
@@ -39,7 +38,6 @@ final class AlternativeSearch {
   AlternativeSearch(Lab lab, Variants variants, List<Effect> effects) {
     this.lab = lab;
     this.variants = variants;
-    this.effects = effects;
     WeakSpots own = new WeakSpots(lab, variants.original);
     effects.stream()
         .filter(effect -> effect.kind() != null)
@@ -67,30 +65,31 @@ final class AlternativeSearch {
     if (harsher == null) {
       return;
     }
-    List<Effect> befores =
+    Topic topic = choices.get(0).guess().topic();
+    List<Disturbance> sized = new Disturbances(harsher.outline).all;
+    List<Disturbance> all =
         variants.original.outline.parts.values().stream()
             .filter(part -> choices.stream().anyMatch(choice -> bearsOn(choice.guess(), part)))
-            .flatMap(part -> telling(part, choices.get(0).guess().topic()).stream())
+            .flatMap(part -> telling(part, topic, sized).stream())
             .toList();
-    List<Effect> some =
-        befores.subList(
-            0, found.size() < MAX_FOUND ? Math.min(MAX_EXPERIMENTS, befores.size()) : 0);
+    List<Disturbance> some =
+        all.subList(0, found.size() < MAX_FOUND ? Math.min(MAX_EXPERIMENTS, all.size()) : 0);
     Map<Lab.Trial, Effect> afters =
-        lab.effects(some.stream().map(before -> trial(harsher, before)).toList());
-    skipped += befores.size() - afters.size();
-    for (Effect before : some) {
-      Effect after = afters.get(trial(harsher, before));
-      if (after != null && found.size() < MAX_FOUND && isNew(harsher, after, before)) {
+        lab.effects(some.stream().map(one -> new Lab.Trial(harsher, one, lab.seed)).toList());
+    skipped += all.size() - afters.size();
+    for (Effect after : afters.values()) {
+      Effect before =
+          after.kind() == null || found.size() >= MAX_FOUND
+              ? null
+              : lab.effect(variants.original, after.disturbance(), lab.seed);
+      if (before != null && isNew(harsher, after, before)) {
         Part faulty =
-            Objects.requireNonNull(harsher.outline.part(before.disturbance().parts().get(0)));
+            Objects.requireNonNull(
+                variants.original.outline.part(before.disturbance().parts().get(0)));
         confirm(
             choices.stream().filter(choice -> bearsOn(choice.guess(), faulty)).toList(), before);
       }
     }
-  }
-
-  private Lab.Trial trial(Subject subject, Effect like) {
-    return new Lab.Trial(subject, like.disturbance(), lab.seed);
   }
 
   /** Whether a fault of a part meets a guess: one of a call to it, or of a caller's limits. */
@@ -104,21 +103,21 @@ final class AlternativeSearch {
                         && variants.original.outline.callees(site).contains(part));
   }
 
-  /** A part that is gone tests probes and crashes; one that hangs tests all that waits for it. */
-  private Optional<Effect> telling(Part part, Topic topic) {
-    String actions = topic == Topic.PROBE || topic == Topic.CRASH ? "crash" : "pause|delay";
-    return effects.stream()
+  /**
+   * A part that is gone tests probes and crashes; one that answers late tests all that waits for
+   * it.
+   *
+   * @param sized the experiments of the other system, whose delays fit its own time-outs
+   */
+  private static Optional<Disturbance> telling(Part part, Topic topic, List<Disturbance> sized) {
+    String action = topic == Topic.PROBE || topic == Topic.CRASH ? "crash" : "delay";
+    return sized.stream()
         .filter(
-            effect ->
-                effect.disturbance().family() == Disturbance.Family.WHOLE
-                    && effect.disturbance().parts().equals(List.of(part.name()))
-                    && effect.disturbance().triggers().get(0).action().matches(actions))
-        .max(
-            Comparator.comparingDouble(
-                effect -> {
-                  double delay = effect.disturbance().triggers().get(0).addedSeconds();
-                  return delay == 0 ? Timetable.FAULT : delay;
-                }));
+            one ->
+                one.family() == Disturbance.Family.WHOLE
+                    && one.parts().equals(List.of(part.name()))
+                    && one.triggers().get(0).action().equals(action))
+        .max(Comparator.comparingDouble(one -> one.triggers().get(0).addedSeconds()));
   }
 
   private boolean isNew(Subject subject, Effect after, Effect before) {

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a challenge on both sides, and words the objection. */
@@ -208,6 +209,29 @@ final class ChallengeRun {
         List.of(remedy),
         "",
         "worse");
+  }
+
+  /** One objection for two settings of the same limit, with both sentences and both reversals. */
+  static Finding joined(Finding first, Finding second) {
+    Remedy one = first.remedies().get(0);
+    Remedy other = second.remedies().get(0);
+    if (one.settings().keySet().containsAll(other.settings().keySet())) {
+      return first;
+    }
+    List<Change> both =
+        Stream.of(one, other)
+            .map(remedy -> new Change(String.join(", and ", remedy.changes()), remedy.settings()))
+            .toList();
+    return FindingCopy.of(first)
+        .sentences(Stream.concat(first.sentences().stream(), second.sentences().stream()).toList())
+        .remedies(
+            List.of(
+                RemedyCopy.of(one)
+                    .changes(both.stream().map(Change::words).toList())
+                    .valuesText(Change.text(both))
+                    .settings(Change.merged(both))
+                    .build()))
+        .build();
   }
 
   /** The new side's bench, with a property that the old side's would not violate. */

@@ -86,7 +86,11 @@ final class Clues {
   private void addReason(String reason, Part part) {
     switch (reason) {
       case "startup", "start-up" -> add(Symptom.KILLED_IN_START, part, List.of());
-      case "liveness", "unready", "no-healthy-host" -> add(Symptom.FAILED_PROBE, part, List.of());
+      case "liveness" -> { // the runs tell whether it had started by then
+        add(Symptom.KILLED_IN_START, part, List.of());
+        add(Symptom.FAILED_PROBE, part, List.of());
+      }
+      case "unready", "no-healthy-host" -> add(Symptom.FAILED_PROBE, part, List.of());
       case "oom-killed" -> add(Symptom.OUT_OF_MEMORY, part, List.of());
       case "scaled-in", "scaling-lag" -> add(Symptom.OVERLOAD, part, callsTo(List.of(part)));
       default -> {}
@@ -134,14 +138,10 @@ final class Clues {
           case GRAY_REPLICA, LOST_REPLICA, FAILOVER ->
               List.of(Symptom.BAD_REPLICA, Symptom.OVERLOAD);
           case LOST_ZONE, LOST_NODE -> List.of(Symptom.ONLY_REPLICA, Symptom.BAD_REPLICA);
-          case ROLLOUT ->
-              isStuck
-                  ? List.of(Symptom.KILLED_IN_START, Symptom.EARLY_STOP)
-                  : List.of(Symptom.EARLY_STOP, Symptom.EARLY_REQUESTS, Symptom.BAD_REPLICA);
-          case SLOW_START ->
-              isStuck
-                  ? List.of(Symptom.KILLED_IN_START, Symptom.EARLY_STOP)
-                  : List.of(Symptom.EARLY_REQUESTS, Symptom.EARLY_STOP);
+          case ROLLOUT, SLOW_START ->
+              spot.smallest().upsets().killed().isEmpty()
+                  ? List.of(Symptom.EARLY_STOP, Symptom.EARLY_REQUESTS, Symptom.BAD_REPLICA)
+                  : List.of(Symptom.KILLED_IN_START, Symptom.EARLY_STOP, Symptom.EARLY_REQUESTS);
           case DRAIN ->
               isStuck && part != null
                   ? List.of(Symptom.BLOCKED_DRAIN)

@@ -33,6 +33,12 @@ final class FindingWords {
         && spot.victims().stream().allMatch(Flow::hasMessages)) {
       return "Faults of " + name + " delay or lose messages";
     }
+    if (spot.isPlain()
+        && part != null
+        && spot.victims().isEmpty()
+        && !spot.smallest().violated().isEmpty()) {
+      return "Faults of %s violate %s".formatted(name, list(spot.smallest().violated()));
+    }
     return switch (spot.kind()) {
       case METASTABLE ->
           "An outage%s outlasts its trigger".formatted(part == null ? "" : " at " + name);
@@ -44,7 +50,7 @@ final class FindingWords {
       case DIRECT ->
           switch (spot.family()) {
             case WHOLE ->
-                !spot.needsPart()
+                !spot.needsPart() || (part != null && outline.isOptional(part))
                     ? "Faults of " + name + " reach users"
                     : part != null && part.replicas() > 1
                         ? "Requests depend on " + name
@@ -108,6 +114,13 @@ final class FindingWords {
         .ifPresent(sentences::add);
     if (spot.family() == Disturbance.Family.FULL_POOLS && spot.part() != null) {
       sentences.add(new FullPools(outline, spot.part()).words());
+    }
+    if (spot.isPlain() && outline.isLoadGuessed() && spot.family() == Disturbance.Family.WHOLE) {
+      // Import lets each request make each call, so the harmed paths and their shares are its own.
+      sentences.add(
+          "If %s, the work that uses it fails or waits.".formatted(effect.disturbance().words()));
+      sentences.add("Which requests use it is a guess. Maybe import traces too?");
+      return sentences;
     }
     String harm = outcome(effect, harms);
     sentences.add(

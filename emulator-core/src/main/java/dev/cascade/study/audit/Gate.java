@@ -156,8 +156,15 @@ final class Gate {
     Finding finding = run.run(wishes.accepted());
     if (finding != null) {
       worse.addAll(challenge.causes());
-      if (objections.stream().noneMatch(other -> other.id().equals(finding.id()))) {
+      Finding same =
+          objections.stream()
+              .filter(other -> other.id().equals(finding.id()))
+              .findFirst()
+              .orElse(null);
+      if (same == null) {
         objections.add(finding);
+      } else {
+        objections.set(objections.indexOf(same), ChallengeRun.joined(same, finding));
       }
     } else if (run.undecided != null) {
       String reason = run.undecided;

@@ -149,11 +149,29 @@ final class GuessCheck {
         && guesses.stream().map(Guess::topic).filter(Topic::isAmount).distinct().count() > 1;
   }
 
-  /** Those that end it, and those of behavior that the budget did not reach. */
+  /**
+   * Without traces, that requests need a part or wait for it is assumed, whatever else is varied.
+   */
+  private Stream<Guess> ofGuessedCalls() {
+    Part part = spot.part();
+    return decisive.isEmpty()
+            && spot.isPlain()
+            && part != null
+            && variants.original.outline.isLoadGuessed()
+        ? variants.guesses.stream()
+            .filter(
+                guess ->
+                    part.equals(guess.callee())
+                        && (guess.topic() == Topic.NEED || guess.topic() == Topic.TIMEOUT))
+        : Stream.of();
+  }
+
+  /** Those that end it, those of its guessed calls, and those that the budget did not reach. */
   List<Assumption> assumptions() {
     return Stream.concat(
             decisive.stream().map(choice -> choice.assumption(false)),
-            untested.stream()
+            Stream.concat(untested.stream(), ofGuessedCalls())
+                .distinct()
                 .filter(guess -> !guess.topic().isAmount())
                 .flatMap(guess -> guess.furthest(true).stream())
                 .map(choice -> choice.assumption(false)))

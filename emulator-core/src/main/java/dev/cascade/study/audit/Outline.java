@@ -332,6 +332,13 @@ final class Outline {
         || calls.stream().anyMatch(site -> callees(site).contains(part));
   }
 
+  /** Whether all calls to a part have a fallback, so that only waiting for it can do harm. */
+  boolean isOptional(Part part) {
+    List<CallSite> direct = calls.stream().filter(site -> callees(site).contains(part)).toList();
+    return !direct.isEmpty()
+        && direct.stream().allMatch(site -> site.call().get(Key.FALLBACK).text().equals("true"));
+  }
+
   /** Whether requests reach a part; an autoscaler, for one, gets none. */
   boolean isCalled(Part part) {
     return calls.stream().anyMatch(site -> usedBy(site).contains(part.name()));

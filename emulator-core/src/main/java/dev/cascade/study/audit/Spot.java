@@ -54,7 +54,8 @@ record Spot(
   /** Whether a start is part of it, so that even a remedied system needs long to recover. */
   static boolean includesStart(Kind kind, List<ChainLink> chain) {
     return kind == Kind.METASTABLE
-        && chain.stream().anyMatch(link -> "start-up".equals(link.reason()));
+        && chain.stream()
+            .anyMatch(link -> String.valueOf(link.reason()).matches("start-?up|liveness"));
   }
 
   /** Whether an experiment on another system still shows it; one that lasts needs a long run. */

@@ -19,6 +19,7 @@ import dev.cascade.study.audit.Audit;
 import dev.cascade.study.audit.AuditReport;
 import dev.cascade.study.audit.AuditReportCopy;
 import dev.cascade.study.audit.Comparison;
+import dev.cascade.study.audit.FindingCopy;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -148,6 +149,27 @@ public final class Sides implements AutoCloseable {
     return comparison == null
         ? report
         : AuditReportCopy.of(report).comparison(comparison.alsoNotJudged(unread)).build();
+  }
+
+  /** The report without its places in a scenario that was imported only for this audit. */
+  public AuditReport withLastingPlaces(AuditReport report) {
+    Path folder = temporary;
+    return folder == null
+        ? report
+        : AuditReportCopy.of(report)
+            .findings(
+                report.findings().stream()
+                    .map(
+                        finding ->
+                            finding.place() != null
+                                    && Path.of(finding.place().file())
+                                        .toAbsolutePath()
+                                        .normalize()
+                                        .startsWith(folder)
+                                ? FindingCopy.of(finding).place(null).build()
+                                : finding)
+                    .toList())
+            .build();
   }
 
   private static ScenarioSource scenarioAt(Path old) throws IOException {

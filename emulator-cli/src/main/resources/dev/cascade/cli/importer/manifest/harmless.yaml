@@ -107,6 +107,6 @@ fields:
     - ports expose networks network_mode=(bridge|host) deploy.mode=replicated
     - user group_add working_dir cap_(add|drop) privileged security_opt read_only tmpfs shm_size init tty stdin_open attach
     - ulimits.(memlock|core)
-    - logging annotations (deploy.|)labels.(?!traefik.*(middlewares|loadbalancer.(?!server)))*
+    - logging annotations (deploy.|)labels.(?!traefik.*(middlewares|loadbalancer.(?!server)))(?!caddy*(lb_|health_|timeout|fail_))*
     # A crashed program starts again in the scenario. Compose neither restarts nor avoids an unhealthy container.
     - restart=(always|unless-stopped|on-failure) deploy.restart_policy.condition=(any|on-failure) healthcheck
