@@ -49,6 +49,7 @@ TRACE_SECONDS = 60
 START_SECONDS = 300  # a system that is not healthy by then fails the experiment
 RECOVERY_SECONDS = 120  # the record ends then, also if the system has not recovered
 COLLECTOR = ("127.0.0.1", 4318)
+PATCH = os.environ.get("PATCH")  # see trial.py
 
 
 @dataclasses.dataclass(frozen=True)
@@ -71,11 +72,11 @@ class Experiment:
 
 class System:
     def __init__(self, name):
-        self.name, self.folder, self.out = name, HERE / name, HERE / "target" / name
+        self.name, self.folder = name, HERE / name
+        self.out = HERE / "target" / (f"{name}-{Path(PATCH).stem}" if PATCH else name)
         if not (self.folder / "system.yaml").exists():
             sys.exit(f"There is no system ({name}). Maybe {' or '.join(System.names())}?")
         self.description = yaml.safe_load((self.folder / "system.yaml").read_text())
-        self.services = yaml.safe_load((self.folder / "app/compose.yaml").read_text())["services"]
         self.parts, self.paths, self.experiments = (self.description[key] for key in ("parts", "paths", "experiments"))
 
     @staticmethod
@@ -91,13 +92,14 @@ class Part:
 
     def __init__(self, system, name, tmp, log, traced, proxied):
         self.name, self.tmp, self.log, self.proxied = name, tmp, log, proxied
-        self.settings = {**system.services[name], **system.parts[name]}
+        service = yaml.safe_load((system.out / "app/compose.yaml").read_text())["services"][name]  # of the copy, which may be patched
+        self.settings = {**service, **system.parts[name]}
         self.public, self.port = system.address(name), self.settings["port"]
         self.address = self.public.replace("127.0.0.", "127.0.1.") if proxied else self.public
         self.removed = [] if traced else system.description["tracer"]
         self.folder = system.out / "app" / self.settings.get("build", ".")
         variables = {"OTEL_METRICS_EXPORTER": "none", "OTEL_LOGS_EXPORTER": "none", **system.description.get("environment", {}),
-                     **system.services[name].get("environment", {}), **system.parts[name].get("environment", {})}
+                     **service.get("environment", {}), **system.parts[name].get("environment", {})}
         self.environment = {"PATH": os.environ["PATH"], "HOME": str(tmp), "FAULT": str(tmp / f"{name}.fault"),
                             **{key: self.fill(value) for key, value in variables.items()}}
         self.process, self.supervisor = None, None

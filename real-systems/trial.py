@@ -5,6 +5,9 @@ usage: trial.py [SYSTEM [EXPERIMENT...]]      by default all systems, each with 
 AT_ONCE is the number of experiments side by side (2). RECORD=true keeps the figures and a sample of the traces in the
 system's folder. ONLY=real leaves Cascade out, and ONLY=recorded the real programs. AUDIT names the JSON of an audit to
 compare with, instead of a new one. Logs go to target/SYSTEM.
+
+PATCH=remedy.patch applies that file of the system's folder to the copy of app/ before the build. Then only the real
+programs run, nothing is recorded, and logs go to target/SYSTEM-remedy. The head of the patch names its experiment.
 """
 import concurrent.futures
 import csv
@@ -17,7 +20,7 @@ import subprocess
 import sys
 
 import figures
-from rig import HERE, Experiment, System
+from rig import HERE, PATCH, Experiment, System
 
 SAMPLE_SECONDS = 20  # keeps a sample below 300 kB
 
@@ -25,6 +28,8 @@ SAMPLE_SECONDS = 20  # keeps a sample below 300 kB
 def build(system):
     app = system.out / "app"
     shutil.copytree(system.folder / "app", app, dirs_exist_ok=True)
+    if PATCH:
+        subprocess.run(["patch", "-p1", "--forward", "--input", system.folder / PATCH], cwd=app, check=True)
     for command in system.description["build"]:
         subprocess.run(command, shell=True, cwd=app, check=True)
 
@@ -80,7 +85,7 @@ def audit(system, traces):
 
 def trial(system, names):
     """Returns whether all experiments were completed."""
-    only, traces, done = os.environ.get("ONLY"), system.folder / "traces.jsonl.gz", names
+    only, traces, done = "real" if PATCH else os.environ.get("ONLY"), system.folder / "traces.jsonl.gz", names
     for name in names:
         if name != "traces":
             Experiment.parse(name, system)
@@ -92,7 +97,7 @@ def trial(system, names):
         rows = [row for name in done if name != "traces" for row in figures.measured(system, name)]
         if "traces" in done:
             traces = system.out / "traces.jsonl"
-        if os.environ.get("RECORD") == "true":
+        if os.environ.get("RECORD") == "true" and not PATCH:
             if "traces" in done:
                 sample(system)
             if rows:
