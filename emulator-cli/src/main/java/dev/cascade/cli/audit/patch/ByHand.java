@@ -14,7 +14,9 @@ final class ByHand {
   private static final Map<String, String> GENERAL =
       Map.ofEntries(
           Map.entry("onSigterm=finish", "finish the open requests after SIGTERM, and exit then"),
-          Map.entry("deadlines=true", "drop requests whose caller has stopped waiting"),
+          Map.entry(
+              "deadlines=true",
+              "have callers send their deadline, drop requests whose deadline has passed, and end its own calls at that deadline"),
           Map.entry("queue.discipline=lifo", "serve the newest waiting request first"),
           Map.entry("fallback=true", "answer without the result if the call fails"),
           Map.entry("connectionPool.maxPendingRequests=0", "fail at once if no connection is free"),
