@@ -694,7 +694,7 @@
     scopes: [opentelemetry.instrumentation.sqlalchemy]
     variables: ["SQLALCHEMY_*"]
   overrides:
-    - {key: connectionPool.maxConnections, variables: [SQLALCHEMY_POOL_SIZE], plus: 10, zero: "100000"} # with the default max_overflow
+    - {key: connectionPool.maxConnections, variables: [SQLALCHEMY_POOL_SIZE], plus: 10, plusVariable: SQLALCHEMY_MAX_OVERFLOW, zero: "100000"}
     - {key: connectionPool.pendingTimeout, variables: [SQLALCHEMY_POOL_TIMEOUT], unit: s}
   advice:
     timeout: "give the driver a time-out of {value} in connect_args, such as PyMySQL's read_timeout"

@@ -100,6 +100,9 @@ final class AuditMarkdown {
       if (remedy.valuesText().length() <= TEXT_MAX) {
         block.append(code("yaml", remedy.valuesText()));
       }
+      if (remedy.patch() != null && !remedy.patch().byHand().isEmpty()) {
+        block.append("**By hand:** ").append(paragraph(String.join(" ", remedy.patch().byHand())));
+      }
     }
     if (finding.remedies().isEmpty()) {
       block.append(paragraph(finding.remedyNote()));

@@ -237,6 +237,8 @@ class StackLimitsTest {
           command: bundle exec puma -t 5:16 -w 0 | app slots 16 read; app>db pool 5 default
           environment: {RAILS_ENV: production, NODE_ENV: production, RAILS_MAX_THREADS: 9} | app slots 9 read; app>db pool 9 read
           command: celery -A shop worker -c 12 | app slots 12 read; app>db preset django default
+          environment: {SQLALCHEMY_POOL_SIZE: 4} | app>db pool 14 read
+          environment: {SQLALCHEMY_POOL_SIZE: 4, SQLALCHEMY_MAX_OVERFLOW: 2} | app>db pool 6 read
           command: [sh, -c, exec sidekiq] | app slots 5 default
           command: java -jar a.jar --role node | app slots 200 guess; app queue 8092 guess; app>db timeout none guess
           command: java -Dserver.tomcat.threads.max=30 -jar a.jar | app slots 30 read; app>db preset hikaricp default

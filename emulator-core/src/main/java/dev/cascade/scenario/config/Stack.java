@@ -88,17 +88,25 @@ public record Stack(
           @Nullable String product,
       @JsonPropertyDescription(
               "Variable that the program itself reads, so that a patch may add it.")
-          @Nullable String add) {
+          @Nullable String add,
+      @JsonPropertyDescription("Variable whose number is added in place of plus, if it is set.")
+          @Nullable String plusVariable) {
     public Place {
       if (unit != null && !unit.matches("m?s")) {
         throw new IllegalArgumentException("The unit (%s) must be s or ms.".formatted(unit));
       }
     }
 
+    /** The same meaning, with another number to add. */
+    public Place adding(int number) {
+      return of(key, unit, number, zero);
+    }
+
     /** The meaning of a value that was found elsewhere. */
     public static Place of(String key, @Nullable String unit, int plus, @Nullable String zero) {
       return new Place(
-          key, List.of(), List.of(), List.of(), List.of(), List.of(), unit, plus, zero, null, null);
+          key, List.of(), List.of(), List.of(), List.of(), List.of(), unit, plus, zero, null, null,
+          null);
     }
   }
 

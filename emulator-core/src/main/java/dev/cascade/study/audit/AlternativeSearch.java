@@ -104,20 +104,24 @@ final class AlternativeSearch {
   }
 
   /**
-   * A part that is gone tests probes and crashes; one that answers late tests all that waits for
-   * it.
+   * A part that is gone tests probes and crashes; one that hangs tests all that waits for it.
    *
    * @param sized the experiments of the other system, whose delays fit its own time-outs
    */
   private static Optional<Disturbance> telling(Part part, Topic topic, List<Disturbance> sized) {
-    String action = topic == Topic.PROBE || topic == Topic.CRASH ? "crash" : "delay";
+    String actions = topic == Topic.PROBE || topic == Topic.CRASH ? "crash" : "pause|delay";
     return sized.stream()
         .filter(
             one ->
                 one.family() == Disturbance.Family.WHOLE
                     && one.parts().equals(List.of(part.name()))
-                    && one.triggers().get(0).action().equals(action))
-        .max(Comparator.comparingDouble(one -> one.triggers().get(0).addedSeconds()));
+                    && one.triggers().get(0).action().matches(actions))
+        .max(
+            Comparator.comparingDouble(
+                one -> {
+                  double delay = one.triggers().get(0).addedSeconds();
+                  return delay == 0 ? Timetable.FAULT : delay;
+                }));
   }
 
   private boolean isNew(Subject subject, Effect after, Effect before) {

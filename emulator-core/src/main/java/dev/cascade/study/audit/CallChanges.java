@@ -103,7 +103,11 @@ final class CallChanges {
     Change change =
         new Change(
             "a circuit breaker%s for %s"
-                .formatted(withTimeouts ? " behind a short time-out" : "", words(open)));
+                .formatted(
+                    withTimeouts && !shortTimeouts(open).values().isEmpty()
+                        ? " behind a short time-out"
+                        : "",
+                    words(open)));
     open.forEach(
         site ->
             change.set(
@@ -115,13 +119,23 @@ final class CallChanges {
   /** Publishing that does not hold up the rest of a request. */
   static Change notAwaited(List<CallSite> sites) {
     List<CallSite> own = sites.stream().filter(site -> site.endpoint() != null).toList();
-    Change change = new Change("publishing in the background, from %s".formatted(words(own)));
+    Change change =
+        new Change(
+            "publishing in the background from %s, where a failure goes unnoticed"
+                .formatted(words(own)));
     own.forEach(site -> change.set(site.call().get(Key.AWAIT), false));
     return change;
   }
 
   static List<Change> calmerRetries(List<CallSite> sites) {
-    List<CallSite> retrying = sites.stream().filter(site -> site.retries() > 0).toList();
+    // Clients that hold a connection would stay away for good once a budget is used up.
+    List<CallSite> retrying =
+        sites.stream()
+            .filter(
+                site ->
+                    site.retries() > 0
+                        && !(site.isLoad() && site.timeoutSeconds() > Timetable.LONG_RECOVERY))
+            .toList();
     List<CallSite> returning =
         sites.stream()
             .filter(site -> site.retries() > 0 || site.call().get(Key.STREAM).isGiven())
@@ -140,9 +154,7 @@ final class CallChanges {
       if (site.isLoad()) { // a server's request cannot wait this long
         wide.set(backoff, WIDE_JITTER);
       }
-      // Clients that hold a connection would stay away for good once a budget is used up.
-      if (site.retries() > 0
-          && !(site.isLoad() && site.timeoutSeconds() > Timetable.LONG_RECOVERY)) {
+      if (retrying.contains(site)) {
         budget
             .set(retries.get(Key.BUDGET).get(Key.RATIO), "10%")
             .set(retries.get(Key.BUDGET_PERCENT), "10%");

@@ -1,6 +1,7 @@
 package dev.cascade.study.audit;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -76,8 +77,13 @@ record Changes(List<Change> ofCauses, List<Change> others) {
         Change second = LimitChanges.secondReplicas(parts);
         if (!second.values().isEmpty()) {
           all.add(second);
-          all.add(CallChanges.retrying(second.and("retries in its callers"), sites));
-          all.addAll(calls.avoidance(sites));
+          List<Part> doubled = LimitChanges.singles(parts);
+          List<CallSite> toThem =
+              sites.stream()
+                  .filter(site -> !Collections.disjoint(outline.callees(site), doubled))
+                  .toList();
+          all.add(CallChanges.retrying(second.and("retries in its callers"), toThem));
+          all.addAll(calls.avoidance(toThem));
         }
       }
       case OPTIONAL_WAIT -> {

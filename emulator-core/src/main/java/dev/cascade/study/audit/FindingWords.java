@@ -115,7 +115,7 @@ final class FindingWords {
     if (spot.family() == Disturbance.Family.FULL_POOLS && spot.part() != null) {
       sentences.add(new FullPools(outline, spot.part()).words());
     }
-    if (spot.isPlain() && outline.isLoadGuessed() && spot.family() == Disturbance.Family.WHOLE) {
+    if (spot.isPlain() && outline.areCallsGuessed() && spot.family() == Disturbance.Family.WHOLE) {
       // Import lets each request make each call, so the harmed paths and their shares are its own.
       sentences.add(
           "If %s, the work that uses it fails or waits.".formatted(effect.disturbance().words()));

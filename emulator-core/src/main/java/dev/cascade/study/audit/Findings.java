@@ -108,7 +108,7 @@ final class Findings {
 
   /**
    * The first finding gets its whole search. The others get single changes before any gets sets, so
-   * that one without a remedy cannot use up the runs of the next.
+   * that one without a remedy cannot use up the runs of the next. Plain ones come last.
    */
   private Map<String, RemedySearch.Outcome> remedies(
       Map<String, Entry> byId, Predicate<Entry> isWanted) {

@@ -120,7 +120,8 @@ final class FullPools {
           && each != null
           && pool.isGiven()
           && outline.callees(site).contains(database)) {
-        long size = Math.max(1, (long) (share * each / client.processes()));
+        double own = Math.min(pool.get(Key.MAX_CONNECTIONS).number(0), each / client.processes());
+        long size = Math.max(1, (long) (share * own));
         smaller.set(pool.get(Key.MAX_CONNECTIONS), size);
         if (pool.get(Key.MIN_IDLE).number(0) > size) {
           smaller.set(pool.get(Key.MIN_IDLE), size);

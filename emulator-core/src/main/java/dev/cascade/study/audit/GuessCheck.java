@@ -157,7 +157,7 @@ final class GuessCheck {
     return decisive.isEmpty()
             && spot.isPlain()
             && part != null
-            && variants.original.outline.isLoadGuessed()
+            && variants.original.outline.areCallsGuessed()
         ? variants.guesses.stream()
             .filter(
                 guess ->

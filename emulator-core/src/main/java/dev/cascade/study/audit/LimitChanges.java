@@ -69,13 +69,16 @@ final class LimitChanges {
         : List.of();
   }
 
-  /** Among several parts, only pods get one: hosts would need a place too. */
+  /** Those that can get a second replica. Among several only pods do: hosts would need a place. */
+  static List<Part> singles(List<Part> parts) {
+    return parts.stream()
+        .filter(part -> part.replicas() == 1 && (part.isPod() || parts.size() == 1))
+        .filter(LimitChanges::canScale)
+        .toList();
+  }
+
   static Change secondReplicas(List<Part> parts) {
-    List<Part> single =
-        parts.stream()
-            .filter(part -> part.replicas() == 1 && (part.isPod() || parts.size() == 1))
-            .filter(LimitChanges::canScale)
-            .toList();
+    List<Part> single = singles(parts);
     Change change = new Change("a second replica of " + FindingWords.labels(single));
     single.forEach(part -> replicas(change, part, 2));
     return change;

@@ -332,6 +332,14 @@ final class Outline {
         || calls.stream().anyMatch(site -> callees(site).contains(part));
   }
 
+  /** Whether the load is a guess, and so is which requests need which calls. */
+  boolean areCallsGuessed() {
+    return isLoadGuessed()
+        && calls.stream()
+            .map(site -> site.call().get(Key.FALLBACK))
+            .anyMatch(fallback -> fallback.isGiven() && fallback.isGuess());
+  }
+
   /** Whether all calls to a part have a fallback, so that only waiting for it can do harm. */
   boolean isOptional(Part part) {
     List<CallSite> direct = calls.stream().filter(site -> callees(site).contains(part)).toList();

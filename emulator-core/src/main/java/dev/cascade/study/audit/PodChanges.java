@@ -50,7 +50,8 @@ final class PodChanges {
   static List<Change> calmerProbes(Part part) {
     List<Change> all = new ArrayList<>();
     Setting liveness = part.outer().get(Key.LIVENESS);
-    if (liveness.isGiven()) {
+    // More patience would only put off the kill by a probe that asks a failed callee.
+    if (liveness.isGiven() && Differences.askedBy(part, Key.LIVENESS).isEmpty()) {
       Change patient =
           new Change(
               "a liveness probe of %s that waits %ds for an answer, and bears a minute of failures"
@@ -76,8 +77,7 @@ final class PodChanges {
           change.set(probe.get(Key.PATH), "null");
         }
         both.values().putAll(change.values());
-        // More patience only puts off the kill by a probe that asks a failed callee.
-        all.add(Differences.askedBy(part, key).isEmpty() ? all.size() : 0, change);
+        all.add(change);
       }
     }
     all.add(both);
@@ -110,17 +110,18 @@ final class PodChanges {
   }
 
   static Change gracefulStop(List<Part> parts) {
+    List<Part> hasty =
+        serving(parts).stream()
+            .filter(part -> part.outer().get(Key.PRE_STOP).seconds(0) < PRE_STOP_SECONDS)
+            .toList();
     Change change =
         new Change(
-            "a pause of %ds before pods of %s stop, and a graceful end"
-                .formatted(PRE_STOP_SECONDS, FindingWords.labels(serving(parts))));
-    for (Part part : serving(parts)) {
-      Setting preStop = part.outer().get(Key.PRE_STOP);
-      if (preStop.seconds(0) < PRE_STOP_SECONDS) {
-        change.set(preStop, PRE_STOP_SECONDS + "s");
-      }
-      change.set(part.outer().get(Key.ON_SIGTERM), "finish");
-    }
+            hasty.isEmpty()
+                ? "a graceful end of " + FindingWords.labels(serving(parts))
+                : "a pause of %ds before pods of %s stop, and a graceful end"
+                    .formatted(PRE_STOP_SECONDS, FindingWords.labels(hasty)));
+    hasty.forEach(part -> change.set(part.outer().get(Key.PRE_STOP), PRE_STOP_SECONDS + "s"));
+    serving(parts).forEach(part -> change.set(part.outer().get(Key.ON_SIGTERM), "finish"));
     return change;
   }
 

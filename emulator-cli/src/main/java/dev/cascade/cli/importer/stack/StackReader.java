@@ -8,6 +8,7 @@ import dev.cascade.cli.importer.draft.Service;
 import dev.cascade.cli.importer.draft.Shown;
 import dev.cascade.cli.importer.stack.Recognition.Sign;
 import dev.cascade.cli.importer.stack.Recognition.Strength;
+import dev.cascade.node.Presets;
 import dev.cascade.node.Presets.Role;
 import dev.cascade.scenario.config.Stack;
 import java.util.ArrayList;
@@ -152,6 +153,16 @@ public final class StackReader {
     return stated.keys;
   }
 
+  /** A negative number lifts the limit, as SQLAlchemy's max_overflow of -1 does. */
+  private Stack.Place withAddend(Stack.Place place) {
+    return sources
+        .variables(Stream.ofNullable(place.plusVariable()).toList())
+        .flatMap(clue -> Amount.parse(clue.known()).stream())
+        .findFirst()
+        .map(amount -> place.adding(amount.value() < 0 ? Presets.NO_LIMIT : (int) amount.value()))
+        .orElse(place);
+  }
+
   private static List<Clue> all(Stream<Clue> first, Stream<Clue> second, Stream<Clue> third) {
     return Stream.of(first, second, third).flatMap(Function.identity()).toList();
   }
@@ -201,7 +212,7 @@ public final class StackReader {
     for (Stack.Place place : stack.overrides()) {
       if (place.product() == null || place.product().equals(target.product())) {
         stated.take(
-            place,
+            withAddend(place),
             all(
                 sources.parameters(place.parameters(), target.name()),
                 sources.properties(place.properties(), stack, Command.NONE),
