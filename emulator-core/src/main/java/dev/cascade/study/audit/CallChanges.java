@@ -208,6 +208,27 @@ final class CallChanges {
     return all;
   }
 
+  /** In a small server, a share of the slots is too little for the usual load of each endpoint. */
+  static Change roomyBulkheads(Part part, List<CallSite> leaving) {
+    List<Setting> endpoints =
+        leaving.stream().map(CallSite::endpoint).filter(Objects::nonNull).distinct().toList();
+    double slots = part.slots() / Math.max(1, part.replicas());
+    if (endpoints.size() < 2 || slots >= Presets.NO_LIMIT) {
+      return new Change("");
+    }
+    long each = Math.max(1, (long) (LimitChanges.STEP * slots / (endpoints.size() + 1)));
+    Change change =
+        LimitChanges.moreSlots(part)
+            .and(
+                "a bulkhead of %d requests for each of %s"
+                    .formatted(
+                        each,
+                        FindingWords.list(
+                            endpoints.stream().map(one -> one.get(Key.PATH).text()).toList())));
+    endpoints.forEach(endpoint -> change.set(endpoint.get(Key.MAX_CONCURRENCY), each));
+    return change;
+  }
+
   /** A number of open requests far above that of some calls without a fault, by Little's law. */
   private int ample(List<CallSite> sites) {
     double open =

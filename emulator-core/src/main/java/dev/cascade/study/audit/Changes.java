@@ -61,6 +61,7 @@ record Changes(List<Change> ofCauses, List<Change> others) {
           all.add(calls.largerPools(part));
           all.addAll(LimitChanges.shedding(part));
           all.addAll(LimitChanges.capacity(part));
+          all.add(CallChanges.roomyBulkheads(part, sites));
         }
       }
       case OVERLOAD -> {

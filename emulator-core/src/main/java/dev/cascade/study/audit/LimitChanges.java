@@ -37,13 +37,15 @@ final class LimitChanges {
     return (part.isPod() ? part.outer() : part.config()).get(Key.RESOURCES).get(Key.LIMITS);
   }
 
-  static List<Change> capacity(Part part) {
-    List<Change> all = new ArrayList<>();
+  static Change moreSlots(Part part) {
     Key key = part.config().get(Key.WORKERS).isGiven() ? Key.WORKERS : Key.THREADS;
     Setting slots = part.config().get(key);
-    all.add(
-        new Change("%d times the %s in %s".formatted(STEP, key.text, part.label()))
-            .set(slots, (long) (STEP * slots.number(1))));
+    return new Change("%d times the %s in %s".formatted(STEP, key.text, part.label()))
+        .set(slots, (long) (STEP * slots.number(1)));
+  }
+
+  static List<Change> capacity(Part part) {
+    List<Change> all = new ArrayList<>(List.of(moreSlots(part)));
     Setting limit = limits(part).get(Key.CPU);
     Setting cores = limit.isGiven() || part.isPod() ? limit : part.config().get(Key.CORES);
     if (cores.cores() > 0) {
