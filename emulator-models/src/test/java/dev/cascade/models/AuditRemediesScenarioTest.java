@@ -124,7 +124,7 @@ class AuditRemediesScenarioTest {
         .containsExactly(entry("topology.api.endpoints.buy.calls.log.await", "false"));
   }
 
-  /** Three replicas with pools of 10 exceed 20. Pools may take nine tenths: 6 each, or 30 of 34. */
+  /** Three pools of 10 and one job exceed 20. They may take nine tenths: 18 of 20, or 31 of 35. */
   @Test
   void fitsPoolsAndTheConnectionsOfTheirDatabase() {
     String spec =
@@ -134,6 +134,9 @@ class AuditRemediesScenarioTest {
             model: service
             replicas: 3
             config: {threads: 50, queue: {capacity: 50}, endpoints: [{name: get, path: /, calls: [{name: db, target: db, path: /get, timeout: 20s, connectionPool: {name: db, maxConnections: 10}}]}]}
+          - name: backup
+            model: service
+            config: {threads: 50, queue: {capacity: 5}, jobs: [{name: nightly, every: 1m, path: /}], endpoints: [{path: /, calls: [{target: db, path: /get, connectionPool: {name: db, maxConnections: 50}}]}]}
           - {name: db, model: database, config: {maxConnections: 20, queries: [{path: /get, hold: 2ms}]}}
         load: [{name: users, executor: constant-arrival-rate, target: api, path: /, rate: 3/s, timeout: 20s}]
         """;
@@ -144,11 +147,12 @@ class AuditRemediesScenarioTest {
         .satisfies(
             finding -> {
               assertThat(finding.sentences())
-                  .contains("api (3 × 10) may open 30 connections, and db allows 20.");
+                  .contains(
+                      "api (3 × 10) and backup (1 × 1) may open 31 connections, and db allows 20.");
               assertThat(finding.remedies()).as(finding.remedyNote()).hasSize(1);
               assertThat(finding.remedies().get(0).changes())
                   .singleElement()
-                  .isIn("pools of 6 connections in api", "34 connections in db");
+                  .isIn("pools of 5 and 1 connections in api and backup", "35 connections in db");
             });
   }
 

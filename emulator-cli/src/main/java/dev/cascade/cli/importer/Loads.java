@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -52,6 +53,10 @@ final class Loads {
   private record Asked(String target, String path, boolean isRouted) {}
 
   private final Draft draft;
+
+  /** The targets and paths that the request has passed which is being followed. */
+  private final Set<String> onTheWay = new TreeSet<>();
+
   private final Routing routing;
   private final Names names;
   private final List<Load> loads = new ArrayList<>();
@@ -267,6 +272,10 @@ final class Loads {
   }
 
   private void ask(String target, String path, double rate, Map<Service, Double> asked) {
+    String visit = target + " " + path;
+    if (!onTheWay.add(visit)) { // as for a job that calls a server which publishes jobs
+      return;
+    }
     for (Service service : Calls.behind(draft, target)) {
       asked.merge(service, rate, Double::sum);
       List<Service> workers =
@@ -283,6 +292,7 @@ final class Loads {
           .flatMap(operation -> Calls.flat(operation.calls()))
           .forEach(call -> ask(call.target(), call.path(), rate, asked));
     }
+    onTheWay.remove(visit);
   }
 
   private static double rounded(double rate) {

@@ -1,6 +1,7 @@
 package dev.cascade.study.audit;
 
 import dev.cascade.node.Presets;
+import dev.cascade.node.Profile;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -46,7 +47,7 @@ final class FullPools {
               pool.get(Key.MIN_IDLE).isGiven()
                   ? client.processes() * pool.get(Key.MAX_CONNECTIONS).number(0)
                   : Math.min(
-                      client.slots() / Math.max(1, client.replicas()),
+                      atOnce(client),
                       client.processes() * pool.get(Key.MAX_CONNECTIONS).number(0)));
         }
       }
@@ -56,6 +57,13 @@ final class FullPools {
         clients.put(client, each);
       }
     }
+  }
+
+  /** The work that one replica has under way at most; a server that gets no requests runs jobs. */
+  private double atOnce(Part client) {
+    return client.kind() == Profile.Kind.SERVER && !outline.isCalled(client)
+        ? Math.max(1, client.config().get(Key.JOBS).items().size())
+        : client.slots() / Math.max(1, client.replicas());
   }
 
   private static int most(Part part) {

@@ -50,6 +50,7 @@ enum Key {
   MAX_SURGE("maxSurge"),
   MAX_UNAVAILABLE("maxUnavailable"),
   MEMORY("memory"),
+  MIN_AVAILABLE("minAvailable"),
   MIN_IDLE("minIdle"),
   MIN_REPLICAS("minReplicas"),
   MODEL("model"),

@@ -125,19 +125,26 @@ final class PodChanges {
     return change;
   }
 
-  /** With one replica, a budget that lets it go would turn each drain into an outage. */
+  /**
+   * With one replica, a budget that lets it go would turn each drain into an outage. A drain that
+   * can go on stops pods, so each change also comes with a graceful stop.
+   */
   static List<Change> roomInBudget(Part part) {
-    Setting budget = part.outer().get(Key.DISRUPTION_BUDGET);
-    Change looser =
-        new Change("a disruption budget that lets one pod of %s go".formatted(part.label()))
-            .set(budget, "{maxUnavailable: 1}");
     int replicas = part.replicas() + 1;
     Change more =
         LimitChanges.replicas(
             new Change("%d replicas of %s".formatted(replicas, part.label())), part, replicas);
-    if (part.replicas() > 1 || more.values().isEmpty()) {
-      return List.of(looser, more);
+    String words = "a disruption budget that lets one pod of %s go".formatted(part.label());
+    boolean canStay = part.replicas() == 1 && !more.values().isEmpty();
+    Change looser = canStay ? more.and(words) : new Change(words);
+    Setting budget = part.outer().get(Key.DISRUPTION_BUDGET);
+    looser.set(budget.get(Key.MAX_UNAVAILABLE), 1);
+    if (budget.get(Key.MIN_AVAILABLE).isGiven()) {
+      looser.set(budget.get(Key.MIN_AVAILABLE), "null");
     }
-    return List.of(more, more.and(looser.words()).set(budget, "{maxUnavailable: 1}"));
+    Change stop = gracefulStop(List.of(part));
+    Change both = looser.and(stop.words());
+    both.values().putAll(stop.values());
+    return canStay ? List.of(more, looser, both) : List.of(looser, both, more);
   }
 }

@@ -33,9 +33,9 @@ final class Questions {
         ranks.computeIfAbsent(assumption.question(), any -> new ArrayList<>()).add(rank);
       }
       if (finding.accepted() == null
-          && !finding.isPlain()
           && (!hasBaseline || finding.change() != null)
-          && !finding.dependsOn().isEmpty()) {
+          && !finding.dependsOn().isEmpty()
+          && (!finding.isPlain() || Topic.of(finding.dependsOn().get(0).path()) == Topic.TIMEOUT)) {
         Assumption assumption = finding.dependsOn().get(0);
         first.putIfAbsent(
             assumption.question(),
