@@ -273,7 +273,7 @@ final class Loads {
 
   private void ask(String target, String path, double rate, Map<Service, Double> asked) {
     String visit = target + " " + path;
-    if (!onTheWay.add(visit)) { // as for a job that calls a server which publishes jobs
+    if (!onTheWay.add(visit)) { // as for a worker that also publishes
       return;
     }
     for (Service service : Calls.behind(draft, target)) {
