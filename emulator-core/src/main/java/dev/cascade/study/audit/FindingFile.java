@@ -69,7 +69,8 @@ final class FindingFile {
                   Objects.requireNonNull(effect.observation().of(usual.flow())),
                   usual,
                   lab.times.start(),
-                  from / Timetable.BUCKET);
+                  from / Timetable.BUCKET,
+                  effect.isAboutItsEvent());
       if (subject.scenario().properties().stream()
           .noneMatch(property -> property.name().equals(name))) {
         patch =
@@ -122,13 +123,25 @@ final class FindingFile {
     };
   }
 
-  /** A limit a third of the way from the usual share to that of the worst window. */
+  /**
+   * A limit a third of the way from the usual share to that of the worst window.
+   *
+   * @param countsEachLoss whether one lost request makes the finding, as in a rollout
+   */
   private static String condition(
-      Observation.Counts counts, Observation.Counts usual, int start, int firstBucket) {
+      Observation.Counts counts,
+      Observation.Counts usual,
+      int start,
+      int firstBucket,
+      boolean countsEachLoss) {
     double failed = worst(counts, counts.failed(), firstBucket);
     double slow = worst(counts, counts.slow(), firstBucket);
     double missing = worst(counts, counts.missing(), firstBucket);
-    if (usual.failures() == 0 && failed > 0 && failed < FEW && Math.max(slow, missing) <= failed) {
+    if (countsEachLoss
+        && usual.failures() == 0
+        && failed > 0
+        && failed < FEW
+        && Math.max(slow, missing) <= failed) {
       return "ratio(%s, %s, '10s') >= 1.0"
           .formatted(
               Literals.of(counts.requests() + ",outcome=\"success\"}"),

@@ -1,6 +1,6 @@
 package dev.cascade.study.audit;
 
-/** What a run showed to be wrong at a part. {@link Changes} has the changes against each. */
+/** A kind of problem that a run showed at a part. {@link Changes} maps each to its changes. */
 enum Symptom {
   /** Its work waited for calls that have no time-out. */
   ENDLESS_WAIT(true),
