@@ -36,6 +36,7 @@ class ChangelogTest {
           "one definition of harm",
           "for a metric with more than 200 series",
           // other commands, and the test kit
+          "`recoversWithin`, `recovered` and",
           "`audit` no longer blames a trigger",
           "`import` no longer calls a run healthy",
           "the first `Emulation` parameter",

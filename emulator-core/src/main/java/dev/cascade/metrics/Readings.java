@@ -90,6 +90,18 @@ public final class Readings {
     return live(selector, tick).size();
   }
 
+  /** How many gauges still have a value at the end of a tick. */
+  public int gaugesAtEnd(Selector selector, int tick) {
+    return (int)
+        live(selector, tick).stream().filter(one -> !Double.isNaN(one.lastAt(tick))).count();
+  }
+
+  /** Whether a selector has had gauges, and none is left at the end of a tick. */
+  public boolean haveAllEnded(Selector selector, int tick) {
+    return live(selector, tick).stream().allMatch(one -> Double.isNaN(one.lastAt(tick)))
+        && matching(selector).stream().anyMatch(one -> one.changeAt(tick) >= 0);
+  }
+
   private Collection<GaugeSeries> live(Selector selector, int tick) {
     List<LiveGauges.Beginning> beginnings = store.beginnings(selector.name());
     if (beginnings.isEmpty() && matching(selector, MetricInfo.Kind.GAUGE).isEmpty()) {
@@ -107,11 +119,17 @@ public final class Readings {
     Aggregation.Running min = start(aggregation);
     Aggregation.Running max = start(aggregation);
     SeriesKey first = null;
+    boolean hasOneEnded = false;
     for (GaugeSeries gauge : live(selector, tick)) {
       int change = gauge.changeAt(tick);
       first = onlyOne(selector, first, gauge.key(), aggregation);
       min.add(gauge.minOf(change, tick));
       max.add(gauge.maxOf(change, tick));
+      hasOneEnded |= Double.isNaN(gauge.lastOf(change));
+    }
+    Double ofSurvivors = hasOneEnded ? gaugeAtEnd(selector, tick, aggregation) : null;
+    if (ofSurvivors != null) {
+      return new Range(Math.min(min.result(), ofSurvivors), Math.max(max.result(), ofSurvivors));
     }
     return first == null ? null : new Range(min.result(), max.result());
   }

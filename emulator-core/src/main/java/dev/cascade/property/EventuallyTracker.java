@@ -3,20 +3,36 @@ package dev.cascade.property;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.LongFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks a condition that must become true at most {@code within} after each trigger, and then stay
- * true at each tick until one at least {@code holdsFor} later. A condition that is already true
- * counts as an immediate response, at the first tick that lies wholly after the trigger.
+ * true at each tick until one at least {@code holdsFor} later. Three rules keep data from before a
+ * trigger from satisfying it:
+ *
+ * <ol>
+ *   <li>The condition must stay true until its windows lie wholly after the trigger.
+ *   <li>While it has been true since the trigger's tick, it must also be true by later data alone.
+ *   <li>If it was true before the trigger, the trigger's effect may be still to come, so it stays
+ *       under watch. If it then ends and is not back in time, the result is unknown.
+ * </ol>
  */
 final class EventuallyTracker {
+  private static final String NO_DATA = "There was not enough data after the trigger at %s.";
+  private static final String SAME_TICK =
+      "It became true in the tick of the trigger at %s, perhaps before it. Maybe wait for an event, which is exact.";
+  private static final String RELAPSED =
+      "It stayed true for a while after the trigger at %s, then ended and was not back in time. Maybe say with holdsFor how long is enough.";
+
   private final long withinNanos;
   private final long holdsForNanos;
+  private final long watchNanos;
 
   private final List<Trigger> open = new ArrayList<>();
-  private @Nullable Long trueSince;
-  private @Nullable Long notFalseSince;
+  private Streak asWritten = Streak.NONE;
   private long lastTick;
 
   private boolean triggered;
@@ -24,22 +40,36 @@ final class EventuallyTracker {
   private @Nullable Long slowest;
   private @Nullable String doubt;
 
-  /** A trigger that is not yet satisfied. */
+  /** A trigger that is not yet decided. */
   private static final class Trigger {
     private final long time;
 
-    /** Whether ticks without data may have satisfied it. */
-    private boolean perhaps;
+    /** The end of the tick that contains it. */
+    private long tick;
 
-    Trigger(long time) {
+    /** The ticks as they count for this trigger. */
+    private Streak streak;
+
+    /** The time until the condition was true, while that is under watch. */
+    private @Nullable Long response;
+
+    /** Why it may have been satisfied, with a placeholder for its time. */
+    private @Nullable String perhaps;
+
+    Trigger(long time, long tick, Streak streak) {
       this.time = time;
+      this.tick = tick;
+      this.streak = streak;
     }
   }
 
-  EventuallyTracker(long withinNanos, long holdsForNanos, long startNanos) {
+  EventuallyTracker(long withinNanos, long holdsForNanos, long windowNanos, long startNanos) {
     this.withinNanos = withinNanos;
     this.holdsForNanos = holdsForNanos;
     this.lastTick = startNanos;
+    // Two windows at least: the first still has the replies that were under way at the trigger.
+    long longest = Math.max(withinNanos, 2 * windowNanos);
+    this.watchNanos = holdsForNanos == 0 ? longest : Math.min(longest, windowNanos + holdsForNanos);
   }
 
   /** Records a trigger. */
@@ -51,7 +81,7 @@ final class EventuallyTracker {
     if (last >= 1 && open.get(last).time > lastTick && open.get(last - 1).time > lastTick) {
       open.remove(last);
     }
-    open.add(new Trigger(timeNanos));
+    open.add(new Trigger(timeNanos, lastTick, asWritten));
   }
 
   /** Records an occurrence of the awaited event. */
@@ -66,38 +96,75 @@ final class EventuallyTracker {
         });
   }
 
-  /** Records the condition's value at the next tick. */
+  /** Records a tick whose truth rests on no earlier tick. */
   void tick(long timeNanos, Truth truth) {
-    trueSince = truth == Truth.TRUE ? since(trueSince, timeNanos) : null;
-    notFalseSince = truth == Truth.FALSE ? null : since(notFalseSince, timeNanos);
+    tick(timeNanos, truth, lastTick, trigger -> truth);
+  }
+
+  /**
+   * Records the condition's value at the next tick.
+   *
+   * @param dataFromNanos where its longest window begins
+   * @param truthSince its value by the data after a time alone
+   */
+  void tick(long timeNanos, Truth truth, long dataFromNanos, LongFunction<Truth> truthSince) {
+    asWritten = asWritten.next(timeNanos, truth);
     for (Iterator<Trigger> triggers = open.iterator(); triggers.hasNext(); ) {
       Trigger trigger = triggers.next();
-      // Skip the tick that contains the trigger: it includes values from before it.
-      if (trigger.time <= lastTick && isDecided(trigger, timeNanos)) {
+      if (trigger.time > lastTick) { // its own tick, which includes values from before it
+        trigger.tick = timeNanos;
+        trigger.streak = asWritten;
+        continue;
+      }
+      boolean isOld = asWritten.isTrueFrom(trigger.tick);
+      trigger.streak =
+          trigger.streak.next(timeNanos, isOld ? truthSince.apply(trigger.time) : truth);
+      boolean isClear = dataFromNanos >= trigger.time;
+      if (isAnswered(trigger, timeNanos, isClear) || isMissed(trigger, timeNanos, isClear)) {
         triggers.remove();
       }
     }
     lastTick = timeNanos;
   }
 
-  private static Long since(@Nullable Long since, long now) {
-    return since == null ? (Long) now : since;
+  private boolean isAnswered(Trigger trigger, long now, boolean isClear) {
+    long watchedUntil = trigger.time + watchNanos;
+    if (trigger.response == null || now <= watchedUntil) {
+      Long since = trigger.streak.trueSince();
+      boolean isMet = isClear && lasts(since, trigger, now);
+      trigger.response = isMet ? (Long) (begin(since, trigger) - trigger.time) : null;
+    }
+    Long response = trigger.response;
+    if (response == null) {
+      return false;
+    }
+    if (asWritten.isTrueFrom(trigger.time - 1) && now < watchedUntil) {
+      trigger.perhaps = RELAPSED;
+      return false;
+    }
+    answered(response);
+    return true;
   }
 
-  private boolean isDecided(Trigger trigger, long now) {
-    if (lasts(trueSince, trigger, now)) {
-      answered(Math.max(0, begin(trueSince, trigger) - trigger.time));
-      return true;
+  private boolean isMissed(Trigger trigger, long now, boolean isClear) {
+    Long notFalseSince = trigger.streak.notFalseSince();
+    boolean beganInItsTick = Objects.equals(asWritten.trueSince(), trigger.tick);
+    if (trigger.perhaps == null && isClear && lasts(notFalseSince, trigger, now)) {
+      trigger.perhaps = NO_DATA;
     }
-    trigger.perhaps |= lasts(notFalseSince, trigger, now);
-    boolean mayStillLast = notFalseSince != null && inTime(notFalseSince, trigger);
+    if (trigger.perhaps == null && beganInItsTick && lasts(trigger.tick, trigger, now)) {
+      trigger.perhaps = SAME_TICK;
+    }
+    boolean mayStillLast =
+        (notFalseSince != null && inTime(notFalseSince, trigger))
+            || (beganInItsTick && trigger.perhaps == null && inTime(trigger.tick, trigger));
     boolean mayStillBegin = now < trigger.time + withinNanos;
     if (mayStillLast || mayStillBegin) {
       return false;
     }
-    if (trigger.perhaps) {
-      doubt("There was not enough data after the trigger at %s.", trigger);
-    } else if (firstViolation == null) {
+    if (trigger.perhaps != null) {
+      doubt = doubt != null ? doubt : trigger.perhaps.formatted(Times.seconds(trigger.time));
+    } else if (firstViolation == null || trigger.time + withinNanos < firstViolation) {
       firstViolation = trigger.time + withinNanos;
     }
     return true;
@@ -119,12 +186,6 @@ final class EventuallyTracker {
     slowest = slowest == null ? (Long) responseNanos : (Long) Math.max(slowest, responseNanos);
   }
 
-  private void doubt(String message, Trigger trigger) {
-    if (doubt == null) {
-      doubt = message.formatted(Times.seconds(trigger.time));
-    }
-  }
-
   MonitorState state() {
     if (firstViolation != null) {
       return MonitorState.VIOLATED;
@@ -132,25 +193,39 @@ final class EventuallyTracker {
     if (!triggered) {
       return MonitorState.WAITING;
     }
-    if (!open.isEmpty()) {
+    if (open.stream().anyMatch(trigger -> trigger.response == null)) {
       return MonitorState.PENDING;
     }
     return doubt == null ? MonitorState.HOLDING : MonitorState.NO_DATA;
   }
 
   Finding finish(long endNanos) {
+    return result(endNanos)
+        .withSlowest(
+            Stream.concat(
+                    Stream.ofNullable(slowest),
+                    open.stream().flatMap(one -> Stream.ofNullable(one.response)))
+                .max(Long::compare)
+                .orElse(null));
+  }
+
+  private Finding result(long endNanos) {
     if (firstViolation != null) {
-      return Finding.violated(firstViolation, 0).withSlowest(slowest);
+      return Finding.violated(firstViolation, 0);
     }
     if (!triggered) {
       return Finding.unknown("Not reached: its trigger never occurred.");
     }
-    for (Trigger trigger : open) {
-      doubt(
-          "The run ended at " + Times.seconds(endNanos) + ", before the trigger at %s was decided.",
-          trigger);
+    if (doubt != null) {
+      return Finding.unknown(doubt);
     }
-    Finding finding = doubt == null ? Finding.holds() : Finding.unknown(doubt);
-    return finding.withSlowest(slowest);
+    for (Trigger trigger : open) {
+      if (trigger.response == null) {
+        return Finding.unknown(
+            "The run ended at %s, before the trigger at %s was decided."
+                .formatted(Times.seconds(endNanos), Times.seconds(trigger.time)));
+      }
+    }
+    return Finding.holds();
   }
 }

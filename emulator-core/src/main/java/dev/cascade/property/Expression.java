@@ -45,6 +45,7 @@ public final class Expression {
    * @param quantity the expression tree, if it is numeric
    * @param selectors all selectors in the expression
    * @param singles selectors that must match a single gauge, because they have no aggregation
+   * @param sums selectors of gauges that are summed, unless {@code orElse} is around them
    * @param longestWindowNanos 0 if there is no window
    */
   record Parsed(
@@ -52,6 +53,7 @@ public final class Expression {
       @Nullable Quantity quantity,
       List<Selector> selectors,
       List<Selector> singles,
+      List<Selector> sums,
       long longestWindowNanos) {}
 
   private Expression(String text, Parsed parsed) {
@@ -168,7 +170,12 @@ public final class Expression {
     return parsed.singles();
   }
 
-  long longestWindowNanos() {
+  List<Selector> sums() {
+    return parsed.sums();
+  }
+
+  /** The longest of its windows that have a length; 0 if there is none. */
+  public long longestWindowNanos() {
     return parsed.longestWindowNanos();
   }
 

@@ -24,6 +24,7 @@ import dev.cel.common.types.CelType;
 import dev.cel.common.types.SimpleType;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,8 +53,13 @@ final class ExpressionCompiler {
   private final List<ExpressionException.Problem> problems = new ArrayList<>();
   private final List<Selector> selectors = new ArrayList<>();
   private final List<Selector> singles = new ArrayList<>();
+  private final List<Selector> sums = new ArrayList<>();
   private long longestWindowNanos;
   private int depth;
+
+  /** The number of {@code orElse} whose first argument is being compiled. */
+  private int guards;
+
   private @Nullable CelAbstractSyntaxTree tree;
 
   ExpressionCompiler(String text, Vocabulary vocabulary) {
@@ -110,7 +116,12 @@ final class ExpressionCompiler {
       throw new ExpressionException(problems);
     }
     return new Expression.Parsed(
-        condition, quantity, List.copyOf(selectors), List.copyOf(singles), longestWindowNanos);
+        condition,
+        quantity,
+        List.copyOf(selectors),
+        List.copyOf(singles),
+        List.copyOf(sums),
+        longestWindowNanos);
   }
 
   private CelExpr parse() {
@@ -144,7 +155,8 @@ final class ExpressionCompiler {
       case "_?_:_" ->
           new Condition.Choice(
               condition(args.get(0)), condition(args.get(1)), condition(args.get(2)));
-      case "orElse" -> new Condition.OrElse(condition(args.get(0)), condition(args.get(1)));
+      case "orElse" ->
+          new Condition.OrElse(guarded(() -> condition(args.get(0))), condition(args.get(1)));
       case "event" -> event(args);
       default -> comparison(call.function(), args);
     };
@@ -209,7 +221,8 @@ final class ExpressionCompiler {
       case "-_" -> new Quantity.Negated(quantity(args.get(0)));
       case "_?_:_" ->
           new Quantity.Choice(condition(args.get(0)), quantity(args.get(1)), quantity(args.get(2)));
-      case "orElse" -> new Quantity.OrElse(quantity(args.get(0)), quantity(args.get(1)));
+      case "orElse" ->
+          new Quantity.OrElse(guarded(() -> quantity(args.get(0))), quantity(args.get(1)));
       case "seconds" -> new Quantity.Seconds();
       case "sum" -> aggregated(expr, Aggregation.SUM);
       case "avg" -> aggregated(expr, Aggregation.AVG);
@@ -233,6 +246,14 @@ final class ExpressionCompiler {
           new Quantity.Mean(selector(args.get(0), MetricInfo.Kind.HISTOGRAM), window(args, 1));
       default -> ofSeries(expr, null);
     };
+  }
+
+  /** Compiles the first argument of {@code orElse}, whose second stands for dead processes too. */
+  private <T> T guarded(Supplier<T> compile) {
+    guards++;
+    T compiled = compile.get();
+    guards--;
+    return compiled;
   }
 
   /** The share of the users' requests that succeeded: of all, or of those for a path. */
@@ -266,10 +287,13 @@ final class ExpressionCompiler {
     return switch (call.function()) {
       case "gauge" -> {
         Selector selector = selector(args.get(0), MetricInfo.Kind.GAUGE);
+        boolean isZeroIfDead = aggregation == Aggregation.SUM && guards == 0;
         if (aggregation == null) {
           singles.add(selector);
+        } else if (isZeroIfDead) {
+          sums.add(selector);
         }
-        yield new Quantity.Gauge(selector, aggregation);
+        yield new Quantity.Gauge(selector, aggregation, isZeroIfDead);
       }
       case "rate" ->
           new Quantity.Rate(

@@ -1,5 +1,6 @@
 package dev.cascade.property;
 
+import dev.cascade.metrics.Aggregation;
 import dev.cascade.metrics.Range;
 import dev.cascade.metrics.SeveralSeriesException;
 import dev.cascade.property.Condition.Comparison;
@@ -50,6 +51,14 @@ final class Extreme {
     if (Double.isFinite(next) && further) {
       value = next;
     }
+  }
+
+  /** Whether the extreme of a tick is a value that the measured side had at some instant. */
+  boolean isExact(TickView moment) {
+    Quantity read = measured instanceof Quantity.OrElse orElse ? orElse.quantity() : measured;
+    return read instanceof Quantity.Gauge gauge
+        && (gauge.aggregation() == (greatest ? Aggregation.MAX : Aggregation.MIN)
+            || moment.readings().gauges(gauge.selector(), moment.tick()) == 1);
   }
 
   @Nullable Double value() {

@@ -5,6 +5,7 @@ import dev.cascade.metrics.Selector;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,7 +15,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>{@code never}, {@code sometimes} and {@code eventually} of events, and triggers that are
  * events, are exact to the instant. All else is exact to the tick; a tick in which the warm-up ends
- * or a trigger falls is skipped, because it includes earlier values.
+ * or a trigger falls is skipped, because it includes earlier values. Windows and gauges reach
+ * further back; {@link EventuallyTracker} has the rules for them, of which {@code sometimes}
+ * follows the first two.
  */
 final class PropertyMonitor {
   private final CompiledProperty property;
@@ -27,12 +30,20 @@ final class PropertyMonitor {
   private final SometimesTracker sometimes = new SometimesTracker();
   private final EventuallyTracker eventually;
   private final @Nullable Extreme extreme;
+  private final Caveats caveats;
 
+  private Readings sinceFirstTrigger;
   private @Nullable Long firstTrigger;
   private @Nullable Long latestTrigger;
 
   /** The latest trigger when the current tick began. */
   private @Nullable Long armedTrigger;
+
+  /** The latest trigger that came right after a tick, as steps often do. */
+  private @Nullable Long triggerAtTick;
+
+  /** The ticks of an awaited condition, those before the trigger included. */
+  private Streak awaited = Streak.NONE;
 
   private Truth triggerBefore = Truth.FALSE;
   private @Nullable Long firstEvent;
@@ -45,15 +56,21 @@ final class PropertyMonitor {
   private PropertyMonitor(CompiledProperty property, Readings readings, long startNanos) {
     this.property = property;
     this.readings = readings;
+    this.sinceFirstTrigger = readings;
     PropertySpec spec = property.spec();
     this.ofEvents = property.expression().isOfEvents();
     this.startNanos = startNanos;
     this.judgedFromNanos = startNanos + property.longestWindowNanos();
     this.safety = new SafetyTracker(nanos(spec.forDuration()));
     this.eventually =
-        new EventuallyTracker(nanos(spec.within()), nanos(spec.holdsFor()), startNanos);
+        new EventuallyTracker(
+            nanos(spec.within()),
+            nanos(spec.holdsFor()),
+            property.expression().longestWindowNanos(),
+            startNanos);
     boolean worst = spec.mode() == PropertySpec.Mode.ALWAYS;
     this.extreme = Extreme.of(property.expression().condition(), worst);
+    this.caveats = new Caveats(property, extreme);
     if (property.trigger() == null) {
       trigger(startNanos);
       armedTrigger = startNanos;
@@ -106,8 +123,12 @@ final class PropertyMonitor {
   }
 
   private void trigger(long timeNanos) {
-    firstTrigger = firstTrigger == null ? (Long) timeNanos : firstTrigger;
+    if (firstTrigger == null) {
+      firstTrigger = timeNanos;
+      sinceFirstTrigger = new Readings(readings.store(), timeNanos);
+    }
     latestTrigger = timeNanos;
+    triggerAtTick = timeNanos == lastTickNanos ? latestTrigger : triggerAtTick;
     eventually.trigger(timeNanos);
   }
 
@@ -135,25 +156,76 @@ final class PropertyMonitor {
   }
 
   private void judge(TickView moment, long fromNanos, long timeNanos) {
-    boolean asked = isAsked(armedTrigger, fromNanos, timeNanos);
-    boolean full = timeNanos >= judgedFromNanos;
-    if (property.spec().mode() == PropertySpec.Mode.EVENTUALLY) {
-      if (ofEvents) {
-        eventually.tick(timeNanos, Truth.FALSE);
-      } else {
-        eventually.tick(timeNanos, full ? reached(moment) : Truth.UNKNOWN);
+    boolean asked = isAsked(armedTrigger, fromNanos, timeNanos) && timeNanos >= judgedFromNanos;
+    switch (property.spec().mode()) {
+      case ALWAYS, NEVER -> {
+        if (asked) {
+          safety.tick(timeNanos, ofEvents ? Truth.TRUE : noted(moment, safe(moment)));
+        } else if (isAsked(triggerAtTick, fromNanos, timeNanos) && timeNanos >= judgedFromNanos) {
+          TickView end = moment.lastInstant(); // the gauges' first values are from before it
+          safety.tick(timeNanos, ofEvents ? Truth.TRUE : noted(end, safe(end)));
+        } else {
+          safety.interrupt();
+        }
       }
-    } else if (!asked || !full) {
-      safety.interrupt();
-      return;
-    } else if (property.spec().mode() == PropertySpec.Mode.SOMETIMES) {
-      sometimes.tick(ofEvents ? Truth.FALSE : property.expression().judgeOrDoubt(moment).best());
-    } else {
-      safety.tick(timeNanos, ofEvents ? Truth.TRUE : safe(moment));
+      case EVENTUALLY -> {
+        if (ofEvents) {
+          eventually.tick(timeNanos, Truth.FALSE);
+        } else {
+          Truth truth = reached(moment);
+          eventually.tick(timeNanos, truth, dataFrom(moment), time -> reached(since(moment, time)));
+          afterFirstTrigger(moment, truth);
+        }
+      }
+      case SOMETIMES -> {
+        if (!ofEvents && property.trigger() != null) {
+          afterFirstTrigger(moment, reached(moment)).ifPresent(sometimes::tick);
+        } else if (asked) {
+          sometimes.tick(ofEvents ? Truth.FALSE : noted(moment, reached(moment)));
+        }
+      }
     }
-    if (extreme != null && full && firstTrigger != null && fromNanos >= firstTrigger) {
+  }
+
+  /**
+   * Records a tick of an awaited condition; returns its truth if it counts for the first trigger.
+   */
+  private Optional<Truth> afterFirstTrigger(TickView moment, Truth asWritten) {
+    awaited = awaited.next(moment.timeNanos(), asWritten);
+    if (firstTrigger == null || moment.dataFromNanos(0) < firstTrigger) {
+      return Optional.empty();
+    }
+    long trigger = firstTrigger;
+    long itsTick = readings.store().timeNanos(readings.store().tickAtOrBefore(trigger - 1) + 1);
+    boolean isOld = property.trigger() != null && trigger > 0 && awaited.isTrueFrom(itsTick);
+    boolean mayBeNew = isOld && !awaited.isTrueFrom(trigger - 1);
+    if (dataFrom(moment) < trigger) {
+      return mayBeNew ? Optional.of(Truth.UNKNOWN) : Optional.empty();
+    }
+    TickView view = isOld ? since(moment, trigger) : moment;
+    Truth truth = noted(view, reached(view));
+    return Optional.of(mayBeNew ? truth.or(Truth.UNKNOWN) : truth);
+  }
+
+  private TickView since(TickView moment, long timeNanos) {
+    return timeNanos == sinceFirstTrigger.measuredFromNanos()
+        ? moment.within(sinceFirstTrigger)
+        : moment.since(timeNanos);
+  }
+
+  private long dataFrom(TickView moment) {
+    return moment.dataFromNanos(property.expression().longestWindowNanos());
+  }
+
+  /** Keeps the measured value and the caveats of a tick that counts; returns its truth. */
+  private Truth noted(TickView moment, Truth truth) {
+    if (extreme != null) {
       extreme.tick(moment);
     }
+    if (truth == Truth.TRUE) {
+      caveats.satisfiedIn(moment);
+    }
+    return truth;
   }
 
   private Truth safe(TickView moment) {
@@ -209,7 +281,7 @@ final class PropertyMonitor {
         extreme == null ? null : extreme.value(),
         violations(finding.firstViolationNanos()),
         isUnknown && ambiguity != null ? ambiguity : finding.reason(),
-        notes(isUnknown ? null : ambiguity));
+        notes(finding.result(), isUnknown ? null : ambiguity));
   }
 
   /** Why some of its ticks could not be judged; null if all could. */
@@ -261,8 +333,8 @@ final class PropertyMonitor {
     return nanos == null ? null : Duration.ofNanos(nanos);
   }
 
-  private List<String> notes(@Nullable String ambiguity) {
-    List<String> notes = new ArrayList<>();
+  private List<String> notes(Result result, @Nullable String ambiguity) {
+    List<String> notes = new ArrayList<>(result == Result.HOLDS ? caveats.notes() : List.of());
     if (ambiguity != null) {
       notes.add(ambiguity);
     }

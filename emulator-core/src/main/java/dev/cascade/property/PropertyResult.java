@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  *     became true; null if that never happened
  * @param measured where a measured number is compared with a constant: its worst value; for {@code
  *     eventually} and {@code sometimes} the one closest to satisfying the condition; null otherwise
- * @param violations the periods that count as violations, in time order; only the earliest if there
- *     are very many
+ * @param violations the periods that count as violations, in time order; of very many, the earliest
+ *     and the last
  * @param reason why it is unknown; null if it is not
  * @param notes hints for the author, such as a selector that never matched
  */

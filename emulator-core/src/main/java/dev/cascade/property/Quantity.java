@@ -19,6 +19,11 @@ public sealed interface Quantity {
   sealed interface Read extends Quantity {
     @Nullable Range from(TickView moment);
 
+    /** How far it looks back; 0 for a gauge. */
+    default long windowNanos() {
+      return 0;
+    }
+
     /** The range of values possible in any run. */
     default Range possible() {
       return Range.NOT_NEGATIVE;
@@ -54,13 +59,29 @@ public sealed interface Quantity {
     }
   }
 
-  record Gauge(Selector selector, @Nullable Aggregation aggregation) implements Read {
+  /**
+   * One gauge, or several combined.
+   *
+   * @param isZeroIfDead whether it is 0 once all its gauges have ended, rather than without data
+   */
+  record Gauge(Selector selector, @Nullable Aggregation aggregation, boolean isZeroIfDead)
+      implements Read {
+    /** A gauge that has no data once it has ended. */
+    public Gauge(Selector selector, @Nullable Aggregation aggregation) {
+      this(selector, aggregation, false);
+    }
+
     @Override
     public @Nullable Range from(TickView moment) {
       Readings readings = moment.readings();
-      return moment.atEnd()
-          ? exactly(readings.gaugeAtEnd(selector, moment.tick(), aggregation))
-          : readings.gauge(selector, moment.tick(), aggregation);
+      Range range =
+          moment.atEnd()
+              ? exactly(readings.gaugeAtEnd(selector, moment.tick(), aggregation))
+              : readings.gauge(selector, moment.tick(), aggregation);
+      if (isZeroIfDead && readings.haveAllEnded(selector, moment.tick())) {
+        return range == null ? Range.of(0) : Intervals.hull(range, Range.of(0));
+      }
+      return range;
     }
 
     @Override
@@ -72,7 +93,9 @@ public sealed interface Quantity {
   record Gauges(Selector selector) implements Read {
     @Override
     public Range from(TickView moment) {
-      return Range.of(moment.readings().gauges(selector, moment.tick()));
+      Readings readings = moment.readings();
+      int left = readings.gaugesAtEnd(selector, moment.tick());
+      return new Range(left, moment.atEnd() ? left : readings.gauges(selector, moment.tick()));
     }
   }
 

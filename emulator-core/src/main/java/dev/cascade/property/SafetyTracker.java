@@ -56,14 +56,15 @@ final class SafetyTracker {
   /** Records a violation period, or extends the current one. */
   private void keep(Stretch stretch) {
     int last = violations.size() - 1;
-    if (last >= 0 && violations.get(last).from().equals(stretch.from())) {
+    if (violations.size() == STRETCHES_MAX
+        || (last >= 0 && violations.get(last).from().equals(stretch.from()))) {
       violations.set(last, stretch);
-    } else if (violations.size() < STRETCHES_MAX) {
+    } else {
       violations.add(stretch);
     }
   }
 
-  /** The periods long enough to count, in time order; only the earliest if there are very many. */
+  /** The periods long enough to count, in time order; of very many, the earliest and the last. */
   List<Stretch> violations() {
     return List.copyOf(violations);
   }

@@ -2,6 +2,7 @@ package dev.cascade.property;
 
 import dev.cascade.metrics.Range;
 import dev.cascade.metrics.Readings;
+import dev.cascade.metrics.SeriesStore;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,9 @@ public final class TickView {
   private final List<Occurrence> occurrences;
   private final boolean end;
   private final Map<Quantity.Read, Optional<Range>> known = new HashMap<>();
+
+  /** The view that this one limits to later data; it shares the values that need no limit. */
+  private @Nullable TickView unlimited;
 
   private TickView(
       @Nullable Readings readings, int tick, List<Occurrence> occurrences, boolean end) {
@@ -45,6 +49,38 @@ public final class TickView {
     return new TickView(null, 0, List.of(), false);
   }
 
+  /** The last instant of this tick, with the tick's events. */
+  TickView lastInstant() {
+    return new TickView(readings, tick, occurrences, true);
+  }
+
+  /**
+   * This tick by the data after an earlier time alone. Windows begin no earlier. If the tick begins
+   * just then, gauges have their last value, as their range includes the one from before.
+   */
+  TickView since(long timeNanos) {
+    return within(new Readings(readings().store(), timeNanos));
+  }
+
+  /** As {@link #since} the start of these readings, which the caller keeps for their caches. */
+  TickView within(Readings later) {
+    TickView view =
+        new TickView(later, tick, occurrences, dataFromNanos(0) <= later.measuredFromNanos());
+    view.unlimited = this;
+    return view;
+  }
+
+  long timeNanos() {
+    return readings().store().timeNanos(tick);
+  }
+
+  /** Where a window begins: at a tick before this one, or before the run. */
+  long dataFromNanos(long windowNanos) {
+    SeriesStore store = readings().store();
+    long from = timeNanos() - Math.max(1, windowNanos);
+    return from < 0 ? from : store.timeNanos(store.tickAtOrBefore(from));
+  }
+
   boolean isAny() {
     return readings == null;
   }
@@ -58,9 +94,7 @@ public final class TickView {
   }
 
   Range seconds() {
-    return isAny()
-        ? Range.NOT_NEGATIVE
-        : Range.of((double) readings().store().timeNanos(tick) / 1e9);
+    return isAny() ? Range.NOT_NEGATIVE : Range.of((double) timeNanos() / 1e9);
   }
 
   List<Occurrence> occurrences() {
@@ -75,6 +109,9 @@ public final class TickView {
   @Nullable Range of(Quantity.Read read) {
     if (isAny()) {
       return read.possible();
+    }
+    if (unlimited != null && dataFromNanos(read.windowNanos()) > readings().measuredFromNanos()) {
+      return unlimited.of(read);
     }
     Optional<Range> found = known.get(read);
     if (found == null) {

@@ -152,10 +152,7 @@ public final class TimelineWatch {
           || !isDue(fromNanos)) {
         return;
       }
-      Judgement judgement = expression.judgeOrDoubt(moment);
-      // Without "for", one true instant suffices; with it, the whole tick must be true.
-      Truth now = forNanos == 0 ? judgement.best() : judgement.worst();
-      if (now != Truth.TRUE) {
+      if (!isTrue(moment) || isLeftOver(moment)) {
         trueSince = null;
         return;
       }
@@ -163,6 +160,24 @@ public final class TimelineWatch {
       if (timeNanos - trueSince >= forNanos) {
         measuredNanos = trueSince;
       }
+    }
+
+    /** Without "for", one true instant suffices; with it, the whole tick must be true. */
+    private boolean isTrue(TickView moment) {
+      Judgement judgement = expression.judgeOrDoubt(moment);
+      return (forNanos == 0 ? judgement.best() : judgement.worst()) == Truth.TRUE;
+    }
+
+    /** Whether it was true before the entry that it follows, and later data alone disagree. */
+    private boolean isLeftOver(TickView moment) {
+      Long led = leader == null ? null : leader.measuredNanos;
+      if (led == null || moment.dataFromNanos(expression.longestWindowNanos()) > led) {
+        return false;
+      }
+      int before = moment.readings().store().tickAtOrBefore(led - 1);
+      return before >= 0
+          && !isTrue(moment.since(led))
+          && isTrue(TickView.during(moment.readings(), before, List.of()));
     }
 
     private boolean isDue(long nanos) {

@@ -48,9 +48,15 @@ class LiveGaugesTest {
       least += gauge.minAt(tick);
       most += gauge.maxAt(tick);
     }
+    double ofSurvivors =
+        live.stream()
+            .mapToDouble(gauge -> gauge.lastAt(tick))
+            .filter(last -> !Double.isNaN(last))
+            .reduce(Double::sum)
+            .orElse(least);
     assertThat(readings.gauges(SOME, tick)).isEqualTo(live.size());
     assertThat(readings.gauge(SOME, tick, Aggregation.SUM))
-        .isEqualTo(live.isEmpty() ? null : new Range(least, most));
+        .isEqualTo(live.isEmpty() ? null : new Range(Math.min(least, ofSurvivors), most));
   }
 
   @Test

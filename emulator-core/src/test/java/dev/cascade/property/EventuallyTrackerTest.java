@@ -14,7 +14,7 @@ class EventuallyTrackerTest {
    */
   private static EventuallyTracker after(
       String ticks, String triggers, double within, double holdsFor) {
-    EventuallyTracker tracker = new EventuallyTracker(nanos(within), nanos(holdsFor), 0);
+    EventuallyTracker tracker = new EventuallyTracker(nanos(within), nanos(holdsFor), 0, 0);
     int tick = 0;
     for (String trigger : triggers == null ? new String[0] : triggers.split(" ")) {
       long time = nanos(Double.parseDouble(trigger));
@@ -101,7 +101,7 @@ class EventuallyTrackerTest {
     "3.51, VIOLATED",
   })
   void eventsAnswerToTheInstant(double event, Result result) {
-    EventuallyTracker tracker = new EventuallyTracker(nanos(2), 0, 0);
+    EventuallyTracker tracker = new EventuallyTracker(nanos(2), 0, 0, 0);
     tracker.tick(Ticks.SECOND, Truth.FALSE);
     tracker.trigger(nanos(1.5));
     for (int tick = 2; tick <= 6; tick++) {
@@ -115,7 +115,7 @@ class EventuallyTrackerTest {
 
   @Test
   void anEventBeforeItsTriggerAnswersNothing() {
-    EventuallyTracker tracker = new EventuallyTracker(nanos(2), 0, 0);
+    EventuallyTracker tracker = new EventuallyTracker(nanos(2), 0, 0, 0);
     tracker.happened(nanos(0.5));
     tracker.trigger(nanos(0.6));
     for (int tick = 1; tick <= 3; tick++) {
@@ -127,8 +127,8 @@ class EventuallyTrackerTest {
   @ParameterizedTest
   @CsvSource({"FTTTTT", "FFTTTT", "FFFTTT", "TFFFFF", "TTTTFT", "FUTTTT"})
   void aFloodOfTriggersIsJudgedByItsFirstAndLast(String ticks) {
-    EventuallyTracker flooded = new EventuallyTracker(nanos(2), nanos(2), 0);
-    EventuallyTracker plain = new EventuallyTracker(nanos(2), nanos(2), 0);
+    EventuallyTracker flooded = new EventuallyTracker(nanos(2), nanos(2), 0, 0);
+    EventuallyTracker plain = new EventuallyTracker(nanos(2), nanos(2), 0, 0);
     for (int i = 0; i <= 1_000; i++) {
       flooded.trigger(nanos(0.1) + i * nanos(0.0005));
     }
@@ -149,7 +149,7 @@ class EventuallyTrackerTest {
     "FFFF, 1.5, VIOLATED",
     "FFUFF, 1.5, NO_DATA",
   })
-  void standsAsItIsNow(String ticks, String triggers, MonitorState state) {
+  void reportsItsCurrentState(String ticks, String triggers, MonitorState state) {
     assertThat(after(ticks, triggers, 2, 0).state()).isEqualTo(state);
   }
 }

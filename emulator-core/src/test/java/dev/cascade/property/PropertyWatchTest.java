@@ -211,6 +211,59 @@ class PropertyWatchTest {
   }
 
   @Test
+  void warnsOfASumThatHoldsBecauseItsProcessesAreDead() {
+    Emulated run =
+        new Emulated(0)
+            .watching(
+                PropertySpec.eventually("a", "sum(gauge('queue_length')) < 5", THREE),
+                PropertySpec.eventually("b", "orElse(sum(gauge('queue_length')), 99) < 5", THREE));
+    run.a.gauge("queue_length").set(9);
+    run.tick().a.close();
+    run.ticks(3);
+
+    assertThat(run.results())
+        .extracting(PropertyResult::result)
+        .containsExactly(Result.HOLDS, Result.VIOLATED);
+    assertThat(run.finish().notes())
+        .singleElement()
+        .asString()
+        .startsWith("At 2s no process with the gauge (queue_length) was alive");
+  }
+
+  @Test
+  void warnsOfGaugesWhoseExtremesMayNotCoincide() {
+    Emulated run =
+        new Emulated(0)
+            .watching(
+                PropertySpec.sometimes("a", "sum(gauge('threads')) > 5"),
+                PropertySpec.sometimes("b", "max(gauge('threads')) > 2"));
+    run.a.gauge("threads").set(3);
+    run.a.gauge("threads").set(0);
+    run.b.gauge("threads").set(3);
+    run.b.gauge("threads").set(0);
+    run.ticks(2);
+
+    assertThat(run.finish().notes()).singleElement().asString().contains("no single instant");
+    assertThat(run.results().get(1).notes()).isEmpty();
+  }
+
+  @Test
+  void warnsOfAlwaysWhosePeriodIsTooShortToFail() {
+    Emulated run =
+        new Emulated(0)
+            .watching(
+                PropertySpec.always("a", "increase('drops_total', '3s') > 0")
+                    .when("event('leader-lost')")
+                    .within(TWO)
+                    .lasting(TWO));
+    run.ticks(3).a.counter("drops_total").increment();
+    run.event(1, "leader-lost").ticks(9);
+
+    assertThat(String.join(" ", run.finish().notes()))
+        .contains("window is longer than within", "for is not shorter than within");
+  }
+
+  @Test
   void everyTriggerMustBeAnswered() {
     PropertySpec spec =
         PropertySpec.eventually("a", "event('node-ready')", THREE).when("event('leader-lost')");

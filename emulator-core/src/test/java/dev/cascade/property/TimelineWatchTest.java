@@ -45,6 +45,17 @@ class TimelineWatchTest {
   }
 
   @Test
+  void dataFromBeforeTheLeadingEntryDoNotCount() {
+    TimelineWatch watch =
+        watching(emergent("10:00:02", "increase('drops_total', '5s') > 0", null, "PT2S"));
+
+    run.ticks(5).a.counter("drops_total").increment();
+    run.tick().event(0.5, "leader-lost").ticks(10);
+
+    assertThat(watch.finish().get(1).reason()).isEqualTo("It never occurred.");
+  }
+
+  @Test
   void eventsAreExactToTheInstantAndMeetTheClock() {
     TimelineWatch watch = watching(emergent("10:00:05", "event('node-ready')", null, "PT0.5S"));
 

@@ -90,7 +90,8 @@ class TrackersByDefinitionTest {
 
       Result expected = Result.HOLDS;
       for (double trigger : triggers) {
-        boolean atWorst = isAnswered(ticks.replace('U', 'F'), trigger, within, holdsFor);
+        String certain = holdsFor == 0 ? withoutLeftover(ticks, trigger, within) : ticks;
+        boolean atWorst = isAnswered(certain.replace('U', 'F'), trigger, within, holdsFor);
         // After the end it might have begun at any instant up to the deadline.
         boolean atBest =
             trigger + within > ticks.length()
@@ -110,6 +111,13 @@ class TrackersByDefinitionTest {
     assertThat(seen).hasSize(3);
   }
 
+  /** Blanks true ticks that began before the trigger and ended before its deadline. */
+  private static String withoutLeftover(String ticks, double trigger, double within) {
+    int before = (int) Math.ceil(trigger) - 2;
+    int end = before < 0 ? -1 : ticks.replace('U', 'F').indexOf('F', before);
+    return end >= 0 && end + 1 <= trigger + within ? "U".repeat(end) + ticks.substring(end) : ticks;
+  }
+
   /** Returns whether a stretch of true ticks starts by the deadline and lasts long enough. */
   private static boolean isAnswered(String ticks, double trigger, double within, double holdsFor) {
     for (int from = 0; from < ticks.length(); from++) {
@@ -127,7 +135,7 @@ class TrackersByDefinitionTest {
   private static Result tracked(
       String ticks, List<Double> triggers, double within, double holdsFor) {
     EventuallyTracker tracker =
-        new EventuallyTracker((long) (within * 1e9), (long) (holdsFor * 1e9), 0);
+        new EventuallyTracker((long) (within * 1e9), (long) (holdsFor * 1e9), 0, 0);
     int next = 0;
     for (int i = 0; i < ticks.length(); i++) {
       while (next < triggers.size() && triggers.get(next) <= i + 1) {

@@ -26,6 +26,7 @@ public final class CorrectionTable {
   private static final String FIRST = "0.1";
   private static final String SECOND = "86c48bbb";
   private static final String THIRD = "24de5bf0";
+  private static final String FOURTH = "ff933897";
 
   /** Values for limits that a release did not have. */
   private static final String NO_LIMIT = "1000000";
@@ -586,6 +587,21 @@ public final class CorrectionTable {
                   run.spec()
                       .having("thresholds")
                       .onlyIf(run.mentions("\\{[^}\\n]*:[^}\\n]*\\\\"))
+                      .noSetting()),
+
+          // ---- after ff933897
+          new Row(
+              FOURTH,
+              "data from before a trigger",
+              "Data from before a trigger no longer satisfy a property.",
+              run -> run.spec().each("properties").having("when").noSetting()),
+          new Row(
+              FOURTH,
+              "gauges of dead processes",
+              "A sum of gauges is 0 once their processes are dead.",
+              run ->
+                  run.spec()
+                      .onlyIf(run.hostsMayFail() && run.mentions("sum\\(\\s*gauge"))
                       .noSetting()));
 
   private CorrectionTable() {}

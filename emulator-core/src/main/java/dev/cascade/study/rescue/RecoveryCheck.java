@@ -5,6 +5,7 @@ import dev.cascade.analysis.UserImpact;
 import dev.cascade.metrics.Readings;
 import dev.cascade.metrics.SeriesStore;
 import dev.cascade.property.Expression;
+import dev.cascade.property.Judgement;
 import dev.cascade.property.PropertySpec;
 import dev.cascade.property.Truth;
 import dev.cascade.property.Vocabulary;
@@ -105,7 +106,8 @@ public final class RecoveryCheck {
       if (readings.store().timeNanos(tick) < fromNanos) {
         break;
       }
-      Truth truth = expression.judgeOrDoubt(readings, tick).worst();
+      Judgement judgement = expression.judgeOrDoubt(readings, tick);
+      Truth truth = bad == Truth.TRUE ? judgement.best() : judgement.worst();
       if (truth == bad) {
         return false;
       }
