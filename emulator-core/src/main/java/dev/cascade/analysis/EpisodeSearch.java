@@ -258,6 +258,7 @@ final class EpisodeSearch {
 
   /** An episode with its candidates. If no step came before its end, it needs none. */
   static Episode begun(StepReach reach, Kind kind, List<String> loads, Duration from, Duration to) {
+    boolean needsNoStep = reach.steps().stream().allMatch(step -> step.at().compareTo(to) >= 0);
     return new Episode(
         from,
         to,
@@ -270,9 +271,11 @@ final class EpisodeSearch {
         null,
         null,
         null,
-        reach.candidates(loads, from).stream().map(DoneStep::name).distinct().toList(),
+        needsNoStep
+            ? List.of()
+            : reach.candidates(loads, from).stream().map(DoneStep::name).distinct().toList(),
         Episode.Needs.ALL,
-        reach.steps().stream().allMatch(step -> step.at().compareTo(to) >= 0),
+        needsNoStep,
         List.of(),
         List.of(),
         List.of(),

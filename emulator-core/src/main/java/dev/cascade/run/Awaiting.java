@@ -12,35 +12,64 @@ import org.awaitility.core.EvaluatedCondition;
  * Runs Awaitility in emulated time. It polls in the test's own thread and, instead of sleeping
  * between polls, advances the emulation by one tick. The result is therefore the same on a slow
  * machine.
+ *
+ * <p>A condition that is true from the first poll may only show the system as it was before the
+ * latest step. It must then stay true until the values that it reads lie wholly after that step.
  */
 final class Awaiting implements ConditionEvaluationListener<Object> {
   private final Emulation emulation;
   private final String alias;
   private final Duration begun;
   private final Duration limit;
+  private final long stepNanos;
   private String lastSeen = "";
+  private boolean hasReadOldData;
+  private boolean wasFalse;
+  private boolean isConfirming;
 
-  private Awaiting(Emulation emulation, String alias, Duration limit) {
+  /** Makes Awaitility poll again, although the condition is true. */
+  private static final class OldDataException extends RuntimeException {
+    OldDataException() {
+      super(
+          "It is true by data from before the latest step. Maybe advance further before the wait.");
+    }
+  }
+
+  /**
+   * Begins a wait.
+   *
+   * @param stepNanos the time of the latest step
+   */
+  Awaiting(Emulation emulation, String alias, Duration limit, long stepNanos) {
     this.emulation = emulation;
     this.alias = alias;
     this.begun = emulation.now();
     this.limit = limit;
+    this.stepNanos = stepNanos;
   }
 
-  static ConditionFactory within(Emulation emulation, String alias, Duration limit) {
-    Awaiting awaiting = new Awaiting(emulation, alias, limit);
+  ConditionFactory factory() {
     return Awaitility.await(alias)
         .forever()
         .pollInSameThread()
         .pollDelay(Duration.ZERO)
-        .conditionEvaluationListener(awaiting)
-        .pollInterval((count, previous) -> awaiting.advance());
+        .ignoreException(OldDataException.class)
+        .conditionEvaluationListener(this)
+        .pollInterval((count, previous) -> advance());
+  }
+
+  /** Records that the condition has read a value whose data begin at this time. */
+  void readSince(long timeNanos) {
+    hasReadOldData |= timeNanos <= stepNanos;
   }
 
   /** Advances the emulation by one tick and returns a wall-clock poll interval of zero. */
   private Duration advance() {
     Duration now = emulation.now();
-    if (now.compareTo(begun.plus(limit)) >= 0) {
+    wasFalse |= !isConfirming;
+    isConfirming = false;
+    hasReadOldData = false;
+    if (wasFalse && now.compareTo(begun.plus(limit)) >= 0) {
       throw new ConditionTimeoutException(
           "%s: not within %s of emulated time, from %s to %s.%s"
               .formatted(
@@ -62,5 +91,11 @@ final class Awaiting implements ConditionEvaluationListener<Object> {
   @Override
   public void conditionEvaluated(EvaluatedCondition<Object> condition) {
     lastSeen = " " + condition.getDescription();
+    if (condition.isSatisfied() && hasReadOldData && !wasFalse) {
+      OldDataException old = new OldDataException();
+      isConfirming = true;
+      lastSeen = " " + old.getMessage();
+      throw old;
+    }
   }
 }

@@ -59,6 +59,7 @@ public final class Emulation implements AutoCloseable {
   private @Nullable Run run;
   private @Nullable Exposure exposure;
   private @Nullable Finished finished;
+  private @Nullable Awaiting awaiting;
   private List<String> forgottenSteps = List.of();
   private volatile boolean stopped;
   private volatile Runnable onStop = () -> {};
@@ -645,7 +646,11 @@ public final class Emulation implements AutoCloseable {
     Readings readings = readings();
     Expression number = Expression.number(expression, MetricVocabulary.vocabulary(scenario));
     synchronized (lock()) {
-      return number.measure(readings, readings.store().ticks() - 1);
+      int tick = readings.store().ticks() - 1;
+      if (awaiting != null) {
+        awaiting.readSince(readings.store().timeNanos(tick) - number.longestWindowNanos());
+      }
+      return number.measure(readings, tick);
     }
   }
 
@@ -697,7 +702,10 @@ public final class Emulation implements AutoCloseable {
 
   /** An Awaitility condition factory that waits in emulated time; see {@link Awaiting}. */
   public ConditionFactory await(String alias, Duration emulatedLimit) {
-    return Awaiting.within(this, alias, emulatedLimit);
+    awaiting =
+        new Awaiting(
+            this, alias, emulatedLimit, run == null ? Long.MIN_VALUE : run.lastStepNanos());
+    return awaiting.factory();
   }
 
   /** Runs until the run ends, for any reason. Later calls return the same result. */

@@ -78,6 +78,7 @@ public final class Run implements AutoCloseable {
   private Check check = Check.NONE;
   private long changes;
   private long lastTickNanos;
+  private long lastStepNanos = Long.MIN_VALUE;
   private long snapshotNanos;
   private boolean begun;
   private boolean isBalanced;
@@ -264,7 +265,13 @@ public final class Run implements AutoCloseable {
     return stepsDone.contains(step);
   }
 
+  /** When the latest step of the method was done; {@link Long#MIN_VALUE} before the first. */
+  synchronized long lastStepNanos() {
+    return lastStepNanos;
+  }
+
   private void onStep(Occurrence step) {
+    lastStepNanos = step.timeNanos();
     stepsSinceTick.add(step);
     stepsDone.add(step.name());
   }

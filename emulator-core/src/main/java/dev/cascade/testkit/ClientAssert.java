@@ -161,7 +161,8 @@ public final class ClientAssert extends AbstractAssert<ClientAssert, List<Attemp
 
   /**
    * Asserts that an attempt which began after a time has succeeded within a limit, and that none
-   * which began after the limit has failed, or has been open for as long.
+   * which began after the limit has failed, or has been open for as long. A success must also
+   * follow the last attempt that failed.
    *
    * @param since emulated time, such as that at which a fault ended
    */
@@ -187,6 +188,19 @@ public final class ClientAssert extends AbstractAssert<ClientAssert, List<Attemp
         from(limit).stream().filter(one -> one.failed() || hangs(one, within)).toList();
     if (!failed.isEmpty()) {
       throw failed(expected + "%d later attempts failed.".formatted(failed.size()), failed);
+    }
+    Duration lastSuccess =
+        after.stream()
+            .filter(Attempt::succeeded)
+            .map(Attempt::at)
+            .max(Duration::compareTo)
+            .orElseThrow();
+    List<Attempt> last =
+        from(lastSuccess.plusNanos(1)).stream()
+            .filter(one -> one.failed() || hangs(one, within))
+            .toList();
+    if (!last.isEmpty()) {
+      throw failed(expected + "the last %d attempts failed.".formatted(last.size()), last);
     }
     return this;
   }

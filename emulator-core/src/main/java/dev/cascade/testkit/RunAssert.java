@@ -144,15 +144,17 @@ public final class RunAssert extends AbstractAssert<RunAssert, RunResult> {
     return this;
   }
 
-  /** Asserts that no violation of the property named last lasts longer than this. */
+  /**
+   * Asserts that each violation of the property named last ends, and lasts no longer than this. An
+   * {@code eventually} must have come true in this time.
+   */
   public RunAssert recoversWithin(Duration limit) {
     PropertyVerdict property = named();
-    Duration longest = property.result().longestViolation();
-    if (longest.compareTo(limit) > 0) {
+    String problem = Recovery.problem(actual, property, limit);
+    if (problem != null) {
       throw deviation(
-          "Expected the property (%s) to recover within %s, but it was violated for %s."
-              .formatted(
-                  property.name(), DurationText.format(limit), DurationText.format(longest)));
+          "Expected the property (%s) to recover within %s, but %s."
+              .formatted(property.name(), DurationText.format(limit), problem));
     }
     return this;
   }

@@ -3,7 +3,9 @@ package dev.cascade.testkit;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.cascade.port.Attempt;
 import dev.cascade.port.Payload;
@@ -103,6 +105,31 @@ class ClientAssertTest {
         .hasMessageContaining("1 later attempts failed");
     assertThatThrownBy(() -> client.recovered(ofSeconds(5), ofSeconds(1)))
         .hasMessageContaining("no attempt succeeded");
+  }
+
+  @Test
+  void recoveryAgreesWithItsDefinitionForEveryShortHistory() {
+    int length = 6; // one letter a second: Success, Failure, or no attempt
+    for (int history = 0; history < Math.pow(3, length); history++) {
+      StringBuilder letters = new StringBuilder();
+      List<Attempt> attempts = new ArrayList<>();
+      for (int second = 0, rest = history; second < length; second++, rest /= 3) {
+        letters.append("SF-".charAt(rest % 3));
+        if (rest % 3 < 2) {
+          attempts.add(attempt(second, "/", rest % 3 == 0 ? 200 : 503));
+        }
+      }
+      ClientAssert made = new ClientAssert(attempts, ofSeconds(length), null, null);
+      String after = letters.substring(1);
+
+      assertThat(catchThrowable(() -> made.recovered(ofSeconds(1), ofMillis(2900))) == null)
+          .as("recovered in %s", letters)
+          .isEqualTo(
+              after.matches(".{0,2}S.*") && after.matches("...[^F]*") && after.matches(".*S-*"));
+      assertThat(catchThrowable(() -> made.keptFailing(ofSeconds(1))) == null)
+          .as("keptFailing in %s", letters)
+          .isEqualTo(after.contains("F") && !after.contains("S"));
+    }
   }
 
   @Test
