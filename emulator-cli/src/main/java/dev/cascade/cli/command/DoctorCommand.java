@@ -164,7 +164,7 @@ public final class DoctorCommand implements Callable<Integer> {
   }
 
   private Check folder() {
-    Path folder = runs.folder().toAbsolutePath().normalize();
+    Path folder = runs.path().toAbsolutePath().normalize();
     Path there = folder;
     while (!Files.exists(there) && there.getParent() != null) {
       there = there.getParent();
