@@ -114,8 +114,23 @@ class ReadmeTest {
   void beginsWithTheFirstStepsAndStaysShort() throws IOException {
     assertThat(String.join("\n", readme().lines().limit(24).toList()))
         .containsSubsequence(
-            "packaging/archive", "mvn verify", "cascade import", "cascade audit", "cascade run");
+            "gossip", "mailbox", "./cascade run healthcheck-storm", "mvn verify", "incidents");
+    assertThat(readme())
+        .containsSubsequence("--jvms 2", "@EmulationTest", "cascade import", "cascade audit");
     assertThat(readme().lines()).hasSizeLessThan(100);
+  }
+
+  @Test
+  void limitsQuoteTheFiguresOfTheValidation() throws IOException {
+    List<String> figures =
+        Pattern.compile("\\d+ of \\d+")
+            .matcher(readme())
+            .results()
+            .map(one -> one.group())
+            .toList();
+
+    assertThat(figures).as("of outages, import, audit and gate").hasSize(4);
+    assertThat(ROOT.resolve("docs/validation.md")).content().contains(figures);
   }
 
   private static String readme() throws IOException {
