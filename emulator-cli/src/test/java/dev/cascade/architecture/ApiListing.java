@@ -39,7 +39,7 @@ final class ApiListing {
   static final String ABSTRACT = "abstract ";
 
   /** The releases, oldest first. */
-  static final List<String> RELEASES = List.of("b488426", "86c48bbb", "24de5bf0");
+  static final List<String> RELEASES = List.of("b488426", "86c48bbb", "24de5bf0", "ff933897");
 
   private static final String ROOT = "dev.cascade.";
   private static final Pattern OWN_TYPE = Pattern.compile("dev\\.cascade\\.[\\w.$]+");
@@ -173,6 +173,7 @@ final class ApiListing {
             "models.http.Content",
             "run.result.Resource$Kind",
             "run.Emulation",
+            "run.RunListener",
             "run.RunOptions",
             "run.RunResult")) {
       try {

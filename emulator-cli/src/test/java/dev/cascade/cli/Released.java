@@ -16,7 +16,8 @@ final class Released {
 
   static final String SECOND = "86c48bbb";
   static final String THIRD = "24de5bf0";
-  static final List<String> ALL = List.of(FIRST, SECOND, THIRD);
+  static final String FOURTH = "ff933897";
+  static final List<String> ALL = List.of(FIRST, SECOND, THIRD, FOURTH);
 
   private Released() {}
 
@@ -24,10 +25,12 @@ final class Released {
   static Path unpack(String release, String name, Path parent) {
     Path archive = Path.of("src/test/resources/released", release + ".zip");
     try (FileSystem zip = FileSystems.newFileSystem(archive);
-        Stream<Path> files = Files.list(zip.getPath(name))) {
+        Stream<Path> files = Files.walk(zip.getPath(name))) {
       Path target = Files.createDirectories(parent.resolve(release).resolve(name));
-      for (Path file : files.toList()) {
-        Files.copy(file, target.resolve(file.getFileName().toString()));
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        Path copy = target.resolve(zip.getPath(name).relativize(file).toString());
+        Files.createDirectories(copy.getParent());
+        Files.copy(file, copy);
       }
       return target;
     } catch (IOException failed) {

@@ -1,8 +1,16 @@
 package dev.cascade.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import dev.cascade.cli.process.Models;
+import dev.cascade.run.Snapshot;
 import dev.cascade.run.Version;
+import dev.cascade.run.folder.RunFolder;
+import dev.cascade.scenario.Overrides;
+import dev.cascade.scenario.Scenario;
+import dev.cascade.scenario.ScenarioReader;
+import dev.cascade.scenario.ScenarioSource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +31,8 @@ import org.junit.jupiter.params.provider.FieldSource;
  * crash} is {@link Cli#QUEUE} for 30 s. In 0.1 it sets {@code synRetransmits} to the default of
  * that time; {@code other-history} does not, so it differs today once the host is back. The folders
  * {@code imported-…} have their source and two added values; {@code audit} is of {@code
- * imported-traces}.
+ * imported-traces}. In ff933897 it is of {@code repository}, which has {@code .cascade/}; {@code
+ * imported-metrics} has saved metrics and rows of stacks.
  */
 class ReleasedFilesTest {
   private static final String RELEASES = "dev.cascade.cli.Released#ALL";
@@ -45,7 +54,7 @@ class ReleasedFilesTest {
       }
     }
 
-    assertThat(counts).containsExactly(15, 37, 44);
+    assertThat(counts).containsExactly(15, 37, 44, 45);
     assertThat(byText.values()).allSatisfy(file -> call("validate", file.toString()));
   }
 
@@ -78,7 +87,8 @@ class ReleasedFilesTest {
   @ParameterizedTest
   @CsvSource({
     "86c48bbb, It did not recover in the 5s after the fault had ended.",
-    "24de5bf0, It did not recover in the 5s after"
+    "24de5bf0, It did not recover in the 5s after",
+    "ff933897, It did not recover in the 5s after"
   })
   void reportShowsTheSavedAnswer(String release, String sentence) {
     Path run = Released.unpack(release, "crash", folder);
@@ -93,7 +103,8 @@ class ReleasedFilesTest {
   @CsvSource({
     "b488426, 2d238230c63267e3",
     "86c48bbb, d9ccd95aa8372e01",
-    "24de5bf0, d9ccd95aa8372e01"
+    "24de5bf0, d9ccd95aa8372e01",
+    "ff933897, d9ccd95aa8372e01"
   })
   void runIsReplayed(String release, String trace) {
     assertThat(call("replay", Released.unpack(release, "crash", folder).toString(), "-q"))
@@ -220,6 +231,95 @@ class ReleasedFilesTest {
 
     assertThat(said.code()).as(said.toString()).isEqualTo(code);
     assertThat(said.out()).containsIgnoringWhitespaces(words);
+  }
+
+  @Test
+  void scenarioWithOwnStacksRuns() {
+    Path file =
+        Released.unpack(Released.FOURTH, "imported-metrics", folder).resolve("scenario.yaml");
+
+    Cli.Said said =
+        new Cli(folder).keeping("run", file.toString(), "--duration", "30s", "--no-report");
+
+    assertThat(said.code()).as(said.toString()).isZero();
+  }
+
+  @Tag("incident") // checks the scenario by a run
+  @Test
+  void savedMetricsAndRowsOfStacksImportAgain() {
+    Path stored = Released.unpack(Released.FOURTH, "imported-metrics", folder);
+    Path out = folder.resolve("again");
+
+    call(
+        "import",
+        stored.resolve("compose.yaml").toString(),
+        stored.resolve("metrics.json").toString(),
+        "--stacks",
+        stored.resolve("stacks.yaml").toString(),
+        "--out",
+        out.toString());
+
+    assertThat(List.of(stored, out))
+        .allSatisfy(
+            one ->
+                assertThat(one.resolve("scenario.yaml"))
+                    .content()
+                    .contains(
+                        "preset: our-spring", "threads: 37", "path: /checkout, rate: 9.13/s"));
+  }
+
+  @Tag("incident") // a whole audit
+  @Test
+  void auditReadsTheFilesOfDotCascade() throws IOException {
+    Path repository = Released.unpack(Released.FOURTH, "repository", folder);
+    Cli cli = new Cli(folder);
+
+    Cli.Said said =
+        cli.keeping(
+            "audit",
+            repository.toString(),
+            "--remedies",
+            "0",
+            "--budget",
+            "30",
+            "--today",
+            "2027-01-01");
+
+    assertThat(said.out()).as(said.toString()).contains("needed/db (until 2027-03-31)");
+    try (Stream<Path> files = Files.walk(cli.runs())) {
+      assertThat(files.filter(file -> file.endsWith("finding-1.yaml")).findFirst().orElseThrow())
+          .content()
+          .contains("rate: 3/s");
+    }
+  }
+
+  @Test
+  void findingOfARepositoryRepeats() {
+    Path finding = Released.unpack(Released.FOURTH, "audit", folder).resolve("finding-1.yaml");
+
+    assertThat(
+            new Cli(folder).keeping("run", finding.toString(), "--no-report", "--no-causes").out())
+        .contains("outage reproduced, as expected");
+  }
+
+  /** 24de5bf0 had this method, and ff933897 lacked it. */
+  @Test
+  void snapshotWritesAFolderThatCanBeQueried() throws IOException {
+    RunFolder run = RunFolder.at(Released.unpack(Released.THIRD, "crash", folder));
+    Scenario scenario =
+        new ScenarioReader(Models.catalog())
+            .readToRun(ScenarioSource.file(run.scenarioFile()), Overrides.set())
+            .scenario();
+    Snapshot snapshot =
+        new Snapshot(30_000_000_000L, run.series().store(), run.series().infos(), run.journal());
+
+    snapshot.write(folder, scenario, "./cascade run queue.yaml");
+
+    assertThat(call("query", folder.toString(), "total('http_client_requests_total')"))
+        .isEqualTo("130");
+    assertThat(RunFolder.at(folder).journal()).isEqualTo(run.journal());
+    assertThatIOException()
+        .isThrownBy(() -> snapshot.write(folder.resolve("missing"), scenario, ""));
   }
 
   private String call(String... arguments) {

@@ -147,14 +147,7 @@ public final class RunFolderWriter {
     if (begun.compareTo(nextSnapshot) < 0) {
       return;
     }
-    RunInfo about = RunInfo.unfinished(scenario, Duration.ofNanos(snapshot.timeNanos()), command);
-    files()
-        .addBytes(
-            partial.resolve("series.bin"),
-            out -> SeriesFile.write(snapshot.series(), snapshot.metrics(), out))
-        .addText(partial.resolve("journal.jsonl"), lines(snapshot.journal()))
-        .add(partial.resolve("run.json"), RunJson.text(ResultMapper.tree(about)))
-        .write();
+    new SnapshotFiles().write(snapshot, partial, scenario, command);
     nextSnapshot = begun.plus(clock.elapsed().minus(begun).multipliedBy(SNAPSHOT_SPACING));
   }
 
@@ -274,7 +267,7 @@ public final class RunFolderWriter {
     files.write();
   }
 
-  private static WholeFiles.Text lines(List<JournalEntry> journal) {
+  static WholeFiles.Text lines(List<JournalEntry> journal) {
     return out -> {
       for (JournalEntry entry : journal) {
         out.write(RunJson.line(RunJson.journal(entry)));
