@@ -35,6 +35,9 @@ final class Neighbours implements Surroundings {
    */
   private final TreeMap<String, Double> seconds = new TreeMap<>();
 
+  /** Cached offers by entry: each load asks, and a proxy compares all routes with all paths. */
+  private final Map<String, Offer> offers;
+
   /** The declared pools by caller, name and target; null unless this view collects them. */
   private @Nullable SortedMap<String, PoolClaim> claims;
 
@@ -49,16 +52,18 @@ final class Neighbours implements Surroundings {
    * @param entries entries by name; not copied, since each of thousands may need its own view
    */
   Neighbours(SortedMap<String, TopologyEntry<?>> entries, Complaints complaints) {
-    this(entries, complaints, (entry, where, message) -> {}, (entry, idle) -> {});
+    this(entries, new TreeMap<>(), complaints, (entry, where, message) -> {}, (entry, idle) -> {});
   }
 
   Neighbours(
       SortedMap<String, TopologyEntry<?>> entries,
+      Map<String, Offer> offers,
       Complaints complaints,
       Complaints warnings,
       BiConsumer<String, IdleKey> idleKeys) {
     this.idleKeys = idleKeys;
     this.entries = entries;
+    this.offers = offers;
     this.warnings = warnings;
     this.complaints = complaints;
   }
@@ -107,7 +112,10 @@ final class Neighbours implements Surroundings {
       return Offer.UNKNOWN;
     }
     try {
-      return offer(entry, found);
+      // A nested answer depends on where a cycle was broken.
+      return asking.size() > 1
+          ? offer(entry, found)
+          : offers.computeIfAbsent(entry, name -> offer(name, found));
     } finally {
       asking.remove(entry);
     }

@@ -4,6 +4,7 @@ import dev.cascade.node.Address;
 import dev.cascade.node.HostInfo;
 import dev.cascade.node.IdleKey;
 import dev.cascade.node.Model;
+import dev.cascade.node.Offer;
 import dev.cascade.node.Reference;
 import dev.cascade.node.Suggestion;
 import dev.cascade.scenario.config.Preset;
@@ -23,6 +24,7 @@ final class TopologyCheck {
   private final SortedMap<String, TopologyEntry<?>> entries;
   private final TreeSet<String> names;
   private final SortedMap<String, PlacementSketch<?>> sketches = new TreeMap<>();
+  private final SortedMap<String, Offer> offers = new TreeMap<>();
 
   TopologyCheck(Scenario scenario, Unread unread, SourceLocations where, Problems problems) {
     this.scenario = scenario;
@@ -184,6 +186,7 @@ final class TopologyCheck {
         entry.config(),
         new Neighbours(
             entries,
+            offers,
             (about, at, message) -> {
               fine[0] = false;
               tell(about, at, message);
