@@ -10,13 +10,18 @@ import dev.cascade.scenario.config.Metric.Meaning;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.ObjDoubleConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Reads saved pages of /metrics, in the text format of Prometheus or of OpenMetrics. They hold sums
@@ -40,24 +45,30 @@ public final class Pages {
   private static final Pattern NUMBER =
       Pattern.compile("[+-]?(\\d+\\.?\\d*|\\.\\d+)([eE][+-]?\\d+)?");
 
-  private record Sample(Map<String, String> labels, double value) {}
+  private static final Pattern ESCAPE = Pattern.compile("\\\\(.)");
 
-  private record Page(String service, Map<String, List<Sample>> samples) {
-    List<Sample> of(String metric) {
-      return samples.getOrDefault(metric, List.of());
+  private static final String UPTIME = "process_uptime_seconds";
+  private static final String START = "process_start_time_seconds";
+
+  private record Sample(String name, Map<String, String> labels, double value) {}
+
+  /** Keeps lines by their metrics; parsed labels would need several times the memory. */
+  private record Page(String service, Map<String, List<String>> lines) {
+    Stream<Sample> of(String metric) {
+      return lines.getOrDefault(metric, List.of()).stream().map(line -> parse(line).orElseThrow());
     }
 
     /** The value of a gauge; NaN if it is absent. */
     double gauge(String metric) {
-      return of(metric).isEmpty() ? Double.NaN : of(metric).get(0).value();
+      return of(metric).mapToDouble(Sample::value).findFirst().orElse(Double.NaN);
     }
 
     double uptime() {
-      return gauge("process_uptime_seconds");
+      return gauge(UPTIME);
     }
 
     double start() {
-      return gauge("process_start_time_seconds");
+      return gauge(START);
     }
   }
 
@@ -75,7 +86,11 @@ public final class Pages {
    * @throws ImportException if a page is damaged, or none has a timer of requests
    */
   public static Recording record(List<Input> inputs, List<Metric> rows) {
-    List<Page> pages = inputs.stream().map(Pages::read).toList();
+    Set<String> wanted = new TreeSet<>(List.of(UPTIME, START));
+    for (String suffix : List.of("", "_count", "_sum", "_bucket")) {
+      rows.forEach(row -> row.metrics().forEach(metric -> wanted.add(metric + suffix)));
+    }
+    List<Page> pages = inputs.stream().map(input -> read(input, wanted)).toList();
     double now =
         pages.stream()
             .mapToDouble(page -> page.start() + page.uptime())
@@ -150,11 +165,10 @@ public final class Pages {
       Collected collected,
       String suffix,
       ObjDoubleConsumer<Map<String, String>> action) {
-    for (Sample sample : page.of(collected.metric + suffix)) {
-      if (Collected.isUsable(sample.value()) && Labels.isSelected(collected.row, sample.labels())) {
-        action.accept(sample.labels(), sample.value());
-      }
-    }
+    page.of(collected.metric + suffix)
+        .filter(sample -> Collected.isUsable(sample.value()))
+        .filter(sample -> Labels.isSelected(collected.row, sample.labels()))
+        .forEach(sample -> action.accept(sample.labels(), sample.value()));
   }
 
   private static List<Collected.Sums> sums(
@@ -163,15 +177,22 @@ public final class Pages {
     return sums == null ? List.of() : List.of(sums);
   }
 
-  private static Page read(Input input) {
-    Map<String, List<Sample>> samples = new TreeMap<>();
-    int number = 0;
-    for (String line : text(input).lines().toList()) {
-      number++;
-      if (!line.isBlank() && !line.stripLeading().startsWith("#") && !parse(line, samples)) {
+  private static Page read(Input input, Set<String> wanted) {
+    Map<String, List<String>> kept = new TreeMap<>();
+    Iterator<String> lines = text(input).lines().iterator();
+    for (int number = 1; lines.hasNext(); number++) {
+      String line = lines.next();
+      if (line.isBlank() || line.stripLeading().startsWith("#")) {
+        continue;
+      }
+      Optional<String> name = parse(line).map(Sample::name);
+      if (name.isEmpty()) {
         throw new ImportException(
             input.name() + ":" + number,
             "This is no line of a page of metrics. Maybe save the page again, with curl -o?");
+      }
+      if (wanted.contains(name.get())) {
+        kept.computeIfAbsent(name.get(), any -> new ArrayList<>()).add(line);
       }
     }
     String file =
@@ -179,7 +200,7 @@ public final class Pages {
             .name()
             .replaceFirst(".*[/\\\\]", "")
             .replaceFirst("(?i)([._-]?metrics)?(\\..*)?$", "");
-    return new Page(file.isEmpty() ? input.folderName() : file, samples);
+    return new Page(file.isEmpty() ? input.folderName() : file, kept);
   }
 
   private static String text(Input input) {
@@ -196,31 +217,33 @@ public final class Pages {
     }
   }
 
-  /** Adds a sample, and ignores its timestamp and exemplar; false if the line is none. */
-  private static boolean parse(String line, Map<String, List<Sample>> samples) {
+  /** A sample without its timestamp and exemplar; empty if the line is none. */
+  private static Optional<Sample> parse(String line) {
     Matcher at = NAME.matcher(line);
     if (!at.lookingAt()) {
-      return false;
+      return Optional.empty();
     }
     String name = at.group(1);
     int position = at.end();
     Map<String, String> labels = new TreeMap<>();
     if (at.group(2) != null) {
       while (at.usePattern(LABEL).region(position, line.length()).lookingAt()) {
-        labels.put(at.group(1), at.group(2).replaceAll("\\\\(.)", "$1"));
+        String text = at.group(2);
+        labels.put(at.group(1), text.contains("\\") ? ESCAPE.matcher(text).replaceAll("$1") : text);
         position = at.end();
       }
       if (!at.usePattern(END).region(position, line.length()).lookingAt()) {
-        return false;
+        return Optional.empty();
       }
       position = at.end();
     }
     if (!at.usePattern(VALUE).region(position, line.length()).lookingAt()) {
-      return false;
+      return Optional.empty();
     }
     double value = number(at.group(1));
-    samples.computeIfAbsent(name, any -> new ArrayList<>()).add(new Sample(labels, value));
-    return !Double.isNaN(value) || at.group(1).matches("(?i)nan|-inf(inity)?");
+    return !Double.isNaN(value) || at.group(1).matches("(?i)nan|-inf(inity)?")
+        ? Optional.of(new Sample(name, labels, value))
+        : Optional.empty();
   }
 
   /** A number as Prometheus writes it; NaN for any other text. */
