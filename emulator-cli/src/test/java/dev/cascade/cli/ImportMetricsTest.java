@@ -721,6 +721,21 @@ class ImportMetricsTest {
     assertThat(named(scenario, "about").findValuesAsText("target")).doesNotContain("db");
   }
 
+  @Test
+  void replacesKeysOfLettersInRoutes() throws IOException {
+    Cli cli = new Cli(folder);
+    String page =
+        PAGE.replace("/about", "/pay/sk_live_qwhzkvmxplrt")
+            .replace("{id}", "{id}/api-key/qwhzkvmxplrt");
+
+    cli.keeping("import", cli.file("system.yaml", COMPOSE), cli.file("web.prom", page));
+
+    assertThat(cli.runs().resolve("scenario.yaml"))
+        .content()
+        .contains("/pay/id", "/cart/id/api-key/id")
+        .doesNotContain("qwhzkv");
+  }
+
   /** Cuts a piece out of a page or of saved answers, or puts another in its place. */
   @Test
   void importsOrRefusesDamagedFiles() throws IOException {

@@ -47,6 +47,32 @@ public final class Words {
       Pattern.compile(
           "(?i:[a-f]{8,}\\d?)|[a-z]{25,}|[A-Z]{9,}\\d?|(?:.*?[a-z][A-Z]{2}){2}.*|(?=.{16}).*(?:[A-Z][a-z]{0,2}){5}.*");
 
+  /**
+   * Keys by the prefixes of their issuers: Stripe, GitHub, GitLab, Slack, OpenAI, Google, AWS and
+   * others. A prefix that is also a word counts only before 16 letters or digits.
+   */
+  private static final Pattern PREFIXED_KEY =
+      Pattern.compile(
+          "(?<![A-Za-z0-9])(?:(?:[spr]k_(?:live|test|prod)_|whsec_|gh[pousr]_|github_pat_"
+              + "|gl(?:pat|dt|rt|ptt|cbt)-|xox[a-z]-|sk-(?:proj|ant|live|test|svcacct)-"
+              + "|shp(?:at|ca|pa|ss)_|do[opr]_v1_|dckr_pat_|lin_api_|glsa_|hv[sb]\\."
+              + "|AIza|GOCSPX-|AKIA|eyJ)[\\w-]{4}"
+              + "|(?:(?:[sp]k|hf|npm|pypi|xapp|key|token|secret)[_-]|SG\\.|ASIA)[A-Za-z0-9]{16})");
+
+  /** A segment whose last word names a credential: api-key, apikey or accessToken, not monkey. */
+  private static final Pattern KEY_NAME =
+      Pattern.compile(
+          "(?:[\\w-]*[_-]|[\\w-]*[a-z](?=[A-Z]))?"
+              + "(?i:(?:api|app|access|auth|client|license|private|refresh|reset|secret|session)?"
+              + "(?:key|token|secret|password|passwd|credential|bearer|jwt)s?)");
+
+  private static final Pattern KEY_ACTION =
+      Pattern.compile(
+          "(?i)change|confirm|forgot|generate|refresh|reset|revoke|rotate|validate|verify|verification|introspect(ion)?");
+
+  /** Routes are mostly code, so there only a word of this length is taken for a key. A guess. */
+  private static final int MIN_KEY_IN_ROUTE = 12;
+
   /** In a URL, the segment after one of these names a person or is a secret. */
   private static final Pattern PERSONAL =
       Pattern.compile(
@@ -73,7 +99,14 @@ public final class Words {
 
   /** Whether a text is one or more words, joined by dots, hyphens or underscores. */
   public static boolean isWord(String text) {
-    return WORDS.matcher(text).matches() && !isPlaceholder(text) && !TOKEN.matcher(text).matches();
+    return WORDS.matcher(text).matches()
+        && !isPlaceholder(text)
+        && !TOKEN.matcher(text).matches()
+        && !hasKey(text);
+  }
+
+  private static boolean hasKey(String text) {
+    return PREFIXED_KEY.matcher(text).find();
   }
 
   /** Whether a segment of a route stands for a value. */
@@ -85,11 +118,12 @@ public final class Words {
   public static boolean isName(String text) {
     boolean isInCapitals = text.equals(text.toUpperCase(Locale.ROOT));
     return NAME.matcher(text).matches()
+        && !hasKey(text)
         && outsideWords(isInCapitals ? text.toLowerCase(Locale.ROOT) : text) <= MAX_OTHER_IN_NAME;
   }
 
   private static boolean isPart(String text) {
-    return PART.matcher(text).matches() && outsideWords(text) <= MAX_OTHER_IN_PART;
+    return PART.matcher(text).matches() && !hasKey(text) && outsideWords(text) <= MAX_OTHER_IN_PART;
   }
 
   private static int outsideWords(String text) {
@@ -140,7 +174,11 @@ public final class Words {
     String previous = "";
     for (String segment : segments(url)) {
       if (!segment.isEmpty() && kept.size() < MAX_SEGMENTS) {
-        kept.add(isWord(segment) && !(mayHaveData && isPersonal(previous, segment)) ? segment : ID);
+        boolean isData =
+            mayHaveData
+                ? isPersonal(previous, segment)
+                : segment.length() >= MIN_KEY_IN_ROUTE && isKey(previous, segment);
+        kept.add(isWord(segment) && !isData ? segment : ID);
         previous = segment;
       }
     }
@@ -161,6 +199,27 @@ public final class Words {
   }
 
   private static boolean isPersonal(String previous, String segment) {
-    return PERSONAL.matcher(previous).matches() && !ACTION.matcher(segment).matches();
+    return (PERSONAL.matcher(previous).matches() && !ACTION.matcher(segment).matches())
+        || isKey(previous, segment);
+  }
+
+  private static boolean isKey(String previous, String segment) {
+    return KEY_NAME.matcher(previous).matches()
+        && !ACTION.matcher(segment).matches()
+        && !KEY_ACTION.matcher(segment).matches();
+  }
+
+  /** A text without the segments of its paths that follow the name of a key. */
+  public static String withoutKeys(String text) {
+    StringBuilder kept = new StringBuilder();
+    String previous = "";
+    for (String piece : text.split("(?=[/\\s])", -1)) {
+      boolean isSegment = piece.startsWith("/");
+      String word = isSegment ? piece.substring(1) : piece.strip();
+      // The sign at which a value begins stays.
+      kept.append(isSegment && isKey(previous, word) ? piece.replaceFirst("[\\w.-]+", "") : piece);
+      previous = word;
+    }
+    return kept.toString();
   }
 }

@@ -130,7 +130,7 @@ public final class Operations {
     String words =
         Arrays.stream(
                 USER_INFO
-                    .matcher(text)
+                    .matcher(Words.withoutKeys(text))
                     .replaceAll("://@")
                     .split("[\"'`=?({]|: ", 2)[0]
                     .split("[\\s/#]+|::", -1))

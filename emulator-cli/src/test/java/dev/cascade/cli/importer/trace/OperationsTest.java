@@ -32,6 +32,21 @@ class OperationsTest {
           GET                       | url.path    | /hook/kqPzXwLmNbVcRtYuHgFdSaEe      | /hook/id
           GET                       | http.url    | http://u:pass/word/x@h/v1/pay       | /v1/pay
           dial amqp://u:p/word/x@h  | a           | b                                   | /dial-amqp
+          GET                       | url.path    | /pay/sk_live_qwhzkvmxplrt           | /pay/id
+          GET                       | url.path    | /a/ghp_qwhzkvmxplrtnbsdgj/b         | /a/id/b
+          GET                       | http.route  | /a/xoxb-qwhzkv-mxplrt               | /a/id
+          GET                       | url.path    | /a/glpat-qwhzkvmxplrt.json          | /a/id
+          GET                       | url.path    | /a/sk-qwhzkvmxplrtnbsdgj            | /a/id
+          GET                       | url.path    | /api-key/qwhzkv/usage               | /api-key/id/usage
+          GET                       | url.path    | /apikeys/qwhzkv                     | /apikeys/id
+          GET                       | url.path    | /accessToken/qwhzkv                 | /accessToken/id
+          GET                       | http.route  | /{app}/token/qwhzkvmxplrt           | /id/token/id
+          GET                       | http.route  | /keys/public                        | /keys/public
+          GET                       | url.path    | /password/reset                     | /password/reset
+          GET                       | url.path    | /monkey/food/sk-SK/npm-audit        | /monkey/food/sk-SK/npm-audit
+          fetch /api_key/qwhzkv/use | a           | b                                   | /fetch-api_key-use
+          charge sk_test_qwhzkv     | a           | b                                   | /charge
+          a.Tokens/ValidateSession  | a           | b                                   | /a.Tokens/ValidateSession
           12345                     | a           | b                                   | /request
           """)
   void leavesOutIdsAndData(String name, String key, String value, String path) {
