@@ -90,7 +90,9 @@ class GitBaselineTest {
 
     assertThat(report.at("/findings/0/id").asText()).isEqualTo("shorter-timeout/nginx");
     assertThat(report.at("/comparison/notJudged")).isEmpty();
-    assertThat(Path.of(report.at("/markdown").asText())).content().contains("```diff");
+    assertThat(Path.of(report.at("/markdown").asText()))
+        .content()
+        .containsPattern("nginx.conf:\\d+, timeout of nginx.*: 5s → 20s");
     assertThat(audit(repository, "HEAD", 0).at("/runs").asInt()).isZero();
   }
 

@@ -144,7 +144,7 @@ final class AuditMarkdown {
   }
 
   /** A block of code, whose fence is longer than any run of backticks in it. */
-  static String code(String language, String code) {
+  private static String code(String language, String code) {
     String lines = code.strip().replaceAll("[\\p{C}&&[^\\n]]", "?");
     String fence = "```";
     while (lines.contains(fence)) {

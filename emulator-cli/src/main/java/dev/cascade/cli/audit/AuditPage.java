@@ -343,20 +343,13 @@ final class AuditPage {
   }
 
   private void patch(RemedyPatch patch) {
-    if (!patch.diff().isEmpty()) {
-      html.open("pre", "class", "diff");
-      patch.diff().lines().forEach(line -> html.element("span", line + "\n", "class", style(line)));
-      html.close("pre");
+    if (!patch.edits().isEmpty()) {
+      html.element("p", "In your files:").open("ul", "class", "edits");
+      AuditWords.edits(patch).forEach(edit -> html.open("li").element("code", edit).close("li"));
+      html.close("ul");
     }
     patch.byHand().forEach(change -> html.element("p", change));
     paragraph(patch.note(), "quiet");
-  }
-
-  private static String style(String diffLine) {
-    if (diffLine.matches("(?s)(diff|---|\\+\\+\\+|@@) .*")) {
-      return "place";
-    }
-    return diffLine.startsWith("+") ? "added" : diffLine.startsWith("-") ? "removed" : "kept";
   }
 
   private void files(Finding finding, int rank) {
@@ -366,7 +359,9 @@ final class AuditPage {
       file(AuditFolder.remedyName(rank), "the remedy, for --values");
     }
     if (finding.remedies().stream().anyMatch(remedy -> !AuditFolder.diff(remedy).isEmpty())) {
-      file(AuditFolder.patchName(rank), "the remedy in your files, for git apply");
+      file(
+          AuditFolder.patchName(rank),
+          "the remedy in your files, for git apply; not among the reports of CI");
     }
     if (chaosExperiments.get(rank - 1).text() != null) {
       file(AuditFolder.chaosName(rank), "the Chaos Mesh experiment that tests it for real");

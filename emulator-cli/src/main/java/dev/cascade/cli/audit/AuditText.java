@@ -20,7 +20,7 @@ public final class AuditText {
 
   private static final int IN_BRIEF = 4;
 
-  /** The changed lines of a patch that are shown. */
+  /** The edits of a patch that are shown. */
   private static final int PATCH_LINES = 6;
 
   private final AuditReport report;
@@ -161,20 +161,9 @@ public final class AuditText {
               .formatted(
                   AuditFolder.patchName(rank), String.join(", ", patch.files()), patch.note()),
           5);
-      List<String> changed =
-          patch
-              .diff()
-              .lines()
-              .filter(line -> line.matches("(?s)(?!--- a/|\\+\\+\\+ b/)[-+].*"))
-              .toList();
+      List<String> changed = AuditWords.edits(patch);
       int shown = isVerbose ? changed.size() : Math.min(changed.size(), PATCH_LINES);
-      changed
-          .subList(0, shown)
-          .forEach(
-              line ->
-                  text.append("       ")
-                      .append(line.replaceAll("\\p{C}", "?").replaceFirst("^(.{72}).{2,}", "$1…"))
-                      .append('\n'));
+      changed.subList(0, shown).forEach(edit -> paragraph("     - " + edit, 7));
       text.append(shown < changed.size() ? "       …\n" : "");
     } else if (!patch.note().isEmpty()) {
       paragraph("     " + patch.note(), 5);

@@ -7,6 +7,7 @@ import dev.cascade.study.audit.Finding;
 import dev.cascade.study.audit.Harm;
 import dev.cascade.study.audit.Kind;
 import dev.cascade.study.audit.Remedy;
+import dev.cascade.study.audit.RemedyPatch;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -237,5 +238,10 @@ public final class AuditWords {
     return ((decisive.isEmpty() ? "" : "It also depends on the assumed " + decisive + ". ")
             + untested)
         .strip();
+  }
+
+  /** The lines that stand for a patch, whose diff no report may quote. */
+  static List<String> edits(RemedyPatch patch) {
+    return patch.edits().stream().map(RemedyPatch.Edit::words).toList();
   }
 }

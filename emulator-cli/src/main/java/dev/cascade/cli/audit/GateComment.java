@@ -16,19 +16,21 @@ import java.util.stream.Stream;
 /** The short comment on a comparison with a baseline, as Markdown and for the terminal. */
 public final class GateComment {
   /**
-   * Findings in full, items of a list, and characters of a patch. With texts of at most 1,000
-   * characters, the comment stays below GitHub's 65,536.
+   * Findings in full, and items of a list. With texts of at most 1,000 characters, the comment
+   * stays below GitHub's 65,536.
    */
   private static final int IN_FULL = 3;
 
   private static final int ITEMS = 8;
-  private static final int PATCH_MAX = 2_000;
+
+  /** The edits of a patch that are listed. */
+  private static final int EDITS = 3;
 
   private enum Form {
     HEADING,
     TEXT,
     ITEM,
-    DIFF
+    EDIT
   }
 
   private record Block(Form form, String text) {}
@@ -98,10 +100,14 @@ public final class GateComment {
     List<String> all = items.toList();
     if (!all.isEmpty()) {
       add(Form.HEADING, title);
-      all.stream().limit(ITEMS).forEach(item -> add(Form.ITEM, item));
-      if (all.size() > ITEMS) {
-        add(Form.ITEM, "… and %d more in %s.".formatted(all.size() - ITEMS, AuditFolder.JSON));
-      }
+      items(Form.ITEM, all, ITEMS);
+    }
+  }
+
+  private void items(Form form, List<String> all, int most) {
+    all.stream().limit(most).forEach(item -> add(form, item));
+    if (all.size() > most) {
+      add(form, "… and %d more in %s.".formatted(all.size() - most, AuditFolder.JSON));
     }
   }
 
@@ -120,12 +126,14 @@ public final class GateComment {
     add(Form.TEXT, String.join(" ", finding.sentences()));
     for (Remedy remedy : finding.remedies()) {
       RemedyPatch patch = remedy.patch();
-      boolean hasDiff =
-          patch != null && !patch.diff().isEmpty() && patch.diff().length() <= PATCH_MAX;
       add(Form.TEXT, "Remedy: " + AuditWords.remedy(remedy));
-      if (patch != null && hasDiff) {
-        add(Form.DIFF, patch.diff());
+      if (patch != null && !patch.edits().isEmpty()) {
+        items(Form.EDIT, AuditWords.edits(patch), EDITS);
         add(Form.TEXT, String.join(" ", patch.byHand()));
+        add(
+            Form.TEXT,
+            "An audit in your checkout writes %s, for git apply."
+                .formatted(AuditFolder.patchName(report.findings().indexOf(finding) + 1)));
       }
     }
     add(Form.TEXT, "If this is intended, accept the id %s.".formatted(finding.id()));
@@ -154,19 +162,17 @@ public final class GateComment {
           switch (block.form()) {
             case HEADING -> "\n### " + words + "\n";
             case TEXT -> "\n" + words + "\n";
-            case ITEM -> "- " + words + "\n";
-            case DIFF -> "\n" + AuditMarkdown.code("diff", block.text()).stripTrailing() + "\n";
+            case ITEM, EDIT -> "- " + words + "\n";
           });
     }
     return text.toString();
   }
 
-  /** The same words in lines of a terminal; those of a patch are never broken. */
+  /** The same words in lines of a terminal. */
   public String text(Paint paint) {
     StringBuilder text = new StringBuilder();
     for (Block block : blocks) {
-      String words = block.text().replaceAll("[\\p{C}&&[^\\n]]", "?");
-      String line = words.replace('\n', ' ');
+      String line = block.text().replaceAll("\\s", " ").replaceAll("\\p{C}", "?");
       int indent = text.isEmpty() ? 2 : 5;
       Stream<String> lines =
           switch (block.form()) {
@@ -174,7 +180,7 @@ public final class GateComment {
                 Stream.concat(Stream.of(""), Wrapping.of("  " + line, 5).stream().map(paint::bold));
             case TEXT -> Wrapping.of(" ".repeat(indent) + line, indent).stream();
             case ITEM -> Wrapping.of("  - " + line, 4).stream();
-            case DIFF -> words.lines().map(one -> "       " + one);
+            case EDIT -> Wrapping.of("     - " + line, 7).stream();
           };
       text.append(lines.collect(Collectors.joining("\n", "", "\n")));
     }

@@ -108,7 +108,7 @@ class AuditPageIT {
     assertThat(seen("#finding-1 .hurt")).containsExactly("60 % fail: /", "threads ran out");
     assertThat(seen("#finding-1 .arrow.failing")).containsExactly("web → db");
     assertThat(seen("#finding-1 [data-box=\"2\"] .by-fault")).containsExactly("trigger: crash");
-    assertThat(seen("#finding-1 .diff .added")).containsExactly("+threads: 8");
+    assertThat(seen("#finding-1 .edits li")).containsExactly("web.yaml:7, threads of web: 4 → 8");
     assertThat(seen("#system .line")).containsExactly("finding 1", "finding 2", "finding 3");
     assertThat(seen("#questions pre")).containsExactly("web.timeout: 1s");
 

@@ -137,7 +137,13 @@ final class SampleAudits {
     String diff = "--- a/%1$s.yaml\n+++ b/%1$s.yaml\n@@ -7 +7 @@\n-threads: 4\n+threads: 8\n";
     RemedyPatch patch =
         new RemedyPatch(
-            diff.formatted(part), List.of(part + ".yaml"), true, List.of("Limit " + part), part);
+            diff.formatted(part),
+            List.of(
+                new RemedyPatch.Edit(new Place(part + ".yaml", 7), "threads of " + part, "4", "8")),
+            List.of(part + ".yaml"),
+            true,
+            List.of("Limit " + part),
+            part);
     ChainLink threads =
         new ChainLink(
             ChainLink.Kind.LIMIT,

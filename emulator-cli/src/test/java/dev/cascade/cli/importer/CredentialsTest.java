@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.cascade.cli.importer.draft.Draft;
+import dev.cascade.cli.importer.draft.FileInput;
 import dev.cascade.cli.importer.draft.ImportException;
 import dev.cascade.cli.importer.draft.Keys;
 import dev.cascade.cli.importer.draft.Origin;
 import dev.cascade.cli.importer.draft.Words;
+import dev.cascade.cli.importer.manifest.ManifestFields;
 import dev.cascade.cli.importer.stack.StackTable;
 import dev.cascade.cli.process.Models;
 import dev.cascade.scenario.ScenarioReader;
@@ -52,6 +54,14 @@ class CredentialsTest {
         + draft.notes.stream().map(Draft.Note::toString).collect(Collectors.joining("\n"));
   }
 
+  /** The names by which the gate lists changes that it cannot judge. */
+  private static String namesOfFields(Path file) {
+    return ManifestFields.of(List.of(new FileInput(file))).values().stream()
+        .flatMap(fields -> fields.values().stream())
+        .map(ManifestFields.Field::shown)
+        .collect(Collectors.joining("\n", "\n", ""));
+  }
+
   @Test
   void noneIsShown() throws IOException {
     check(MarkedFiles.cases(0, FEW));
@@ -69,7 +79,8 @@ class CredentialsTest {
       MarkedFiles files = new MarkedFiles(number);
       String output;
       try {
-        output = output(files.writeTo(folder));
+        Path file = files.writeTo(folder);
+        output = output(file) + (files.isDeployment() ? namesOfFields(file) : "");
       } catch (ImportException broken) {
         output = broken.getMessage();
         refused++;

@@ -148,6 +148,21 @@ public final class MarkedFiles {
     return write(files, folder);
   }
 
+  /** Whether the source is a deployment, which the gate reads, and no trace. */
+  public boolean isDeployment() {
+    return !files.keySet().iterator().next().endsWith(".json");
+  }
+
+  /** A comment with the credential, a tab and a command for GitHub's runner. */
+  public String comment() {
+    return " #\t##[warning]" + secret;
+  }
+
+  /** Writes this case's source without the credential, and returns the file to import. */
+  public Path writeUnmarkedTo(Path folder) throws IOException {
+    return unmarked(SOURCES.get(number % SOURCES.size()), folder);
+  }
+
   /** Writes the files, and returns the one to import. */
   public Path writeTo(Path folder) throws IOException {
     return write(files, folder);

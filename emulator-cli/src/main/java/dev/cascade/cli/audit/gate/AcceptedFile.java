@@ -57,7 +57,9 @@ public final class AcceptedFile {
       list.items().forEach(item -> file.add(item, problems));
     } else if (tree != null && !(tree instanceof Scalar scalar && scalar.isNull())) {
       problems.error(
-          tree.location(), tree.mismatch("a list of accepted findings") + " Write: " + EXAMPLE);
+          tree.location(),
+          "Expected a list of accepted findings, got %s. Write: %s"
+              .formatted(tree.kind(), EXAMPLE));
     }
     problems.throwIfAny();
     return file;
@@ -65,7 +67,9 @@ public final class AcceptedFile {
 
   private void add(Tree item, Problems problems) {
     if (!(item instanceof Mapping keys)) {
-      problems.error(item.location(), item.mismatch("id, reason and until") + " Write: " + EXAMPLE);
+      problems.error(
+          item.location(),
+          "Expected id, reason and until, got %s. Write: %s".formatted(item.kind(), EXAMPLE));
       return;
     }
     List<String> unknown = List.copyOf(keys.without(KEYS).entries().keySet());

@@ -25,8 +25,16 @@ final class FieldEdits {
   /** Enough for the headers of a probe and for the expressions of a selector. */
   private static final int COPIED_DEPTH = 5;
 
-  /** A new value at a path of an object; null removes it. */
-  private record Edit(List<String> path, @Nullable Object value) {}
+  /**
+   * A new value at a path of an object; null removes it.
+   *
+   * @param key that of the scenario which the field gives; else empty
+   */
+  private record Edit(String key, List<String> path, @Nullable Object value) {
+    Edit(List<String> path, @Nullable Object value) {
+      this("", path, value);
+    }
+  }
 
   private final Owner owner;
   private final Texts texts;
@@ -199,7 +207,9 @@ final class FieldEdits {
       expected.put(key, isRemoved ? field.usual() : field.rounded(value));
       edits.add(
           new Edit(
-              path(object, field.home(), field.path()), isRemoved ? null : field.written(value)));
+              key,
+              path(object, field.home(), field.path()),
+              isRemoved ? null : field.written(value)));
     }
     addConsequences(object, block, values, edits);
     edits.removeIf(edit -> edit.value() == null && object.node().at(edit.path()) == null);
@@ -217,7 +227,7 @@ final class FieldEdits {
     List<String> outer = removal.path().subList(0, removal.path().size() - 1);
     YamlNode parent = object.node().at(outer);
     return outer.size() > 1 && parent != null && parent.children.size() == 1
-        ? withEmptyParents(object, new Edit(outer, null))
+        ? withEmptyParents(object, new Edit(removal.key(), outer, null))
         : removal;
   }
 
@@ -305,12 +315,16 @@ final class FieldEdits {
             turn -> {
               List<Slot> chosen =
                   slots.stream().map(all -> all.get(Math.min(turn, all.size() - 1))).toList();
-              Slot first = chosen.get(0);
+              Map<String, Attempt.Line> lines = new LinkedHashMap<>();
+              for (int i = 0; i < edits.size(); i++) {
+                Slot slot = chosen.get(i);
+                lines.putIfAbsent(
+                    edits.get(i).key(),
+                    new Attempt.Line(slot.file(), slot.in(base).line(slot.path())));
+              }
+              Attempt.Line first = lines.values().iterator().next();
               return applied(chosen, edits, base)
-                  .map(
-                      edited ->
-                          new Attempt(
-                              edited, first.file(), first.in(base).line(first.path()), expected))
+                  .map(edited -> new Attempt(edited, first, lines, expected))
                   .stream();
             });
   }

@@ -9,6 +9,7 @@ import dev.cascade.scenario.config.Tree;
 import dev.cascade.scenario.config.Tree.Mapping;
 import dev.cascade.scenario.config.YamlParser;
 import dev.cascade.scenario.config.YamlWriter;
+import dev.cascade.study.audit.RemedyPatch.Edit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -32,6 +33,9 @@ final class Patching {
 
   /** The changes that no edit makes, as sentences. */
   final Set<String> byHand = new LinkedHashSet<>();
+
+  /** The settings that the edited texts change. */
+  final List<Edit> edits = new ArrayList<>();
 
   private final Reading original;
   private final Set<String> owners = new TreeSet<>();
@@ -87,18 +91,17 @@ final class Patching {
     boolean isSingle =
         !values.getOrDefault("replicas", "1").equals("1")
             && owner.filter(found -> new FieldEdits(found).isSingle()).isPresent();
+    List<Edit> made = new ArrayList<>();
     Optional<Owner> edited =
-        owner.filter(found -> !isSingle).flatMap(found -> edited(found, values));
-    if (edited.isPresent() && edited.get().texts().canBeShown()) {
+        owner.filter(found -> !isSingle).flatMap(found -> edited(found, values, made));
+    if (edited.isPresent()) {
+      edits.addAll(made);
       reading = edited.get().reading();
       texts = edited.get().texts();
       owners.add(edited.get().service().name);
       return;
     }
-    String reason =
-        edited.isPresent()
-            ? " A diff would show a line that may hold a credential."
-            : isSingle ? " Its fixed name or host port allows only one." : "";
+    String reason = isSingle ? " Its fixed name or host port allows only one." : "";
     wishes.forEach(
         wish ->
             byHand.add(ByHand.sentence(wish.setting(), wish.value(), reading.table()) + reason));
@@ -120,28 +123,54 @@ final class Patching {
     }
   }
 
-  /** The owner with all these values; empty if one of them has no place. */
-  private static Optional<Owner> edited(Owner owner, Map<String, String> values) {
+  /** The owner with all these values; empty if one of them has no place. Adds its edits. */
+  private static Optional<Owner> edited(Owner owner, Map<String, String> values, List<Edit> made) {
     if (owner.has(values)) {
       return Optional.of(owner);
     }
-    Optional<Owner> whole = first(owner, new FieldEdits(owner).attempts(values)).map(Result::owner);
+    Optional<Owner> whole =
+        first(owner, new FieldEdits(owner).attempts(values))
+            .map(result -> noted(owner, result, made));
     if (whole.isPresent()) {
       return whole;
     }
     Optional<Owner> edited = Optional.of(owner);
     for (Map.Entry<String, String> one : values.entrySet()) {
-      edited = edited.flatMap(now -> edited(now, one.getKey(), one.getValue()));
+      edited = edited.flatMap(now -> edited(now, one.getKey(), one.getValue(), made));
     }
     return edited;
   }
 
-  private static Optional<Owner> edited(Owner owner, String key, String value) {
+  private static Optional<Owner> edited(Owner owner, String key, String value, List<Edit> made) {
     return owner.has(Map.of(key, value))
         ? Optional.of(owner)
         : first(owner, new NumberEdits(owner, key, value).attempts())
             .or(() -> first(owner, StackEdits.attempts(owner, key, value)))
-            .map(Result::owner);
+            .map(result -> noted(owner, result, made));
+  }
+
+  /** Adds the edits of a result, and returns its owner. Values come from import, not from texts. */
+  private static Owner noted(Owner old, Result result, List<Edit> made) {
+    String callee = old.setting().scope() == Scope.CALL ? " for " + old.setting().subject() : "";
+    for (String key : result.attempt().expected().keySet()) {
+      String before = shown(old, key);
+      String after = shown(result.owner(), key);
+      if (!before.equals(after)) {
+        made.add(
+            new Edit(
+                old.texts().place(result.attempt().lineOf(key)),
+                key + " of " + old.service().name + callee,
+                before,
+                after));
+      }
+    }
+    return result.owner();
+  }
+
+  private static String shown(Owner owner, String key) {
+    boolean isBlock = owner.get(key).filter(found -> found.value() instanceof Map).isPresent();
+    String value = owner.value(key);
+    return isBlock ? "{…}" : value.equals(Field.NONE) ? "" : value;
   }
 
   /** The first attempt from which import reads what is expected. */

@@ -42,7 +42,7 @@ final class Places {
                 ? (Amounts.seconds(millis) + 1) + "s"
                 : value.matches("[0-9]{1,8}") ? String.valueOf(Long.parseLong(value) + 1) : "1s";
     return Patching.first(owner, new NumberEdits(owner, key, other).attempts())
-        .map(result -> at(result.attempt().file(), result.attempt().line()));
+        .map(result -> owner.texts().place(result.attempt().first()));
   }
 
   static Place at(Path file, int line) {

@@ -2,6 +2,7 @@ package dev.cascade.cli.audit.patch;
 
 import dev.cascade.cli.importer.draft.Overlay;
 import dev.cascade.scenario.ScenarioSource;
+import dev.cascade.study.audit.Place;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,10 +40,10 @@ record Texts(Map<Path, String> edited) {
     return new Texts(all);
   }
 
-  /** Whether a diff can show the edits without a credential. */
-  boolean canBeShown() {
-    return edited.keySet().stream()
-        .allMatch(file -> UnifiedDiff.hunks(UNEDITED.of(file), of(file)).isPresent());
+  /** The place that a line of these texts has in the file as it is. */
+  Place place(Attempt.Line line) {
+    Path file = line.file();
+    return Places.at(file, UnifiedDiff.oldLine(UNEDITED.of(file), of(file), line.number()));
   }
 
   /** The edits as a diff to apply in a folder that has all their files. */
@@ -51,7 +52,7 @@ record Texts(Map<Path, String> edited) {
     edited.forEach(
         (file, text) ->
             diff.append(UnifiedDiff.header(folder.relativize(file).toString().replace('\\', '/')))
-                .append(UnifiedDiff.hunks(UNEDITED.of(file), text).orElseThrow()));
+                .append(UnifiedDiff.hunks(UNEDITED.of(file), text)));
     return diff.toString();
   }
 }

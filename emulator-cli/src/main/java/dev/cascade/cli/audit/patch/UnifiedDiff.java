@@ -3,13 +3,11 @@ package dev.cascade.cli.audit.patch;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.IntStream;
 
-/** The difference of two texts, as git apply and patch take it. It quotes no credential. */
+/** The difference of two texts, as git apply and patch take it. */
 final class UnifiedDiff {
-  /** The usual lines of context, and the fewest that git apply takes. */
-  private static final List<Integer> CONTEXTS = List.of(3, 1);
+  /** The lines around a change, as in git diff. Plain git apply refuses a hunk without any. */
+  private static final int CONTEXT = 3;
 
   /** Bounds the memory of the search, which grows with the square of the changed lines. */
   private static final int MAX_CHANGED_LINES = 2000;
@@ -19,27 +17,20 @@ final class UnifiedDiff {
 
   private UnifiedDiff() {}
 
-  /** The hunks; empty if they would show a line that may hold a credential. */
-  static Optional<String> hunks(String before, String after) {
-    List<Line> lines = compared(linesOf(before), linesOf(after));
-    for (int context : CONTEXTS) {
-      boolean[] isShown = new boolean[lines.size() + 1];
-      for (int i = 0; i < lines.size(); i++) {
-        for (int j = Math.max(0, i - context); j <= i + context && j < lines.size(); j++) {
-          isShown[j] |= lines.get(i).mark() != ' ';
-        }
-      }
-      if (IntStream.range(0, lines.size())
-          .noneMatch(
-              i -> isShown[i] && Credentials.mayBeIn(lines.get(i).text(), above(lines, i)))) {
-        return Optional.of(hunks(lines, isShown));
+  /** The line of the old text that a line of the new one is, replaces or follows; both from 1. */
+  static int oldLine(String before, String after, int line) {
+    int old = 0;
+    int now = 0;
+    int removed = 0; // those that no added line has replaced yet
+    for (Line one : compared(linesOf(before), linesOf(after))) {
+      old += one.mark() == '+' ? 0 : 1;
+      now += one.mark() == '-' ? 0 : 1;
+      removed = one.mark() == '-' ? removed + 1 : one.mark() == '+' ? Math.max(0, removed - 1) : 0;
+      if (now == line) {
+        break;
       }
     }
-    return Optional.empty();
-  }
-
-  private static String above(List<Line> lines, int index) {
-    return index == 0 ? "" : lines.get(index - 1).text();
+    return Math.max(1, old - removed);
   }
 
   /** The two lines before the hunks of a file. */
@@ -52,7 +43,14 @@ final class UnifiedDiff {
     return text.isEmpty() ? List.of() : List.of(text.split("(?<=\n)"));
   }
 
-  private static String hunks(List<Line> lines, boolean[] isShown) {
+  static String hunks(String before, String after) {
+    List<Line> lines = compared(linesOf(before), linesOf(after));
+    boolean[] isShown = new boolean[lines.size() + 1];
+    for (int i = 0; i < lines.size(); i++) {
+      for (int j = Math.max(0, i - CONTEXT); j <= i + CONTEXT && j < lines.size(); j++) {
+        isShown[j] |= lines.get(i).mark() != ' ';
+      }
+    }
     StringBuilder text = new StringBuilder();
     for (int from = 0, to = 0; from < lines.size(); from = to + 1, to = from) {
       while (isShown[to]) {

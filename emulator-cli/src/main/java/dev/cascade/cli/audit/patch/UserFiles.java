@@ -112,6 +112,7 @@ public final class UserFiles {
     }
     return new RemedyPatch(
         patching.texts().diff(folder),
+        List.copyOf(patching.edits),
         files.stream().map(Places::shown).toList(),
         isConfirmed,
         List.copyOf(patching.byHand),
@@ -163,7 +164,9 @@ public final class UserFiles {
     private @Nullable RemedyPatch patchOf(Finding finding, Remedy remedy) {
       Reading files = reading;
       if (files == null) {
-        return problem.isEmpty() ? null : new RemedyPatch("", List.of(), false, List.of(), problem);
+        return problem.isEmpty()
+            ? null
+            : new RemedyPatch("", List.of(), List.of(), false, List.of(), problem);
       }
       Patching patching = new Patching(files, system.spec(), remedy.settings());
       if (patching.texts().edited().isEmpty()) {

@@ -51,6 +51,12 @@ public final class ManifestFields {
    */
   public record Field(String shown, String value, String file, List<Integer> lines) {}
 
+  /** Lists whose items import knows by name; in others a name is a value like any other. */
+  private static final Pattern NAMED = Pattern.compile("env|environment|containers");
+
+  /** A key or an item of a list, and the text that may stand for it; empty for none. */
+  private record Step(String key, String shown) {}
+
   private final Map<String, Field> fields;
   private final Owner owner;
 
@@ -98,7 +104,7 @@ public final class ManifestFields {
         .collect(new Unread.Name(scope, List.of()), List.of(), node, List.of());
   }
 
-  private void collect(Unread.Name name, List<String> path, Node node, List<Integer> around) {
+  private void collect(Unread.Name name, List<Step> path, Node node, List<Integer> around) {
     boolean isPlain = node.items().stream().noneMatch(item -> item.tree() instanceof Tree.Mapping);
     String value = node.tree() instanceof Tree.Mapping || !isPlain ? "" : node.words();
     if (!SEARCHED.matcher(name.path()).matches()
@@ -117,11 +123,20 @@ public final class ManifestFields {
     }
     node.entries()
         .forEach(
-            (child, inner) -> collect(name.child(child, inner), and(path, child), inner, lines));
+            (child, inner) ->
+                collect(
+                    name.child(child, inner),
+                    and(path, new Step(child, shown(key, child))),
+                    inner,
+                    lines));
     List<Node> items = node.tree() instanceof Tree.Sequence ? node.items() : List.of();
     for (int i = 0; i < items.size() && (!isPlain || key.equals("environment")); i++) {
       String label = isPlain ? items.get(i).text().split("=", 2)[0] : items.get(i).text("name");
-      collect(name, and(path, label.isEmpty() ? String.valueOf(i) : label), items.get(i), lines);
+      Step item =
+          label.isEmpty()
+              ? new Step(String.valueOf(i), "")
+              : new Step(label, NAMED.matcher(key).matches() ? ifName(label) : "");
+      collect(name, and(path, item), items.get(i), lines);
     }
     if (!value.isEmpty() && (items.isEmpty() || !key.equals("environment"))) {
       for (Node item : node.items()) {
@@ -130,25 +145,36 @@ public final class ManifestFields {
         Stream.iterate(first, line -> line + 1).limit(more > 1 ? more + 1 : 1).forEach(lines::add);
       }
       fields.put(
-          String.join("\n", path),
+          path.stream().map(Step::key).collect(Collectors.joining("\n")),
           new Field(
               shown(path), HASH.matcher(value).replaceFirst(""), node.location().source(), lines));
     }
   }
 
-  private static List<String> and(List<String> path, String key) {
-    return Stream.concat(path.stream(), Stream.of(key)).toList();
+  private static List<Step> and(List<Step> path, Step step) {
+    return Stream.concat(path.stream(), Stream.of(step)).toList();
   }
 
-  private static String shown(List<String> path) {
+  private static String ifName(String text) {
+    return Words.isName(text) ? text : Words.ID;
+  }
+
+  /** A key as the notes of import show it. */
+  private static String shown(String group, String key) {
+    if (group.matches("environment|data")) {
+      return ifName(key);
+    }
+    String words = Unread.shown(key, group.matches("annotations|labels|sysctls|parameters"));
+    return words.substring(words.lastIndexOf('/') + 1);
+  }
+
+  private static String shown(List<Step> steps) {
+    List<String> path = steps.stream().map(Step::shown).toList();
     int variables = path.lastIndexOf("env");
     int end = variables < 0 ? path.size() : Math.min(path.size(), variables + 2);
     List<String> keys =
-        path.subList(0, end).stream().filter(key -> !key.matches("[0-9]+|spec|metadata")).toList();
+        path.subList(0, end).stream().filter(key -> !key.matches("[0-9]*|spec|metadata")).toList();
     int count = !keys.isEmpty() && keys.get(keys.size() - 1).matches("command|args") ? 1 : 2;
-    return keys.subList(Math.max(0, keys.size() - count), keys.size()).stream()
-        .map(key -> key.substring(key.lastIndexOf('/') + 1))
-        .map(key -> Words.isName(key) ? key : Words.ID)
-        .collect(Collectors.joining("."));
+    return String.join(".", keys.subList(Math.max(0, keys.size() - count), keys.size()));
   }
 }

@@ -114,7 +114,7 @@ final class Unread {
    * A key may be a credential, so that only words pass, and only in labels and annotations with
    * dots or digits.
    */
-  private static String shown(String key, boolean isFreeForm) {
+  static String shown(String key, boolean isFreeForm) {
     String plain = WITH_DIGIT.matcher(key).replaceAll("x");
     boolean isWords =
         (isFreeForm || plain.matches("[A-Za-z_-]+"))

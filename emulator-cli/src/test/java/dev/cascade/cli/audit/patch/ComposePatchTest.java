@@ -105,11 +105,13 @@ class ComposePatchTest {
   }
 
   @Test
-  void quotesNoPasswordBesideAChangedLine() {
+  void patchesALineBesideAPasswordAndShowsOnlyItsValues() throws Exception {
     RemedyPatch patch = Project.patch(files, "topology.", "web.endpoints.0.calls.mail.timeout=1s");
 
-    assertThat(patch.toString()).doesNotContain("hunter2");
-    assertThat(patch.byHand()).singleElement().asString().contains("timeout=1 ", "credential");
+    assertThat(patch.byHand()).isEmpty();
+    assertThat(project.edits(patch))
+        .containsExactly("compose.yaml: MAIL_TIMEOUT_MS: 3000 | timeout of web for mail | 3s | 1s");
+    project.apply(patch.diff(), "git", "apply", "--check");
   }
 
   @Test
@@ -117,34 +119,5 @@ class ComposePatchTest {
     assertThat(project.at(files.place("topology.web.endpoints.0.calls.api.timeout")))
         .isEqualTo(".env: API_TIMEOUT=10");
     assertThat(project.at(files.place("topology.mail.replicas"))).isEqualTo("compose.yaml: mail:");
-  }
-
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '~',
-      quoteCharacter = '`',
-      textBlock =
-          """
-          true ~ ~ DB_PASSWORD=swordfish
-          true ~ ~ "apiKey": "abc"
-          true ~ - name: JWT_SECRET ~ value: abc
-          true ~ ~ - {name: STRIPE_KEY, value: abc}
-          true ~ ~ url: postgres://shop:swordfish@db/shop
-          true ~ ~ Host=db;Password=abc;Timeout=15
-          true ~ ~ requirepass swordfish
-          true ~ ~ id: 9f86d081884c7d659a2feaa0
-          false ~ ~ - name: DB_PASSWORD
-          false ~ - name: TIMEOUT ~ value: "5"
-          false ~ ~ DB_PASSWORD: ${DB_PASSWORD}
-          false ~ ~ url: postgres://shop:$(PASSWORD)@db/shop
-          false ~ ~ secretName: shop
-          false ~ ~ proxy_pass http://web:8000;
-          false ~ ~ topologyKey: kubernetes.io/hostname
-          false ~ ~ automountServiceAccountToken: false
-          false ~ ~ image: shop/web:9f86d081884c7d659a2feaa0c55ad015a3bf4f1b
-          false ~ ~ image: shop/web:1@sha256:9f86d081884c7d659a2feaa0c55ad015
-          """)
-  void tellsLinesThatMayHoldACredential(boolean mayHold, String above, String line) {
-    assertThat(Credentials.mayBeIn(line, above == null ? "" : above + "\n")).isEqualTo(mayHold);
   }
 }

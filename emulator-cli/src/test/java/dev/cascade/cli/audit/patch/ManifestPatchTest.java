@@ -171,6 +171,22 @@ class ManifestPatchTest {
   }
 
   @Test
+  void editsHaveTheLinesOfTheUnpatchedFile() throws IOException {
+    RemedyPatch patch =
+        Project.patch(
+            files,
+            PODS,
+            "web.preStop=5s; web.liveness=null; orders.disruptionBudget.minAvailable=1; web.replicas=3");
+
+    assertThat(project.edits(patch))
+        .containsExactly(
+            "k8s/all.yaml: - name: web | preStop of web | 0s | 5s",
+            "k8s/all.yaml: livenessProbe: | liveness of web | {…} | ",
+            "k8s/all.yaml: minAvailable: 2 | disruptionBudget.minAvailable of orders | 2 | 1",
+            "k8s/all.yaml: replicas: 2 # enough | replicas of web | 2 | 3");
+  }
+
+  @Test
   void addsAnAutoscaler() {
     RemedyPatch patch =
         Project.patch(

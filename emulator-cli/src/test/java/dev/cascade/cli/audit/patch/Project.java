@@ -13,6 +13,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -58,13 +59,25 @@ record Project(Path top) {
         + Files.readAllLines(file).get(place.line() - 1).strip();
   }
 
+  /** The edits of a patch, each with the text at its place. */
+  List<String> edits(RemedyPatch patch) throws IOException {
+    List<String> all = new ArrayList<>();
+    for (RemedyPatch.Edit edit : patch.edits()) {
+      all.add(String.join(" | ", at(edit.place()), edit.setting(), edit.before(), edit.after()));
+    }
+    return all;
+  }
+
   /** The patch for settings such as {@code a=1; b=2}, whose paths have a common beginning. */
   static RemedyPatch patch(UserFiles files, String prefix, String settings) {
     Map<String, String> values = new LinkedHashMap<>();
     for (String setting : settings.split("; ", -1)) {
       values.put(prefix + setting.split("=", 2)[0], setting.split("=", 2)[1]);
     }
-    return files.patch(values).orElseThrow();
+    RemedyPatch patch = files.patch(values).orElseThrow();
+    assertThat(patch.edits().stream().map(edit -> edit.place().file()).toList())
+        .hasSameElementsAs(patch.files());
+    return patch;
   }
 
   /** The changed lines of a diff without their indentation, with bars between them. */

@@ -169,8 +169,7 @@ class YamlTextTest {
         String name = "file " + seed + ".yaml";
         originals.put(name, original);
         results.put(name, text);
-        diff.append(UnifiedDiff.header(name))
-            .append(UnifiedDiff.hunks(original, text).orElseThrow());
+        diff.append(UnifiedDiff.header(name)).append(UnifiedDiff.hunks(original, text));
       }
     }
 
