@@ -30,7 +30,7 @@ outputs:
     description: 0 passed, 1 a finding is new or worse, 2 invalid files, 3 inconclusive.
     value: ${{ steps.gate.outputs.exit-code }}
   reports:
-    description: The folder with audit.html, audit.json and the patches.
+    description: The folder with audit.html and audit.json. It has no patches, as they quote your files.
     value: ${{ steps.gate.outputs.reports }}
 
 runs:

@@ -27,6 +27,7 @@ class CiGateIT {
           image: shop/web
           command: gunicorn --workers 4 --timeout 30 shop.wsgi
           ports: ["8000:8000"]
+          environment: {REDIS_AUTH: MARK-value} # ##[warning]MARK-comment
       """;
 
   private final Map<String, String> environment = new TreeMap<>();
@@ -69,6 +70,13 @@ class CiGateIT {
           .containsExactly("compose.yaml");
       Path reports = Path.of(contexts.get("steps.gate.outputs.reports"));
       assertThat(Path.of(read(reports.resolve("audit.json")).get("page").asText())).exists();
+      assertThat(
+              read(reports.resolve("audit.json")).at("/findings/0/remedies/0/patch/path").isNull())
+          .isTrue();
+      assertThat(harmful.log() + github.ofGate())
+          .contains("compose.yaml:4, workers of web: 2 → 4")
+          .doesNotContain("MARK");
+      assertThat(bash(reports, "grep -rl MARK . ../summary.md")).isEqualTo(new Ended(1, ""));
 
       assertThat(action(github, "broken", "broken").code()).isEqualTo(2);
       assertThat(github.ofGate()).singleElement().asString().contains("could not judge");
@@ -153,6 +161,69 @@ class CiGateIT {
               "<!-- cascade-gate: cascade -->\n /close \"$(id)\" é",
               "<!-- cascade-gate: staging -->\n" + split);
     }
+  }
+
+  /**
+   * Such a pipeline would hide a failed branch pipeline from "Pipelines must succeed" (issue 62).
+   */
+  @Test
+  void gitLabJobStartsNoPipelineOfItsOwn() throws IOException {
+    JsonNode template = read(ROOT.resolve("integrations/gitlab-ci.yml"));
+
+    // gitlabhq/gitlabhq, lib/gitlab/ci/pipeline/chain/populate.rb
+    assertThat(template.fieldNames()).toIterable().containsExactly("cascade");
+    assertThat(template.at("/cascade/stage").asText()).isEqualTo(".post");
+    assertThat(template.at("/cascade/needs")).hasToString("[]");
+  }
+
+  @Test
+  void gitLabJobJudgesABranchPipelineAndLeavesTheCheckoutClean() throws Exception {
+    inOrigin(
+        """
+        mkdir 'my app'; git mv compose.yaml 'my app'; git commit -qm move
+        git checkout -qb late; cd 'my app'
+        sed 's/workers 4/workers 2/' compose.yaml >next; mv next compose.yaml; git commit -qam edit
+        """);
+    JsonNode job = read(ROOT.resolve("integrations/gitlab-ci.yml")).get("cascade");
+    assertThat(job.at("/rules/2/if").asText()).isEqualTo("$CI_COMMIT_BRANCH");
+    try (CommentServer gitlab = new CommentServer(true)) {
+      environment.put("CI_API_V4_URL", gitlab.url());
+      environment.put("CI_COMMIT_BRANCH", "late");
+      environment.put("CI_DEFAULT_BRANCH", "main");
+      environment.put("CI_OPEN_MERGE_REQUESTS", "a/shop!7,b/shop!9");
+      environment.put("CASCADE_TOKEN", CommentServer.TOKEN);
+      environment.put("ROOT", ROOT.toString());
+      Path clone = checkOut("late");
+
+      Ended ended =
+          bash(
+              clone,
+              "CASCADE_TARGET=%s; %s"
+                  .formatted(
+                      job.at("/rules/2/variables/CASCADE_TARGET").asText(),
+                      job.at("/script/0").asText().replace("/opt/cascade", "\"$ROOT\"")));
+
+      assertThat(ended.code()).as(ended.log()).isEqualTo(1);
+      assertThat(gitlab.ofGate()).singleElement().asString().contains("fewer-slots/web");
+      assertThat(read(clone.resolve("cascade-reports/code-quality.json")).findValuesAsText("path"))
+          .containsExactly("my app/compose.yaml");
+      assertThat(bash(clone, "git status --porcelain")).isEqualTo(new Ended(0, ""));
+    }
+  }
+
+  @Test
+  void logHasNoCommandForTheRunner() throws Exception {
+    Path audit =
+        Files.writeString(
+            folder.resolve("audit"),
+            "#!/bin/sh\nprintf '→ a##[error]b ###[group]\\n  ::error::c\\r::error::d\\n' >&2; exit 2\n");
+    assertThat(audit.toFile().setExecutable(true)).isTrue();
+    environment.putAll(Map.of("CASCADE", audit.toString(), "ROOT", ROOT.toString()));
+
+    Ended ended = bash(folder.resolve("origin"), "\"$ROOT\"/integrations/gate");
+
+    assertThat(ended.code()).isEqualTo(2);
+    assertThat(ended.log()).contains("→ a## [error]b ### [group]\n: :error::c ::error::d\n");
   }
 
   private void comment(String name, String text) throws Exception {

@@ -63,7 +63,10 @@ final class CommentServer implements AutoCloseable {
   }
 
   private Object respond(HttpExchange exchange) throws IOException {
-    String call = exchange.getRequestMethod() + " " + exchange.getRequestURI();
+    String call =
+        exchange.getRequestMethod()
+            + " "
+            + exchange.getRequestURI().toString().replace("/projects/a%2Fshop/", "/projects/3/");
     String body = JSON.readTree(exchange.getRequestBody()).path("body").asText();
     String all =
         isGitLab ? "/projects/3/merge_requests/7/notes" : "/repos/a/shop/issues/7/comments";
