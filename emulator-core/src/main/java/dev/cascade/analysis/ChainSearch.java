@@ -51,6 +51,7 @@ final class ChainSearch {
       List.of(
           Kind.TOKENS,
           Kind.THREADS,
+          Kind.BULKHEAD,
           Kind.CONNECTIONS,
           Kind.PERMITS,
           Kind.EVENT_LOOPS,
@@ -222,7 +223,7 @@ final class ChainSearch {
                     ? occupancies.callee(node, key.holder().name()).equals(node)
                     : Occupancies.named(work).test(key);
         if (blocks(use, own.and(occupancies.partOf(node)))
-            && (kind == Kind.THREADS || !told.containsKey(use.limit()))) {
+            && (use.limitsThreads() || !told.containsKey(use.limit()))) {
           if (told.containsKey(use.limit())) {
             links.add(
                 ChainLink.loop(
@@ -289,7 +290,7 @@ final class ChainSearch {
     Holder holder = use.holders().stream().findFirst().orElse(null);
     Awaited awaited = use.awaitedBy(key -> key.isFull() && key.holder().equals(holder));
     callers =
-        use.kind() == Kind.THREADS && awaited instanceof Awaited.Call call
+        use.limitsThreads() && awaited instanceof Awaited.Call call
             ? use.mean(Measure.HELD, key -> call.equals(key.awaited()))
             : 0;
     String node = use.node();
@@ -323,7 +324,7 @@ final class ChainSearch {
           if (holder.kind() == Holder.Kind.MESSAGE) {
             fails(node, holder.name());
           }
-        } else if (use.kind() == Kind.THREADS) {
+        } else if (use.limitsThreads()) {
           links.set(own, links.get(own).untold()); // more threads would only wait for the CPU
         }
       }
@@ -552,8 +553,7 @@ final class ChainSearch {
     int before = links.size();
     visit(callee, path);
     boolean hasOwnLimit =
-        told.values().stream()
-            .anyMatch(use -> use.node().equals(node) && use.kind() != Kind.THREADS);
+        told.values().stream().anyMatch(use -> use.node().equals(node) && !use.limitsThreads());
     boolean isDeepest =
         links.stream()
             .skip(before)

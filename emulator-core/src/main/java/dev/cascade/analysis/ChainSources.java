@@ -58,8 +58,7 @@ final class ChainSources {
     long ticks =
         ever.sum(Measure.HELD, key -> key.isFull() && key.holder().equals(holder))
             / Math.max(1, takes);
-    boolean isHeldSingly =
-        use.kind() == Occupancy.Kind.THREADS || use.kind() == Occupancy.Kind.LOCK;
+    boolean isHeldSingly = use.limitsThreads() || use.kind() == Occupancy.Kind.LOCK;
     if (!isHeldSingly
         || holder.name().isEmpty()
         || takes == 0

@@ -23,6 +23,11 @@ record LimitUse(String node, Awaited.Limit limit, Map<SampleKey, Series> series,
     return limit.kind();
   }
 
+  /** Whether it limits a node's threads: all of them, or those of one kind of work. */
+  boolean limitsThreads() {
+    return kind() == Occupancy.Kind.THREADS || kind() == Occupancy.Kind.BULKHEAD;
+  }
+
   LimitUse in(Span other) {
     return new LimitUse(node, limit, series, other);
   }
@@ -47,6 +52,26 @@ record LimitUse(String node, Awaited.Limit limit, Map<SampleKey, Series> series,
   double fullShare() {
     List<Series> full = select(Measure.REPLICAS, SampleKey::isFull);
     return RunSeries.share(span, tick -> RunSeries.increase(full, new Span(tick - 1, tick)) > 0);
+  }
+
+  /**
+   * The share of its units that were held while work waited; 1 if none waited. Work also waits for
+   * units that nobody holds, such as connections that cannot be opened.
+   */
+  double heldShareWhileAwaited() {
+    List<Series> waiters = select(Measure.WAITING, SampleKey::isFull);
+    List<Series> holders = select(Measure.HELD, SampleKey::isFull);
+    List<Series> capacities = select(Measure.CAPACITY, SampleKey::isFull);
+    long held = 0;
+    long units = 0;
+    for (int tick = span.after() + 1; tick <= span.last(); tick++) {
+      Span one = new Span(tick - 1, tick);
+      if (RunSeries.increase(waiters, one) > 0) {
+        held += RunSeries.increase(holders, one);
+        units += RunSeries.increase(capacities, one);
+      }
+    }
+    return units == 0 ? 1 : (double) held / units;
   }
 
   /** Whether it was full nearly only in the second half of the span, as when a backlog drains. */

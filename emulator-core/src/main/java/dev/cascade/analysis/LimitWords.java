@@ -74,6 +74,7 @@ final class LimitWords {
           case LOCK -> "was contended";
           case TOKENS, PERMITS, CPU_LIMIT -> "was reached";
           case QUEUE -> "had no room";
+          case BULKHEAD -> "was full";
           default -> "ran out";
         };
     String thing = thing(use.limit(), use.node());
@@ -81,17 +82,23 @@ final class LimitWords {
         use.capacity() > 0
             && List.of(
                     Occupancy.Kind.THREADS,
+                    Occupancy.Kind.BULKHEAD,
                     Occupancy.Kind.EVENT_LOOPS,
                     Occupancy.Kind.CONNECTIONS,
                     Occupancy.Kind.POOL,
                     Occupancy.Kind.PERMITS)
                 .contains(use.kind());
+    String size =
+        isCounted ? " (%s%s)".formatted(Words.count(use.capacity()), all > 1 ? " each" : "") : "";
+    double held = isCounted ? use.heldShareWhileAwaited() : 1;
+    if (held < WorkerPool.FULL) {
+      return "Work waited for %s%s, with %s in use"
+          .formatted(thing, size, held == 0 ? "none" : "only " + Words.percent(held));
+    }
     return "%s%s %s%s%s"
         .formatted(
             Words.capital(thing),
-            isCounted
-                ? " (%s%s)".formatted(Words.count(use.capacity()), all > 1 ? " each" : "")
-                : "",
+            size,
             verb,
             2 * full <= all
                     && use.kind() != Occupancy.Kind.POOL
@@ -112,6 +119,7 @@ final class LimitWords {
     String name = limit.name().isEmpty() ? "" : " `" + limit.name() + "`";
     return switch (limit.kind()) {
       case THREADS -> "the threads" + (name.isEmpty() ? "" : " for" + name) + " of " + node;
+      case BULKHEAD -> "the bulkhead for " + limit.name() + " of " + node;
       case EVENT_LOOPS -> "the event loops of " + node;
       case CONNECTIONS -> "the connections of " + node;
       case POOL -> "the connections in the pool" + name + " of " + node;

@@ -34,18 +34,22 @@ public final class SaturationSearch {
   private final SeriesStore store;
   private final MetricIndex metrics;
   private final int first;
+  private final Collection<WorkerPool> pools;
 
   /** Searches the series after the warm-up. */
   public SaturationSearch(SeriesStore store, MetricIndex metrics, long warmupNanos) {
     this.store = store;
     this.metrics = metrics;
+    this.pools =
+        WorkerPool.of(
+            metrics.series(store, Role.WORKERS), metrics.series(store, Role.WORKERS_BUSY), metrics);
     this.first = warmupNanos <= 0 ? 0 : store.tickAtOrBefore(warmupNanos - 1) + 1;
   }
 
   /** When a process of each entry first ran out of workers, by the entry's name. */
   public Map<String, Duration> fullSince() {
     Map<String, Saturation> byEntry = new TreeMap<>();
-    for (WorkerPool pool : pools()) {
+    for (WorkerPool pool : pools) {
       add(byEntry, pool.owner(), fullSince(pool, first, store.ticks()), Role.WORKERS_BUSY);
     }
     Map<String, Duration> since = new TreeMap<>();
@@ -64,7 +68,7 @@ public final class SaturationSearch {
     int from = Math.max(first, store.tickAtOrBefore(since.toNanos()));
     int to = store.tickAtOrBefore(harmed.plus(AFTER_MAX).toNanos());
     Map<String, Saturation> byEntry = new TreeMap<>();
-    for (WorkerPool pool : pools()) {
+    for (WorkerPool pool : pools) {
       add(byEntry, pool.owner(), busySince(pool, from, to), Role.WORKERS_BUSY);
     }
     for (Series series : store.series()) {
@@ -92,18 +96,27 @@ public final class SaturationSearch {
       Duration at = Duration.ofNanos(store.timeNanos(tick));
       byEntry.merge(
           entry,
-          new Saturation(entry, at, lack(sign)),
+          new Saturation(entry, at, lack(sign, entry, tick)),
           (one, other) -> other.at().compareTo(one.at()) < 0 ? other : one);
     }
   }
 
-  private static String lack(Role sign) {
+  private String lack(Role sign, String entry, int tick) {
     return switch (sign) {
       case CONNECTION_QUEUE -> "waited for connections";
       case REJECTIONS -> "rejected requests";
       case RESTARTS -> "restarted";
-      default -> "had no free worker";
+      default ->
+          sign == Role.WORKER_QUEUE && hasFreeWorkers(entry, tick)
+              ? "queued requests"
+              : "had no free worker";
     };
+  }
+
+  /** Work also waits beside free workers, as behind a bulkhead. */
+  private boolean hasFreeWorkers(String entry, int tick) {
+    List<WorkerPool> own = pools.stream().filter(pool -> pool.owner().equals(entry)).toList();
+    return !own.isEmpty() && own.stream().noneMatch(pool -> pool.isFull(tick));
   }
 
   /**
@@ -127,11 +140,6 @@ public final class SaturationSearch {
       }
     }
     return -1;
-  }
-
-  private Collection<WorkerPool> pools() {
-    return WorkerPool.of(
-        metrics.series(store, Role.WORKERS), metrics.series(store, Role.WORKERS_BUSY), metrics);
   }
 
   /** First tick at which the series shows saturation; -1 if it never does. */

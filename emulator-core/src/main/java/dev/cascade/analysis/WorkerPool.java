@@ -17,7 +17,7 @@ import java.util.TreeMap;
  */
 record WorkerPool(String owner, GaugeSeries size, List<GaugeSeries> busy) {
   /** Busy share at which a pool is full: between requests a thread idles for one message. */
-  private static final double FULL = 0.9;
+  static final double FULL = 0.9;
 
   /** Groups the gauges of pools by process. */
   static Collection<WorkerPool> of(List<Series> sizes, List<Series> busy, MetricIndex metrics) {

@@ -44,7 +44,9 @@ public final class Occupancy {
     /** The space of a queue, in messages. */
     QUEUE,
     /** In bytes. */
-    DISK_SPACE
+    DISK_SPACE,
+    /** The workers that one kind of work may occupy; named after that work. */
+    BULKHEAD
   }
 
   private final Awaited.Limit limit;

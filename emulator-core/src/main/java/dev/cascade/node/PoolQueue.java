@@ -49,8 +49,7 @@ final class PoolQueue<R> extends AbstractBehavior<PoolQueue.Command> {
   private final WorkerPool.Service<R> service;
   private final List<WorkerPool.Kind> kinds;
   private final PoolMeter meter;
-  private final Occupancy workers;
-  private final List<Occupancy.Account> accounts = new ArrayList<>(); // by kind
+  private final PoolOccupancy<R> occupancy;
 
   private final WaitingLine<R> line;
   private final PoolSlots<R> slots;
@@ -71,12 +70,8 @@ final class PoolQueue<R> extends AbstractBehavior<PoolQueue.Command> {
     this.meter = new PoolMeter(env.metrics(), pool.names(), kinds, process, pool.workers());
     List<String> labels = pool.names().labels();
     String node = labels.size() < 2 ? process : labels.get(1);
-    this.workers = new Occupancy(env.metrics(), node, service.limitKind(), "", pool.workers());
-    for (WorkerPool.Kind kind : kinds) {
-      accounts.add(workers.of(service.holder(node, kind)));
-    }
-    service.reportsTo(workers);
     this.line = new WaitingLine<>(spec, kinds.size());
+    this.occupancy = new PoolOccupancy<>(env.metrics(), node, service, kinds, pool.workers(), line);
     this.busy = new int[kinds.size()];
     ActorRef<Command> self = getContext().getSelf();
     this.division = service.processes();
@@ -136,14 +131,13 @@ final class PoolQueue<R> extends AbstractBehavior<PoolQueue.Command> {
     boolean mayStart = // if so, no eligible work waits
         slots.hasIdle() && mayStart(kind) && service.hasRoom(work);
     if (!mayStart && line.isFull()) {
-      accounts.get(kind).refused();
+      occupancy.refused(kind);
       overflow(work);
     } else if (!service.admits(work, inFlight())) {
       turnAway(work, "limit");
     } else if (mayStart) {
       startIfWanted(work, kind, 0);
     } else {
-      accounts.get(kind).waiting(1);
       line.add(work, kind, env.monotonicNanos());
       meter.queueLength(line.size());
     }
@@ -157,7 +151,7 @@ final class PoolQueue<R> extends AbstractBehavior<PoolQueue.Command> {
 
   private void finish(PoolSlots.Task<R> task) {
     meter.busy(task.kind(), --busy[task.kind()]);
-    task.hold().release();
+    occupancy.release(task.hold(), task.kind());
     service.finished(task.work());
     R successor = service.successor(task.work());
     if (successor != null) {
@@ -169,7 +163,6 @@ final class PoolQueue<R> extends AbstractBehavior<PoolQueue.Command> {
   private Behavior<Command> dispatch() {
     WaitingLine.Waiting<R> next = null;
     while (slots.hasIdle() && (next = line.take(this::mayStart)) != null) {
-      accounts.get(next.kind()).waiting(-1);
       long waited = env.monotonicNanos() - next.sinceNanos();
       if (spec.expireAfter() != null && waited >= spec.expireAfter().toNanos()) {
         turnAway(next.work(), "expired");
@@ -257,7 +250,7 @@ final class PoolQueue<R> extends AbstractBehavior<PoolQueue.Command> {
   private void start(R work, int kind, long waitedNanos) {
     int preferred = division == null ? -1 : division.preferred(work);
     PoolSlots.Task<R> task =
-        slots.take(work, kind, preferred, env.monotonicNanos(), account(work, kind).take());
+        slots.take(work, kind, preferred, env.monotonicNanos(), occupancy.take(work, kind));
     meter.busy(kind, ++busy[kind]);
     meter.waited(kind, waitedNanos);
     if (work instanceof WireRequest request) {
@@ -268,11 +261,6 @@ final class PoolQueue<R> extends AbstractBehavior<PoolQueue.Command> {
     } else {
       processes.get(task.process()).start(task);
     }
-  }
-
-  private Occupancy.Account account(R work, int kind) {
-    Holder holder = service.holderOf(workers.limit().node(), work);
-    return holder == null ? accounts.get(kind) : workers.of(holder);
   }
 
   private void overflow(R work) {

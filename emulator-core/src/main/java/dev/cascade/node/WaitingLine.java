@@ -32,6 +32,10 @@ final class WaitingLine<R> {
     return size;
   }
 
+  int size(int kind) {
+    return byKind.get(kind).size();
+  }
+
   boolean isFull() {
     return size >= spec.capacity();
   }
