@@ -6,6 +6,7 @@ import dev.cascade.study.audit.AuditReport;
 import dev.cascade.study.audit.Finding;
 import dev.cascade.study.audit.Harm;
 import dev.cascade.study.audit.Kind;
+import dev.cascade.study.audit.MessageLoss;
 import dev.cascade.study.audit.Remedy;
 import dev.cascade.study.audit.RemedyPatch;
 import java.util.Arrays;
@@ -207,10 +208,20 @@ public final class AuditWords {
             cores,
             percent(remedy.failedShare()),
             percent(remedy.failedShareBefore()),
-            left
+            messageLoss(remedy)
+                + left
                 + (remedy.isFullSize()
                     ? ""
                     : " The remedy and these shares are from a smaller system."));
+  }
+
+  private static String messageLoss(Remedy remedy) {
+    MessageLoss loss = remedy.messageLoss();
+    return loss == null
+        ? ""
+        : " With it, %s loses %s of its messages if %s (%s without it)."
+            .formatted(
+                loss.part(), percent(loss.share()), loss.trigger(), percent(loss.shareBefore()));
   }
 
   /** A share in whole percent; one that is not zero never reads as none. */

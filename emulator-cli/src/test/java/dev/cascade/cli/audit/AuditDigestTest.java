@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.cascade.cli.text.Paint;
 import dev.cascade.study.audit.AuditReport;
 import dev.cascade.study.audit.FindingCopy;
+import dev.cascade.study.audit.MessageLoss;
+import dev.cascade.study.audit.Remedy;
+import dev.cascade.study.audit.RemedyCopy;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -23,6 +26,17 @@ class AuditDigestTest {
   void largeAndHostileAuditsFit() {
     assertThat(words(SampleAudits.large())).contains(" 1. ", "Remedy: ", " verdict ");
     assertThat(words(SampleAudits.hostile())).contains(" verdict ");
+  }
+
+  @Test
+  void remedyNamesLostMessages() {
+    Remedy remedy =
+        RemedyCopy.of(SampleAudits.finding("web", null).remedies().get(0))
+            .messageLoss(new MessageLoss("mails", "smtp hangs", 0.4, 0))
+            .build();
+
+    assertThat(AuditWords.remedy(remedy))
+        .contains("With it, mails loses 40 % of its messages if smtp hangs (0 % without it).");
   }
 
   @Test

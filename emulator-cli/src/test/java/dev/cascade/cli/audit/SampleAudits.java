@@ -100,7 +100,8 @@ final class SampleAudits {
             List.of(101L, 102L),
             17,
             List.of(part + " is slow", part + " restarts"),
-            true);
+            true,
+            null);
     return new Finding(
         "spreads/" + part,
         Kind.SPREADS,

@@ -14,7 +14,8 @@ import java.util.function.Predicate;
 final class AlternativeSearch {
   /** The topics whose other values can make a fault spread or last. */
   private static final List<Topic> TOPICS =
-      List.of(Topic.PROBE, Topic.TIMEOUT, Topic.CRASH, Topic.POOL, Topic.SLOTS, Topic.NEED);
+      List.of(
+          Topic.PROBE, Topic.TIMEOUT, Topic.CRASH, Topic.POOL, Topic.SLOTS, Topic.NEED, Topic.CALL);
 
   /** Experiments that are repeated for one topic. */
   private static final int MAX_EXPERIMENTS = 8;

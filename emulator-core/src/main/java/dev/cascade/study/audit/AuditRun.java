@@ -272,6 +272,7 @@ final class AuditRun {
             Disturbance.NONE,
             usual,
             before,
+            UnchangedRelease.NONE,
             subject,
             lab.times,
             lab.times.length(Disturbance.NONE, Timetable.RECOVERY),

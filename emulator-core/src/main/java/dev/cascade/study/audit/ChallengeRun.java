@@ -180,7 +180,8 @@ final class ChallengeRun {
             seeds,
             1,
             List.of(),
-            true);
+            true,
+            null);
     return new Finding(
         challenge.id(),
         Kind.DIRECT,

@@ -55,6 +55,7 @@ record Effect(
       Disturbance disturbance,
       Observation seen,
       Observation usual,
+      UnchangedRelease control,
       Subject subject,
       Timetable times,
       int length,
@@ -69,7 +70,8 @@ record Effect(
           !disturbance.parts().isEmpty()
               && !before.flow().hasMessages()
               && Collections.disjoint(subject.outline.usedBy(before.flow()), disturbance.parts());
-      Harm harm = counts == null ? null : harm(disturbance, counts, before, isBystander, length);
+      Harm harm =
+          counts == null ? null : harm(disturbance, counts, before, control, isBystander, length);
       if (counts != null && harm != null) {
         harms.add(harm);
         int until = seriousUntil(counts, before);
@@ -84,7 +86,7 @@ record Effect(
         seen.violated().stream()
             .filter(name -> !asksOnlyForItsEnd && !usual.violated().contains(name))
             .toList();
-    Upsets upsets = seen.upsets().beyond(usual.upsets());
+    Upsets upsets = seen.upsets().beyond(usual.upsets()).beyond(control.run().upsets());
     boolean hasProperties = subject.scenario().properties().size() > usual.violated().size();
     // A drain of many nodes takes minutes, and may reach the pod that matters last.
     int outlasts =
@@ -150,6 +152,7 @@ record Effect(
       Disturbance disturbance,
       Observation.Counts counts,
       Observation.Counts usual,
+      UnchangedRelease control,
       boolean isBystander,
       int length) {
     Harm harm = Harm.of(counts, usual, isBystander);
@@ -164,8 +167,11 @@ record Effect(
               ? null
               : harm != null ? harm : Harm.ofLosses(counts, usual, false);
       // Harm that passes is that of replacing the replicas, and not of the new version.
-      case RELEASE ->
-          harm != null && harm.untilSeconds() >= length - Timetable.BUCKET ? harm : null;
+      case RELEASE -> {
+        Harm own = Harm.of(control.after(counts, usual), usual, isBystander);
+        yield own != null && own.untilSeconds() >= length - Timetable.BUCKET ? own : null;
+      }
+      case SLOW_START -> harm == null || control.explains(harm, usual) ? null : harm;
       case FULL_POOLS -> Harm.of(counts, usual, false); // more load hits all paths
       default -> harm;
     };

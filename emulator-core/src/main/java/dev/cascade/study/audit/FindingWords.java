@@ -138,12 +138,10 @@ final class FindingWords {
   /**
    * The finding in sentences; the first is its question, if it has assumptions.
    *
-   * @param guesses the number of guesses that it may rest on
-   * @param untested those of them that were not varied
+   * @param check the guesses that it may rest on
    * @param isImported whether the system itself is declared to be guessed in part
    */
-  List<String> sentences(
-      List<Assumption> assumptions, int guesses, int untested, boolean isImported) {
+  List<String> sentences(List<Assumption> assumptions, GuessCheck check, boolean isImported) {
     Effect effect = spot.smallest();
     List<Harm> harms = effect.harmsAs(spot.kind());
     List<String> sentences = new ArrayList<>();
@@ -242,7 +240,7 @@ final class FindingWords {
           case FULL ->
               "%s: %d seeds, each with and without the trigger."
                   .formatted(
-                      guesses == 0 && assumptions.isEmpty() && !isImported
+                      check.relevant == 0 && assumptions.isEmpty() && !isImported
                           ? "The cause is proved"
                           : "It is reproducible",
                       spot.seeds().size());
@@ -253,8 +251,11 @@ final class FindingWords {
               "It was not run at full size; %d seeds show it on a smaller system."
                   .formatted(spot.seeds().size());
         });
-    if (guesses > 0 && untested == 0 && assumptions.isEmpty()) {
-      sentences.add("It also holds with other values for the assumptions on its path.");
+    if (!check.withstood.isEmpty() && check.untested.isEmpty() && assumptions.isEmpty()) {
+      sentences.add(
+          "It also holds with %s."
+              .formatted(
+                  list(check.withstood.stream().map(Guess.Choice::words).distinct().toList())));
     }
     longerWork().ifPresent(sentences::add);
     return sentences;

@@ -319,8 +319,7 @@ final class Findings {
                 words
                     .sentences(
                         entry.assumptions(),
-                        entry.check().relevant,
-                        untested.size(),
+                        entry.check(),
                         subject.scenario().guesses().stream().anyMatch(Guess::isDeclared))
                     .stream(),
                 words.doubts(subject.scenario().metadata().doubts()).stream())

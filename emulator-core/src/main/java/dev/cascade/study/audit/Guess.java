@@ -1,5 +1,6 @@
 package dev.cascade.study.audit;
 
+import dev.cascade.node.Profile;
 import dev.cascade.random.DurationText;
 import dev.cascade.scenario.GuessedValue;
 import dev.cascade.scenario.Section;
@@ -26,6 +27,19 @@ record Guess(GuessedValue value, Topic topic, String owner, @Nullable Part calle
 
   /** A guess with one of its alternatives. */
   record Choice(Guess guess, String alternative) {
+    /** Such as {@code timeout 2s from web to db}. */
+    String words() {
+      String path = guess.value.path();
+      String owner = CallSite.label(guess.owner);
+      return "%s %s %s"
+          .formatted(
+              path.substring(path.lastIndexOf('.') + 1),
+              alternative,
+              guess.callee == null
+                  ? "in " + owner
+                  : "from " + owner + " to " + guess.callee.label());
+    }
+
     /** The lines of a values file. */
     String values() {
       return guess.value.paths().stream()
@@ -90,12 +104,24 @@ record Guess(GuessedValue value, Topic topic, String owner, @Nullable Part calle
         if (topic == Topic.RETRY
             ? callee == null
             : callee != null || topic.compareTo(Topic.POOL) >= 0) {
-          all.add(new Guess(value, topic, Objects.requireNonNull(owners.get(place)), callee));
+          String owner = Objects.requireNonNull(owners.get(place));
+          boolean isProbe = topic == Topic.CALL && isOfProbe(value, owner, outline);
+          all.add(new Guess(value, isProbe ? Topic.PROBE : topic, owner, callee));
         }
       }
     }
     all.sort(Comparator.comparing(Guess::topic));
     return all;
+  }
+
+  private static boolean isOfProbe(GuessedValue value, String owner, Outline outline) {
+    Part part = Objects.requireNonNull(outline.parts.get(owner));
+    return part.kind() == Profile.Kind.SERVER
+        && part.config().get(Key.ENDPOINTS).items().stream()
+            .anyMatch(
+                endpoint ->
+                    value.path().startsWith(endpoint.path + ".")
+                        && !outline.isAsked(part, endpoint));
   }
 
   /** Whether the file declares a value as a guess, as import does; a default has a source. */
@@ -134,7 +160,7 @@ record Guess(GuessedValue value, Topic topic, String owner, @Nullable Part calle
     double amount = text.equals("true") ? 1 : text.equals("none") ? Double.MAX_VALUE : amount(text);
     return switch (topic) {
       case NEED, POOL, SLOTS, REPLICAS, RETRY, CORES -> amount;
-      case PROBE, TIMEOUT, CRASH, START, QUEUE, RATE, WORK -> -amount;
+      case CALL, PROBE, TIMEOUT, CRASH, START, QUEUE, RATE, WORK -> -amount;
     };
   }
 

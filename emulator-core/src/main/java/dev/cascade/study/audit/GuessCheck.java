@@ -2,6 +2,7 @@ package dev.cascade.study.audit;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -18,6 +19,9 @@ final class GuessCheck {
 
   /** Alternatives that end it; a set of several may be needed together. */
   final List<Guess.Choice> decisive = new ArrayList<>();
+
+  /** Alternatives with which a run still showed it. */
+  final Set<Guess.Choice> withstood = new LinkedHashSet<>();
 
   /** The guesses that it may rest on, and that the budget has not reached. */
   final List<Guess> untested;
@@ -66,8 +70,9 @@ final class GuessCheck {
     // Amounts can decide only where something ran out.
     Set<String> crowded = spot.isPlain() ? new TreeSet<>() : spot.crowded(outline);
     return switch (guess.topic()) {
-      case NEED, TIMEOUT, CRASH -> leadsThere;
-      case PROBE -> false; // a deeper probe ends no outage; the search of alternatives tries it
+      case CALL, NEED, TIMEOUT, CRASH -> leadsThere;
+      // A deeper probe ends no outage; the search of alternatives tries it.
+      case PROBE -> leadsThere && guess.furthest(true).isPresent();
       case REPLICAS -> isOwn || crowded.contains(guess.owner());
       case RETRY ->
           used.contains(guess.owner())
@@ -123,9 +128,23 @@ final class GuessCheck {
     Effect telling = spot.kind() == Kind.SPREADS ? spot.strongest() : spot.smallest();
     Lab.Trial trial = new Lab.Trial(variant, telling.disturbance(), lab.seed);
     Effect effect = lab.glances(List.of(trial)).get(trial);
-    if (effect == null || !effect.isValid()) {
+    if (effect == null) {
       return false;
     }
+    if (!effect.isValid()) { // without the call, the fault meets no request
+      return !effect.observation().endedEarly()
+          && choices.stream()
+              .map(choice -> choice.guess().topic())
+              .allMatch(topic -> topic == Topic.CALL || topic == Topic.PROBE);
+    }
+    boolean isGone = isGone(effect, telling);
+    if (!isGone) {
+      withstood.addAll(choices);
+    }
+    return isGone;
+  }
+
+  private boolean isGone(Effect effect, Effect telling) {
     if (spot.countsLosses() && effect.failures() <= FEW_LEFT * telling.failures()) {
       return true;
     }
@@ -143,8 +162,8 @@ final class GuessCheck {
             .filter(guess -> Guess.isDeclared(guess.value()))
             .toList();
     return decisive.stream()
-            .allMatch(
-                choice -> choice.guess().topic().isAmount() || choice.guess().topic() == Topic.NEED)
+            .map(choice -> choice.guess().topic())
+            .allMatch(topic -> topic.isAmount() || topic == Topic.NEED || topic == Topic.CALL)
         && guesses.stream().anyMatch(guess -> guess.topic().isDemand())
         && guesses.stream().map(Guess::topic).filter(Topic::isAmount).distinct().count() > 1;
   }

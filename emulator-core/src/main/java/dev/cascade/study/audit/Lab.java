@@ -234,6 +234,7 @@ final class Lab {
           (trial, length) ->
               judged(trial, length)
                   .flatMap(effect -> withoutDrift(trial, effect))
+                  .flatMap(effect -> withoutRestart(trial, effect))
                   .ifPresent(
                       effect -> {
                         effects.put(trial, effect);
@@ -256,15 +257,22 @@ final class Lab {
             .toList());
     Map<Trial, Effect> effects = new LinkedHashMap<>();
     trials.forEach(
-        trial -> judged(trial, usualLength(trial)).ifPresent(effect -> effects.put(trial, effect)));
+        trial ->
+            judged(trial, usualLength(trial))
+                .flatMap(effect -> withoutRestart(trial, effect))
+                .ifPresent(effect -> effects.put(trial, effect)));
     return effects;
   }
 
   /** A run of a given length, as counts; null if the budget is spent. */
   @Nullable Observation observed(Subject subject, Disturbance disturbance, int length) {
-    Run run = new Run(reduced(subject, disturbance).subject(), disturbance, seed, length);
+    return observed(new Run(reduced(subject, disturbance).subject(), disturbance, seed, length))
+        .orElse(null);
+  }
+
+  private Optional<Observation> observed(Run run) {
     observe(List.of(run));
-    return seen.get(run);
+    return Optional.ofNullable(seen.get(run));
   }
 
   /** Such a run of several systems, without undisturbed ones; it lacks those beyond the budget. */
@@ -319,17 +327,49 @@ final class Lab {
       return Optional.of(effect);
     }
     Run control = new Run(standIn(trial), Disturbance.NONE, trial.seed(), effect.length());
-    observe(List.of(control));
-    return Optional.ofNullable(seen.get(control))
+    return observed(control)
         .map(alone -> new Drift(usual, alone).removedFrom(effect.observation(), first))
-        .flatMap(rest -> judged(trial, effect.length(), rest));
+        .flatMap(rest -> judged(trial, effect.length(), rest, UnchangedRelease.NONE));
+  }
+
+  /**
+   * Compares a harmful release with one that changes nothing; empty if the budget is spent. Both
+   * run for longer if the restart leaves too little time to see the new version at work.
+   */
+  private Optional<Effect> withoutRestart(Trial trial, Effect effect) {
+    Disturbance unchanged = UnchangedRelease.of(trial.disturbance()).orElse(null);
+    if (unchanged == null || effect.kind() == null) {
+      return Optional.of(effect);
+    }
+    Subject subject = standIn(trial);
+    UnchangedRelease first =
+        observed(new Run(subject, unchanged, seed, usualLength(trial)))
+            .map(UnchangedRelease::new)
+            .orElse(null);
+    if (first == null) {
+      return Optional.empty();
+    }
+    boolean endsLate =
+        Objects.requireNonNull(usual(subject, seed)).all().stream()
+            .anyMatch(flow -> first.untilSeconds(flow) > usualLength(trial) - Timetable.RECOVERY);
+    if (!endsLate && !first.run().upsets().isUnderWay()) {
+      return judged(trial, effect.length(), effect.observation(), first);
+    }
+    int length = endsLate ? times.length(unchanged, Timetable.LONG_RECOVERY) : effect.length();
+    Observation own =
+        length == effect.length()
+            ? effect.observation()
+            : observed(run(trial, length)).orElse(null);
+    return observed(new Run(subject, unchanged, seed, length))
+        .flatMap(control -> judged(trial, length, own, new UnchangedRelease(control)));
   }
 
   private Optional<Effect> judged(Trial trial, int length) {
-    return judged(trial, length, seen.get(run(trial, length)));
+    return judged(trial, length, seen.get(run(trial, length)), UnchangedRelease.NONE);
   }
 
-  private Optional<Effect> judged(Trial trial, int length, @Nullable Observation observation) {
+  private Optional<Effect> judged(
+      Trial trial, int length, @Nullable Observation observation, UnchangedRelease control) {
     Run run = run(trial, length);
     Observation usual = seen.get(undisturbed(run.subject(), run.seed()));
     if (observation == null || usual == null) {
@@ -340,6 +380,7 @@ final class Lab {
             run.disturbance(),
             usual.problem() == null ? observation : usual,
             usual,
+            control,
             trial.subject(),
             times,
             run.length(),

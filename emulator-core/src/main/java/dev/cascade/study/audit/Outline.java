@@ -409,6 +409,18 @@ final class Outline {
     return calls.stream().anyMatch(site -> usedBy(site).contains(part.name()));
   }
 
+  /** Whether a load or a call asks for an endpoint of a part; probes are neither. */
+  boolean isAsked(Part part, Setting endpoint) {
+    return calls.stream()
+        .filter(site -> usedBy(site).contains(part.name()))
+        .flatMap(site -> asks(site).stream())
+        .flatMap(ask -> reach(ask).stream())
+        .anyMatch(
+            ask ->
+                PathPattern.matches(endpoint.route(), ask.path())
+                    && part.equals(part(ask.target())));
+  }
+
   /** The peak rate of requests for a call's target and path; 1 if the loads do not tell. */
   double perSecond(CallSite site) {
     double rate =

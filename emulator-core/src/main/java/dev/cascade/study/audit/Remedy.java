@@ -1,6 +1,7 @@
 package dev.cascade.study.audit;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param experiments the number of experiments that it was checked against
  * @param remaining triggers of the same finding that it does not end, in words
  * @param isFullSize whether it was run on the true system, and its shares are from there
+ * @param messageLoss the largest rise in lost messages among its experiments; null if there is none
  */
 @RecordBuilder
 public record Remedy(
@@ -42,4 +44,5 @@ public record Remedy(
     List<Long> seeds,
     int experiments,
     List<String> remaining,
-    boolean isFullSize) {}
+    boolean isFullSize,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable MessageLoss messageLoss) {}

@@ -402,7 +402,7 @@ final class RemedySearch {
                         !one.parts().isEmpty() && Collections.disjoint(one.parts(), spot.faulty())))
             .toList();
     List<String> remaining = new ArrayList<>();
-    int checked = 0;
+    List<Effect> checked = new ArrayList<>();
     for (int from = 0; from < others.size(); from += Lab.PORTION) {
       List<Disturbance> some = others.subList(from, Math.min(others.size(), from + Lab.PORTION));
       Map<Lab.Trial, Effect> effects =
@@ -415,7 +415,9 @@ final class RemedySearch {
           reject(candidate, "a run with it did not finish");
           return null;
         }
-        checked += effect.isValid() ? 1 : 0;
+        if (effect.isValid()) {
+          checked.add(effect);
+        }
         Optional<Boolean> isHole = isHole(subject, effect);
         if (isHole.orElse(true)) {
           isHole.ifPresent(
@@ -459,9 +461,10 @@ final class RemedySearch {
             candidate.failedShare(),
             before,
             seeds,
-            checked,
+            checked.size(),
             remaining,
-            !isReduced);
+            !isReduced,
+            messageLoss(checked));
     return with == null || without == null
         ? remedy
         : RemedyCopy.of(remedy)
@@ -471,6 +474,23 @@ final class RemedySearch {
             .failedShareBefore(failedShare(without))
             .isFullSize(true)
             .build();
+  }
+
+  /** A remedy may turn late messages into lost ones, which makes no experiment count as worse. */
+  private @Nullable MessageLoss messageLoss(List<Effect> checked) {
+    List<MessageLoss> losses = new ArrayList<>();
+    for (Effect with : checked) {
+      boolean loses =
+          with.observation().all().stream()
+              .anyMatch(counts -> counts.flow().hasMessages() && counts.failures() > 0);
+      Effect without = loses ? lab.effect(original, with.disturbance(), lab.seed) : null;
+      if (without != null) {
+        losses.addAll(MessageLoss.of(with, without));
+      }
+    }
+    return losses.stream()
+        .max(Comparator.comparingDouble(loss -> loss.share() - loss.shareBefore()))
+        .orElse(null);
   }
 
   /** The parts whose faults can meet changed settings: all on a path with a changed part. */

@@ -6,8 +6,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The kinds of assumption that an audit varies, the likeliest to decide first. */
 enum Topic {
+  CALL(List.of("share"), "Does %1$s call %2$s for its requests?"),
   NEED(List.of("fallback"), "Can %1$s respond without %2$s?"),
-  PROBE(List.of("share"), "Does the health check of %1$s ask %2$s?"),
+  /** A {@link #CALL} of an endpoint that no request reaches. */
+  PROBE(List.of(), "Does the health check of %1$s ask %2$s?"),
   TIMEOUT(List.of("timeout"), "Does the call from %1$s to %2$s have a timeout?"),
   CRASH(List.of("exitOnBrokenConnection"), "Does %1$s survive a broken connection to %2$s?"),
   POOL(List.of("maxConnections"), "How many connections may %1$s have%3$s?"),
@@ -60,7 +62,7 @@ enum Topic {
       case NEED -> value.equals("true") ? "If so" : "If not";
       case CRASH -> value.equals("true") ? "If not" : "If so";
       case RETRY -> value.equals("{max: 0}") ? "If not" : "If so";
-      case PROBE -> value.equals("0%") ? "If not" : "If so";
+      case CALL, PROBE -> value.equals("0%") ? "If not" : "If so";
       case TIMEOUT -> value.equals("none") ? "If not" : "If it is " + value;
       default -> "If it is " + value.replaceAll("^\\{capacity: (.*)}$", "$1");
     };

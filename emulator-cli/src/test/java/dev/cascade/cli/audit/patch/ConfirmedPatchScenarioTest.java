@@ -68,7 +68,8 @@ class ConfirmedPatchScenarioTest {
             List.of(),
             0,
             List.of(),
-            true);
+            true,
+            null);
     return FindingCopy.of(finding).remedies(List.of(remedy)).build();
   }
 
