@@ -84,6 +84,25 @@ class RankingTest {
   }
 
   @Test
+  void recommendationNamesLostMessages() {
+    Toll lossy =
+        new Toll(
+            1000,
+            0,
+            HOUR,
+            Duration.ZERO,
+            List.of(load("users", 1000, 0)),
+            List.of(),
+            new Toll.OtherHarm(0, 0, 0.26));
+    variants.put("base", List.of(failed(800, null)));
+    variants.put("drop", List.of(new RemedyResult("", lossy, Duration.ofMinutes(1))));
+    assertThat(sentence()).contains("80 %; 26 % of messages lost, without it 0 %)");
+
+    variants.put("cure", List.of(failed(0, Duration.ZERO)));
+    assertThat(sentence()).contains("80 %), then drop (0 %; 26 % of messages lost");
+  }
+
+  @Test
   void propertiesRankBeforeHarm() {
     variants.put("base", List.of(run(Result.VIOLATED, null, load("users", 1000, 400))));
     variants.put("brief", List.of(run(Result.VIOLATED, HOUR, load("users", 1000, 10))));

@@ -15,6 +15,7 @@ import dev.cascade.scenario.MethodStep;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>An open load asks for the same whatever the system does. Virtual users send fewer requests to
  * a slow system, and more to one that fails at once, so their demand is estimated from their pace
- * before the first step.
+ * before the first step. Users of streams ask for time with a connection, not for requests.
  */
 final class LoadTolls {
   private static final int PARTS = 10;
@@ -58,7 +59,14 @@ final class LoadTolls {
 
   /** The loads, by name. */
   List<Toll.Load> all() {
-    return UserRequests.of(store, metrics, load -> true).loads().stream().map(this::of).toList();
+    // Clients whose first handshakes hang have ended no request.
+    return Stream.concat(
+            UserRequests.of(store, metrics, load -> true).loads().stream(),
+            metrics.series(store, Role.DISCONNECTED_USERS).stream().map(metrics::owner))
+        .distinct()
+        .sorted()
+        .map(this::of)
+        .toList();
   }
 
   private Toll.Load of(String load) {
@@ -71,9 +79,10 @@ final class LoadTolls {
       tenths.add(requests.ended(endOfPart(i), endOfPart(i + 1)));
     }
     List<MethodStep> steps = operations(load);
-    Double pace = pace(requests, users);
+    Toll.Streams streams = streams(load);
+    Double pace = streams == null ? pace(requests, users) : null;
     Long demand = null;
-    if (userSeconds == 0) {
+    if (userSeconds == 0 || streams != null) {
       demand = ended + unsent(load);
     } else if (pace != null) {
       demand = demandOfUsers(requests, users, pace);
@@ -87,7 +96,17 @@ final class LoadTolls {
         pace == null ? null : thinkSeconds(load, pace),
         steps.size(),
         (int) steps.stream().filter(step -> step.trigger() instanceof MethodStep.When).count(),
-        tenths);
+        tenths,
+        streams);
+  }
+
+  private Toll.@Nullable Streams streams(String load) {
+    List<Series> disconnected = series(Role.DISCONNECTED_USERS, load);
+    return disconnected.isEmpty()
+        ? null
+        : new Toll.Streams(
+            userSeconds(series(Role.CONNECTED_USERS, load), first, last),
+            userSeconds(disconnected, first, last));
   }
 
   private int endOfPart(int part) {

@@ -70,7 +70,11 @@ public final class Tolls {
     double slow =
         loads.stream()
             .filter(load -> load.asked() > load.steps())
-            .mapToDouble(load -> (double) slowSuccesses(run, episodes, load.name()) / load.asked())
+            .mapToDouble(
+                load ->
+                    load.streams() != null
+                        ? 0 // a slow handshake counts as time without a connection
+                        : (double) slowSuccesses(run, episodes, load.name()) / load.asked())
             .average()
             .orElse(0);
     List<Episode.Messages> harmed =
@@ -112,6 +116,13 @@ public final class Tolls {
   /** What each load asked for and got, from a time to the end of the run. */
   public static List<Toll.Load> loads(RunResult result, Duration from) {
     return new LoadTolls(result, from).all();
+  }
+
+  /** The messages that were lost or became dead letters, from a time to the end of the run. */
+  public static long lostMessages(RunResult result, Duration from) {
+    RunSeries run = new RunSeries(result);
+    Span span = run.span(from, result.scenario().timing().duration());
+    return MessageHistory.of(run).stream().mapToLong(one -> one.lost(span)).sum();
   }
 
   /** A {@code sometimes} shows that a run tests something; it says nothing about harm. */

@@ -165,7 +165,11 @@ public record MetricInfo(
     /** The durations of lookups in the cache that the label {@code cache} names. */
     LOOKUP_LATENCY(null),
     /** The times from when a message was sent until a worker had processed it. */
-    JOB_LATENCY(null);
+    JOB_LATENCY(null),
+    /** The virtual users that have a stream. */
+    CONNECTED_USERS("http_client_streams"),
+    /** The virtual users that want a stream and have none. */
+    DISCONNECTED_USERS("http_client_streams_missing");
 
     private final @Nullable String usualEnding;
 

@@ -215,6 +215,15 @@ public final class RescueCommand implements Callable<Integer> {
           4,
           out);
     }
+    rescue
+        .lostMessages()
+        .forEach(
+            (name, lost) ->
+                wrapped(
+                    "  With %s, runs that recover lose up to %s."
+                        .formatted(name, Figures.count(lost, "message")),
+                    4,
+                    out));
     List<Remedy> impossible = rescue.notApplicable();
     if (!impossible.isEmpty()) {
       out.println("  Cannot be applied while the system runs:");
@@ -245,6 +254,7 @@ public final class RescueCommand implements Callable<Integer> {
       ObjectNode one = remedies.addObject().put("name", remedy.name());
       one.put("isMitigation", tried.isMitigation());
       one.put("locksOut", rescue.lockingOut().contains(remedy.name()));
+      one.put("lostMessages", rescue.lostMessages().getOrDefault(remedy.name(), 0L));
       remedy.restarted().forEach(one.putArray("restarts")::add);
       Duration last = moments.lastThatWorks();
       Duration late = moments.tooLate();

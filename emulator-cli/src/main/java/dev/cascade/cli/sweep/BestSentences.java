@@ -98,6 +98,9 @@ public final class BestSentences {
               .map(load -> load.load() + " " + RankingText.percent(load.unserved()))
               .collect(Collectors.joining(", ", "not served: ", "")));
     }
+    if (row.otherHarm().lost() > 0) {
+      facts.add(RankingText.lostMessages(row));
+    }
     if (row.holds()) {
       facts.add(row.properties() == 1 ? "the property holds" : "all properties hold");
     }

@@ -87,13 +87,20 @@ final class RankingSentence {
               .formatted(
                   RankingText.percent(row.harm().mean()),
                   switch (ranking.measure()) {
-                    case FAILED_REQUESTS -> "of requests not served";
+                    case FAILED_REQUESTS ->
+                        ranking.hasStreams() ? "not served" : "of requests not served";
                     case VIOLATED_TIME -> "of the time has a violation";
                     case HARM -> "harm";
                   },
                   RankingText.percent(base.harm().mean())));
     } else {
       facts.add(RankingText.percent(row.harm().mean()));
+    }
+    if (row.otherHarm().lost() > 0) {
+      facts.add(
+          "%s, without it %s"
+              .formatted(
+                  RankingText.lostMessages(row), RankingText.percent(base.otherHarm().lost())));
     }
     List<String> violated = row.violated();
     if (!violated.isEmpty()) {

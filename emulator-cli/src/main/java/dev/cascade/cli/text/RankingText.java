@@ -107,6 +107,11 @@ public final class RankingText {
     return share < Ranking.TIE ? "" : what + ": " + percent(share);
   }
 
+  /** The share of messages that a variant loses or moves to dead letters, as a clause. */
+  public static String lostMessages(Row row) {
+    return percent(row.otherHarm().lost()) + " of messages lost";
+  }
+
   static String byLoad(Row row, List<String> loads) {
     return loads.stream()
         .map(load -> load + " " + percent(row.load(load).unserved()))

@@ -68,6 +68,7 @@ public record Toll(
    * @param steps number of operator actions on it
    * @param reactions number of those actions that had waited for a condition
    * @param requestsByTenth number of requests that ended in each tenth of the time
+   * @param streams null unless its users keep streams; its requests are then their handshakes
    */
   public record Load(
       String name,
@@ -78,7 +79,31 @@ public record Toll(
       @Nullable Double thinkSeconds,
       int steps,
       int reactions,
-      List<Long> requestsByTenth) {
+      List<Long> requestsByTenth,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Streams streams) {
+    /** A load without streams. */
+    public Load(
+        String name,
+        long requests,
+        long failed,
+        @Nullable Long demand,
+        long userSeconds,
+        @Nullable Double thinkSeconds,
+        int steps,
+        int reactions,
+        List<Long> requestsByTenth) {
+      this(
+          name,
+          requests,
+          failed,
+          demand,
+          userSeconds,
+          thinkSeconds,
+          steps,
+          reactions,
+          requestsByTenth,
+          null);
+    }
 
     public Load {
       requestsByTenth = List.copyOf(requestsByTenth);
@@ -92,6 +117,16 @@ public record Toll(
     /** The demand or, where that is unknown, the requests that ended. */
     public long asked() {
       return demand == null ? requests : demand;
+    }
+  }
+
+  /**
+   * The time for which the users of a load had or lacked a stream, summed; pauses are in neither.
+   */
+  public record Streams(double connectedSeconds, double disconnectedSeconds) {
+    /** The time for which they wanted a stream. */
+    public double wantedSeconds() {
+      return connectedSeconds + disconnectedSeconds;
     }
   }
 

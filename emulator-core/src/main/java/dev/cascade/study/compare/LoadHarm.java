@@ -14,14 +14,23 @@ import org.jspecify.annotations.Nullable;
  * and without an operator's throttling.
  *
  * @param load its name
- * @param unserved share of the original demand that failed or was never sent, 0 to 1
+ * @param unserved share of the original demand that failed or was never sent, 0 to 1; for streams,
+ *     the share of time without a connection
  * @param turnedDown share by which the load asked for less than originally, 0 to 1
  * @param staysDown whether it is still turned down at the end of the run
- * @param isOperation whether it makes no more requests than steps act on it, as a migration that a
- *     step sends
+ * @param demand what the load asks for
  */
 public record LoadHarm(
-    String load, double unserved, double turnedDown, boolean staysDown, boolean isOperation) {
+    String load, double unserved, double turnedDown, boolean staysDown, Demand demand) {
+  /** The kinds of demand. */
+  public enum Demand {
+    REQUESTS,
+    /** No more requests than steps act on the load, as with a migration that a step sends. */
+    OPERATION,
+    /** Time with a connection. */
+    STREAMS
+  }
+
   /** The part of chance that is allowed for where an operator acted, so a difference is likely. */
   private static final double CHANCE_OPERATED = 0.5;
 
@@ -38,7 +47,7 @@ public record LoadHarm(
 
   /** The harm to a load with traffic of its own. */
   public LoadHarm(String load, double unserved, double turnedDown, boolean staysDown) {
-    this(load, unserved, turnedDown, staysDown, false);
+    this(load, unserved, turnedDown, staysDown, Demand.REQUESTS);
   }
 
   /**
@@ -64,10 +73,14 @@ public record LoadHarm(
   /** Empty for a load that asked for nothing. */
   private static Optional<LoadHarm> of(
       String name, Toll.@Nullable Load own, Toll.@Nullable Load base, List<Toll.Load> others) {
-    if (own == null || own.asked() == 0) {
-      return base != null && base.asked() > 0
-          ? Optional.of(new LoadHarm(name, 1, 1, true, isOperation(base)))
+    if (own == null || !hasDemand(own)) {
+      return base != null && hasDemand(base)
+          ? Optional.of(new LoadHarm(name, 1, 1, true, demandOf(base)))
           : Optional.empty();
+    }
+    Toll.Streams streams = own.streams();
+    if (streams != null) {
+      return Optional.of(ofStreams(own, streams, base == null ? own : base));
     }
     List<Toll.Load> alike = others.stream().filter(load -> load.name().equals(name)).toList();
     Toll.Load original = base == null ? own : unthrottled(base, alike);
@@ -107,11 +120,34 @@ public record LoadHarm(
         Math.min(1, (own.asked() - own.served() + unsent) / demand),
         Math.min(1, unsent / demand),
         unsent > 0 && staysDown,
-        isOperation(original));
+        demandOf(original));
   }
 
-  private static boolean isOperation(Toll.Load load) {
-    return load.asked() > 0 && load.asked() <= load.steps();
+  private static boolean hasDemand(Toll.Load load) {
+    Toll.Streams streams = load.streams();
+    return streams == null ? load.asked() > 0 : streams.wantedSeconds() > 0;
+  }
+
+  private static Demand demandOf(Toll.Load load) {
+    if (load.streams() != null) {
+      return Demand.STREAMS;
+    }
+    return load.asked() > 0 && load.asked() <= load.steps() ? Demand.OPERATION : Demand.REQUESTS;
+  }
+
+  /** An outage replaces pauses by waiting, so only the original's connected time is sure demand. */
+  private static LoadHarm ofStreams(Toll.Load own, Toll.Streams streams, Toll.Load original) {
+    Toll.Streams usual = original.streams();
+    double fewer = drop((double) own.userSeconds(), (double) original.userSeconds());
+    double rarer = usual == null ? 0 : drop(streams.wantedSeconds(), usual.connectedSeconds());
+    double turnedDown =
+        Math.max(fewer > USERS_DROP_MIN ? fewer : 0, rarer >= PACE_DROP_MIN ? rarer : 0);
+    double served = (1 - turnedDown) * streams.connectedSeconds() / streams.wantedSeconds();
+    return new LoadHarm(own.name(), 1 - served, turnedDown, turnedDown > 0, Demand.STREAMS);
+  }
+
+  private static double drop(double own, double original) {
+    return own < original ? 1 - own / original : 0;
   }
 
   /** Virtual users want at least what as many of them were served in any run. */
@@ -150,6 +186,10 @@ public record LoadHarm(
   private static long beyondChance(long wanted, long sent, double partOfChance) {
     long missing = wanted - sent;
     return missing > partOfChance * Judge.chance((double) wanted + sent) ? missing : 0;
+  }
+
+  boolean isOperation() {
+    return demand == Demand.OPERATION;
   }
 
   boolean isTurnedDown() {

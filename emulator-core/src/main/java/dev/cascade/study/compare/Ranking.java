@@ -253,6 +253,14 @@ public record Ranking(Measure measure, List<Row> rows) {
         .toList();
   }
 
+  /** Whether a load asks for streams, so that its unserved share is one of time. */
+  public boolean hasStreams() {
+    return rows.stream()
+        .flatMap(row -> row.scores().stream())
+        .flatMap(score -> score.loads().stream())
+        .anyMatch(load -> load.demand() == LoadHarm.Demand.STREAMS);
+  }
+
   /** Whether there is a variant that harms one load more than another. */
   public boolean loadsDiffer() {
     List<String> loads = loads();

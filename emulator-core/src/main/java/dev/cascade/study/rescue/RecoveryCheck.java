@@ -61,8 +61,10 @@ public final class RecoveryCheck {
    * @param healthy whether the system is healthy for the requests that it gets
    * @param loads what each load asked for and got in that time
    * @param properties those that must be true, with the loads that they read
+   * @param lostMessages the messages lost since the remedy
    */
-  public record End(boolean healthy, List<Toll.Load> loads, List<Toll.Property> properties) {
+  public record End(
+      boolean healthy, List<Toll.Load> loads, List<Toll.Property> properties, long lostMessages) {
     /** Whether it is healthy because users stay out who would come without the remedy. */
     boolean locksOut(End without) {
       return healthy
@@ -77,7 +79,8 @@ public final class RecoveryCheck {
     return new End(
         isHealthy(result, from, loads),
         loads,
-        Tolls.of(result).properties().stream().filter(one -> names.contains(one.name())).toList());
+        Tolls.of(result).properties().stream().filter(one -> names.contains(one.name())).toList(),
+        Tolls.lostMessages(result, from));
   }
 
   private boolean isHealthy(RunResult result, Duration from, List<Toll.Load> loads) {

@@ -9,6 +9,7 @@ import dev.cascade.scenario.Remedy;
 import dev.cascade.study.rescue.RecoveryCheck.End;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -27,12 +28,19 @@ import org.jspecify.annotations.Nullable;
  * @param notApplicable the other mitigations, each with its obstacles
  * @param lockingOut the names of the remedies with which a run only seemed to recover, as they keep
  *     users out
+ * @param lostMessages the most messages that a recovered run lost after a remedy, by the names of
+ *     the remedies that lost any
  */
-public record Rescue(List<Tried> tried, List<Remedy> notApplicable, List<String> lockingOut) {
+public record Rescue(
+    List<Tried> tried,
+    List<Remedy> notApplicable,
+    List<String> lockingOut,
+    Map<String, Long> lostMessages) {
   public Rescue {
     tried = List.copyOf(tried);
     notApplicable = List.copyOf(notApplicable);
     lockingOut = List.copyOf(lockingOut);
+    lostMessages = Collections.unmodifiableMap(new TreeMap<>(lostMessages));
   }
 
   /**
@@ -55,14 +63,17 @@ public record Rescue(List<Tried> tried, List<Remedy> notApplicable, List<String>
             .map(one -> new Tried(one, all.contains(one), new Moments(plan.from(), plan.until())))
             .toList();
     Set<String> lockingOut = new LinkedHashSet<>();
+    Map<String, Long> lostMessages = new TreeMap<>();
     boolean goesOn = true;
     while (goesOn) {
-      goesOn = round(runner, plan, tried, seeds, lockingOut);
+      goesOn = round(runner, plan, tried, seeds, lockingOut, lostMessages);
     }
+    lostMessages.values().removeIf(lost -> lost == 0);
     return new Rescue(
         tried,
         all.stream().filter(one -> !one.obstacles().isEmpty()).toList(),
-        List.copyOf(lockingOut));
+        List.copyOf(lockingOut),
+        lostMessages);
   }
 
   private static List<Remedy> withControls(List<Remedy> remedies) {
@@ -80,7 +91,12 @@ public record Rescue(List<Tried> tried, List<Remedy> notApplicable, List<String>
 
   /** Tries the next moments of each remedy; returns whether there were any, and all have ended. */
   private static boolean round(
-      Runner runner, RescuePlan plan, List<Tried> tried, List<Long> seeds, Set<String> lockingOut) {
+      Runner runner,
+      RescuePlan plan,
+      List<Tried> tried,
+      List<Long> seeds,
+      Set<String> lockingOut,
+      Map<String, Long> lostMessages) {
     Map<String, Variant> variants = new LinkedHashMap<>();
     Map<Variant, Duration> moments = new LinkedHashMap<>();
     BiFunction<Remedy, Duration, Variant> planned =
@@ -127,6 +143,8 @@ public record Rescue(List<Tried> tried, List<Remedy> notApplicable, List<String>
             lockingOut.add(attempt.tried().remedy().name());
           } else if (run.getValue().healthy()) {
             recovered++;
+            lostMessages.merge(
+                attempt.tried().remedy().name(), run.getValue().lostMessages(), Math::max);
           }
         }
       }

@@ -349,6 +349,9 @@ final class Client extends AbstractBehavior<Client.Command> {
 
   private Behavior<Command> onSecondPassed() {
     meter.secondPassed(open);
+    if (streams != null) {
+      streams.secondPassed();
+    }
     return this;
   }
 

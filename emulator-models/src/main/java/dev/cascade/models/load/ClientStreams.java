@@ -20,6 +20,11 @@ final class ClientStreams {
           "http_client_streams",
           "Clients of a host that have a stream, and have not noticed its end.",
           "load");
+  private static final MetricInfo MISSING =
+      MetricInfo.gauge(
+          "http_client_streams_missing",
+          "Clients of a host whose stream broke, or whose handshake failed or has taken over 1s, until they have a stream.",
+          "load");
   private static final MetricInfo BROKEN =
       MetricInfo.counter(
           "http_client_streams_broken_total",
@@ -30,7 +35,10 @@ final class ClientStreams {
           "http_client_reconnects_total",
           "Handshakes after a broken stream or a failed handshake.",
           "load");
-  static final List<MetricInfo> METRICS = List.of(CONNECTED, BROKEN, RECONNECTS);
+  static final List<MetricInfo> METRICS = List.of(CONNECTED, MISSING, BROKEN, RECONNECTS);
+
+  /** Our bound on a healthy handshake. With less, short streams seem harmed without any fault. */
+  private static final Duration USUAL_HANDSHAKE = Duration.ofSeconds(1);
 
   /** The end of a wait for a heartbeat. */
   record Heard(int user, StreamId stream, Outcome outcome) implements Client.Command {}
@@ -45,10 +53,12 @@ final class ClientStreams {
   private final RandomStream waits;
   private final RandomStream lifetimes;
   private final Metrics.Gauge connected;
+  private final Metrics.Gauge missing;
   private final Metrics.Counter broken;
   private final Metrics.Counter reconnects;
   private final Map<Integer, StreamId> open = new TreeMap<>();
   private final Map<Integer, Integer> failures = new TreeMap<>(); // in a row, by user
+  private final Map<Integer, Long> firstHandshakeNanos = new TreeMap<>(); // its start, by user
 
   ClientStreams(
       Env<Client.Command> env,
@@ -64,12 +74,22 @@ final class ClientStreams {
     this.connected = env.metrics().gauge(CONNECTED.name(), "load", env.host().entry());
     this.broken = env.metrics().counter(BROKEN.name(), "load", env.host().entry());
     this.reconnects = env.metrics().counter(RECONNECTS.name(), "load", env.host().entry());
+    this.missing = env.metrics().gauge(MISSING.name(), "load", env.host().entry());
     connected.set(0);
+    missing.set(0);
+  }
+
+  /** Reports the clients that lack a stream. */
+  void secondPassed() {
+    long overdue = env.monotonicNanos() - USUAL_HANDSHAKE.toNanos();
+    long slow = firstHandshakeNanos.values().stream().filter(start -> start < overdue).count();
+    missing.set((double) (failures.size() + slow));
   }
 
   /** Counts a user's handshake, and returns its purpose. */
   Purpose connecting(int user) {
     if (!failures.containsKey(user)) {
+      firstHandshakeNanos.put(user, env.monotonicNanos());
       return Purpose.REQUEST;
     }
     reconnects.increment();
@@ -77,6 +97,7 @@ final class ClientStreams {
   }
 
   void opened(int user, StreamId stream) {
+    firstHandshakeNanos.remove(user);
     failures.remove(user);
     open.put(user, stream);
     connected.set(open.size());
@@ -117,6 +138,7 @@ final class ClientStreams {
   }
 
   private boolean end(int user, boolean tellsServer) {
+    firstHandshakeNanos.remove(user);
     failures.remove(user);
     StreamId stream = open.remove(user);
     if (stream != null) {
@@ -131,6 +153,7 @@ final class ClientStreams {
 
   /** Counts a broken stream or a failed handshake, and draws the wait before the next. */
   long backOffNanos(int user) {
+    firstHandshakeNanos.remove(user);
     return config.reconnect().delayNanos(failures.merge(user, 1, Integer::sum), waits);
   }
 }

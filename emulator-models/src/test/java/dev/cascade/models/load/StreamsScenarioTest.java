@@ -4,8 +4,13 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.cascade.analysis.Tolls;
 import dev.cascade.models.Scenarios;
 import dev.cascade.run.Emulation;
+import dev.cascade.run.result.Toll;
+import dev.cascade.study.compare.LoadHarm;
+import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -74,6 +79,36 @@ class StreamsScenarioTest {
     try (Emulation run = start("proxy", "", limit)) {
       assertThat(run.advanceTo(ofSeconds(30)).value(CLIENTS)).isEqualTo(connected);
     }
+  }
+
+  private static List<Toll.Load> loads(String step, String... settings) {
+    try (Emulation run = start("chat", step, settings)) {
+      return Tolls.loads(run.runToEnd(), Duration.ZERO);
+    }
+  }
+
+  /** Clients lack a stream from 17 s to 42 s of 120 s, as above. */
+  @Test
+  void harmIsTheShareOfTimeWithoutAConnection() {
+    List<Toll.Load> outage = loads("target: chat, duration: 25s, action: partition");
+    List<Toll.Load> cure = loads("target: chat, duration: 1s, action: partition");
+    LoadHarm fewer = LoadHarm.of(loads("", "load.users.vus=5"), outage, List.of()).get(0);
+
+    assertThat(LoadHarm.of(outage, outage, cure).get(0).unserved())
+        .isBetween(24 / 120.0, 26 / 120.0);
+    assertThat(LoadHarm.of(cure, outage, outage).get(0).unserved()).isZero();
+    assertThat(fewer.turnedDown()).isEqualTo(0.75);
+    assertThat(fewer.unserved()).isEqualTo(0.75);
+  }
+
+  @Test
+  void pausesBetweenStreamsAreNoHarmButAHangingHandshakeIs() {
+    List<Toll.Load> pausing = loads("", "load.users.stream.lifetime=4s", "load.users.thinkTime=9s");
+    List<Toll.Load> hanging =
+        loads("target: chat, action: pause", "load.users.thinkTime=20s", "load.users.timeout=5m");
+
+    assertThat(LoadHarm.of(pausing, pausing, List.of()).get(0).unserved()).isZero();
+    assertThat(LoadHarm.of(hanging, hanging, List.of()).get(0).unserved()).isEqualTo(1);
   }
 
   /** Each ends a stream after about 4 s, and the client is back 3 s later. */
