@@ -39,6 +39,7 @@ public final class Audit {
   private @Nullable Integer budget;
   private List<String> only = List.of();
   private long largeEvents = LARGE_EVENTS;
+  private boolean listsAll;
   private int remedies = Integer.MAX_VALUE;
   private Map<String, Acceptance> accepted = Map.of();
   private Listener listener = new Listener() {};
@@ -63,6 +64,12 @@ public final class Audit {
   /** Makes the audit inconclusive, since its baseline cannot be read for this reason. */
   public Audit againstUnusable(String reason) {
     baselineProblem = reason;
+    return this;
+  }
+
+  /** Whether a comparison also runs the experiments that no change affects, for known findings. */
+  public Audit allFindings(boolean isWanted) {
+    listsAll = isWanted;
     return this;
   }
 
@@ -146,6 +153,6 @@ public final class Audit {
             baseline, baselineProblem, runs, budget != null, remedies, accepted, only);
     return baseline == null || baselineProblem != null
         ? new AuditRun(lab, subject, wishes, listener).run(AuditRun.Focus.NONE)
-        : new Gate(lab, baseline, subject, wishes, listener).run();
+        : new Gate(lab, baseline, subject, wishes, listener).run(listsAll);
   }
 }

@@ -50,8 +50,9 @@ final class Gate {
                 .allMatch(load -> differences.isGuess(load.call().get(Key.RATE)));
   }
 
-  AuditReport run() {
-    if (isLoadGuessed ? differences.settings.isEmpty() : isSame()) {
+  /** Compares the two; a whole audit also finds what both have. */
+  AuditReport run(boolean isWhole) {
+    if (!isWhole && (isLoadGuessed ? differences.settings.isEmpty() : isSame())) {
       return report(AuditRun.nothing(now, lab), List.of());
     }
     if (isImported) {
@@ -71,7 +72,7 @@ final class Gate {
     Subject before = withGuessesOf(old, now);
     Subject after = withGuessesOf(now, old);
     AuditRun run = new AuditRun(lab, after, wishes.against(before), listener);
-    AuditReport audit = run.run(new AuditRun.Focus(this::isAffected, isLoadGuessed));
+    AuditReport audit = run.run(new AuditRun.Focus(this::isAffected, isLoadGuessed && !isWhole));
     refuted.addAll(run.refuted);
     List<AuditReport.Room> room =
         audit.headroom().isEmpty() || audit.inconclusive() != null
