@@ -47,10 +47,8 @@ class FileWritingTest {
           "a temporary jar for this JVM",
           "dev.cascade.cli.importer.Inputs",
           "a temporary copy of the standard input",
-          "dev.cascade.cli.importer.repository.Scratch",
-          "temporary copies of charts",
-          "dev.cascade.cli.audit.gate.OldTree",
-          "a temporary copy of a git revision",
+          "dev.cascade.cli.process.TemporaryFolder",
+          "temporary copies of charts and of old scenarios",
           "dev.cascade.cli.command.DoctorCommand",
           "an empty probe that is removed at once");
 

@@ -5,11 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.cascade.cli.option.OutputOptions;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An audit imports a folder, and the same folder of a git revision. */
@@ -48,30 +52,11 @@ class GitBaselineTest {
     repository = Files.createDirectory(folder.resolve("shop"));
     write("compose.yaml", COMPOSE);
     write("nginx.conf", NGINX);
-    git("init", "-q");
-    git("add", ".");
-    git(
-        "-c",
-        "user.name=A",
-        "-c",
-        "user.email=a@example.com",
-        "-c",
-        "commit.gpgsign=false",
-        "commit",
-        "-qm",
-        "Add the shop");
+    new WorkTree(repository).commit();
   }
 
   private void write(String name, String text) throws IOException {
-    Files.createDirectories(repository.resolve(name).resolve("..").normalize());
-    Files.writeString(repository.resolve(name), text);
-  }
-
-  private void git(String... words) throws Exception {
-    ProcessBuilder git =
-        new ProcessBuilder(Stream.concat(Stream.of("git"), Stream.of(words)).toList());
-    git.environment().keySet().removeIf(name -> name.startsWith("GIT_"));
-    assertThat(git.directory(repository.toFile()).start().waitFor()).isZero();
+    new WorkTree(repository).write(name, text);
   }
 
   private JsonNode audit(Path sources, String baseline, int code) {
@@ -86,7 +71,8 @@ class GitBaselineTest {
     write("nginx.conf", NGINX.replace("timeout 20", "timeout 5"));
 
     JsonNode report = audit(repository, "HEAD", 1);
-    git("apply", Path.of(report.at("/folder").asText()).resolve("remedy-1.patch").toString());
+    new WorkTree(repository)
+        .git("apply", Path.of(report.at("/folder").asText()).resolve("remedy-1.patch").toString());
 
     assertThat(report.at("/findings/0/id").asText()).isEqualTo("shorter-timeout/nginx");
     assertThat(report.at("/comparison/notJudged")).isEmpty();
@@ -129,6 +115,134 @@ class GitBaselineTest {
     write(".cascade/values.yaml", "topology.web.workers: 8\n");
 
     assertThat(audit(repository, "HEAD", 0).at("/comparison/changes")).isEmpty();
+  }
+
+  @Test
+  void ignoredFileBelongsToBothSides() throws Exception {
+    write(
+        "compose.yaml",
+        COMPOSE.replace("- WEB_CONCURRENCY=4", "- A=b")
+            + "    env_file: [web.env, .env.production]\n");
+    write("web.env", "WEB_CONCURRENCY=4\n");
+    write(".env.production", "WEB_CONCURRENCY=2\n");
+    write(".gitignore", ".env.*\n");
+    write(
+        "messages.properties",
+        IntStream.range(0, 30_000)
+            .mapToObj(i -> "label." + i + "=a\n")
+            .collect(Collectors.joining()));
+    new WorkTree(repository).commit();
+    write("README.md", "A change that is no setting.");
+
+    JsonNode report = audit(repository, "HEAD", 0);
+
+    assertThat(report.at("/runs").asInt()).isZero();
+    assertThat(Path.of(report.at("/markdown").asText())).isEmptyFile();
+  }
+
+  @Test
+  void settingThatMovesOutsideIsNeitherQuotedNorJudged() throws IOException {
+    write("../outside.env", "NOTE=MARK-outside\nWEB_CONCURRENCY=2\n");
+    write(
+        "compose.yaml",
+        COMPOSE.replace("- WEB_CONCURRENCY=4", "- A=b") + "    env_file: ../outside.env\n");
+
+    Cli.Said said =
+        new Cli(folder)
+            .keeping(
+                "audit",
+                repository.toString(),
+                "--baseline",
+                "HEAD",
+                "--budget",
+                "10",
+                "-o",
+                "json");
+
+    assertThat(said.code()).isEqualTo(3);
+    assertThat(said.out())
+        .contains("../outside.env: only the new side leaves it out")
+        .doesNotContain("MARK");
+  }
+
+  @Test
+  @DisabledOnOs(OS.WINDOWS)
+  void auditedFolderThatBecomesALinkToTheOutsideIsRefused() throws IOException {
+    new WorkTree(repository).write("../other/compose.yaml", COMPOSE).link("deploy", "../other");
+
+    Cli.Said said = new Cli(folder).keeping("audit", repository + "/deploy", "--baseline", "HEAD");
+
+    assertThat(said.code()).isEqualTo(2);
+    assertThat(said.err()).contains("A link leads");
+  }
+
+  @Test
+  void adviceOnABrokenBaselineNamesRealPaths() throws Exception {
+    write("prod/kustomization.yaml", "resources: ['https://example.invalid/base']");
+    new WorkTree(repository).commit();
+    Files.delete(repository.resolve("prod/kustomization.yaml"));
+    write("prod/compose.yaml", "services: {web: {image: shop/web, ports: ['80:80']}}");
+
+    Cli.Said said =
+        new Cli(folder)
+            .keeping(
+                "audit",
+                repository + "/prod",
+                "--baseline",
+                "HEAD",
+                "--budget",
+                "10",
+                "-o",
+                "json");
+
+    assertThat(said.out())
+        .contains(
+            "Importing HEAD fails.",
+            "kubectl kustomize " + repository + "/prod | ./cascade import -");
+  }
+
+  @Test
+  void keyWithoutAValueIsReportedInTheUsersFile() throws IOException {
+    write(".cascade/values.yml", "topology.web.workers: 8\nload:\n");
+
+    Cli.Said said = new Cli(folder).keeping("audit", repository.toString());
+
+    assertThat(said.code()).isEqualTo(2);
+    assertThat(said.err().replaceAll("\\s+", " "))
+        .contains("values.yml:2:1: A key without a value")
+        .doesNotContain("cascade-audit");
+  }
+
+  @Test
+  void judgesAFileWithALatin1Comment() throws IOException {
+    Files.writeString(
+        repository.resolve("nginx.conf"),
+        "# Größe\n" + NGINX.replace("timeout 20", "timeout 5"),
+        StandardCharsets.ISO_8859_1);
+
+    assertThat(audit(repository, "HEAD", 1).at("/findings/0/id").asText())
+        .isEqualTo("shorter-timeout/nginx");
+  }
+
+  @Test
+  void allFindingsListsTheKnownOnesWithoutAChange() {
+    Cli.Said said =
+        new Cli(folder)
+            .keeping(
+                "audit",
+                repository.toString(),
+                "--baseline",
+                "HEAD",
+                "--all-findings",
+                "--only",
+                "web",
+                "-o",
+                "json");
+
+    assertThat(said.code()).isZero();
+    assertThat(OutputOptions.parse(said.out()).at("/findings"))
+        .isNotEmpty()
+        .noneMatch(finding -> finding.hasNonNull("change"));
   }
 
   @Test

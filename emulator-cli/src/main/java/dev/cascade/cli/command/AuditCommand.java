@@ -65,6 +65,12 @@ public final class AuditCommand implements Callable<Integer> {
   @Nullable String baseline;
 
   @Option(
+      names = "--all-findings",
+      description =
+          "With --baseline, runs a whole audit even without a change, and so also lists the known findings.")
+  boolean listsAll;
+
+  @Option(
       names = "--deployment",
       paramLabel = "NAME",
       description = "Which deployment of a folder to take; by default, production.")
@@ -138,19 +144,23 @@ public final class AuditCommand implements Callable<Integer> {
     if (limit != null && limit.isZero()) {
       throw new UsageException("The time of --for must be positive. Maybe 5m?");
     }
-    try (Sides sides = new Sides(which, deployments)) {
+    try (Sides sides = new Sides(which, deployments, this::note)) {
+      if (baseline != null) {
+        sides.requireComparableWith(baseline);
+      }
       return audit(sides, limit);
     }
   }
 
   private int audit(Sides sides, @Nullable Duration limit) {
     long startNanos = System.nanoTime();
-    AcceptedFile accepted = accepting.read(which.file());
+    AcceptedFile accepted = accepting.read(which.file(), this::note);
     Emulation system = how.emulation(sides.read(output));
     Audit audit =
         Audit.of(seed == null ? system : system.withSeed(seed))
             .only(only)
             .largeFrom(isFullSize ? Long.MAX_VALUE : Audit.LARGE_EVENTS)
+            .allFindings(listsAll)
             .remedies(remedies)
             .accepting(accepted.inForce());
     if (budget != null) {
@@ -200,7 +210,7 @@ public final class AuditCommand implements Callable<Integer> {
               AuditDigest.of(report, scenario.metadata().doubts().values(), output.paint()), page);
     } else if (output.isText()) {
       Comparison comparison = report.comparison();
-      if (comparison == null || output.verbose) {
+      if (comparison == null || output.verbose || listsAll) {
         output.screen().out().print(AuditText.of(report, output.paint(), output.verbose));
       }
       if (comparison != null) {
@@ -229,6 +239,7 @@ public final class AuditCommand implements Callable<Integer> {
             .collect(Collectors.joining())
         + how.mitigations.typed()
         + (isFullSize ? " --full-size" : "")
+        + (listsAll ? " --all-findings" : "")
         + (seed == null ? "" : " --seed " + seed)
         + (baseline == null ? "" : " --baseline " + Shell.quoted(baseline));
   }
@@ -236,6 +247,11 @@ public final class AuditCommand implements Callable<Integer> {
   private AuditReport run(Audit audit, Runner runner, @Nullable Duration left) {
     audit.listener(new AuditProgress(this::tell, System::nanoTime, runner.size(), left));
     return audit.run(runner.timeLimit(left));
+  }
+
+  private void note(String sentence) {
+    Wrapping.of("  " + sentence, 4).forEach(output.screen().err()::println);
+    output.screen().err().flush();
   }
 
   private synchronized void tell(String line) {

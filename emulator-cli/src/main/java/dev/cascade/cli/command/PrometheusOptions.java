@@ -116,7 +116,7 @@ final class PrometheusOptions {
 
   private static boolean hasOtherContent(Path file) {
     try {
-      String head = Files.isRegularFile(file) ? new FileInput(file).head() : "";
+      String head = Files.isRegularFile(file) ? FileInput.named(file).head() : "";
       return !head.isEmpty() && !RecordingFile.recognises(head);
     } catch (IOException unreadable) {
       return true;

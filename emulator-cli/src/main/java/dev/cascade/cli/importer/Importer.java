@@ -1,6 +1,8 @@
 package dev.cascade.cli.importer;
 
 import dev.cascade.cli.importer.draft.Draft;
+import dev.cascade.cli.importer.draft.FileTree;
+import dev.cascade.cli.importer.draft.FileView;
 import dev.cascade.cli.importer.draft.ImportException;
 import dev.cascade.cli.importer.draft.Input;
 import dev.cascade.cli.importer.draft.Keys;
@@ -100,7 +102,12 @@ public final class Importer {
    * @throws ImportException if a file is unusable; nothing has been written then
    */
   public Imported run(List<Path> sources, InputStream standardInput) {
-    Imported imported = written(plan(sources, standardInput));
+    return run(sources, standardInput, new FileView(FileTree.DISK, sources));
+  }
+
+  /** The same with the files of this view, such as those of an earlier revision. */
+  public Imported run(List<Path> sources, InputStream standardInput, FileView view) {
+    Imported imported = written(plan(sources, standardInput, view, new Overlay(Map.of())));
     new WholeFiles(WholeFiles.OTHER_OUT)
         .add(imported.notesFile(), ImportSummary.of(imported, true))
         .add(
@@ -123,13 +130,18 @@ public final class Importer {
 
   /** Reads the files. The message of an unexpected exception may quote them, and is left out. */
   Plan plan(List<Path> sources, InputStream standardInput) {
-    return plan(sources, standardInput, new Overlay(Map.of()));
+    return plan(
+        sources, standardInput, new FileView(FileTree.DISK, sources), new Overlay(Map.of()));
   }
 
-  Plan plan(List<Path> sources, InputStream standardInput, Overlay overlay) {
+  Plan plan(List<Path> sources, InputStream standardInput, FileView view, Overlay overlay) {
     try {
-      return read(sources, standardInput, overlay);
-    } catch (ImportException | WriteException refused) {
+      return read(sources, standardInput, view, overlay);
+    } catch (ImportException refused) {
+      throw view.notes().isEmpty()
+          ? refused
+          : refused.followedBy(Shown.trusted("\n" + view.notes().get(0).text()));
+    } catch (WriteException refused) {
       throw refused;
     } catch (RuntimeException defect) {
       RuntimeException unquoted =
@@ -139,7 +151,7 @@ public final class Importer {
     }
   }
 
-  private Plan read(List<Path> sources, InputStream standardInput, Overlay overlay) {
+  private Plan read(List<Path> sources, InputStream standardInput, FileView view, Overlay overlay) {
     Draft deployed = new Draft();
     Fit fit = new Fit(new Draft(), List.of());
     Merge merge;
@@ -147,7 +159,7 @@ public final class Importer {
     Overlaps overlaps;
     List<Input> manifests;
     List<Observed> busiest = List.of();
-    try (Inputs inputs = new Inputs(overlay)) {
+    try (Inputs inputs = new Inputs(view, overlay)) {
       inputs.add(sources, standardInput, out, deployments);
       progress.accept("reading");
       if (!inputs.manifests.isEmpty()) {
@@ -194,6 +206,7 @@ public final class Importer {
                   .map(note -> "\n  " + note.place() + ": " + note.text())
                   .collect(Collectors.joining())));
     }
+    merge.draft().notes.addAll(0, view.notes());
     return completed(merge, fit, demand, overlaps, manifests, busiest);
   }
 

@@ -2,6 +2,7 @@ package dev.cascade.cli.importer;
 
 import dev.cascade.cli.importer.draft.Draft;
 import dev.cascade.cli.importer.draft.FileInput;
+import dev.cascade.cli.importer.draft.FileView;
 import dev.cascade.cli.importer.draft.ImportException;
 import dev.cascade.cli.importer.draft.Input;
 import dev.cascade.cli.importer.draft.Overlay;
@@ -51,9 +52,11 @@ final class Inputs implements AutoCloseable {
 
   private final Set<Path> seen = new LinkedHashSet<>();
   private final List<Path> copies = new ArrayList<>();
+  private final FileView view;
   private final Overlay overlay;
 
-  Inputs(Overlay overlay) {
+  Inputs(FileView view, Overlay overlay) {
+    this.view = view;
     this.overlay = overlay;
   }
 
@@ -73,9 +76,9 @@ final class Inputs implements AutoCloseable {
         } else if (folder != null) {
           List<String> elsewhere = wanted.stream().filter(name -> !folder.has(name)).toList();
           take(folder.read(wanted, name -> command(typed, elsewhere, name), overlay));
-        } else if (Files.isRegularFile(path)) {
-          if (seen.add(path.toRealPath())) {
-            sort(new FileInput(path));
+        } else if (view.isFile(path)) {
+          if (seen.add(view.real(path).orElseThrow())) {
+            sort(new FileInput(path, view));
           }
         } else if (Files.exists(path)) {
           try (InputStream pipe = Files.newInputStream(path)) {
@@ -126,7 +129,8 @@ final class Inputs implements AutoCloseable {
     } catch (IOException failed) {
       throw new WriteException("file", copy, failed, "save the input as a file and import that");
     }
-    return new FileInput(name, copy, false);
+    view.allow(copy);
+    return new FileInput(name, copy, false, view);
   }
 
   /** Fails unchecked, so that a failed read is not taken for a failed write. */
@@ -138,14 +142,15 @@ final class Inputs implements AutoCloseable {
     }
   }
 
-  private static Map<Path, Repository> search(List<Path> typed, Path output, List<String> wanted) {
+  private Map<Path, Repository> search(List<Path> typed, Path output, List<String> wanted) {
     Map<Path, Repository> folders = new LinkedHashMap<>();
     for (Path path : typed) {
       try {
-        if (Files.isDirectory(path)) {
+        if (!path.toString().equals(STANDARD_INPUT) && view.isFolder(path)) {
           folders.put(
               path,
-              new Repository(path, output.toAbsolutePath().normalize().resolve(ValuesFile.NAME)));
+              new Repository(
+                  view, path, output.toAbsolutePath().normalize().resolve(ValuesFile.NAME)));
         }
       } catch (IOException failed) {
         throw unreadable(path, failed);
@@ -188,9 +193,9 @@ final class Inputs implements AutoCloseable {
     notes.addAll(contents.notes());
   }
 
-  private void addNew(List<Input> found, List<Input> known) throws IOException {
+  private void addNew(List<Input> found, List<Input> known) {
     for (Input input : found) {
-      if (!(input instanceof FileInput file) || seen.add(file.path().toRealPath())) {
+      if (!(input instanceof FileInput file) || seen.add(view.real(file.path()).orElseThrow())) {
         known.add(input);
       }
     }

@@ -2,6 +2,8 @@ package dev.cascade.cli.importer;
 
 import dev.cascade.cli.importer.draft.Call;
 import dev.cascade.cli.importer.draft.Draft;
+import dev.cascade.cli.importer.draft.FileTree;
+import dev.cascade.cli.importer.draft.FileView;
 import dev.cascade.cli.importer.draft.Input;
 import dev.cascade.cli.importer.draft.Keys;
 import dev.cascade.cli.importer.draft.Overlay;
@@ -28,6 +30,7 @@ public final class Reading {
   private final Recipe recipe;
   private final ScenarioReader reader;
   private final StackTable table;
+  private final FileView view;
   private final Overlay overlay;
   private final Importer.Plan plan;
 
@@ -42,7 +45,8 @@ public final class Reading {
             : StackTable.with(out.resolve(recipe.stacks()));
     Importer importer = new Importer(out, reader, table, stage -> {});
     importer.choose(recipe.deployments());
-    this.plan = importer.plan(sources(), InputStream.nullInputStream(), overlay);
+    this.view = new FileView(FileTree.DISK, sources());
+    this.plan = importer.plan(sources(), InputStream.nullInputStream(), view, overlay);
   }
 
   /**
@@ -65,6 +69,10 @@ public final class Reading {
   /** The files and folders that the user named. */
   public List<Path> sources() {
     return recipe.sources().stream().map(name -> out.resolve(name).normalize()).toList();
+  }
+
+  public FileView view() {
+    return view;
   }
 
   public StackTable table() {

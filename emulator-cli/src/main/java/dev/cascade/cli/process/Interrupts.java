@@ -61,6 +61,7 @@ public final class Interrupts {
           return method.getName().equals("hashCode") ? (Object) 0 : null;
         }
         if (asked.getAndSet(true)) {
+          TemporaryFolder.removeAll();
           Runtime.getRuntime().halt(ExitCode.INTERRUPTED.code);
         }
         stop.run();

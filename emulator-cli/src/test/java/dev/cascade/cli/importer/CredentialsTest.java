@@ -56,7 +56,7 @@ class CredentialsTest {
 
   /** The names by which the gate lists changes that it cannot judge. */
   private static String namesOfFields(Path file) {
-    return ManifestFields.of(List.of(new FileInput(file))).values().stream()
+    return ManifestFields.of(List.of(FileInput.named(file))).values().stream()
         .flatMap(fields -> fields.values().stream())
         .map(ManifestFields.Field::shown)
         .collect(Collectors.joining("\n", "\n", ""));

@@ -2,12 +2,11 @@ package dev.cascade.cli.audit.gate;
 
 import dev.cascade.cli.process.UsageException;
 import dev.cascade.scenario.ScenarioSource;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -31,8 +30,8 @@ public final class AcceptedOptions {
           "The day on which to judge their expiry, such as 2027-03-31. Default: today in UTC.")
   @Nullable String today;
 
-  /** The accepted findings of a scenario, or of files to import. */
-  public AcceptedFile read(Path audited) {
+  /** The accepted findings of a scenario, or of files to import; unread files get a note. */
+  public AcceptedFile read(Path audited, Consumer<String> notes) {
     LocalDate day =
         today == null
             ? LocalDate.now(ZoneOffset.UTC)
@@ -44,19 +43,9 @@ public final class AcceptedOptions {
                                 .formatted(today)));
     return AcceptedFile.of(
         Optional.ofNullable(file)
-            .or(() -> committed(audited))
             .map(ScenarioSource::file)
+            .or(() -> CommittedFile.read(audited, "accepted", notes))
             .orElse(new ScenarioSource(COMMITTED, "")),
         day);
-  }
-
-  /** Files to import also have that of their repository's root, as for their values. */
-  private static Optional<Path> committed(Path audited) {
-    return Stream.concat(
-            Stream.of(Files.isDirectory(audited) ? audited : audited.resolveSibling("")),
-            Git.rootOf(audited).filter(root -> Sources.areAt(audited)).stream())
-        .map(folder -> folder.resolve(COMMITTED).normalize())
-        .filter(Files::exists)
-        .findFirst();
   }
 }

@@ -1,8 +1,11 @@
 package dev.cascade.cli.audit.gate;
 
+import dev.cascade.scenario.Location;
 import dev.cascade.scenario.Overrides;
 import dev.cascade.scenario.ScenarioException;
 import dev.cascade.scenario.ScenarioFile;
+import dev.cascade.scenario.ScenarioProblem;
+import dev.cascade.scenario.ScenarioReader;
 import dev.cascade.scenario.ScenarioSource;
 import dev.cascade.scenario.config.Problems;
 import dev.cascade.scenario.config.Tree;
@@ -12,26 +15,19 @@ import dev.cascade.scenario.config.YamlParser;
 import dev.cascade.scenario.config.YamlWriter;
 import dev.cascade.scenario.patch.PatchFormat;
 import dev.cascade.scenario.patch.ScenarioPatch;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** The user's values for an import: the committed ones, then those of the command line. */
 record Corrections(Overrides overrides) {
-  private static final String COMMITTED = ".cascade/values.yaml";
 
   /** Adds the committed file of the audited folder, or else that of the repository's root. */
-  static Corrections of(Path sources, Overrides typed) {
-    Stream<ScenarioSource> committed =
-        Stream.concat(
-                Stream.of(Files.isDirectory(sources) ? sources : sources.resolveSibling("")),
-                Git.rootOf(sources).stream())
-            .map(folder -> folder.resolve(COMMITTED).normalize())
-            .filter(Files::isRegularFile)
-            .limit(1)
-            .map(ScenarioSource::file);
+  static Corrections of(Path sources, Overrides typed, Consumer<String> notes) {
+    Stream<ScenarioSource> committed = CommittedFile.read(sources, "values", notes).stream();
     return new Corrections(
         new Overrides(
             Stream.concat(committed, typed.values().stream()).toList(), typed.settings()));
@@ -62,6 +58,71 @@ record Corrections(Overrides overrides) {
       }
     }
     return files;
+  }
+
+  /**
+   * Reads an imported scenario with the values.
+   *
+   * @throws ScenarioException with places in the user's files, since the scenario's is temporary
+   */
+  ScenarioFile appliedTo(ScenarioSource imported, ScenarioReader reader) {
+    try {
+      return reader.read(imported, overrides);
+    } catch (ScenarioException invalid) {
+      ScenarioFile plain = reader.read(imported, Overrides.NONE);
+      throw new ScenarioException(
+          invalid.problems().stream()
+              .map(
+                  one ->
+                      one.location().source().equals(imported.name())
+                          ? atItsCause(one, plain)
+                          : one)
+              .distinct()
+              .toList());
+    }
+  }
+
+  /** Moves a problem to the first key that causes it alone. */
+  private ScenarioProblem atItsCause(ScenarioProblem problem, ScenarioFile plain) {
+    for (Mapping values : files()) {
+      for (String key : values.entries().keySet()) {
+        Mapping alone = values.only(List.of(key));
+        if (problem.severity() == ScenarioProblem.Severity.ERROR
+            && problems(plain, alone).contains(problem)) {
+          Optional<Location> removal = removals(alone).findFirst();
+          return new ScenarioProblem(
+              problem.severity(),
+              removal.orElse(values.keyLocation(key)),
+              removal.isPresent()
+                  ? "A key without a value removes its setting, which the scenario needs. Maybe give it a value, or delete the line?"
+                  : problem.message());
+        }
+      }
+    }
+    return new ScenarioProblem(
+        problem.severity(),
+        Location.of("the imported scenario with your values"),
+        problem.message());
+  }
+
+  private static List<ScenarioProblem> problems(ScenarioFile file, Mapping values) {
+    try {
+      return file.patched(PatchFormat.values(values)).warnings();
+    } catch (ScenarioException invalid) {
+      return invalid.problems();
+    }
+  }
+
+  /** The places of the keys without a value. */
+  private static Stream<Location> removals(Mapping values) {
+    return values.entries().values().stream()
+        .flatMap(
+            entry ->
+                entry.value() instanceof Mapping inner
+                    ? removals(inner)
+                    : entry.value() instanceof Tree.Scalar scalar && scalar.isNull()
+                        ? Stream.of(entry.key())
+                        : Stream.empty());
   }
 
   /** An old scenario with all values that fit it; it may lack a service or a call. */

@@ -1,244 +1,246 @@
 package dev.cascade.cli.audit.gate;
 
-import dev.cascade.run.WriteException;
-import java.io.BufferedInputStream;
-import java.io.EOFException;
+import dev.cascade.cli.importer.draft.FileTree;
+import dev.cascade.cli.importer.draft.FileView;
+import dev.cascade.cli.importer.draft.Shown;
+import dev.cascade.run.Shell;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
-import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A temporary copy of a revision's files. They are read as git stores them, so no filter runs and
- * no attribute hides one. It is the whole tree, since an overlay refers to files beside its folder.
+ * The work tree with the paths that differ from a revision put back. All else is the same on both
+ * sides: ignored files, submodules, files of LFS, and the gaps of a sparse checkout. Nothing is
+ * copied, and git is asked for an old file only if a reader opens it.
  */
-final class OldTree {
-  /** Bytes of one file and of all, and the number of files; our choices. */
-  private static final int MAX_FILE_BYTES = 64 << 20;
+final class OldTree implements FileTree {
+  /** Modes in the output of git-diff-index(1). */
+  private static final String ABSENT = "000000";
 
-  private static final long MAX_BYTES = 2L << 30;
-  private static final int MAX_FILES = 200_000;
   private static final String LINK = "120000";
-  private static final Pattern SETTINGS = Pattern.compile("(?i).*\\.(ya?ml|tpl|env|conf)");
+  private static final String SUBMODULE = "160000";
 
-  private final Git git;
-  private final Path top;
-  private final Map<Path, String> links = new LinkedHashMap<>();
+  private final Path root;
+  private final Path audited;
 
-  /** The files that are too large, or that a partial clone lacks. */
-  private final List<Path> skipped = new ArrayList<>();
+  /** The files and links of the revision that may have changed. */
+  private final Map<Path, OldFile> files = new TreeMap<>();
 
-  private OldTree(Path root, Path into) {
-    this.git = new Git(root);
-    // Compose names a project by its folder.
-    this.top = into.resolve(Objects.toString(root.getFileName(), "repository"));
+  /** The folders above them, with the entries that lead to them. */
+  private final Map<Path, Set<Path>> folders = new TreeMap<>();
+
+  private final Set<Path> added = new TreeSet<>();
+
+  /** The changed paths that cannot be put back, each with the reason. */
+  private final Map<Path, String> gaps = new TreeMap<>();
+
+  /** The gaps that may concern the audited system. */
+  private final Set<Path> relevant = new TreeSet<>();
+
+  private @Nullable BaselineException failure;
+
+  private OldTree(Path root, Path audited) {
+    this.root = root;
+    this.audited = audited;
   }
 
   /**
-   * Copies a revision into a folder, and returns the place of a file or folder in it.
+   * The repository of a file or folder at a revision.
    *
    * @throws BaselineException if git does not have that path in that revision
    */
-  static Path of(Path path, String revision, Path into) throws IOException {
+  static OldTree of(Path path, String revision) throws IOException {
     Path root =
-        Git.rootOf(path)
+        FileView.repositoryOf(path)
             .orElseThrow(
                 () ->
                     new BaselineException(
                         "There is no file or folder (%s), and %s is in no git repository. Maybe name the old files?"
                             .formatted(revision, path)));
-    OldTree tree = new OldTree(root, Files.createDirectories(into).toRealPath());
-    tree.copy(tree.find(revision));
-    Path old = tree.top.resolve(root.relativize(path.toRealPath()));
-    for (Path file : tree.skipped) {
-      Path name = tree.top.relativize(file);
-      if (file.startsWith(old)
-          && SETTINGS.matcher(name.toString()).matches()
-          && root.resolve(name).toFile().length() <= MAX_FILE_BYTES
-          && Files.exists(root.resolve(name))) {
-        throw new BaselineException(
-            "This partial clone lacks the file (%s) of %s. Maybe fetch without --filter?"
-                .formatted(name, revision));
-      }
+    Git git = new Git(root);
+    String id = git.find(revision);
+    OldTree tree = new OldTree(root, path.toRealPath());
+    if (!tree.putBack(git, id)) {
+      throw new BaselineException(
+          "Git cannot list the changes since %s. Maybe git diff --stat %s fetches what is missing, or tells why?"
+              .formatted(revision, Shell.quoted(revision)));
     }
-    if (!Files.exists(old)) {
+    // An ignored folder would otherwise be compared with itself.
+    if (git.answer("rev-parse", "--verify", "--quiet", id + ":" + git.name(tree.audited))
+        .isEmpty()) {
       throw new BaselineException(
           "The revision (%s) does not have %s. Maybe this change adds or moves it?"
               .formatted(revision, path));
     }
-    return old;
+    return tree;
   }
 
-  /** The id of a revision's tree. */
-  private String find(String revision) throws IOException {
-    String shallow =
-        git.answer("rev-parse", "--is-shallow-repository")
-            .orElseThrow(
-                () ->
-                    new BaselineException(
-                        "Git cannot read the repository (%s). Maybe git status tells why?"
-                            .formatted(git.folder())));
-    String advice =
-        shallow.startsWith("true")
-            ? "This clone is shallow. Maybe git fetch --unshallow, or fetch-depth: 0 for actions/checkout?"
-            : "Maybe git fetch it first?";
-    String id =
-        revision.startsWith("-") || revision.indexOf('\0') >= 0
-            ? ""
-            : git.answer("rev-parse", "--verify", "--quiet", revision).orElse("").strip();
-    return git.answer("rev-parse", "--verify", "--quiet", id + "^{tree}")
-        .filter(any -> id.matches("[0-9a-f]+"))
-        .orElseThrow(
-            () ->
-                new BaselineException(
-                    "There is no file, folder or git revision (%s). %s"
-                        .formatted(revision, advice)))
-        .strip();
-  }
-
-  private void copy(String tree) throws IOException {
-    List<String> entries =
-        items(
-            git.answer("ls-tree", "-r", "-z", "--full-tree", tree)
-                .orElseThrow(
-                    () ->
-                        new BaselineException(
-                            "Git cannot list its files. Maybe fetch without --filter?")));
-    Set<String> missing =
-        git.answer("rev-list", "--objects", "--missing=print", tree)
-            .orElse("")
-            .lines()
-            .filter(line -> line.startsWith("?"))
-            .map(line -> line.substring(1))
-            .collect(Collectors.toCollection(TreeSet::new));
-    Files.createDirectories(top);
-    Process process = git.start("cat-file", "--batch");
-    try (OutputStream asked = process.getOutputStream();
-        InputStream blobs = new BufferedInputStream(process.getInputStream())) {
-      long bytes = 0;
-      for (String entry : entries) {
-        String[] fields = entry.split("[ \t]", 4); // mode, type, id and path
-        Path file = inside(top, fields[3]);
-        if (file.equals(top) || !fields[1].equals("blob")) {
-          continue;
-        }
-        if (missing.contains(fields[2])) {
-          skipped.add(file);
-          continue;
-        }
-        asked.write((fields[2] + "\n").getBytes(StandardCharsets.US_ASCII));
-        asked.flush();
-        bytes += copy(blobs, file, fields[0].equals(LINK));
-        if (bytes > MAX_BYTES || entries.size() > MAX_FILES) {
-          throw new BaselineException(
-              "It has more than 2 GiB or %d files. Maybe name a folder with the old files?"
-                  .formatted(MAX_FILES));
-        }
+  /** Puts back the changes of a repository or submodule; false if git cannot list them. */
+  private boolean putBack(Git git, String revision) throws IOException {
+    // Unlike git diff, this needs no old content, and does not write the index.
+    Optional<List<String>> changes =
+        git.items("diff-index", "-z", "--no-renames", "--ignore-submodules=none", revision, "--");
+    Optional<List<String>> untracked =
+        git.items("ls-files", "-z", "--others", "--exclude-standard");
+    if (changes.isEmpty() || untracked.isEmpty()) {
+      return false;
+    }
+    untracked.get().stream()
+        .filter(name -> !name.endsWith("/")) // another repository, which a job has checked out here
+        .forEach(name -> git.path(name).ifPresent(added::add));
+    for (int i = 0; i + 1 < changes.get().size(); i += 2) {
+      String[] fields = changes.get().get(i).substring(1).split(" ", -1); // two modes, two ids
+      Path path = git.path(changes.get().get(i + 1)).orElse(null);
+      if (path == null) {
+        continue;
       }
-    } finally {
-      process.destroyForcibly();
-    }
-    copyIgnored();
-    link();
-  }
-
-  /** Copies the next blob, and returns the bytes that were written. */
-  private long copy(InputStream blobs, Path file, boolean isLink) throws IOException {
-    StringBuilder line = new StringBuilder();
-    for (int next = blobs.read(); next != '\n'; next = blobs.read()) {
-      if (next < 0) {
-        throw new EOFException();
-      }
-      line.append((char) next);
-    }
-    String[] header = line.toString().split(" ", -1); // id, type and size; or id and "missing"
-    long size = header.length < 3 ? -1 : Long.parseLong(header[2]);
-    if (size < 0 || size > MAX_FILE_BYTES) {
-      blobs.skipNBytes(size + 1);
-      skipped.add(file);
-      return 0;
-    }
-    byte[] content = blobs.readNBytes((int) size);
-    blobs.skipNBytes(1);
-    if (isLink) {
-      links.put(file, new String(content, StandardCharsets.UTF_8));
-    } else {
-      write(file, content);
-    }
-    return size;
-  }
-
-  /** Variables and downloaded charts that git ignores belong to both sides. */
-  private void copyIgnored() throws IOException {
-    String names =
-        git.answer(
-                "ls-files",
-                "-z",
-                "--others",
-                "--ignored",
-                "--exclude-standard",
-                ":(glob)**/*.env",
-                ":(glob)**/charts/**")
-            .orElse("");
-    for (String name : items(names).stream().limit(MAX_FILES).toList()) {
-      Path own = inside(git.folder(), name);
-      if (Files.isRegularFile(own, LinkOption.NOFOLLOW_LINKS)
-          && Files.size(own) <= MAX_FILE_BYTES
-          && !Files.exists(inside(top, name))) {
-        write(inside(top, name), Files.readAllBytes(own));
+      if (fields[0].equals(SUBMODULE)) {
+        putBackSubmodule(path, fields[2]);
+      } else if (!fields[1].equals(ABSENT) && DISK.kind(path) == Kind.MISSING) {
+        addGap(
+            path,
+            "it has changed, and the sparse checkout lacks it. Maybe check it out?",
+            UnreadChanges.mayHaveSettings(git.name(path)));
+      } else if (fields[0].equals(ABSENT)) {
+        added.add(path);
+      } else {
+        add(path, new OldFile(git, revision, path, fields[2], fields[0].equals(LINK)));
       }
     }
+    return true;
   }
 
-  /** Links come last, so that nothing is written through one; each points inside the copy. */
-  private void link() throws IOException {
-    for (Map.Entry<Path, String> link : links.entrySet()) {
-      Path file = link.getKey();
-      Path folder = Objects.requireNonNull(file.getParent());
-      Path target = inside(top, top.relativize(folder).resolve(".") + "/" + link.getValue());
-      if (!link.getValue().startsWith("/")
-          && !target.equals(top)
-          && !Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
-        Files.createDirectories(folder);
-        Files.createSymbolicLink(file, target);
-      }
+  private void putBackSubmodule(Path path, String commit) throws IOException {
+    if (DISK.kind(path) != Kind.FOLDER || DISK.kind(path.resolve(".git")) == Kind.MISSING) {
+      addGap(
+          path,
+          "the submodule is removed, or has changed and is not checked out. Maybe git submodule update --init?",
+          true);
+    } else if (!putBack(new Git(path), commit)) {
+      addGap(
+          path,
+          "the submodule lacks its old commit. Maybe run git fetch origin %s there?"
+              .formatted(commit),
+          true);
     }
   }
 
-  private static List<String> items(String output) {
-    return Stream.of(output.split("\0", -1)).filter(item -> !item.isEmpty()).toList();
+  private void add(Path path, OldFile file) {
+    files.put(path, file);
+    Path entry = path;
+    while (!entry.equals(root)) {
+      Path folder = Objects.requireNonNull(entry.getParent());
+      folders.computeIfAbsent(folder, any -> new TreeSet<>()).add(entry);
+      entry = folder;
+    }
   }
 
-  /** The path of a name in a folder; the folder itself if the name leaves it, or is no path. */
-  private static Path inside(Path folder, String name) {
+  private void addGap(Path path, String reason, boolean mayHaveSettings) {
+    gaps.put(path, reason);
+    if (mayHaveSettings && path.startsWith(audited)) {
+      relevant.add(path);
+    }
+  }
+
+  /** Whether it is known to equal the work tree. */
+  boolean isUnchanged() {
+    return files.isEmpty() && added.isEmpty() && gaps.isEmpty();
+  }
+
+  /** A sentence for each change that neither side shows. Call it after reading. */
+  List<String> notJudged() {
+    return relevant.stream().map(path -> sentence(path, gaps.getOrDefault(path, ""))).toList();
+  }
+
+  private String sentence(Path path, String reason) {
+    return Shown.printable(new Git(root).name(path)) + ": " + reason;
+  }
+
+  /** Throws if a file could not be put back; its reader may have gone on without it. */
+  void requireComplete() {
+    if (failure != null) {
+      throw failure;
+    }
+  }
+
+  private static Stream<Path> withParents(Path path) {
+    return Stream.iterate(path, Objects::nonNull, Path::getParent);
+  }
+
+  private boolean isReplaced(Path path) {
+    return withParents(path).anyMatch(one -> added.contains(one) || files.containsKey(one));
+  }
+
+  @Override
+  public Kind kind(Path entry) {
+    withParents(entry).filter(gaps::containsKey).forEach(relevant::add);
+    OldFile file = files.get(entry);
+    if (file != null) {
+      return file.isLink ? Kind.LINK : Kind.FILE;
+    }
+    if (folders.containsKey(entry)) {
+      return Kind.FOLDER;
+    }
+    return isReplaced(entry) ? Kind.MISSING : DISK.kind(entry);
+  }
+
+  @Override
+  public Path target(Path entry) throws IOException {
+    OldFile file = files.get(entry);
+    if (file != null && file.isLink) {
+      try (InputStream text = open(entry)) {
+        return entry.resolveSibling(new String(text.readAllBytes(), StandardCharsets.UTF_8));
+      }
+    }
+    return folders.containsKey(entry) || isReplaced(entry) ? entry : DISK.target(entry);
+  }
+
+  @Override
+  public List<Path> list(Path folder) throws IOException {
+    Set<Path> entries = new TreeSet<>(folders.getOrDefault(folder, Set.of()));
+    if (!isReplaced(folder) && DISK.kind(folder) == Kind.FOLDER) {
+      DISK.list(folder).stream().filter(entry -> !added.contains(entry)).forEach(entries::add);
+    }
+    return List.copyOf(entries);
+  }
+
+  @Override
+  public InputStream open(Path path) throws IOException {
+    OldFile file = files.get(path);
+    if (file == null) {
+      Optional<Path> gap = withParents(path).filter(gaps::containsKey).findFirst();
+      if (gap.isPresent()) {
+        throw failed(gap.get(), gaps.getOrDefault(gap.get(), ""));
+      }
+      if (isReplaced(path)) {
+        throw new NoSuchFileException(path.toString());
+      }
+      return DISK.open(path);
+    }
     try {
-      Path file = folder.resolve(name).normalize();
-      return file.startsWith(folder) ? file : folder;
-    } catch (InvalidPathException noPath) {
-      return folder;
+      return file.open(
+          reason -> {
+            gaps.put(path, reason);
+            relevant.add(path);
+          });
+    } catch (BaselineException missing) {
+      throw failed(path, String.valueOf(missing.getMessage()));
     }
   }
 
-  private static void write(Path file, byte[] content) {
-    try {
-      Files.createDirectories(Objects.requireNonNull(file.getParent()));
-      Files.write(file, content);
-    } catch (IOException failed) {
-      throw new WriteException("file", file, failed, "name a folder with the old files");
-    }
+  private IOException failed(Path path, String reason) {
+    failure = new BaselineException(sentence(path, reason));
+    return new IOException(failure);
   }
 }

@@ -1,14 +1,15 @@
 package dev.cascade.cli.audit.gate;
 
 import dev.cascade.cli.audit.AuditFolder;
+import dev.cascade.cli.importer.draft.FileView;
 import dev.cascade.cli.importer.draft.ImportException;
 import dev.cascade.cli.option.OutputOptions;
 import dev.cascade.cli.option.ScenarioOptions;
 import dev.cascade.cli.process.Home;
 import dev.cascade.cli.process.Models;
+import dev.cascade.cli.process.TemporaryFolder;
 import dev.cascade.cli.process.UsageException;
 import dev.cascade.run.Emulation;
-import dev.cascade.run.WriteException;
 import dev.cascade.run.result.RunJson;
 import dev.cascade.scenario.Overrides;
 import dev.cascade.scenario.ScenarioException;
@@ -25,12 +26,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.util.Comparator;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** The audited system and its baseline. What they need on disk lasts until this is closed. */
 public final class Sides implements AutoCloseable {
@@ -39,20 +40,44 @@ public final class Sides implements AutoCloseable {
   private final List<String> deployments;
   private final Path path;
   private final boolean isImported;
-  private @Nullable Path temporary;
+  private final FileView view;
+  private final Consumer<String> notes;
+  private final TemporaryFolder temporary =
+      new TemporaryFolder("cascade-audit", "import the files yourself, and audit the scenario");
+  private Corrections corrections = new Corrections(Overrides.NONE);
   private Path scenarioFile;
-  private List<String> unread = List.of();
+  private final List<String> unread = new ArrayList<>();
 
-  /** Takes a scenario, or files to import; of a folder, the deployments of these names. */
-  public Sides(ScenarioOptions which, List<String> deployments) {
+  /**
+   * Takes a scenario, or files to import; of a folder, the deployments of these names.
+   *
+   * @param notes receives a sentence for each file that is left out
+   */
+  public Sides(ScenarioOptions which, List<String> deployments, Consumer<String> notes) {
+    this.notes = notes;
     this.which = which;
     this.deployments = List.copyOf(deployments);
     this.path = which.file();
-    this.isImported = Sources.areAt(path);
+    this.view = FileView.of(path);
+    this.isImported = Sources.areAt(path, view);
     this.scenarioFile = path;
-    if (!deployments.isEmpty() && !Files.isDirectory(path)) {
+    if (!deployments.isEmpty() && !view.isFolder(path)) {
       throw new UsageException(
           "A --deployment is chosen from a folder, and %s is none. Maybe leave it out?"
+              .formatted(path));
+    }
+  }
+
+  /** Refuses a path that leaves its repository by a link, which the judged change may have made. */
+  public void requireComparableWith(String baseline) {
+    boolean leaves =
+        Stream.iterate(path.toAbsolutePath().normalize(), Objects::nonNull, Path::getParent)
+            .filter(folder -> Files.exists(folder.resolve(".git")))
+            .limit(1)
+            .anyMatch(root -> FileView.of(root).isOutside(path));
+    if (leaves && find(baseline).isEmpty()) {
+      throw new UsageException(
+          "A link leads the audited path (%s) out of its repository. Maybe name its real path?"
               .formatted(path));
     }
   }
@@ -67,26 +92,23 @@ public final class Sides implements AutoCloseable {
     if (!isImported) {
       return which.read(output);
     }
-    Corrections corrections = corrections();
+    corrections = Corrections.of(path, which.overrides(), notes);
     Sources sources = sources();
     scenarioFile = sources.imported(reader, corrections.text());
+    view.notes().forEach(note -> notes.accept(note.text()));
     sources.write(""); // so that an error names the user's own file and line
-    ScenarioFile file = reader.read(ScenarioSource.file(scenarioFile), corrections.overrides());
+    ScenarioFile file = corrections.appliedTo(ScenarioSource.file(scenarioFile), reader);
     sources.write(corrections.text());
     return which.experiment == null ? file : file.experiment(which.experiment);
   }
 
-  private Corrections corrections() {
-    return isImported ? Corrections.of(path, which.overrides()) : new Corrections(Overrides.NONE);
-  }
-
   private Sources sources() {
-    return new Sources(path, deployments, place("new"));
+    return new Sources(path, view, deployments, place("new"));
   }
 
   /** The folder of one side's import; both have the same name. */
   private Path place(String side) {
-    return temporary().resolve(side).resolve(Sources.nameOf(path));
+    return temporary.path().resolve(side).resolve(Sources.nameOf(path, view));
   }
 
   /**
@@ -95,16 +117,16 @@ public final class Sides implements AutoCloseable {
    */
   public void compare(Audit audit, String baseline) {
     try {
-      Path old = find(baseline);
-      if (Sources.areAt(old) && !Files.exists(old.resolve(AuditFolder.JSON))) {
-        compareSources(audit, old);
-      } else {
-        audit.against(emulation(reader.readToRun(scenarioAt(old), Overrides.NONE)));
-      }
+      Optional<Path> named = find(baseline);
+      audit.against(named.isPresent() ? inFiles(named.get()) : atRevision(baseline));
     } catch (ScenarioException invalid) {
-      audit.againstUnusable(told(invalid.problems().get(0).toString(), baseline));
-    } catch (BaselineException | ImportException unusable) {
-      audit.againstUnusable(told(String.valueOf(unusable.getMessage()), baseline));
+      audit.againstUnusable(located(invalid.problems().get(0).toString(), baseline));
+    } catch (ImportException unusable) {
+      audit.againstUnusable(
+          "Importing %s fails. %s"
+              .formatted(baseline, located(String.valueOf(unusable.getMessage()), baseline)));
+    } catch (BaselineException unusable) {
+      audit.againstUnusable(String.valueOf(unusable.getMessage()));
     } catch (IOException | InvalidPathException unreadable) {
       audit.againstUnusable(
           baseline
@@ -112,35 +134,67 @@ public final class Sides implements AutoCloseable {
     }
   }
 
-  private Path find(String baseline) throws IOException {
+  private static Optional<Path> find(String baseline) {
     try {
-      return Files.exists(Path.of(baseline)) && !baseline.isEmpty()
-          ? Path.of(baseline)
-          : Home.find(baseline);
+      return Optional.of(
+          Files.exists(Path.of(baseline)) && !baseline.isEmpty()
+              ? Path.of(baseline)
+              : Home.find(baseline));
     } catch (UsageException | InvalidPathException noFile) {
-      return OldTree.of(path, baseline, temporary().resolve("git"));
+      return Optional.empty();
     }
   }
 
-  /** A message with the revision in place of its temporary folder. */
-  private String told(String message, String baseline) {
-    String slash = Pattern.quote(File.separator);
-    return temporary == null
-        ? message
-        : message.replaceAll(
-            Pattern.quote(temporary.toString())
-                + "%1$s(git|old)%1$s[^/\\\\:]+%1$s?".formatted(slash),
-            Matcher.quoteReplacement(baseline + ":"));
+  /** A message with the baseline's name in place of its temporary folder. */
+  private String located(String message, String baseline) {
+    return message.replace(place("old") + File.separator, baseline + ":");
   }
 
-  private void compareSources(Audit audit, Path old) throws IOException {
-    Corrections corrections = corrections();
-    Sources before = sources().at(old, place("old"));
-    Path file = before.imported(reader, corrections.text());
-    before.write("");
-    Emulation system = emulation(corrections.asFarAsTheyFit(reader.read(file)));
-    audit.against(system);
-    unread = isImported ? UnreadChanges.of(before, sources()) : List.of();
+  private Emulation inFiles(Path old) throws IOException {
+    FileView oldView = FileView.of(old);
+    if (oldView.isFile(old.resolve(AuditFolder.JSON))) {
+      return scenario(old.resolve(AuditFolder.JSON));
+    }
+    return Sources.areAt(old, oldView) ? imported(old, oldView) : scenario(old);
+  }
+
+  private Emulation atRevision(String revision) throws IOException {
+    OldTree tree = OldTree.of(path, revision);
+    if (isImported && tree.isUnchanged()) {
+      return corrected(sources());
+    }
+    FileView oldView = new FileView(tree, List.of(path));
+    try {
+      if (Sources.areAt(path, oldView)) {
+        return imported(path, oldView);
+      }
+      Path copy = place("old").resolve(String.valueOf(path.getFileName()));
+      new ScenarioCopy(oldView, temporary).copy(path, copy);
+      return scenario(copy);
+    } finally {
+      tree.requireComplete(); // a missing file is also the cause of any other failure
+      unread.addAll(tree.notJudged());
+    }
+  }
+
+  private Emulation imported(Path old, FileView oldView) throws IOException {
+    Sources before = sources().at(old, oldView, place("old"));
+    before.imported(reader, corrections.text());
+    if (isImported) {
+      unread.addAll(UnreadChanges.of(before, sources()));
+    }
+    return corrected(before);
+  }
+
+  private Emulation corrected(Sources imported) {
+    imported.write("");
+    ScenarioFile plain = reader.read(imported.scenario());
+    imported.write(corrections.text());
+    return emulation(corrections.asFarAsTheyFit(plain));
+  }
+
+  private Emulation scenario(Path file) throws IOException {
+    return emulation(reader.readToRun(scenarioAt(file), Overrides.NONE));
   }
 
   /** The report with the changes of the files that reached neither scenario. */
@@ -153,28 +207,21 @@ public final class Sides implements AutoCloseable {
 
   /** The report without its places in a scenario that was imported only for this audit. */
   public AuditReport withLastingPlaces(AuditReport report) {
-    Path folder = temporary;
-    return folder == null
-        ? report
-        : AuditReportCopy.of(report)
-            .findings(
-                report.findings().stream()
-                    .map(
-                        finding ->
-                            finding.place() != null
-                                    && Path.of(finding.place().file())
-                                        .toAbsolutePath()
-                                        .normalize()
-                                        .startsWith(folder)
-                                ? FindingCopy.of(finding).place(null).build()
-                                : finding)
-                    .toList())
-            .build();
+    return AuditReportCopy.of(report)
+        .findings(
+            report.findings().stream()
+                .map(
+                    finding ->
+                        finding.place() != null
+                                && temporary.contains(Path.of(finding.place().file()))
+                            ? FindingCopy.of(finding).place(null).build()
+                            : finding)
+                .toList())
+        .build();
   }
 
   private static ScenarioSource scenarioAt(Path old) throws IOException {
-    ScenarioSource source =
-        ScenarioSource.file(Files.isDirectory(old) ? old.resolve(AuditFolder.JSON) : old);
+    ScenarioSource source = ScenarioSource.file(old);
     return source.text().stripLeading().startsWith("{")
             && source.text().contains('"' + AuditFolder.SYSTEM + '"')
         ? new ScenarioSource(
@@ -186,29 +233,8 @@ public final class Sides implements AutoCloseable {
     return Emulation.of(file, List.of(), 1);
   }
 
-  private Path temporary() {
-    if (temporary == null) {
-      try {
-        temporary = Files.createTempDirectory("cascade-audit").toRealPath();
-      } catch (IOException failed) {
-        throw new WriteException(
-            "folder",
-            Path.of(System.getProperty("java.io.tmpdir")),
-            failed,
-            "import the files yourself, and audit the scenario");
-      }
-    }
-    return temporary;
-  }
-
   @Override
   public void close() {
-    if (temporary != null) {
-      try (Stream<Path> all = Files.walk(temporary)) {
-        all.sorted(Comparator.reverseOrder()).forEach(file -> file.toFile().delete());
-      } catch (IOException gone) {
-        temporary = null; // the audit's result matters more than a folder that is left
-      }
-    }
+    temporary.close();
   }
 }

@@ -2,13 +2,14 @@ package dev.cascade.cli.audit.gate;
 
 import dev.cascade.cli.importer.Importer;
 import dev.cascade.cli.importer.draft.FileInput;
+import dev.cascade.cli.importer.draft.FileView;
+import dev.cascade.cli.importer.draft.Shown;
 import dev.cascade.cli.importer.manifest.Manifests;
 import dev.cascade.cli.importer.repository.Repository;
 import dev.cascade.run.WholeFiles;
 import dev.cascade.scenario.ScenarioReader;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -20,12 +21,12 @@ import java.util.Set;
  * @param deployments those to take from a folder; none for production
  * @param out the folder of the import, whose name becomes the scenario's
  */
-record Sources(Path path, List<String> deployments, Path out) {
+record Sources(Path path, FileView view, List<String> deployments, Path out) {
   /** Whether a path is for import, and no scenario. */
-  static boolean areAt(Path path) {
+  static boolean areAt(Path path, FileView view) {
     try {
-      String head = Files.isRegularFile(path) ? new FileInput(path).head() : "";
-      return Files.isDirectory(path)
+      String head = view.isFile(path) ? new FileInput(path, view).head() : "";
+      return view.isFolder(path)
           || (Manifests.recognises(head) && !head.contains("kind: " + ScenarioReader.KIND));
     } catch (IOException unreadable) {
       return false; // the reader of scenarios reports it
@@ -33,9 +34,9 @@ record Sources(Path path, List<String> deployments, Path out) {
   }
 
   /** The name of a folder, or that of a file without its ending. */
-  static String nameOf(Path path) {
+  static String nameOf(Path path, FileView view) {
     String name = Objects.toString(path.toAbsolutePath().normalize().getFileName(), "");
-    String plain = Files.isDirectory(path) ? name : name.replaceFirst("\\.[^.]*$", "");
+    String plain = view.isFolder(path) ? name : name.replaceFirst("\\.[^.]*$", "");
     return plain.isEmpty() ? "imported" : plain;
   }
 
@@ -52,7 +53,7 @@ record Sources(Path path, List<String> deployments, Path out) {
   /** Imports them with the user's values, and returns the scenario's file. */
   Path imported(ScenarioReader reader, String corrections) {
     write(corrections);
-    return importer(reader).run(List.of(path), InputStream.nullInputStream()).scenario();
+    return importer(reader).run(List.of(path), InputStream.nullInputStream(), view).scenario();
   }
 
   /** Replaces the values that the imported scenario merges in. */
@@ -64,22 +65,37 @@ record Sources(Path path, List<String> deployments, Path out) {
   }
 
   /** The same deployment in older files, even if another looks like production there. */
-  Sources at(Path old, Path oldOut) throws IOException {
-    if (!Files.isDirectory(old) || !Files.isDirectory(path) || !deployments.isEmpty()) {
-      return new Sources(old, Files.isDirectory(old) ? deployments : List.of(), oldOut);
+  Sources at(Path old, FileView oldView, Path oldOut) throws IOException {
+    if (!oldView.isFolder(old) || !view.isFolder(path) || !deployments.isEmpty()) {
+      return new Sources(old, oldView, oldView.isFolder(old) ? deployments : List.of(), oldOut);
     }
-    List<String> known = new Repository(old, values()).names();
+    List<String> known = new Repository(oldView, old, values()).names();
     return new Sources(
         old,
-        new Repository(path, values()).likeliest().filter(known::contains).stream().toList(),
+        oldView,
+        new Repository(view, path, values()).likeliest().filter(known::contains).stream().toList(),
         oldOut);
   }
 
   /** The manifests and compose files, rendered, and notes on the files that are left out. */
   Repository.Contents contents() throws IOException {
-    return Files.isDirectory(path)
-        ? new Repository(path, values()).read(deployments, name -> name)
-        : new Repository.Contents(List.of(new FileInput(path)), List.of(), List.of(), Set.of());
+    return view.isFolder(path)
+        ? new Repository(view, path, values()).read(deployments, name -> name)
+        : new Repository.Contents(
+            List.of(new FileInput(path, view)), List.of(), List.of(), Set.of());
+  }
+
+  /** The names of the files that import has left out as outside the view, from its folder. */
+  List<String> outside() {
+    Path folder =
+        (view.isFolder(path) ? path : path.resolveSibling("")).toAbsolutePath().normalize();
+    return view.leftOut().stream()
+        .map(file -> file.toAbsolutePath().normalize())
+        .map(
+            file ->
+                Objects.equals(file.getRoot(), folder.getRoot()) ? folder.relativize(file) : file)
+        .map(file -> Shown.printable(file.toString()))
+        .toList();
   }
 
   /** The file that {@link #imported} writes. */

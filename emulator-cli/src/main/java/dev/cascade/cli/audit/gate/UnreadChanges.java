@@ -1,5 +1,7 @@
 package dev.cascade.cli.audit.gate;
 
+import dev.cascade.cli.importer.draft.FileInput;
+import dev.cascade.cli.importer.draft.FileView;
 import dev.cascade.cli.importer.manifest.Documents;
 import dev.cascade.cli.importer.manifest.ManifestFields;
 import dev.cascade.cli.importer.manifest.ManifestFields.Field;
@@ -9,11 +11,10 @@ import dev.cascade.scenario.ScenarioSource;
 import dev.cascade.study.audit.Place;
 import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -47,6 +48,8 @@ final class UnreadChanges {
   /** One side: its files, and the scenario that was imported from them. */
   private static final class Side {
     final Path root;
+    final FileView view;
+    final List<String> outside;
     final Repository.Contents contents;
     final Map<Owner, Map<String, Field>> fields;
 
@@ -58,10 +61,12 @@ final class UnreadChanges {
 
     Side(Sources sources) throws IOException {
       root = sources.path();
+      view = sources.view();
+      outside = sources.outside();
       contents = sources.contents();
       fields = ManifestFields.of(contents.manifests());
       String part = "";
-      for (String line : Files.readAllLines(sources.scenario())) {
+      for (String line : Documents.text(FileInput.named(sources.scenario())).lines().toList()) {
         Matcher begins = PART.matcher(line);
         part = begins.matches() ? begins.group(2) : part;
         String[] pieces = line.split(" {2}# ", 2);
@@ -89,7 +94,7 @@ final class UnreadChanges {
 
     /** The names of the files in its folder, with slashes. */
     List<String> files() throws IOException {
-      return Files.isDirectory(root) ? Repository.filesIn(root) : List.of();
+      return view.isFolder(root) ? Repository.filesIn(view, root) : List.of();
     }
 
     boolean leavesOut(String file) {
@@ -98,10 +103,14 @@ final class UnreadChanges {
 
     List<String> lines(String name) throws IOException {
       Path file = root.resolve(name);
-      if (!Files.isRegularFile(file) || Files.size(file) > ScenarioSource.MAX_BYTES) {
+      if (!view.isFile(file)) {
         return List.of();
       }
-      return new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1).lines().toList();
+      try (InputStream bytes = view.open(file)) {
+        return new String(bytes.readNBytes(ScenarioSource.MAX_BYTES), StandardCharsets.ISO_8859_1)
+            .lines()
+            .toList();
+      }
     }
 
     List<String> texts() {
@@ -126,9 +135,31 @@ final class UnreadChanges {
   /** One sentence for each object or file; both sides must have been imported. */
   static List<String> of(Sources old, Sources now) throws IOException {
     UnreadChanges changes = new UnreadChanges(new Side(old), new Side(now));
+    changes.compareOutside();
     both(changes.now.fields.keySet(), changes.old.fields.keySet()).forEach(changes::compare);
     changes.compareFiles();
     return changes.sentences;
+  }
+
+  /** Whether a file's name suggests that it describes or configures a deployment. */
+  static boolean mayHaveSettings(String name) {
+    return SETTINGS.matcher(name).matches()
+        || name.matches("(?i).*(\\.(ya?ml|tpl|tgz)|Dockerfile)");
+  }
+
+  /** A file that only one side leaves out may be the whole cause of a difference. */
+  private void compareOutside() {
+    for (String name : both(new TreeSet<>(now.outside), new TreeSet<>(old.outside))) {
+      if (now.outside.contains(name) != old.outside.contains(name)) {
+        String sentence =
+            "%s: only the %s side leaves it out, as it leads outside the repository or the named folder. Maybe copy it in?"
+                .formatted(name, now.outside.contains(name) ? "new" : "old");
+        if (!old.origins.keySet().equals(now.origins.keySet())) {
+          throw new BaselineException(sentence);
+        }
+        sentences.add(sentence);
+      }
+    }
   }
 
   private static <T> Set<T> both(Set<T> these, Set<T> those) {
@@ -189,7 +220,7 @@ final class UnreadChanges {
   }
 
   private void compareFiles() throws IOException {
-    if (!Files.isDirectory(old.root) || !Files.isDirectory(now.root)) {
+    if (!old.view.isFolder(old.root) || !now.view.isFolder(now.root)) {
       return;
     }
     Set<String> names = new TreeSet<>(now.files());
@@ -210,11 +241,12 @@ final class UnreadChanges {
   private boolean hasUnreadLines(String name) throws IOException {
     List<String> before = old.lines(name);
     List<String> after = now.lines(name);
-    Set<String> changed = both(new TreeSet<>(before), new TreeSet<>(after));
-    changed.removeIf(
-        line ->
-            IDLE.matcher(line).matches()
-                || Collections.frequency(before, line) == Collections.frequency(after, line));
+    Map<String, Integer> surplus = new LinkedHashMap<>();
+    before.forEach(line -> surplus.merge(line, -1, Integer::sum));
+    after.forEach(line -> surplus.merge(line, 1, Integer::sum));
+    surplus
+        .entrySet()
+        .removeIf(line -> line.getValue() == 0 || IDLE.matcher(line.getKey()).matches());
     Set<String> read = new TreeSet<>();
     for (Side side : List.of(old, now)) {
       List<String> lines = side == old ? before : after;
@@ -225,6 +257,6 @@ final class UnreadChanges {
                       && at.line() <= lines.size())
           .forEach(at -> read.add(lines.get(Math.max(0, at.line() - 1))));
     }
-    return !read.containsAll(changed);
+    return !read.containsAll(surplus.keySet());
   }
 }

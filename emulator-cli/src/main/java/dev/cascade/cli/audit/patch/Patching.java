@@ -40,12 +40,13 @@ final class Patching {
   private final Reading original;
   private final Set<String> owners = new TreeSet<>();
   private Reading reading;
-  private Texts texts = Texts.UNEDITED;
+  private Texts texts;
 
   /** Sets the values of some paths of a spec. */
   Patching(Reading original, Mapping spec, Map<String, String> settings) {
     this.original = original;
     this.reading = original;
+    this.texts = Texts.unedited(original.view());
     // The keys of one probe or autoscaler may only be valid together.
     Map<String, List<Wish>> groups = new LinkedHashMap<>();
     settings.forEach(

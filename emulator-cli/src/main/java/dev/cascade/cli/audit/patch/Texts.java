@@ -1,10 +1,13 @@
 package dev.cascade.cli.audit.patch;
 
+import dev.cascade.cli.importer.draft.FileView;
 import dev.cascade.cli.importer.draft.Overlay;
 import dev.cascade.scenario.ScenarioSource;
 import dev.cascade.study.audit.Place;
 import java.io.IOException;
-import java.nio.file.Files;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
@@ -14,21 +17,24 @@ import java.util.TreeMap;
  *
  * @param edited the new texts, by the real paths of their files
  */
-record Texts(Map<Path, String> edited) {
-  static final Texts UNEDITED = new Texts(Map.of());
+record Texts(FileView view, Map<Path, String> edited) {
+  static Texts unedited(FileView view) {
+    return new Texts(view, Map.of());
+  }
 
   /** The text of a file; empty unless it is one of UTF-8 whose name a diff can have. */
   String of(Path file) {
     Path real = Overlay.real(file);
     String text = edited.get(real);
-    try {
-      return text != null
-          ? text
-          : Files.isRegularFile(real)
-                  && Files.size(real) <= ScenarioSource.MAX_BYTES
-                  && real.toString().chars().noneMatch(Character::isISOControl)
-              ? Files.readString(real)
-              : "";
+    if (text != null) {
+      return text;
+    }
+    if (!view.isFile(real) || real.toString().chars().anyMatch(Character::isISOControl)) {
+      return "";
+    }
+    try (InputStream stream = view.open(real)) {
+      ByteBuffer bytes = ByteBuffer.wrap(stream.readNBytes(ScenarioSource.MAX_BYTES));
+      return stream.read() < 0 ? StandardCharsets.UTF_8.newDecoder().decode(bytes).toString() : "";
     } catch (IOException noText) {
       return "";
     }
@@ -37,13 +43,13 @@ record Texts(Map<Path, String> edited) {
   Texts with(Path file, String text) {
     Map<Path, String> all = new TreeMap<>(edited);
     all.put(Overlay.real(file), text);
-    return new Texts(all);
+    return new Texts(view, all);
   }
 
   /** The place that a line of these texts has in the file as it is. */
   Place place(Attempt.Line line) {
     Path file = line.file();
-    return Places.at(file, UnifiedDiff.oldLine(UNEDITED.of(file), of(file), line.number()));
+    return Places.at(file, UnifiedDiff.oldLine(unedited(view).of(file), of(file), line.number()));
   }
 
   /** The edits as a diff to apply in a folder that has all their files. */
@@ -52,7 +58,7 @@ record Texts(Map<Path, String> edited) {
     edited.forEach(
         (file, text) ->
             diff.append(UnifiedDiff.header(folder.relativize(file).toString().replace('\\', '/')))
-                .append(UnifiedDiff.hunks(UNEDITED.of(file), text)));
+                .append(UnifiedDiff.hunks(unedited(view).of(file), text)));
     return diff.toString();
   }
 }

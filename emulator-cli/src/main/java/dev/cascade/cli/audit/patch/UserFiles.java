@@ -78,7 +78,7 @@ public final class UserFiles {
   public Place place(String path) {
     ScenarioPath setting = ScenarioPath.of(written, path);
     return Optional.ofNullable(reading)
-        .flatMap(files -> Owner.of(setting, files, Texts.UNEDITED))
+        .flatMap(files -> Owner.of(setting, files, Texts.unedited(files.view())))
         .flatMap(Places::of)
         .orElseGet(() -> Places.at(scenarioFile, setting.location().line()));
   }

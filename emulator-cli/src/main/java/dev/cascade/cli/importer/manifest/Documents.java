@@ -36,13 +36,23 @@ public final class Documents {
             input.name(),
             "The file has more than 16 MiB. Maybe write one file for each namespace?");
       }
-      return FileText.of(bytes);
+      return decoded(bytes);
     } catch (CharacterCodingException notText) {
       throw new ImportException(
           input.name(), "The file is not Unicode text, or is cut off. Maybe save it as UTF-8?");
     } catch (IOException unreadable) {
       throw new ImportException(input.name(), "The file cannot be read to its end.");
     }
+  }
+
+  /** Programs such as nginx read bytes, so a letter of Latin-1 must not cost the whole file. */
+  private static String decoded(byte[] bytes) throws CharacterCodingException {
+    for (byte one : bytes) {
+      if (one == 0) {
+        return FileText.of(bytes); // UTF-16, or no text
+      }
+    }
+    return FileText.ofStart(bytes);
   }
 
   /** The documents that are not empty. */

@@ -1,7 +1,7 @@
 package dev.cascade.cli.importer.repository;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.nio.file.Files;
+import dev.cascade.cli.importer.draft.FileView;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,6 +30,7 @@ final class Applications {
   }
 
   private static boolean render(String name, JsonNode spec, int depth, Rendering rendering) {
+    FileView view = rendering.folder.view();
     Path root = rendering.folder.root();
     Path chart = Folder.resolve(root, spec.at("/source/path").asText());
     JsonNode helm = spec.at("/source/helm");
@@ -37,9 +38,8 @@ final class Applications {
     helm.path("valueFiles").forEach(file -> values.add(Folder.resolve(chart, file.asText())));
     if (!spec.path("source").has("path")
         || !Folder.isIn(chart, root)
-        || !ChartCopy.isChart(chart)
-        || !values.stream()
-            .allMatch(file -> Folder.isIn(file, root) && Files.isRegularFile(file))) {
+        || !ChartCopy.isChart(view, chart)
+        || !values.stream().allMatch(file -> Folder.isIn(file, root) && view.isFile(file))) {
       return false;
     }
     if (!helm.path("parameters").isEmpty()) {

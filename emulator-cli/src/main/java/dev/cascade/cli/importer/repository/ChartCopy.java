@@ -3,10 +3,10 @@ package dev.cascade.cli.importer.repository;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.cascade.cli.importer.draft.FileView;
 import dev.cascade.cli.importer.draft.ImportException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,17 +40,19 @@ final class ChartCopy {
   final List<JsonNode> missing = new ArrayList<>();
 
   private final Scratch scratch;
+  private final FileView view;
   private int files;
 
   ChartCopy(Path chart, Scratch scratch) {
     this.scratch = scratch;
+    this.view = scratch.view;
     this.path = scratch.newPath();
     copyChart(chart, path, 0);
   }
 
-  static List<JsonNode> dependencies(Path chart) {
+  static List<JsonNode> dependencies(FileView view, Path chart) {
     return Stream.of("Chart.yaml", "requirements.yaml")
-        .flatMap(name -> Yaml.read(chart.resolve(name)).path("dependencies").valueStream())
+        .flatMap(name -> Yaml.read(view, chart.resolve(name)).path("dependencies").valueStream())
         .toList();
   }
 
@@ -59,15 +61,15 @@ final class ChartCopy {
     return dependency.path(dependency.has("alias") ? "alias" : "name").asText();
   }
 
-  static Optional<Path> localFolder(Path chart, JsonNode dependency) {
+  static Optional<Path> localFolder(FileView view, Path chart, JsonNode dependency) {
     return Optional.of(dependency.path("repository").asText())
         .filter(url -> url.startsWith("file://"))
         .map(url -> Folder.resolve(chart, url.substring("file://".length())))
-        .filter(ChartCopy::isChart);
+        .filter(folder -> isChart(view, folder));
   }
 
-  static boolean isChart(Path folder) {
-    return Files.isRegularFile(folder.resolve("Chart.yaml"));
+  static boolean isChart(FileView view, Path folder) {
+    return view.isFile(folder.resolve("Chart.yaml"));
   }
 
   private void copyChart(Path chart, Path copy, int depth) {
@@ -87,20 +89,20 @@ final class ChartCopy {
     Set<String> present = new TreeSet<>();
     for (Path entry : list(chart.resolve("charts"))) {
       String name = Folder.fileName(entry);
-      if (isChart(entry)) {
-        present.add(Yaml.read(entry.resolve("Chart.yaml")).path("name").asText());
+      if (isChart(view, entry)) {
+        present.add(Yaml.read(view, entry.resolve("Chart.yaml")).path("name").asText());
         copyChart(entry, copy.resolve("charts").resolve(name), depth + 1);
-      } else if (name.endsWith(".tgz")) {
+      } else if (name.endsWith(".tgz") && view.isFile(entry)) {
         present.add(name.replaceFirst("(-v?[0-9]+\\.[0-9]+.*)?\\.tgz$", ""));
         copyFiles(entry, copy.resolve("charts"), false);
       }
     }
-    ObjectNode metadata = Yaml.read(chart.resolve("Chart.yaml"));
+    ObjectNode metadata = Yaml.read(view, chart.resolve("Chart.yaml"));
     metadata.remove("kubeVersion");
     ArrayNode kept = metadata.put("apiVersion", "v2").putArray("dependencies");
-    for (JsonNode dependency : dependencies(chart)) {
+    for (JsonNode dependency : dependencies(view, chart)) {
       String name = dependency.path("name").asText();
-      Optional<Path> local = localFolder(chart, dependency);
+      Optional<Path> local = localFolder(view, chart, dependency);
       if (local.isPresent() && present.add(name)) {
         copyChart(
             local.get(), copy.resolve("charts").resolve("local-" + present.size()), depth + 1);
@@ -117,12 +119,12 @@ final class ChartCopy {
   private void copyFiles(Path source, Path folder, boolean isTemplate) {
     String name = Folder.fileName(source);
     Path target = folder.resolve(name);
-    if (name.matches("\\.git|node_modules|NOTES\\.txt")) {
+    if (name.matches("node_modules|NOTES\\.txt")) {
       return;
     }
-    if (Files.isRegularFile(source)) {
+    if (view.isFile(source)) {
       scratch.copy(source, target);
-      String text = isTemplate || name.equals("values.yaml") ? Yaml.text(target) : "";
+      String text = isTemplate || name.equals("values.yaml") ? Yaml.text(view, target) : "";
       String steady =
           ACTION
               .matcher(text)
@@ -151,11 +153,11 @@ final class ChartCopy {
   }
 
   private List<Path> list(Path folder) {
-    if (!Files.isDirectory(folder)) {
+    if (!view.isFolder(folder)) {
       return List.of();
     }
-    try (Stream<Path> all = Files.list(folder)) {
-      List<Path> entries = all.limit(MAX_FILES + 1L).sorted().toList();
+    try {
+      List<Path> entries = List.copyOf(view.list(folder).keySet());
       files += entries.size();
       if (files > MAX_FILES) {
         throw new ImportException(

@@ -2,7 +2,6 @@ package dev.cascade.cli.importer.repository;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.cascade.cli.importer.draft.Shown;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,8 +67,8 @@ final class Charts {
         folders.stream()
             .flatMap(
                 chart ->
-                    ChartCopy.dependencies(chart).stream()
-                        .flatMap(one -> ChartCopy.localFolder(chart, one).stream()))
+                    ChartCopy.dependencies(folder.view(), chart).stream()
+                        .flatMap(one -> ChartCopy.localFolder(folder.view(), chart, one).stream()))
             .toList();
     List<Chart> charts =
         folders.stream()
@@ -80,7 +79,10 @@ final class Charts {
                             .noneMatch(other -> path.startsWith(other.resolve("charts"))))
             .filter(
                 path ->
-                    !Yaml.read(path.resolve("Chart.yaml")).path("type").asText().equals("library"))
+                    !Yaml.read(folder.view(), path.resolve("Chart.yaml"))
+                        .path("type")
+                        .asText()
+                        .equals("library"))
             .map(this::chart)
             .toList();
     survey.foreign.stream()
@@ -119,14 +121,14 @@ final class Charts {
     for (Path file : folder.files()) {
       if ((file.startsWith(path.resolve("templates")) || file.startsWith(path.resolve("charts")))
           && !file.toString().endsWith(".tgz")) {
-        String text = Yaml.text(file);
+        String text = Yaml.text(folder.view(), file);
         size += (int) WORKLOAD.matcher(text).results().count();
         hasApplications |= APPLICATION.matcher(text).find() && text.contains(" path:");
       }
     }
     return new Chart(
         path,
-        size + ChartCopy.dependencies(path).size() + (hasApplications ? 1 : 0),
+        size + ChartCopy.dependencies(folder.view(), path).size() + (hasApplications ? 1 : 0),
         hasApplications,
         new TreeMap<>(),
         new ArrayList<>());
@@ -161,7 +163,8 @@ final class Charts {
         if (isInside && words.contains("values") && !own.contains("tests")) {
           chart.samples().add(file);
         }
-      } else if (fits(Yaml.read(file), chart, isInside && words.contains("values"))) {
+      } else if (fits(
+          Yaml.read(folder.view(), file), chart, isInside && words.contains("values"))) {
         String environment =
             Stream.concat(
                     Stream.of(Stage.environment(rest)),
@@ -173,10 +176,12 @@ final class Charts {
   }
 
   /** Whether a file that is not encrypted has mostly keys that the chart knows. */
-  private static boolean fits(JsonNode values, Chart chart, boolean isCertain) {
-    List<String> known = new ArrayList<>(Yaml.keys(Yaml.read(chart.path().resolve("values.yaml"))));
+  private boolean fits(JsonNode values, Chart chart, boolean isCertain) {
+    List<String> known =
+        new ArrayList<>(Yaml.keys(Yaml.read(folder.view(), chart.path().resolve("values.yaml"))));
     known.add("global");
-    ChartCopy.dependencies(chart.path()).forEach(one -> known.add(ChartCopy.key(one)));
+    ChartCopy.dependencies(folder.view(), chart.path())
+        .forEach(one -> known.add(ChartCopy.key(one)));
     return !values.has("sops")
         && (isCertain
             || (!values.isEmpty()
@@ -200,7 +205,8 @@ final class Charts {
     if (charts.stream()
         .allMatch(
             chart ->
-                chart.values().isEmpty() || Files.exists(chart.path().resolve("values.yaml")))) {
+                chart.values().isEmpty()
+                    || folder.view().isFile(chart.path().resolve("values.yaml")))) {
       environments.add("");
     }
     for (String environment : environments) {
@@ -212,7 +218,11 @@ final class Charts {
                 .flatMap(key -> chart.values().getOrDefault(key, List.of()).stream())
                 .toList();
         releases.add(
-            Release.of(chart.path(), values, values.isEmpty() ? chart.samples() : List.of()));
+            Release.of(
+                folder.view(),
+                chart.path(),
+                values,
+                values.isEmpty() ? chart.samples() : List.of()));
       }
       List<String> names = charts.stream().map(chart -> folder.name(chart.path())).toList();
       if (names.size() > 1) {
@@ -234,7 +244,7 @@ final class Charts {
   }
 
   private Deployment helmfile(Path file, List<Chart> charts) {
-    Matcher production = PRODUCTION.matcher(Yaml.text(file));
+    Matcher production = PRODUCTION.matcher(Yaml.text(folder.view(), file));
     String environment = production.find() ? " -e " + production.group(1) : "";
     String command = "helmfile -f " + Folder.word(file) + environment + " template";
     int size =

@@ -46,7 +46,7 @@ final class ComposeProjects {
 
   private ComposeProjects(Survey survey) {
     folder = survey.folder;
-    survey.composeFiles.forEach(file -> documents.put(file, Yaml.read(file)));
+    survey.composeFiles.forEach(file -> documents.put(file, Yaml.read(folder.view(), file)));
     if (documents.size() > 1) {
       folder.named(SCRIPT).stream().limit(MAX_SCRIPTS).forEach(this::readCommands);
     }
@@ -73,7 +73,8 @@ final class ComposeProjects {
   }
 
   private void readCommands(Path script) {
-    for (String line : Yaml.text(script).replaceAll("\\\\\\R", " ").lines().toList()) {
+    for (String line :
+        Yaml.text(folder.view(), script).replaceAll("\\\\\\R", " ").lines().toList()) {
       if (line.contains("COMPOSE_FILE") || line.contains("-f ")) {
         for (Path start : List.of(folder.root(), Folder.parent(script))) {
           List<Path> files =
@@ -110,7 +111,7 @@ final class ComposeProjects {
         });
     List<Deployment> found = new ArrayList<>();
     for (Path file : documents.keySet()) {
-      Input input = new FileInput(file);
+      Input input = new FileInput(file, folder.view());
       boolean isMain = mainIn(Folder.parent(file)).equals(Optional.of(file));
       List<Path> files =
           (isMain ? ComposeDefaults.with(input) : ComposeDefaults.listedBeside(input))

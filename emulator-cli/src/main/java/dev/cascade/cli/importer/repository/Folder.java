@@ -1,16 +1,17 @@
 package dev.cascade.cli.importer.repository;
 
+import dev.cascade.cli.importer.draft.FileTree;
+import dev.cascade.cli.importer.draft.FileView;
 import dev.cascade.cli.importer.draft.ImportException;
 import dev.cascade.run.Shell;
 import java.io.IOException;
-import java.nio.file.FileVisitResult;
-import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
@@ -20,56 +21,41 @@ import java.util.regex.Pattern;
  * The files below a folder that the user named.
  *
  * @param root as it was typed, so that places are
- * @param files sorted
+ * @param files sorted; a link among them may lead to no file of the view
  * @param unreadable folders that cannot be listed, such as the data of a container
  */
-record Folder(Path root, List<Path> files, List<Path> unreadable) {
+record Folder(FileView view, Path root, List<Path> files, List<Path> unreadable) {
   private static final int MAX_FILES = 200_000;
   private static final Pattern SKIPPED =
       Pattern.compile(
           "node_modules|site-packages|\\.(?!(k8s|kubernetes|helm|deploy|docker|infra|github)$).*");
 
   /** Lists a folder without its hidden files, and without one file of import's own. */
-  static Folder list(Path typed, Path own) throws IOException {
-    Path start = typed.resolve(".");
+  static Folder list(FileView view, Path typed, Path own) throws IOException {
     List<Path> files = new ArrayList<>();
     Set<Path> unreadable = new TreeSet<>();
-    Files.walkFileTree(
-        start,
-        new SimpleFileVisitor<>() {
-          @Override
-          public FileVisitResult visitFileFailed(Path path, IOException failed) throws IOException {
-            if (path.equals(start)) {
-              throw failed;
-            }
-            unreadable.add(path.normalize());
-            return FileVisitResult.CONTINUE;
-          }
-
-          @Override
-          public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) {
-            return !folder.equals(start) && SKIPPED.matcher(fileName(folder)).matches()
-                ? FileVisitResult.SKIP_SUBTREE
-                : FileVisitResult.CONTINUE;
-          }
-
-          @Override
-          public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-            if (!fileName(file).startsWith(".")
-                && Files.isRegularFile(file)
-                && !file.toAbsolutePath().normalize().equals(own)) {
-              files.add(file.normalize());
-            }
-            if (files.size() > MAX_FILES) {
-              throw new ImportException(
-                  typed.toString(),
-                  "It has more than %d files. Maybe name a part of it?",
-                  MAX_FILES);
-            }
-            return FileVisitResult.CONTINUE;
-          }
-        });
-    return new Folder(typed.normalize(), files.stream().sorted().toList(), List.copyOf(unreadable));
+    Deque<Map.Entry<Path, FileTree.Kind>> entries = new ArrayDeque<>(view.list(typed).entrySet());
+    while (!entries.isEmpty()) {
+      var entry = entries.removeLast();
+      Path path = entry.getKey().normalize();
+      if (entry.getValue() != FileTree.Kind.FOLDER) {
+        if (!fileName(path).startsWith(".") && !path.toAbsolutePath().normalize().equals(own)) {
+          files.add(path);
+        }
+      } else if (!SKIPPED.matcher(fileName(path)).matches()) {
+        try {
+          entries.addAll(view.list(path).entrySet());
+        } catch (IOException failed) {
+          unreadable.add(path);
+        }
+      }
+      if (files.size() > MAX_FILES) {
+        throw new ImportException(
+            typed.toString(), "It has more than %d files. Maybe name a part of it?", MAX_FILES);
+      }
+    }
+    return new Folder(
+        view, typed.normalize(), files.stream().sorted().toList(), List.copyOf(unreadable));
   }
 
   /** The path from the root, with slashes; a period for the root. */
@@ -79,7 +65,10 @@ record Folder(Path root, List<Path> files, List<Path> unreadable) {
   }
 
   List<Path> named(Pattern name) {
-    return files.stream().filter(file -> name.matcher(fileName(file)).matches()).toList();
+    return files.stream()
+        .filter(file -> name.matcher(fileName(file)).matches())
+        .filter(view::isFile)
+        .toList();
   }
 
   static String shown(Path path) {

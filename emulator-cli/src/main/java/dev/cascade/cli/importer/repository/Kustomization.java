@@ -1,21 +1,26 @@
 package dev.cascade.cli.importer.repository;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.cascade.cli.importer.draft.FileView;
 import dev.cascade.cli.importer.draft.ImportException;
 import dev.cascade.cli.importer.draft.Rendered;
 import dev.cascade.cli.importer.draft.Shown;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** A kustomization, and all files that it refers to (kustomize 5, api/types/kustomization.go). */
 final class Kustomization implements Deployment.Part {
@@ -50,19 +55,25 @@ final class Kustomization implements Deployment.Part {
   /** Files for generated Secrets and ConfigMaps that the repository lacks. */
   private final Set<Path> missing = new TreeSet<>();
 
+  /** For each kustomization, the entries that its copy spells otherwise; empty to leave one out. */
+  private final Map<Path, Map<String, String>> respelled = new TreeMap<>();
+
   private final Survey survey;
+  private final FileView view;
   private boolean isList = true;
+  private boolean isComplete = true;
   private boolean isRemote;
   private boolean hasCharts;
 
   Kustomization(Path file, Survey survey) {
     this.file = file;
     this.survey = survey;
-    follow(file, false, 0);
+    this.view = survey.folder.view();
+    follow(file, null, 0);
   }
 
   boolean isComponent() {
-    return Yaml.read(file).path("kind").asText().equals("Component");
+    return Yaml.read(view, file).path("kind").asText().equals("Component");
   }
 
   /** Whether it may have workloads that only rendering shows. */
@@ -70,7 +81,12 @@ final class Kustomization implements Deployment.Part {
     return isRemote || hasCharts;
   }
 
-  private void follow(Path kustomization, boolean isPlugin, int depth) {
+  /**
+   * Adds a kustomization with its files.
+   *
+   * @param pluginUser the folder of the kustomization whose plugins it configures; null if none
+   */
+  private void follow(Path kustomization, @Nullable Path pluginUser, int depth) {
     if (depth > MAX_DEPTH) {
       throw new ImportException(
           file.toString(),
@@ -80,14 +96,15 @@ final class Kustomization implements Deployment.Part {
     if (!files.add(kustomization)) {
       return;
     }
-    ObjectNode document = Yaml.read(kustomization);
+    respelled.put(kustomization, new TreeMap<>());
+    ObjectNode document = Yaml.read(view, kustomization);
     Path folder = Folder.parent(kustomization);
     isList &=
         !document.isEmpty()
             && List.of("apiVersion", "kind", "metadata", "resources", "bases")
                 .containsAll(Yaml.keys(document));
     hasCharts |= document.has("helmCharts") || document.has("helmChartInflationGenerator");
-    isRemote |= document.isEmpty() && Yaml.text(kustomization).contains("://");
+    isRemote |= document.isEmpty() && Yaml.text(view, kustomization).contains("://");
     for (String key : Yaml.keys(document)) {
       // kustomize ignores the case of keys.
       String lower = key.toLowerCase(Locale.ROOT);
@@ -96,32 +113,52 @@ final class Kustomization implements Deployment.Part {
             .forEach(
                 entry ->
                     followEntry(
-                        folder, entry.asText(), isPlugin || PLUGINS.contains(lower), depth));
+                        kustomization,
+                        entry.asText(),
+                        PLUGINS.contains(lower) ? folder : pluginUser,
+                        depth));
       }
     }
     addPaths(folder, document, "");
   }
 
-  private void followEntry(Path folder, String entry, boolean isPlugin, int depth) {
-    Path path = Folder.resolve(folder, entry);
-    Optional<Path> base =
-        NAMES.stream().map(path::resolve).filter(Files::isRegularFile).findFirst();
+  private void followEntry(Path kustomization, String entry, @Nullable Path pluginUser, int depth) {
+    Path folder = Folder.parent(kustomization);
+    Path path = resolve(folder, entry);
+    Map<String, String> spellings = Objects.requireNonNull(respelled.get(kustomization));
+    Optional<Path> base = NAMES.stream().map(path::resolve).filter(view::isFile).findFirst();
     if (!entry.contains("\n") && REMOTE.matcher(entry).matches()) {
       isRemote = true;
     } else if (base.isPresent()) {
-      follow(base.get(), isPlugin, depth + 1);
-    } else if (isPlugin) {
+      Path direct =
+          folder.toAbsolutePath().normalize().relativize(path.toAbsolutePath().normalize());
+      if (!direct.equals(Folder.resolve(Path.of(""), entry))) {
+        spellings.put(entry, Folder.shown(direct));
+      }
+      follow(base.get(), pluginUser, depth + 1);
+    } else if (!view.isFile(path) && NAMES.stream().map(path::resolve).anyMatch(view::isOutside)) {
+      // A base that does not exist remains an error, and must not lead the tool out of the copy.
+      isComplete &= view.leftOut().stream().anyMatch(one -> one.startsWith(path));
+      spellings.put(entry, "");
+    } else if (pluginUser != null) {
       files.add(path);
-      Yaml.documents(entry.contains("\n") ? entry : Yaml.text(path))
-          .forEach(plugin -> addPaths(folder, plugin, ""));
+      Yaml.documents(view.isFile(path) ? Yaml.text(view, path) : entry)
+          .forEach(plugin -> addPaths(pluginUser, plugin, ""));
     } else if (files.add(path)) {
       resources.add(path);
       Set<String> known = survey.manifests.get(path);
       workloads.addAll(
           known != null
               ? known
-              : Survey.workloads(Survey.objects(Yaml.documents(Yaml.text(path)))));
+              : Survey.workloads(Survey.objects(Yaml.documents(Yaml.text(view, path)))));
     }
+  }
+
+  /** For kustomize, the parent of a linked folder is that of the link's target. */
+  private Path resolve(Path folder, String entry) {
+    Path written = Folder.resolve(folder, entry);
+    Path actual = Folder.resolve(view.real(folder).orElse(folder), entry);
+    return view.real(written).equals(view.real(actual)) ? written : actual;
   }
 
   private void addPaths(Path folder, JsonNode node, String key) {
@@ -133,9 +170,11 @@ final class Kustomization implements Deployment.Part {
         && !node.asText().contains("\n")
         && PATHS.stream().anyMatch(key::equalsIgnoreCase)) {
       isRemote |= REMOTE.matcher(node.asText()).matches();
-      Path path = Folder.resolve(folder, node.asText().replaceFirst("^[^=]*=", ""));
+      String name =
+          key.equalsIgnoreCase("files") ? node.asText().replaceFirst("^[^=]*=", "") : node.asText();
+      Path path = Folder.resolve(folder, name);
       files.add(path);
-      if (key.matches("files|envs?") && !Files.exists(path)) {
+      if (key.matches("files|envs?") && !view.isFile(path)) {
         missing.add(path);
       }
     }
@@ -154,13 +193,16 @@ final class Kustomization implements Deployment.Part {
 
   @Override
   public void addTo(Rendering rendering) {
-    Path folder = Folder.parent(file);
     String command = command();
     if (needsNetwork()) {
       throw Rendering.refusal(
           file, Shown.of("It has remote bases or charts, and import uses no network"), command);
     }
-    if (isList && resources.stream().allMatch(Files::isRegularFile)) {
+    if (!isComplete) {
+      throw Rendering.refusal(
+          file, Shown.of("It refers to a missing path outside the repository"), command);
+    }
+    if (isList && resources.stream().allMatch(view::isFile)) {
       resources.forEach(rendering::addFile);
       return;
     }
@@ -169,11 +211,7 @@ final class Kustomization implements Deployment.Part {
       throw Rendering.refusal(
           file, Shown.of("Neither kustomize nor kubectl is on the PATH"), command);
     }
-    String source =
-        (missing.isEmpty() && rendering.scratch.overlay.isEmpty()
-                ? folder.toAbsolutePath()
-                : completedCopy(rendering))
-            .toString();
+    String source = completedCopy(rendering).toString();
     Tools.Result result =
         rendering.run(
             file,
@@ -194,8 +232,9 @@ final class Kustomization implements Deployment.Part {
   private Path completedCopy(Rendering rendering) {
     Path top = rendering.scratch.newPath();
     files.stream()
-        .filter(Files::isRegularFile)
+        .filter(view::isFile)
         .forEach(one -> rendering.scratch.copy(one, below(top, one)));
+    respelled.forEach((one, spellings) -> respell(one, below(top, one), spellings, rendering));
     missing.forEach(one -> rendering.scratch.write(below(top, one), example(one)));
     rendering.gap(
         file,
@@ -206,13 +245,37 @@ final class Kustomization implements Deployment.Part {
     return Folder.parent(below(top, file));
   }
 
+  /** Makes the entries of a copied kustomization stay within the copy. */
+  private void respell(
+      Path original, Path copy, Map<String, String> spellings, Rendering rendering) {
+    ObjectNode document = Yaml.read(view, copy);
+    if (document.isEmpty()) {
+      throw Rendering.refusal(
+          original, Shown.of("It is empty or no valid YAML, so its files are unknown"), command());
+    }
+    if (spellings.isEmpty()) {
+      return;
+    }
+    for (String key : Yaml.keys(document)) {
+      if (Stream.concat(LISTS.stream(), PLUGINS.stream()).anyMatch(key::equalsIgnoreCase)) {
+        List<JsonNode> entries = Yaml.items(document.path(key));
+        ArrayNode kept = document.putArray(key);
+        entries.stream()
+            .map(entry -> spellings.getOrDefault(entry.asText(), entry.asText()))
+            .filter(entry -> !entry.isEmpty())
+            .forEach(kept::add);
+      }
+    }
+    rendering.scratch.write(copy, document.toString());
+  }
+
   /** The text of the example that stands in for a missing file; empty if there is none. */
-  private static String example(Path file) {
+  private String example(Path file) {
     return Stream.of(".example", "_example", ".sample", "_sample")
         .map(end -> file.resolveSibling(Folder.fileName(file) + end))
-        .filter(Files::isRegularFile)
+        .filter(view::isFile)
         .findFirst()
-        .map(Yaml::text)
+        .map(one -> Yaml.text(view, one))
         .orElse("");
   }
 

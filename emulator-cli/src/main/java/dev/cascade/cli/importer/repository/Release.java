@@ -2,11 +2,11 @@ package dev.cascade.cli.importer.repository;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.cascade.cli.importer.draft.Draft.Note;
+import dev.cascade.cli.importer.draft.FileView;
 import dev.cascade.cli.importer.draft.ImportException;
 import dev.cascade.cli.importer.draft.Rendered;
 import dev.cascade.cli.importer.draft.Shown;
 import dev.cascade.cli.importer.draft.Words;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -47,9 +47,9 @@ record Release(
   private static final Pattern TEMPLATE = Pattern.compile("templates/[\\w./-]++");
 
   /** A release that has its chart's name, so that most objects do too. */
-  static Release of(Path chart, List<Path> values, List<Path> samples) {
+  static Release of(FileView view, Path chart, List<Path> values, List<Path> samples) {
     return new Release(
-        validName(Yaml.read(chart.resolve("Chart.yaml")).path("name").asText()),
+        validName(Yaml.read(view, chart.resolve("Chart.yaml")).path("name").asText()),
         "",
         chart,
         values,
@@ -117,7 +117,7 @@ record Release(
               .matcher(result.errors())
               .results()
               .map(MatchResult::group)
-              .filter(file -> Files.isRegularFile(chart.resolve(file)))
+              .filter(file -> rendering.folder.view().isFile(chart.resolve(file)))
               .findFirst()
               .orElse("");
       return Optional.of(

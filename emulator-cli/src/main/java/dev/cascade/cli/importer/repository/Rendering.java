@@ -49,7 +49,7 @@ final class Rendering {
 
   void addFile(Path file) {
     if (used.add(file)) {
-      manifests.add(new FileInput(file));
+      manifests.add(new FileInput(file, folder.view()));
     }
   }
 

@@ -2,6 +2,7 @@ package dev.cascade.cli.importer.repository;
 
 import dev.cascade.cli.importer.draft.Draft.Note;
 import dev.cascade.cli.importer.draft.FileInput;
+import dev.cascade.cli.importer.draft.FileView;
 import dev.cascade.cli.importer.draft.ImportException;
 import dev.cascade.cli.importer.draft.Input;
 import dev.cascade.cli.importer.draft.Overlay;
@@ -43,13 +44,13 @@ public final class Repository {
   private final List<String> alternatives;
 
   /** Searches a folder, except for the file of the user's corrections. */
-  public Repository(Path root, Path corrections) throws IOException {
-    this(root, corrections, Tools.installed());
+  public Repository(FileView view, Path root, Path corrections) throws IOException {
+    this(view, root, corrections, Tools.installed());
   }
 
-  Repository(Path root, Path corrections, Tools tools) throws IOException {
+  Repository(FileView view, Path root, Path corrections, Tools tools) throws IOException {
     this.tools = tools;
-    folder = Folder.list(root, corrections);
+    folder = Folder.list(view, root, corrections);
     Charts charts = new Charts(folder);
     survey = new Survey(folder, charts::owns);
     rivals = new RivalFiles(survey);
@@ -75,8 +76,8 @@ public final class Repository {
   }
 
   /** The names of the files that a search of a folder sees, and of its {@code .env}. */
-  public static List<String> filesIn(Path root) throws IOException {
-    Folder folder = Folder.list(root, root);
+  public static List<String> filesIn(FileView view, Path root) throws IOException {
+    Folder folder = Folder.list(view, root, root);
     return Stream.concat(Stream.of(".env"), folder.files().stream().map(folder::name)).toList();
   }
 
@@ -142,7 +143,7 @@ public final class Repository {
 
   /** The same, with some texts in place of the files that a tool renders. */
   public Contents read(List<String> wanted, UnaryOperator<String> command, Overlay overlay) {
-    try (Scratch scratch = new Scratch(overlay)) {
+    try (Scratch scratch = new Scratch(folder.view(), overlay)) {
       Rendering rendering = new Rendering(folder, tools, scratch);
       if (!deployments.isEmpty() || wanted.stream().anyMatch(this::has)) {
         render(wanted, command, rendering);
@@ -153,7 +154,7 @@ public final class Repository {
       Set<Path> leftOut = noteSkipped(rendering);
       return new Contents(
           rendering.manifests,
-          traces.stream().<Input>map(FileInput::new).toList(),
+          traces.stream().<Input>map(file -> new FileInput(file, folder.view())).toList(),
           rendering.allNotes(),
           leftOut);
     }

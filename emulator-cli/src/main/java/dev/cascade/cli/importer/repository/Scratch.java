@@ -1,41 +1,39 @@
 package dev.cascade.cli.importer.repository;
 
+import dev.cascade.cli.importer.draft.FileView;
 import dev.cascade.cli.importer.draft.ImportException;
 import dev.cascade.cli.importer.draft.Overlay;
-import dev.cascade.run.WriteException;
+import dev.cascade.cli.process.TemporaryFolder;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
-/** A temporary folder that only the user can read, made when it is first needed. */
+/** The temporary copies that a tool renders, so that it sees only files of the view. */
 final class Scratch implements AutoCloseable {
   /** Bytes that are copied in all; Helm itself refuses a chart of more than 100 MiB. */
-  private static final long MAX_BYTES = 256L << 20;
+  private static final int MAX_BYTES = 256 << 20;
+
+  /** The user's files, and these copies. */
+  final FileView view;
 
   /** What copies have in place of the texts of their files. */
-  final Overlay overlay;
+  private final Overlay overlay;
 
-  private @Nullable Path folder;
+  private final TemporaryFolder folder =
+      new TemporaryFolder("cascade-import", "render the manifests yourself and import those");
   private int paths;
-  private long copied;
+  private int copied;
 
-  Scratch(Overlay overlay) {
+  Scratch(FileView view, Overlay overlay) {
+    this.view = view;
     this.overlay = overlay;
   }
 
   Path folder() {
-    if (folder == null) {
-      try {
-        folder = Files.createTempDirectory("cascade-import").toAbsolutePath();
-      } catch (IOException failed) {
-        throw unwritable(Path.of(System.getProperty("java.io.tmpdir")), failed);
-      }
-    }
-    return folder;
+    view.allow(folder.path());
+    return folder.path();
   }
 
   /** A path for a new file or folder. */
@@ -44,48 +42,31 @@ final class Scratch implements AutoCloseable {
   }
 
   void write(Path file, String text) {
-    try {
-      Files.createDirectories(Folder.parent(file));
-      Files.deleteIfExists(file);
-      Files.writeString(file, text);
-    } catch (IOException failed) {
-      throw unwritable(file, failed);
-    }
+    folder.write(file, text.getBytes(StandardCharsets.UTF_8));
   }
 
   void copy(Path source, Path target) {
-    copied += source.toFile().length();
-    if (copied > MAX_BYTES) {
-      throw new ImportException(
-          source.toString(),
-          "The files to render have more than 256 MiB. Maybe render them yourself, and import that?");
-    }
     String edited = overlay.textOf(source);
     if (edited != null) {
       write(target, edited);
       return;
     }
-    try {
-      Files.createDirectories(Folder.parent(target));
-      Files.copy(source, target);
+    try (InputStream bytes = view.open(source)) {
+      byte[] content = bytes.readNBytes(MAX_BYTES - copied + 1);
+      copied += content.length;
+      if (copied > MAX_BYTES) {
+        throw new ImportException(
+            source.toString(),
+            "The files to render have more than 256 MiB. Maybe render them yourself, and import that?");
+      }
+      folder.write(target, content);
     } catch (IOException failed) {
-      throw unwritable(target, failed);
+      throw new UncheckedIOException(failed);
     }
-  }
-
-  private static WriteException unwritable(Path file, IOException failed) {
-    return new WriteException(
-        "file", file, failed, "render the manifests yourself and import those");
   }
 
   @Override
   public void close() {
-    if (folder != null) {
-      try (Stream<Path> all = Files.walk(folder)) {
-        all.sorted(Comparator.reverseOrder()).forEach(path -> path.toFile().delete());
-      } catch (IOException failed) {
-        throw new UncheckedIOException(failed);
-      }
-    }
+    folder.close();
   }
 }

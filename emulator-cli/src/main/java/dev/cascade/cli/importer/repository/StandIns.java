@@ -73,7 +73,7 @@ final class StandIns {
     this.chart = chart;
     this.given =
         Stream.concat(Stream.of(chart.path.resolve("values.yaml")), files.stream())
-            .map(Yaml::read)
+            .map(one -> Yaml.read(scratch.view, one))
             .toList();
     this.scratch = scratch;
   }
@@ -119,7 +119,7 @@ final class StandIns {
   /** Finds the call of required or fail by its message, and fills the value that it tests. */
   private boolean meet(String message) {
     for (Path template : chart.templates) {
-      String text = Yaml.text(template);
+      String text = Yaml.text(scratch.view, template);
       int at = text.indexOf(message);
       if (at < 0) {
         continue;

@@ -60,11 +60,12 @@ final class Survey {
   Survey(Folder folder, Predicate<Path> isOfAChart) throws IOException {
     this.folder = folder;
     for (Path file : folder.files()) {
-      if (Kustomization.NAMES.contains(Folder.fileName(file))) {
+      if (Kustomization.NAMES.contains(Folder.fileName(file)) && folder.view().isFile(file)) {
         kustomizations.add(file);
       } else if ((DATA.matcher(Folder.fileName(file)).matches() || isTemplate(file))
           && !isOfAChart.test(file)
-          && !folder.name(file).startsWith(".github/")) {
+          && !folder.name(file).startsWith(".github/")
+          && folder.view().isFile(file)) {
         sort(file);
       }
     }
@@ -75,7 +76,7 @@ final class Survey {
   }
 
   private void sort(Path file) throws IOException {
-    String head = new FileInput(file).head();
+    String head = new FileInput(file, folder.view()).head();
     if (TraceFiles.recognises(head) || RecordingFile.recognises(head)) {
       traces.add(file);
     } else if (Manifests.recognises(head)) {
@@ -86,7 +87,7 @@ final class Survey {
   }
 
   private void sortManifest(Path file, String head) {
-    String text = Yaml.text(file);
+    String text = Yaml.text(folder.view(), file);
     List<ObjectNode> documents = Yaml.documents(text);
     List<JsonNode> objects = objects(documents);
     boolean isCompose = Folder.fileName(file).contains("compose") && !head.contains("apiVersion");

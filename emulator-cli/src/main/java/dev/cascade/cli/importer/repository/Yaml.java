@@ -4,10 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.cascade.cli.importer.draft.FileInput;
+import dev.cascade.cli.importer.draft.FileView;
 import dev.cascade.cli.importer.draft.ImportException;
 import dev.cascade.cli.importer.manifest.Documents;
 import dev.cascade.scenario.config.Tree;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -19,9 +19,9 @@ final class Yaml {
   private Yaml() {}
 
   /** The text; empty if the file is missing, too large or no text. */
-  static String text(Path file) {
+  static String text(FileView view, Path file) {
     try {
-      return Files.isRegularFile(file) ? Documents.text(new FileInput(file)) : "";
+      return view.isFile(file) ? Documents.text(new FileInput(file, view)) : "";
     } catch (ImportException unreadable) {
       return "";
     }
@@ -41,8 +41,8 @@ final class Yaml {
   }
 
   /** The first such document, or an empty one. */
-  static ObjectNode read(Path file) {
-    return documents(text(file)).stream().findFirst().orElseGet(JSON::objectNode);
+  static ObjectNode read(FileView view, Path file) {
+    return documents(text(view, file)).stream().findFirst().orElseGet(JSON::objectNode);
   }
 
   /** The items of a list or the values of a mapping; a text counts as a list of one. */

@@ -114,14 +114,15 @@ class AcceptedFileTest {
     commit("shop", "shop");
     AcceptedOptions options = new AcceptedOptions();
 
-    assertThat(options.read(folder.resolve("shop")).inForce()).containsOnlyKeys("shop");
-    assertThat(options.read(folder.resolve("other")).inForce()).containsOnlyKeys("root");
+    assertThat(options.read(folder.resolve("shop"), note -> {}).inForce()).containsOnlyKeys("shop");
+    assertThat(options.read(folder.resolve("other"), note -> {}).inForce())
+        .containsOnlyKeys("root");
 
     options.file = folder.resolve(".cascade/accepted.yaml");
-    assertThat(options.read(folder.resolve("shop")).inForce()).containsOnlyKeys("root");
+    assertThat(options.read(folder.resolve("shop"), note -> {}).inForce()).containsOnlyKeys("root");
 
     options.file = folder.resolve("none.yaml");
-    assertThatThrownBy(() -> options.read(folder)).hasMessageContaining("no such file");
+    assertThatThrownBy(() -> options.read(folder, note -> {})).hasMessageContaining("no such file");
   }
 
   @Test
@@ -129,7 +130,7 @@ class AcceptedFileTest {
     AcceptedOptions options = new AcceptedOptions();
     options.today = "31.3.2027";
 
-    assertThatThrownBy(() -> options.read(folder))
+    assertThatThrownBy(() -> options.read(folder, note -> {}))
         .isInstanceOf(UsageException.class)
         .hasMessageContaining("--today (31.3.2027)");
   }

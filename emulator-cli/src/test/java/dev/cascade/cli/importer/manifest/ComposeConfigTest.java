@@ -64,7 +64,7 @@ class ComposeConfigTest {
   }
 
   private static List<String> ours(int seed, Path main) {
-    ComposeFiles files = new ComposeFiles(List.of(new FileInput(main)), new Notes());
+    ComposeFiles files = new ComposeFiles(List.of(FileInput.named(main)), new Notes());
     List<String> lines = new ArrayList<>();
     new TreeMap<>(files.services())
         .forEach(

@@ -48,7 +48,7 @@ class ManifestFieldsTest {
                 String.valueOf("bcdfghkmt".charAt(random.nextInt(9))).repeat(10),
                 variables);
     Map<String, String> values = new TreeMap<>();
-    ManifestFields.of(List.of(new FileInput(Files.writeString(folder.resolve("web.yaml"), text))))
+    ManifestFields.of(List.of(FileInput.named(Files.writeString(folder.resolve("web.yaml"), text))))
         .values()
         .forEach(
             fields ->

@@ -3,6 +3,7 @@ package dev.cascade.cli.importer.repository;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.cascade.cli.importer.draft.Draft;
+import dev.cascade.cli.importer.draft.FileView;
 import dev.cascade.cli.importer.draft.Input;
 import dev.cascade.cli.importer.manifest.Documents;
 import java.io.IOException;
@@ -66,7 +67,7 @@ record Checkout(Path top) {
   }
 
   Repository.Contents read(Tools tools, String... wanted) throws IOException {
-    return new Repository(root(), top.resolve("values.yaml"), tools)
+    return new Repository(FileView.of(root()), root(), top.resolve("values.yaml"), tools)
         .read(List.of(wanted), name -> "take " + name);
   }
 

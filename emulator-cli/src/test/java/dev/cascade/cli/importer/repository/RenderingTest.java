@@ -3,6 +3,7 @@ package dev.cascade.cli.importer.repository;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.cascade.cli.WorkTree;
 import dev.cascade.cli.importer.draft.Draft;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -76,6 +77,61 @@ class RenderingTest {
 
     assertThat(Checkout.text(checkout.read())).isEqualTo(Checkout.workload("a"));
     assertThat(checkout.root().resolve("s.env")).doesNotExist();
+  }
+
+  @Test
+  void helmGetsNoFileFromOutside() throws IOException {
+    Checkout checkout =
+        new Checkout(top)
+            .files(
+                "c=*a; shared.txt=inside; ../secret.txt=hidden; ../lib=*hidden; c/Chart.yaml={name: shop, dependencies: [{name: lib, repository: 'file://../../lib'}]}")
+            .program("helm", "find -L \"$3\" -type f -exec cat {} +");
+    new WorkTree(checkout.root())
+        .link("c/a.txt", "../shared.txt")
+        .link("c/b.txt", "../../secret.txt")
+        .link("c/charts/lib", "../../../lib")
+        .link("c/files", "../../lib");
+
+    assertThat(Checkout.text(checkout.read())).contains("inside").doesNotContain("hidden");
+  }
+
+  @Test
+  void kustomizeGetsNoFileFromOutside() throws IOException {
+    Checkout checkout =
+        withOutsideBases().program("kustomize", "find -L \"$2/..\" -type f -exec cat {} +");
+
+    assertThat(Checkout.text(checkout.read()))
+        .contains("\"resources\":[\"a.yaml\"]")
+        .doesNotContain("hidden");
+  }
+
+  @Test
+  @EnabledIfSystemProperty(named = "cascade.realTools", matches = "true")
+  void realKustomizeRendersWithoutTheBasesOutside() throws IOException {
+    assertThat(Checkout.text(withOutsideBases().read(Tools.installed())))
+        .contains("name: xa")
+        .doesNotContain("hidden");
+  }
+
+  @Test
+  @EnabledIfSystemProperty(named = "cascade.realTools", matches = "true")
+  void realKustomizeFollowsALinkedBaseToItsNeighbor() throws IOException {
+    Checkout checkout =
+        new Checkout(top)
+            .files(
+                "prod/kustomization.yaml={resources: [base], namePrefix: x}; .lib/base/kustomization.yaml=resources: [../common]; .lib/common/kustomization.yaml=resources: [a.yaml]; .lib/common/a.yaml=+a");
+    new WorkTree(checkout.root()).link("prod/base", "../.lib/base");
+
+    assertThat(Checkout.text(checkout.read(Tools.installed()))).contains("name: xa");
+  }
+
+  private Checkout withOutsideBases() throws IOException {
+    Checkout checkout =
+        new Checkout(top)
+            .files(
+                "a.yaml=+a; ../b/b.yaml=+hidden; ../b/kustomization.yaml=resources: [b.yaml]; ../s.env=A=hidden; kustomization.yaml={resources: [a.yaml, ../b, linked], namePrefix: x, configMapGenerator: [{name: s, envs: [s.env]}]}");
+    new WorkTree(checkout.root()).link("linked", "../b").link("s.env", "../s.env");
+    return checkout;
   }
 
   @Test

@@ -1,0 +1,56 @@
+package dev.cascade.cli.audit.gate;
+
+import dev.cascade.cli.importer.draft.FileView;
+import dev.cascade.scenario.ScenarioSource;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** Finds a file of the folder .cascade, which ends in .yaml or .yml. */
+final class CommittedFile {
+  private CommittedFile() {}
+
+  /**
+   * Reads that of the audited folder, or beside the audited file. Files to import fall back on that
+   * of their repository's root.
+   *
+   * @param notes receives a sentence for each file that is left out
+   * @return empty also for a file without content
+   */
+  static Optional<ScenarioSource> read(Path audited, String name, Consumer<String> notes) {
+    FileView view = FileView.of(audited);
+    List<Path> files =
+        Stream.concat(
+                Stream.of(view.isFolder(audited) ? audited : audited.resolveSibling("")),
+                FileView.repositoryOf(audited)
+                    .filter(root -> Sources.areAt(audited, view))
+                    .stream())
+            .map(folder -> folder.resolve(".cascade").normalize())
+            .filter(view::isFolder)
+            .map(
+                folder ->
+                    Stream.of(name + ".yaml", name + ".yml")
+                        .map(folder::resolve)
+                        .filter(view::isFile)
+                        .toList())
+            .filter(found -> !found.isEmpty())
+            .findFirst()
+            .orElse(List.of());
+    if (view.isFile(audited) || view.isFolder(audited)) {
+      view.notes().stream().limit(1).forEach(note -> notes.accept(note.text()));
+    }
+    if (files.size() > 1) {
+      notes.accept(
+          "%s is left out, as %s.yaml lies beside it. Maybe merge the two?"
+              .formatted(files.get(1), name));
+    }
+    return files.stream()
+        .findFirst()
+        .map(ScenarioSource::file)
+        .filter(
+            source ->
+                !source.text().lines().allMatch(line -> line.matches("(?s)(---)?\\s*(#.*)?")));
+  }
+}

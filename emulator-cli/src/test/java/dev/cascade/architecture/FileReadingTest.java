@@ -1,0 +1,135 @@
+package dev.cascade.architecture;
+
+import static dev.cascade.architecture.Ban.on;
+import static dev.cascade.architecture.Ban.parameters;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.core.domain.JavaAccess;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import dev.cascade.cli.importer.draft.FileInput;
+import dev.cascade.cli.importer.draft.FileTree;
+import dev.cascade.cli.importer.draft.FileView;
+import dev.cascade.scenario.ScenarioSource;
+import java.io.File;
+import java.io.FileInputStream;
+import java.io.FileReader;
+import java.nio.file.Files;
+import java.util.Map;
+import java.util.Scanner;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Import and the gate open a repository's files through {@code FileView}. */
+class FileReadingTest {
+  private static final String WAY_OUT = "use the FileView of the import";
+  private static final String CLI = "dev.cascade.cli.";
+
+  private static final JavaClasses READERS =
+      MainClasses.ALL.that(
+          JavaClass.Predicates.resideInAnyPackage(CLI + "importer..", CLI + "audit.."));
+
+  /** A ban, and the classes that it spares, each with its reason. */
+  record Rule(Ban ban, Map<String, String> exceptions) {
+    Rule(String what, Predicate<JavaAccess<?>> uses, Map<String, String> exceptions) {
+      this(new Ban(what, WAY_OUT, uses), exceptions);
+    }
+
+    @Override
+    public String toString() {
+      return ban.what();
+    }
+  }
+
+  static Stream<Rule> rules() {
+    return Stream.of(
+        new Rule(
+            "reading with Files",
+            on(Files.class)
+                .and(
+                    named(
+                        "read.*|lines|list|walk.*|find|copy|new(InputStream|BufferedReader|ByteChannel|DirectoryStream)")),
+            Map.of(
+                "importer.draft.Disk",
+                "the storage behind the view",
+                "importer.Inputs",
+                "a pipe that the user named")),
+        new Rule(
+            "reading with java.io or a library",
+            on(FileInputStream.class)
+                .or(on(FileReader.class))
+                .or(on(Scanner.class))
+                .or(on(File.class).and(named("list.*")))
+                .or(
+                    named("read.*|createParser|<init>")
+                        .and(access -> parameters(access).contains(File.class.getName()))),
+            Map.of("importer.Recipe", "import's own output")),
+        new Rule(
+            "ScenarioSource.file",
+            on(ScenarioSource.class).and(named("file")),
+            Map.of(
+                "importer.ValuesFile",
+                "import's own output",
+                "importer.stack.StackTable",
+                "the file of --stacks",
+                "audit.gate.AcceptedOptions",
+                "the file of --accepted",
+                "audit.gate.CommittedFile",
+                "a file that the view has admitted",
+                "audit.gate.Sides",
+                "the scenarios of both sides",
+                "audit.patch.UserFiles",
+                "the audited scenario")),
+        new Rule(
+            "reading a FileTree",
+            on(FileTree.class).and(named("open|list")),
+            Map.of(
+                "importer.draft.FileView",
+                "the view",
+                "audit.gate.OldTree",
+                "the storage behind the baseline's view",
+                "audit.gate.OldFile",
+                "a file of that storage")),
+        new Rule(
+            "making or widening a view",
+            on(FileView.class)
+                .and(named("<init>|of|allow"))
+                .or(on(FileInput.class).and(named("named"))),
+            Map.of(
+                "importer.draft.FileView",
+                "the view",
+                "importer.draft.FileInput",
+                "a file that the user named",
+                "importer.Importer",
+                "the paths that the user named",
+                "importer.Reading",
+                "those of an earlier import",
+                "importer.Inputs",
+                "the copy of a pipe",
+                "importer.repository.Scratch",
+                "copies to render",
+                "audit.gate.Sides",
+                "the two sides",
+                "audit.gate.CommittedFile",
+                "the audited path",
+                "audit.gate.UnreadChanges",
+                "the imported scenario")));
+  }
+
+  private static Predicate<JavaAccess<?>> named(String pattern) {
+    return access -> access.getName().matches(pattern);
+  }
+
+  @ParameterizedTest
+  @MethodSource("rules")
+  void exactlyTheNamedClassesGoAroundTheView(Rule rule) {
+    assertThat(
+            READERS.stream()
+                .filter(type -> type.getAccessesFromSelf().stream().anyMatch(rule.ban().uses()))
+                .map(type -> type.getName().substring(CLI.length()).replaceFirst("\\$.*", "")))
+        .as("%s could publish a file of the machine: %s", rule, rule.ban().wayOut())
+        .hasSameElementsAs(rule.exceptions().keySet());
+  }
+}
