@@ -89,6 +89,35 @@ class CiGateIT {
   }
 
   @Test
+  void fetchesTheOldFilesOfAPartialCloneAndOfItsSubmodules() throws Exception {
+    environment.putAll(
+        Map.of(
+            "CASCADE",
+            "false",
+            "CASCADE_BASELINE",
+            "HEAD~1",
+            "ROOT",
+            ROOT.toString(),
+            "GIT_ALLOW_PROTOCOL",
+            "file"));
+
+    inOrigin(
+        """
+        git config uploadpack.allowFilter true; git clone -q . ../base
+        git submodule -q add "file://$(dirname "$PWD")/base" base
+        git -C base checkout -q first; git commit -qam old
+        git -C base checkout -q main; echo >>compose.yaml; git commit -qam new
+        git clone -q --filter=blob:none --sparse "file://$PWD" ../sparse; cd ../sparse
+        git submodule -q update --init --depth 1
+        has_file() { GIT_ALLOW_PROTOCOL=none git cat-file -e HEAD~1:compose.yaml; }
+        has_commit() { git -C base cat-file -e "$(git rev-parse HEAD~1:base)"; }
+        if has_file || has_commit; then exit 1; fi
+        "$ROOT"/integrations/gate || true
+        has_file; has_commit
+        """);
+  }
+
+  @Test
   void actionRejectsACheckoutWithoutThePullRequest() throws Exception {
     try (CommentServer github = new CommentServer(false)) {
       Ended ended = action(github, "main", "harmful");
