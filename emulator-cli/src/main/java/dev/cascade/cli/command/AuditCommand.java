@@ -189,6 +189,7 @@ public final class AuditCommand implements Callable<Integer> {
                       UserFiles.added(
                           sides.completed(run(audit, runner, left)),
                           sides.scenarioFile(),
+                          baseline != null && !sides.isImported(),
                           runner)));
     }
     runs.conclude(() -> printAndSave(system.scenario(), accepted.notedIn(report)));

@@ -61,6 +61,21 @@ public final class Reading {
         .map(recipe -> new Reading(out, recipe, reader, new Overlay(Map.of())));
   }
 
+  /** Whether all that the import of a scenario was given lies in the scenario's repository. */
+  public static boolean staysInRepository(Path scenarioFile) {
+    Path out = Overlay.real(scenarioFile).resolveSibling("");
+    FileView view = FileView.of(out);
+    return FileView.repositoryOf(out).isEmpty()
+        || (!view.isOutside(out.resolve(Recipe.NAME))
+            && Recipe.in(out).stream()
+                .flatMap(
+                    one -> Stream.concat(one.sources().stream(), Stream.ofNullable(one.stacks())))
+                .noneMatch(
+                    name ->
+                        view.isOutside(out.resolve(name).normalize())
+                            || view.isOutside(out.resolve(name))));
+  }
+
   /** Reads them again, with these texts in place of the files at these real paths. */
   public Reading with(Map<Path, String> texts) {
     return new Reading(out, recipe, reader, new Overlay(texts));

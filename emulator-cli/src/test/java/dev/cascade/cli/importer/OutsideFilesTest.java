@@ -53,6 +53,21 @@ class OutsideFilesTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"../compose.yaml, true", "../../other/part.yaml, false", "../linked, false"})
+  void committedListOfSourcesMustStayInTheRepository(String source, boolean stays)
+      throws IOException {
+    WorkTree shop =
+        shop("user: a")
+            .write(".git/HEAD", "")
+            .link("linked", "../other")
+            .write("model/scenario.yaml", "")
+            .write("model/import-sources.json", "{\"sources\": [\"%s\"]}".formatted(source));
+
+    assertThat(Reading.staysInRepository(shop.root().resolve("model/scenario.yaml")))
+        .isEqualTo(stays);
+  }
+
+  @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       textBlock =

@@ -14,8 +14,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** Runs git's reading commands in a folder, without hooks and without a network. */
-record Git(Path folder) {
+/**
+ * Runs git's reading commands in a folder, without hooks.
+ *
+ * @param mayFetch whether a partial clone may ask its own remote for missing objects
+ */
+record Git(Path folder, boolean mayFetch) {
   /** Our choice; a tree of 100,000 files is read in under a minute. */
   private static final int LIMIT_MINUTES = 5;
 
@@ -24,6 +28,11 @@ record Git(Path folder) {
 
   /** A hook that calls Cascade has these, relative to another folder than ours. */
   private static final List<String> PLACES = List.of("GIT_DIR", "GIT_WORK_TREE", "GIT_INDEX_FILE");
+
+  /** Git without a network. */
+  Git(Path folder) {
+    this(folder, false);
+  }
 
   /** The id of a revision. */
   String find(String revision) throws IOException {
@@ -100,8 +109,11 @@ record Git(Path folder) {
             .directory(folder.toFile())
             .redirectError(ProcessBuilder.Redirect.DISCARD);
     PLACES.forEach(builder.environment()::remove);
-    builder.environment().put("GIT_ALLOW_PROTOCOL", "none");
-    builder.environment().put("GIT_NO_LAZY_FETCH", "1");
+    if (!mayFetch) {
+      builder.environment().put("GIT_ALLOW_PROTOCOL", "none");
+      builder.environment().put("GIT_NO_LAZY_FETCH", "1");
+    }
+    builder.environment().put("GIT_TERMINAL_PROMPT", "0");
     builder.environment().put("GIT_LFS_SKIP_SMUDGE", "1");
     builder.environment().put("GIT_OPTIONAL_LOCKS", "0");
     Process process = builder.start();

@@ -86,15 +86,16 @@ final class OldFile {
   }
 
   private byte[] blob() throws IOException {
+    Git fetching = new Git(git.folder(), true); // as git show would
     Optional<byte[]> content =
         isLink
-            ? git.bytes("cat-file", "blob", id)
-            : git.bytes("cat-file", "--filters", "--path=" + git.name(path), id);
+            ? fetching.bytes("cat-file", "blob", id)
+            : fetching.bytes("cat-file", "--filters", "--path=" + git.name(path), id);
     if (content.isEmpty()) {
       throw new BaselineException(
           git.answer("cat-file", "-e", id).isPresent()
               ? "its old content has more than 64 MiB, or a filter of git fails. Maybe name a folder with the old files?"
-              : "this partial clone lacks its old content. Maybe run git diff --stat %s, which fetches it?"
+              : "this partial clone cannot fetch its old content. Maybe git diff --stat %s does, or tells why?"
                   .formatted(revision));
     }
     return content.get();

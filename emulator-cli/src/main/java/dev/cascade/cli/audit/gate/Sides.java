@@ -87,6 +87,11 @@ public final class Sides implements AutoCloseable {
     return scenarioFile;
   }
 
+  /** Whether the audited path has files to import, rather than a scenario. */
+  public boolean isImported() {
+    return isImported;
+  }
+
   /** The audited system with the user's values. */
   public ScenarioFile read(OutputOptions output) {
     if (!isImported) {

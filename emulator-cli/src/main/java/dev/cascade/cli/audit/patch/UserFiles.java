@@ -48,24 +48,38 @@ public final class UserFiles {
 
   /** Reads a scenario's file, and again the files from which it was imported. */
   public UserFiles(Path scenarioFile) {
+    this(scenarioFile, false);
+  }
+
+  private UserFiles(Path scenarioFile, boolean isUnderReview) {
     this.scenarioFile = scenarioFile;
     this.written =
         ScenarioDocument.parse(scenarioFile.toString(), ScenarioSource.file(scenarioFile).text())
             .spec();
     try {
-      reading = Reading.of(scenarioFile, reader).orElse(null);
+      if (isUnderReview && !Reading.staysInRepository(scenarioFile)) {
+        problem =
+            "There is no patch, as the imported files lie outside the repository. Maybe audit without --baseline?";
+      } else {
+        reading = Reading.of(scenarioFile, reader).orElse(null);
+      }
     } catch (ImportException | ScenarioException | InvalidPathException unusable) {
       problem =
           "There is no patch, as the imported files cannot be read again. Maybe import them anew?";
     }
   }
 
-  /** The report with the place of each finding, and the patch of each remedy. */
-  public static AuditReport added(AuditReport report, Path scenarioFile, Runner runner) {
+  /**
+   * The report with the place of each finding, and the patch of each remedy.
+   *
+   * @param isUnderReview whether the judged change may have chosen the scenario's sources
+   */
+  public static AuditReport added(
+      AuditReport report, Path scenarioFile, boolean isUnderReview, Runner runner) {
     if (!Files.isRegularFile(scenarioFile) || report.findings().isEmpty()) {
       return report;
     }
-    Audited audited = new UserFiles(scenarioFile).new Audited(report, runner);
+    Audited audited = new UserFiles(scenarioFile, isUnderReview).new Audited(report, runner);
     return AuditReportCopy.of(report)
         .findings(report.findings().stream().map(audited::added).toList())
         .build();

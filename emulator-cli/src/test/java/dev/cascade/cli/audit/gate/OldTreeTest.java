@@ -146,8 +146,10 @@ class OldTreeTest {
         .singleElement()
         .asString()
         .startsWith("far/c.yaml: it has changed");
+    shop.git("remote", "set-url", "origin", origin.root().resolve("gone").toUri().toString());
     assertThatThrownBy(() -> old(shop, "HEAD~", "a")).hasMessageContaining("git diff --stat");
-    assertThat(old(shop.git("diff", "--stat", "HEAD~"), "HEAD~", "a")).isEqualTo("1");
+    shop.git("remote", "set-url", "origin", origin.root().toUri().toString());
+    assertThat(old(shop, "HEAD~", "a")).isEqualTo("1");
   }
 
   @Test

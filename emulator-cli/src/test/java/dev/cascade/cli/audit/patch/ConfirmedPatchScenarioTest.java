@@ -93,7 +93,10 @@ class ConfirmedPatchScenarioTest {
 
       List<Finding> placed =
           UserFiles.added(
-                  AuditReportCopy.of(report).findings(both).build(), project.scenario(), runner)
+                  AuditReportCopy.of(report).findings(both).build(),
+                  project.scenario(),
+                  false,
+                  runner)
               .findings();
 
       RemedyPatch pause = placed.get(0).remedies().get(0).patch();
