@@ -44,6 +44,7 @@ class OperationsTest {
           GET                       | http.route  | /keys/public                        | /keys/public
           GET                       | url.path    | /password/reset                     | /password/reset
           GET                       | url.path    | /monkey/food/sk-SK/npm-audit        | /monkey/food/sk-SK/npm-audit
+          GET                       | url.path    | /devicetoken/zqxfff/api.key/zqxddd  | /devicetoken/id/api.key/id
           fetch /api_key/qwhzkv/use | a           | b                                   | /fetch-api_key-use
           charge sk_test_qwhzkv     | a           | b                                   | /charge
           a.Tokens/ValidateSession  | a           | b                                   | /a.Tokens/ValidateSession
