@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Issue 62: a server that is gone for good never passes as recovered. */
+/** Issue 62: a server that is gone for good does not pass as recovered in silence. */
 class DeadSystemScenarioTest {
   private static final String SYSTEM =
       """
@@ -41,6 +41,8 @@ class DeadSystemScenarioTest {
         "2s  | action: pause                | eventually: success() > 99%                | 1 | violated at 1m",
         "25s | action: pause                | eventually: success() > 99%                | 3 | was not back in time",
         "25s | action: pause                | eventually: success() > 99%, holdsFor: 10s | 3 | was not back in time",
+        "25s | action: pause | eventually: success() > 99% && seconds() > 32 | 0 | under way at the trigger",
+        "50s | action: pause | eventually: total('http_client_requests_total') > 100 | 3 | counts from before its trigger",
         "2s  | action: pause, duration: 5s  | eventually: success() > 99%                | 0 | holds, after 1"
       })
   void recoveryNeedsDataFromAfterTheFault(

@@ -1,6 +1,5 @@
 package dev.cascade.property;
 
-import dev.cascade.metrics.Selector;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,6 +12,7 @@ final class Caveats {
   private final @Nullable Extreme extreme;
   private @Nullable String deadSum;
   private boolean needsInstant;
+  private long lastSatisfiedNanos;
 
   Caveats(CompiledProperty property, @Nullable Extreme extreme) {
     this.spec = property.spec();
@@ -24,11 +24,15 @@ final class Caveats {
 
   /** Records a tick that counts in favor of the property. */
   void satisfiedIn(TickView moment) {
-    for (Selector sum : expression.sums()) {
-      if (deadSum == null && moment.readings().haveAllEnded(sum, moment.tick())) {
+    lastSatisfiedNanos = moment.timeNanos();
+    for (Quantity.Read read : expression.reads()) {
+      if (deadSum == null
+          && read instanceof Quantity.Gauge sum
+          && sum.isZeroIfDead()
+          && moment.readings().haveAllEnded(sum.selector(), moment.tick())) {
         deadSum =
             "At %s no process with the gauge (%s) was alive, so its sum was 0. Maybe also require count(gauge(…)) > 0."
-                .formatted(Times.seconds(moment.timeNanos()), sum);
+                .formatted(Times.seconds(moment.timeNanos()), sum.selector());
       }
     }
     needsInstant =
@@ -37,7 +41,8 @@ final class Caveats {
             && expression.judgeOrDoubt(moment.lastInstant()).worst() != Truth.TRUE;
   }
 
-  List<String> notes() {
+  /** The warnings for a run with this last trigger and end. */
+  List<String> notes(long triggerNanos, long endNanos) {
     List<String> notes = new ArrayList<>();
     if (deadSum != null) {
       notes.add(deadSum);
@@ -45,6 +50,11 @@ final class Caveats {
     if (needsInstant) {
       notes.add(
           "It was true only by the ranges of its gauges within a tick, so perhaps at no single instant. Maybe use a shorter sampling interval.");
+    }
+    if (lastSatisfiedNanos < endNanos && mayRestOnEarlierRequests(triggerNanos)) {
+      notes.add(
+          "It was last true at %s, perhaps only by requests that were under way at the trigger. Maybe use eventually with a window and holdsFor."
+              .formatted(Times.seconds(lastSatisfiedNanos)));
     }
     Duration within = spec.within();
     if (within != null && spec.eventually() == null) {
@@ -58,5 +68,17 @@ final class Caveats {
       }
     }
     return notes;
+  }
+
+  /** A few replies decide a share or a duration, if all later requests hang. */
+  private boolean mayRestOnEarlierRequests(long triggerNanos) {
+    boolean isAwaited = spec.eventually() != null || spec.sometimes() != null;
+    return isAwaited
+        && spec.when() != null
+        && expression.reads().stream()
+            .anyMatch(
+                read ->
+                    !Expression.isCount(read)
+                        && read.windowNanos() > Math.max(0, lastSatisfiedNanos - triggerNanos) / 2);
   }
 }

@@ -25,11 +25,14 @@ final class EventuallyTracker {
   private static final String SAME_TICK =
       "It became true in the tick of the trigger at %s, perhaps before it. Maybe wait for an event, which is exact.";
   private static final String RELAPSED =
-      "It stayed true for a while after the trigger at %s, then ended and was not back in time. Maybe say with holdsFor how long is enough.";
+      "It stayed true for a while after the trigger at %s, then ended and was not back in time. Maybe the system did not recover; if a later fault ended it, shorten within.";
 
   private final long withinNanos;
   private final long holdsForNanos;
   private final long watchNanos;
+
+  /** The part of the watch that the end of the run must not cut off. */
+  private final long leastWatchNanos;
 
   private final List<Trigger> open = new ArrayList<>();
   private Streak asWritten = Streak.NONE;
@@ -70,6 +73,7 @@ final class EventuallyTracker {
     // Two windows at least: the first still has the replies that were under way at the trigger.
     long longest = Math.max(withinNanos, 2 * windowNanos);
     this.watchNanos = holdsForNanos == 0 ? longest : Math.min(longest, windowNanos + holdsForNanos);
+    this.leastWatchNanos = Math.min(watchNanos, 2 * windowNanos);
   }
 
   /** Records a trigger. */
@@ -220,7 +224,7 @@ final class EventuallyTracker {
       return Finding.unknown(doubt);
     }
     for (Trigger trigger : open) {
-      if (trigger.response == null) {
+      if (trigger.response == null || endNanos < trigger.time + leastWatchNanos) {
         return Finding.unknown(
             "The run ended at %s, before the trigger at %s was decided."
                 .formatted(Times.seconds(endNanos), Times.seconds(trigger.time)));

@@ -45,7 +45,7 @@ public final class Expression {
    * @param quantity the expression tree, if it is numeric
    * @param selectors all selectors in the expression
    * @param singles selectors that must match a single gauge, because they have no aggregation
-   * @param sums selectors of gauges that are summed, unless {@code orElse} is around them
+   * @param reads the numbers that it reads from series
    * @param longestWindowNanos 0 if there is no window
    */
   record Parsed(
@@ -53,7 +53,7 @@ public final class Expression {
       @Nullable Quantity quantity,
       List<Selector> selectors,
       List<Selector> singles,
-      List<Selector> sums,
+      List<Quantity.Read> reads,
       long longestWindowNanos) {}
 
   private Expression(String text, Parsed parsed) {
@@ -170,8 +170,26 @@ public final class Expression {
     return parsed.singles();
   }
 
-  List<Selector> sums() {
-    return parsed.sums();
+  List<Quantity.Read> reads() {
+    return parsed.reads();
+  }
+
+  /** Whether it reads a count since the start, such as {@code total}. */
+  boolean countsWholeRun() {
+    return reads().stream().anyMatch(read -> isOfWholeRun(read) && isCount(read));
+  }
+
+  /** Whether it reads a share, a rate or a duration without a window, which reacts slowly. */
+  public boolean averagesWholeRun() {
+    return reads().stream().anyMatch(read -> isOfWholeRun(read) && !isCount(read));
+  }
+
+  private static boolean isOfWholeRun(Quantity.Read read) {
+    return read.windowNanos() == Readings.WHOLE_RUN;
+  }
+
+  static boolean isCount(Quantity.Read read) {
+    return read instanceof Quantity.Increase || read instanceof Quantity.Count;
   }
 
   /** The longest of its windows that have a length; 0 if there is none. */

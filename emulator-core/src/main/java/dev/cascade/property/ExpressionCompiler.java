@@ -53,7 +53,7 @@ final class ExpressionCompiler {
   private final List<ExpressionException.Problem> problems = new ArrayList<>();
   private final List<Selector> selectors = new ArrayList<>();
   private final List<Selector> singles = new ArrayList<>();
-  private final List<Selector> sums = new ArrayList<>();
+  private final List<Quantity.Read> reads = new ArrayList<>();
   private long longestWindowNanos;
   private int depth;
 
@@ -120,7 +120,7 @@ final class ExpressionCompiler {
         quantity,
         List.copyOf(selectors),
         List.copyOf(singles),
-        List.copyOf(sums),
+        List.copyOf(reads),
         longestWindowNanos);
   }
 
@@ -213,39 +213,45 @@ final class ExpressionCompiler {
     }
     CelExpr.CelCall call = expr.call();
     List<CelExpr> args = call.args();
-    return switch (call.function()) {
-      case "_+_" -> both(Operation.PLUS, args);
-      case "_-_" -> both(Operation.MINUS, args);
-      case "_*_" -> both(Operation.TIMES, args);
-      case "_/_" -> both(Operation.DIVIDED_BY, args);
-      case "-_" -> new Quantity.Negated(quantity(args.get(0)));
-      case "_?_:_" ->
-          new Quantity.Choice(condition(args.get(0)), quantity(args.get(1)), quantity(args.get(2)));
-      case "orElse" ->
-          new Quantity.OrElse(guarded(() -> quantity(args.get(0))), quantity(args.get(1)));
-      case "seconds" -> new Quantity.Seconds();
-      case "sum" -> aggregated(expr, Aggregation.SUM);
-      case "avg" -> aggregated(expr, Aggregation.AVG);
-      case "min" ->
-          args.size() == 2 ? both(Operation.LESSER, args) : aggregated(expr, Aggregation.MIN);
-      case "max" ->
-          args.size() == 2 ? both(Operation.GREATER, args) : aggregated(expr, Aggregation.MAX);
-      case "count" -> count(expr, args);
-      case "ratio" ->
-          new Quantity.Ratio(
-              selector(args.get(0), MetricInfo.Kind.COUNTER),
-              selector(args.get(1), MetricInfo.Kind.COUNTER),
-              window(args, 2));
-      case "success" -> success(expr, args);
-      case "quantile" ->
-          new Quantity.Quantile(
-              zeroToOne(args.get(0)),
-              selector(args.get(1), MetricInfo.Kind.HISTOGRAM),
-              window(args, 2));
-      case "mean" ->
-          new Quantity.Mean(selector(args.get(0), MetricInfo.Kind.HISTOGRAM), window(args, 1));
-      default -> ofSeries(expr, null);
-    };
+    Quantity quantity =
+        switch (call.function()) {
+          case "_+_" -> both(Operation.PLUS, args);
+          case "_-_" -> both(Operation.MINUS, args);
+          case "_*_" -> both(Operation.TIMES, args);
+          case "_/_" -> both(Operation.DIVIDED_BY, args);
+          case "-_" -> new Quantity.Negated(quantity(args.get(0)));
+          case "_?_:_" ->
+              new Quantity.Choice(
+                  condition(args.get(0)), quantity(args.get(1)), quantity(args.get(2)));
+          case "orElse" ->
+              new Quantity.OrElse(guarded(() -> quantity(args.get(0))), quantity(args.get(1)));
+          case "seconds" -> new Quantity.Seconds();
+          case "sum" -> aggregated(expr, Aggregation.SUM);
+          case "avg" -> aggregated(expr, Aggregation.AVG);
+          case "min" ->
+              args.size() == 2 ? both(Operation.LESSER, args) : aggregated(expr, Aggregation.MIN);
+          case "max" ->
+              args.size() == 2 ? both(Operation.GREATER, args) : aggregated(expr, Aggregation.MAX);
+          case "count" -> count(expr, args);
+          case "ratio" ->
+              new Quantity.Ratio(
+                  selector(args.get(0), MetricInfo.Kind.COUNTER),
+                  selector(args.get(1), MetricInfo.Kind.COUNTER),
+                  window(args, 2));
+          case "success" -> success(expr, args);
+          case "quantile" ->
+              new Quantity.Quantile(
+                  zeroToOne(args.get(0)),
+                  selector(args.get(1), MetricInfo.Kind.HISTOGRAM),
+                  window(args, 2));
+          case "mean" ->
+              new Quantity.Mean(selector(args.get(0), MetricInfo.Kind.HISTOGRAM), window(args, 1));
+          default -> ofSeries(expr, null);
+        };
+    if (quantity instanceof Quantity.Read read) {
+      reads.add(read);
+    }
+    return quantity;
   }
 
   /** Compiles the first argument of {@code orElse}, whose second stands for dead processes too. */
@@ -290,8 +296,6 @@ final class ExpressionCompiler {
         boolean isZeroIfDead = aggregation == Aggregation.SUM && guards == 0;
         if (aggregation == null) {
           singles.add(selector);
-        } else if (isZeroIfDead) {
-          sums.add(selector);
         }
         yield new Quantity.Gauge(selector, aggregation, isZeroIfDead);
       }

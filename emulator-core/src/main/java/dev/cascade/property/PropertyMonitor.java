@@ -5,6 +5,7 @@ import dev.cascade.metrics.Selector;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -16,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  * <p>{@code never}, {@code sometimes} and {@code eventually} of events, and triggers that are
  * events, are exact to the instant. All else is exact to the tick; a tick in which the warm-up ends
  * or a trigger falls is skipped, because it includes earlier values. Windows and gauges reach
- * further back; {@link EventuallyTracker} has the rules for them, of which {@code sometimes}
- * follows the first two.
+ * further back; {@link EventuallyTracker} has the rules for them, which {@code sometimes} follows
+ * too.
  */
 final class PropertyMonitor {
   private final CompiledProperty property;
@@ -44,6 +45,9 @@ final class PropertyMonitor {
 
   /** The ticks of an awaited condition, those before the trigger included. */
   private Streak awaited = Streak.NONE;
+
+  /** Why data from before a trigger left a tick undecided. */
+  private @Nullable String oldData;
 
   private Truth triggerBefore = Truth.FALSE;
   private @Nullable Long firstEvent;
@@ -173,7 +177,7 @@ final class PropertyMonitor {
           eventually.tick(timeNanos, Truth.FALSE);
         } else {
           Truth truth = reached(moment);
-          eventually.tick(timeNanos, truth, dataFrom(moment), time -> reached(since(moment, time)));
+          eventually.tick(timeNanos, truth, dataFrom(moment), time -> reachedSince(moment, time));
           afterFirstTrigger(moment, truth);
         }
       }
@@ -202,9 +206,31 @@ final class PropertyMonitor {
     if (dataFrom(moment) < trigger) {
       return mayBeNew ? Optional.of(Truth.UNKNOWN) : Optional.empty();
     }
-    TickView view = isOld ? since(moment, trigger) : moment;
-    Truth truth = noted(view, reached(view));
-    return Optional.of(mayBeNew ? truth.or(Truth.UNKNOWN) : truth);
+    if (!isOld) {
+      return Optional.of(noted(moment, asWritten));
+    }
+    Truth truth = noted(since(moment, trigger), reachedSince(moment, trigger));
+    if (mayBeNew) {
+      return Optional.of(truth.or(Truth.UNKNOWN));
+    }
+    boolean isEarly = moment.timeNanos() < trigger + 2 * property.expression().longestWindowNanos();
+    if (isEarly && truth == Truth.TRUE && property.spec().sometimes() != null) {
+      oldData =
+          "It was true before its trigger, and for less than two windows after it. Maybe only by requests that were under way.";
+      return Optional.of(Truth.UNKNOWN);
+    }
+    return Optional.of(truth);
+  }
+
+  /** The truth by later data alone. A total may be meant from the start, so it refutes nothing. */
+  private Truth reachedSince(TickView moment, long triggerNanos) {
+    Truth truth = reached(since(moment, triggerNanos));
+    if (truth == Truth.FALSE && property.expression().countsWholeRun()) {
+      oldData =
+          "It is true only with the counts from before its trigger. Maybe use increase(…) with a window, or drop when.";
+      return Truth.UNKNOWN;
+    }
+    return truth;
   }
 
   private TickView since(TickView moment, long timeNanos) {
@@ -280,7 +306,9 @@ final class PropertyMonitor {
         duration(finding.slowestResponseNanos()),
         extreme == null ? null : extreme.value(),
         violations(finding.firstViolationNanos()),
-        isUnknown && ambiguity != null ? ambiguity : finding.reason(),
+        isUnknown && ambiguity != null
+            ? ambiguity
+            : isUnknown && oldData != null ? oldData : finding.reason(),
         notes(finding.result(), isUnknown ? null : ambiguity));
   }
 
@@ -334,7 +362,11 @@ final class PropertyMonitor {
   }
 
   private List<String> notes(Result result, @Nullable String ambiguity) {
-    List<String> notes = new ArrayList<>(result == Result.HOLDS ? caveats.notes() : List.of());
+    List<String> notes =
+        new ArrayList<>(
+            result == Result.HOLDS
+                ? caveats.notes(Objects.requireNonNull(latestTrigger), lastTickNanos)
+                : List.of());
     if (ambiguity != null) {
       notes.add(ambiguity);
     }

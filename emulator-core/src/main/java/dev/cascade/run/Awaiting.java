@@ -1,5 +1,6 @@
 package dev.cascade.run;
 
+import dev.cascade.property.Expression;
 import dev.cascade.random.DurationText;
 import java.time.Duration;
 import org.awaitility.Awaitility;
@@ -58,9 +59,15 @@ final class Awaiting implements ConditionEvaluationListener<Object> {
         .pollInterval((count, previous) -> advance());
   }
 
-  /** Records that the condition has read a value whose data begin at this time. */
-  void readSince(long timeNanos) {
-    hasReadOldData |= timeNanos <= stepNanos;
+  /**
+   * Records a value that the condition reads. An average of the whole run is old until the limit.
+   */
+  void onRead(Expression value, long tickNanos) {
+    hasReadOldData |=
+        tickNanos - value.longestWindowNanos() <= stepNanos
+            || (stepNanos >= 0
+                && value.averagesWholeRun()
+                && Duration.ofNanos(tickNanos).minus(begun).compareTo(limit) < 0);
   }
 
   /** Advances the emulation by one tick and returns a wall-clock poll interval of zero. */

@@ -155,8 +155,13 @@ class OperatorsByDefinitionTest {
 
     private Result sometimes(double trigger) {
       int own = (int) Math.ceil(trigger);
+      IntPredicate isLeftOver =
+          t -> t < trigger + 2 * check.window() && all(own - 1, t, this::isTrue);
       List<Truth> truths =
-          ticksFrom(firstClearTick(trigger)).mapToObj(t -> counted(trigger, t)).toList();
+          ticksFrom(firstClearTick(trigger))
+              .mapToObj(
+                  t -> counted(trigger, t).and(isLeftOver.test(t) ? Truth.UNKNOWN : Truth.TRUE))
+              .toList();
       return result(
           truths.contains(Truth.TRUE)
               || (ofEvent && run.responses.stream().anyMatch(time -> time > trigger)),
@@ -177,12 +182,13 @@ class OperatorsByDefinitionTest {
       IntFunction<Truth> truth = t -> t > run.ticks ? Truth.UNKNOWN : counted(trigger, t);
       IntPredicate isMet =
           t -> t >= clear && endsResponse(trigger, t, each -> truth.apply(each) == Truth.TRUE);
-      int watch = Math.max(within, 2 * check.window());
-      int lastWatched =
+      int watch =
           Math.min(
-              run.ticks,
-              (int) trigger + (lasting == 0 ? watch : Math.min(watch, check.window() + lasting)));
-      IntPredicate isFinal = t -> t >= lastWatched || !all(own - 1, t, this::isTrue);
+              Math.max(within, 2 * check.window()),
+              lasting == 0 ? Integer.MAX_VALUE : check.window() + lasting);
+      int lastWatched = Math.min(run.ticks, (int) trigger + watch);
+      boolean isWatched = run.ticks >= trigger + Math.min(watch, 2 * check.window());
+      IntPredicate isFinal = t -> (isWatched && t >= lastWatched) || !all(own - 1, t, this::isTrue);
       IntPredicate mayBeTrue = t -> t > run.warmup && truth.apply(t) != Truth.FALSE;
       boolean mayBeMet =
           IntStream.range(clear, 100).anyMatch(t -> endsResponse(trigger, t, mayBeTrue));
@@ -205,7 +211,8 @@ class OperatorsByDefinitionTest {
     private Truth counted(double trigger, int tick) {
       int own = (int) Math.ceil(trigger);
       boolean isOld = tick > own && all(own, tick, this::isTrue);
-      return truth(isOld ? check.truths().in(tick, trigger) : asWritten(check, tick));
+      Truth truth = truth(isOld ? check.truths().in(tick, trigger) : asWritten(check, tick));
+      return isOld && check.text().startsWith("total") ? truth.or(Truth.UNKNOWN) : truth;
     }
 
     private boolean isTrue(int tick) {

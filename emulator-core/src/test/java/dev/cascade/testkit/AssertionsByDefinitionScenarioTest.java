@@ -26,6 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Compares the kit's assertions with regular expressions. A process plays a drawn history, one
@@ -111,6 +112,22 @@ class AssertionsByDefinitionScenarioTest {
               emulation
                   .await("back", ofSeconds(6))
                   .until(() -> emulation.value("increase('good_total', '3s')") > 0));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"SSSSSSSSSSSSSS", "SSSSSS--FFFFFF"})
+  void awaitWatchesAnAverageOfTheWholeRunUntilItsLimit(String history) {
+    try (Emulation emulation = Emulation.of(playing(history)).start()) {
+      emulation.advanceTo("step");
+
+      agree(
+          history,
+          "S*",
+          () ->
+              emulation
+                  .await("back", ofSeconds(6))
+                  .until(() -> emulation.value("ratio('good_total', 'all_total')") > 0.9));
     }
   }
 
