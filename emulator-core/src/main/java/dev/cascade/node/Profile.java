@@ -63,7 +63,7 @@ public record Profile(Kind kind, List<Limit> limits) {
     /** Whether each request holds one unit while it is served. */
     public boolean boundsRequests() {
       return switch (kind) {
-        case THREADS, CONNECTIONS, POOL, PERMITS -> true;
+        case THREADS, CONNECTIONS, POOL, PERMITS, BULKHEAD -> true;
         case EVENT_LOOPS, LOCK, TOKENS, MEMORY, CPU, CPU_LIMIT, QUEUE, DISK_SPACE -> false;
       };
     }

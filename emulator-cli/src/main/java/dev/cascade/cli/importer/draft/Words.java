@@ -62,7 +62,7 @@ public final class Words {
   /** A segment whose last word names a credential: api-key, apikey or accessToken, not monkey. */
   private static final Pattern KEY_NAME =
       Pattern.compile(
-          "(?:[\\w.-]*(?:[._-]|[a-z](?=[A-Z])|(?i:[a-z](?!key))))?"
+          "(?:[\\w-]*(?:[_-]|\\.(?=[a-z])|[a-z](?=[A-Z])|(?i:[a-z](?!key))))?"
               + "(?i:(?:api|app|access|auth|client|license|private|refresh|reset|secret|session)?"
               + "(?:key|token|secret|password|passwd|credential|bearer|jwt)s?)");
 
