@@ -102,8 +102,9 @@
     <lint.errors>-Werror</lint.errors>
 
     <!-- Error Prone and NullAway triple the time that compiling takes; the profiles incidents and full switch them on. -->
-    <error-prone.main>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:TreatGeneratedAsUnannotated=true -XepExcludedPaths:.*/generated-sources/.*</error-prone.main>
-    <error-prone.tests>-Xplugin:ErrorProne -XepDisableAllWarnings -XepCompilingTestOnlyCode</error-prone.tests>
+    <error-prone.excluded>.*/generated-sources/.*</error-prone.excluded>
+    <error-prone.main>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:TreatGeneratedAsUnannotated=true -XepExcludedPaths:${error-prone.excluded}</error-prone.main>
+    <error-prone.tests>-Xplugin:ErrorProne -XepDisableAllWarnings -XepCompilingTestOnlyCode -XepExcludedPaths:${error-prone.excluded}</error-prone.tests>
     <checks>-XDchecks=none</checks>
     <test.checks>-XDchecks=none</test.checks>
 

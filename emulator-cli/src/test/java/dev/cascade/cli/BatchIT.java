@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -79,6 +80,7 @@ class BatchIT {
     return out.lines().filter(line -> !line.startsWith("  results")).toList();
   }
 
+  @Tag("long")
   @Test
   void finishedRunsTakeNoMemory() throws Exception {
     String wide = cli.file("wide.yaml", WIDE);

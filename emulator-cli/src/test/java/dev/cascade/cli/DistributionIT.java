@@ -18,6 +18,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -81,6 +82,12 @@ class DistributionIT {
     return new Ended(process.waitFor(), out);
   }
 
+  /** Files in place of folders make writes fail even for root. This saves much time, too. */
+  private void preventArchive() throws IOException {
+    Files.writeString(home.resolve("cache"), "");
+    Files.writeString(folder.resolve(".cache"), "");
+  }
+
   private List<Path> archives() throws IOException {
     try (Stream<Path> all = Files.walk(folder)) {
       return all.filter(file -> file.toString().endsWith(".jsa")).toList();
@@ -106,6 +113,7 @@ class DistributionIT {
     assertThat(archives()).hasSize(1);
   }
 
+  @Tag("long")
   @Test
   void twoFirstStartsAtOnceBothSucceed() throws IOException, InterruptedException {
     Ended[] ended = new Ended[2];
@@ -134,9 +142,7 @@ class DistributionIT {
 
   @Test
   void itStartsWhereNoArchiveCanBeKept() throws IOException, InterruptedException {
-    // Files in place of folders make writes fail even for root.
-    Files.writeString(home.resolve("cache"), "");
-    Files.writeString(folder.resolve(".cache"), "");
+    preventArchive();
 
     Ended version = call("version");
 
@@ -148,13 +154,14 @@ class DistributionIT {
   /** Pages and hints say {@code ./cascade}. */
   @Test
   void itStartsFromItsFolderAsItsPagesSay() throws IOException, InterruptedException {
+    preventArchive();
+
     assertThat(start("cascade", "version").out()).startsWith("cascade ");
   }
 
   @Test
   void itsHintsNameTheLauncherButItsDataDoesNot() throws IOException, InterruptedException {
-    Files.writeString(home.resolve("cache"), ""); // saves the time of a class archive
-    Files.writeString(folder.resolve(".cache"), "");
+    preventArchive();
     String launcher = home.resolve("bin/cascade").toString().replace(" ", "\\ ");
 
     assertThat(call("init", "--help").out()).contains(launcher + " init shop");

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -117,6 +118,7 @@ class GitBaselineTest {
     assertThat(audit(repository, "HEAD", 0).at("/comparison/changes")).isEmpty();
   }
 
+  @Tag("incident")
   @Test
   void ignoredFileBelongsToBothSides() throws Exception {
     write(
@@ -140,6 +142,7 @@ class GitBaselineTest {
     assertThat(Path.of(report.at("/markdown").asText())).isEmptyFile();
   }
 
+  @Tag("incident")
   @Test
   void settingThatMovesOutsideIsNeitherQuotedNorJudged() throws IOException {
     write("../outside.env", "NOTE=MARK-outside\nWEB_CONCURRENCY=2\n");
@@ -176,6 +179,7 @@ class GitBaselineTest {
     assertThat(said.err()).contains("A link leads");
   }
 
+  @Tag("incident")
   @Test
   void adviceOnABrokenBaselineNamesRealPaths() throws Exception {
     write("prod/kustomization.yaml", "resources: ['https://example.invalid/base']");
@@ -213,6 +217,7 @@ class GitBaselineTest {
         .doesNotContain("cascade-audit");
   }
 
+  @Tag("incident")
   @Test
   void judgesAFileWithALatin1Comment() throws IOException {
     Files.writeString(
@@ -224,6 +229,7 @@ class GitBaselineTest {
         .isEqualTo("shorter-timeout/nginx");
   }
 
+  @Tag("incident")
   @Test
   void allFindingsListsTheKnownOnesWithoutAChange() {
     Cli.Said said =

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -68,6 +69,7 @@ class LauncherIT {
     }
   }
 
+  @Tag("long")
   @Test
   void replayOfAnHonestRunAgrees() throws IOException, InterruptedException {
     run("run", cli.queue(), "-q");
@@ -78,6 +80,7 @@ class LauncherIT {
     assertThat(replay.out()).contains("same     60 checkpoints agree");
   }
 
+  @Tag("long")
   @Test
   void replayTellsThatTheScenarioWasEdited() throws IOException, InterruptedException {
     run("run", cli.queue(), "-q");

@@ -78,7 +78,7 @@ class ReleasedVerdictsScenarioTest {
    * it passed with 1 and 3. No setting gives a seed its old history, as the log appender has
    * changed.
    */
-  @Tag("incident")
+  @Tag("long")
   @Test
   void blindNamesItsCorrectionsAndPassesWithAnotherSeedOfTheRelease() {
     RunResult deviating = run("blind", "duration=2h", "seed=4");

@@ -275,6 +275,7 @@ class ClosedFormsScenarioTest {
     assertSojourn(load, runs, 1 / (1 - load));
   }
 
+  @Tag("long")
   @ParameterizedTest
   @ValueSource(doubles = {0.3, 0.5, 0.7, 0.9, 0.95})
   void md1(double load) {
@@ -326,6 +327,7 @@ class ClosedFormsScenarioTest {
   }
 
   /** The heaviest load uses less variable work, so that its queue relaxes four times as fast. */
+  @Tag("long")
   @ParameterizedTest
   @CsvSource({
     "0.3, FAR_APART",
@@ -376,6 +378,7 @@ class ClosedFormsScenarioTest {
   }
 
   /** Burke: what leaves M/M/1 is Poisson again. Two threads on two cores, each with its queue. */
+  @Tag("long")
   @ParameterizedTest
   @ValueSource(doubles = {0.3, 0.5, 0.7, 0.9, 0.95})
   void aTandemIsTwoQueuesThatKnowNothingOfEachOther(double load) {

@@ -16,6 +16,7 @@ import dev.cascade.study.audit.Kind;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Audits find what probes, budgets and rollouts cause, and ask about what is only assumed. */
@@ -102,6 +103,7 @@ class AuditOperationsScenarioTest {
         .collect(Collectors.joining(separator));
   }
 
+  @Tag("long")
   @Test
   void doesNotTakeTheLateHarmOfALongDrainForALoop() {
     String scenario =

@@ -38,10 +38,8 @@ class ElsewhereScenarioTest {
   static List<String> files() throws IOException {
     if (!Boolean.getBoolean("cascade.full")) {
       return List.of(
-          "three-services.yaml",
           "lost-orders.yaml",
           "gossip-poisoning.yaml",
-          "healthcheck-storm.yaml",
           "journald-restart.yaml",
           "torn-classifier.yaml",
           "version-rollback.yaml");

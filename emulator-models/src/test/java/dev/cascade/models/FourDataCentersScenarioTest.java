@@ -30,7 +30,7 @@ class FourDataCentersScenarioTest {
     pinned.check(Emulation.of(pinned.scenario()).options(RunOptions.DEFAULT.shards(2)).run());
   }
 
-  @Tag("incident")
+  @Tag("long")
   @Test
   void twoJvmsHaveAContinentEachAndLongWindows() {
     Scenario scenario = pinned.scenario();

@@ -25,6 +25,17 @@ class IncidentsScenarioTest {
     pinned.check(pinned.run());
   }
 
+  static List<PinnedRun> remedies() {
+    return PinnedRun.in("long");
+  }
+
+  @Tag("long")
+  @ParameterizedTest
+  @MethodSource("remedies")
+  void remedyEndsAsPinned(PinnedRun pinned) {
+    pinned.check(pinned.run());
+  }
+
   /** Any change alters the hash, so this leaves it out: the outcome alone must tell. */
   @Tag("long")
   @ParameterizedTest(name = "{0} with {1}")

@@ -51,7 +51,7 @@ class PinnedRunsScenarioTest {
   @Test
   void everyRowHasATest() {
     assertThat(PinnedRun.all())
-        .filteredOn(run -> !List.of("quick", "slow", "incident").contains(run.group()))
+        .filteredOn(run -> !List.of("quick", "slow", "incident", "long").contains(run.group()))
         .containsExactly(PinnedRun.baseOf("gossip-poisoning")); // GossipPoisoningScenarioTest
   }
 

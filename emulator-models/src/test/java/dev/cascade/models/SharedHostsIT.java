@@ -8,6 +8,7 @@ import dev.cascade.cluster.ClusterSettings;
 import dev.cascade.cluster.Parent;
 import dev.cascade.engine.Loss;
 import dev.cascade.engine.Teamwork;
+import dev.cascade.models.world.Sampled;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.Jvms;
 import dev.cascade.run.Progress;
@@ -28,6 +29,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -68,6 +70,7 @@ class SharedHostsIT {
     processes.forEach(Process::destroyForcibly);
   }
 
+  @Sampled
   @ParameterizedTest(name = "{0} JVMs")
   @ValueSource(ints = {2, 4})
   void leavesTheSameFilesInAnyNumberOfJvms(int count) throws IOException {
@@ -147,6 +150,7 @@ class SharedHostsIT {
     }
   }
 
+  @Tag("long")
   @Test
   void aStoppedJvmIsLostAndDoesNoHarmWhenItReturns() {
     try (Jvms jvms = Jvms.start(3)) {
@@ -196,6 +200,7 @@ class SharedHostsIT {
     }
   }
 
+  @Tag("long")
   @Test
   void aLossWhileTheRunIsRepeatedIsReportedToo() {
     List<String> begun = new CopyOnWriteArrayList<>();

@@ -113,7 +113,7 @@ class ShippedScenariosScenarioTest {
     compareShards(file, List.of());
   }
 
-  @Tag("incident")
+  @Tag("long")
   @ParameterizedTest
   @MethodSource("others")
   void scenarioIsTheSameOnThreeShards(String file) {

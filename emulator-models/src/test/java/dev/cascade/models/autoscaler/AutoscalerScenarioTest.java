@@ -28,6 +28,7 @@ import dev.cascade.node.Rate;
 import dev.cascade.random.DurationDistribution;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The replica count follows the load without losing requests. */
@@ -375,6 +376,7 @@ class AutoscalerScenarioTest {
     }
   }
 
+  @Tag("long")
   @Test
   void isTheSameOnThreeShards() {
     LoadConfig load = steps("proxy", stay(90, 30), step(240));

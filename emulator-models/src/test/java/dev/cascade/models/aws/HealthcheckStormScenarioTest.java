@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 import static org.assertj.core.data.Percentage.withPercentage;
 
+import dev.cascade.models.world.Sampled;
 import dev.cascade.models.world.Slow;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.RunResult;
@@ -21,6 +22,7 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongConsumer;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -103,6 +105,7 @@ class HealthcheckStormScenarioTest {
     return ZONES * TARGET_GROUPS * nodes / INTERVAL_SECONDS;
   }
 
+  @Tag("long")
   @ParameterizedTest(name = "{0} nodes")
   @CsvSource({
     // nodes, least and most added wait in ms, least and most lost SYNs in 1,000 checks
@@ -132,6 +135,7 @@ class HealthcheckStormScenarioTest {
   }
 
   /** Counted where they are issued, and where they are answered: by pods of both services. */
+  @Sampled
   @ParameterizedTest(name = "{0} nodes")
   @ValueSource(ints = {4, 8, 10, 20, 30})
   void checksFollowTheNumberOfRegisteredNodesAndNotTheSizeOfTheService(int nodes) {
@@ -158,6 +162,7 @@ class HealthcheckStormScenarioTest {
         });
   }
 
+  @Tag("long")
   @Test
   void theFifthServiceHasTheClusterGrowAndTheSmallOnesWait() {
     forSeeds(
@@ -187,6 +192,7 @@ class HealthcheckStormScenarioTest {
         });
   }
 
+  @Tag("long")
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -300,6 +306,7 @@ class HealthcheckStormScenarioTest {
   }
 
   /** Twenty more pods, two a node, are ten more nodes. */
+  @Tag("long")
   @Test
   void aThirdMoreOfTheLargestServiceTakesTheClusterFromThirtyNodesToForty() {
     String[] settings = with(ARRIVED, "duration=7m");
@@ -377,6 +384,7 @@ class HealthcheckStormScenarioTest {
    * What these add (some 1 ms to each way, 1 ms of CPU in a check's 10) is within the tolerance, as
    * is chance: with other seeds the mean of five runs differs by 4 %.
    */
+  @Tag("long")
   @ParameterizedTest(name = "{0} nodes")
   @ValueSource(ints = {20, 30, 40})
   void waitsAgreeWithACalculationThatKnowsNothingOfTheEmulator(int nodes) {

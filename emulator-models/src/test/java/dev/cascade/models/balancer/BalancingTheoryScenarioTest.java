@@ -9,6 +9,7 @@ import dev.cascade.models.service.Endpoint;
 import dev.cascade.models.service.ServiceConfig;
 import dev.cascade.models.service.ServiceModel;
 import dev.cascade.models.world.Interval;
+import dev.cascade.models.world.Sampled;
 import dev.cascade.models.world.Slow;
 import dev.cascade.models.world.TestWorld;
 import dev.cascade.node.QueueSpec;
@@ -16,6 +17,7 @@ import dev.cascade.random.DurationDistribution;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -89,6 +91,7 @@ class BalancingTheoryScenarioTest {
    * <p>With n hosts that is wrong by an amount in proportion to 1/n, and by far less besides (Gast
    * and Van Houdt 2017): twice the share with 2n hosts less that with n hosts is free of it.
    */
+  @Tag("long")
   @ParameterizedTest
   @CsvSource({"2, 0.7", "2, 0.9"})
   void choicesShortenQueuesAsInTheSupermarketModel(int choices, double load) {
@@ -143,6 +146,7 @@ class BalancingTheoryScenarioTest {
    * Round robin over n hosts gives each of them every nth arrival: E(n)/M/1. With s the root below
    * 1 of s = (n r / (n r + 1 - s))^n at load r, a request takes 1 / (1 - s) times its work.
    */
+  @Sampled
   @ParameterizedTest
   @CsvSource({"1, 0.8", "2, 0.8", "8, 0.8"})
   void roundRobinMakesArrivalsRegular(int hosts, double load) {

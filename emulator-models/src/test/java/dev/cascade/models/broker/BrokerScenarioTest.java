@@ -9,6 +9,7 @@ import dev.cascade.models.load.LoadConfig.Arrivals;
 import dev.cascade.models.load.LoadModel;
 import dev.cascade.models.load.Stage;
 import dev.cascade.models.world.Interval;
+import dev.cascade.models.world.Sampled;
 import dev.cascade.models.world.Slow;
 import dev.cascade.models.world.TestWorld;
 import dev.cascade.node.Address;
@@ -86,6 +87,7 @@ class BrokerScenarioTest {
    * load / (1 - load). The way from the broker is 1 ms; a record that finds the reader asleep comes
    * with the answer that waited for it, and one that finds it at work is fetched meanwhile.
    */
+  @Sampled
   @ParameterizedTest
   @CsvSource({"true, 0.5", "true, 0.8", "false, 0.7"})
   void aPartitionIsAQueueWithOneServer(boolean constant, double load) {

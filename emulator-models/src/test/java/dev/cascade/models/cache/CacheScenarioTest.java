@@ -16,6 +16,7 @@ import dev.cascade.models.service.Endpoint;
 import dev.cascade.models.service.ServiceConfig;
 import dev.cascade.models.service.ServiceModel;
 import dev.cascade.models.world.Interval;
+import dev.cascade.models.world.Sampled;
 import dev.cascade.models.world.Slow;
 import dev.cascade.models.world.TestWorld;
 import dev.cascade.node.Address;
@@ -104,6 +105,7 @@ class CacheScenarioTest {
    * misses. There is room for all.
    */
   @Slow
+  @Sampled
   @ParameterizedTest
   @CsvSource({"100, 20, 0", "100, 20, 50", "5, 1, 200"})
   void itemsThatExpireAreFoundAsOftenAsTheyAreAskedForInTheirTime(

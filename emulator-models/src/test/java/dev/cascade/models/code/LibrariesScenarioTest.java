@@ -32,6 +32,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -231,7 +232,7 @@ class LibrariesScenarioTest {
     assertThat(failureOf(outage(1, client))).contains(message);
   }
 
-  @Slow
+  @Tag("long")
   @Test
   void hundredsOfCopiesWithJitterRepeatOnAnyNumberOfShards() {
     Emulation emulation =

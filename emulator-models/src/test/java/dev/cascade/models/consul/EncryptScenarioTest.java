@@ -3,7 +3,6 @@ package dev.cascade.models.consul;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.cascade.models.world.Slow;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.MetricVocabulary;
 import dev.cascade.run.RunOptions;
@@ -16,6 +15,7 @@ import dev.cascade.scenario.ScenarioReader;
 import dev.cascade.scenario.ScenarioSource;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Operators give three servers and two of seven agents a gossip key: the others are gone. */
@@ -83,7 +83,7 @@ class EncryptScenarioTest {
     }
   }
 
-  @Slow
+  @Tag("long")
   @Test
   void twoShardsHaveTheSameHistoryAsOne() {
     RunResult one = emulation(1).run();

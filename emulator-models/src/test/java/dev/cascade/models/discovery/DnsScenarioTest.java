@@ -25,6 +25,7 @@ import dev.cascade.node.Ratio;
 import dev.cascade.random.DurationDistribution;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Clients that keep the answer of a lookup while the only replica of their target is replaced. */
@@ -127,7 +128,7 @@ class DnsScenarioTest {
     Interval.of(failed).assertHolds((60 + 30) / 2.0);
   }
 
-  @Slow
+  @Tag("long")
   @Test
   void clientsThatResolveOnceFailUntilTheyAreRestarted() {
     try (TestWorld world = clients(1, Dns.once())) {

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The true size of gossip-poisoning has the original's values, and the default derives from it. */
@@ -115,6 +116,7 @@ class GossipPoisoningSizesScenarioTest {
         .isEqualTo(largeServers.catalog().scanCpu().multipliedBy(SCALE * SCALE));
   }
 
+  @Tag("long")
   @Test
   void eachOfTwoThousandWorkloadsHasAnAgent() {
     try (Emulation run = Emulation.of(trueSize()).start()) {

@@ -6,6 +6,7 @@ import dev.cascade.models.service.Endpoint;
 import dev.cascade.models.service.ServiceConfig;
 import dev.cascade.models.service.ServiceModel;
 import dev.cascade.models.world.Interval;
+import dev.cascade.models.world.Sampled;
 import dev.cascade.models.world.Slow;
 import dev.cascade.models.world.TestWorld;
 import dev.cascade.node.HostSpec.CpuDiscipline;
@@ -57,6 +58,7 @@ class MeanValueAnalysisScenarioTest {
     return new Expected(throughput, response);
   }
 
+  @Sampled(2)
   @ParameterizedTest
   @CsvSource({"5, 1, 100, 0", "20, 1, 100, 0", "5, 1, 50, 80", "20, 1, 50, 80", "40, 3, 60, 60"})
   void throughputAndResponseAreThoseOfMeanValueAnalysis(

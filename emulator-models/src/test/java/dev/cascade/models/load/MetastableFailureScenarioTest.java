@@ -17,6 +17,7 @@ import dev.cascade.random.DurationDistribution;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -110,6 +111,7 @@ class MetastableFailureScenarioTest {
    * requests, 24, exceeds that margin, so both outcomes occur. An independent calculation of
    * arrivals, queue and retries gives the expected share; the two may differ by four deviations.
    */
+  @Tag("long")
   @Test
   void afterAllWasLostChanceDecidesBetweenTheTwoStates() {
     int runs = 100;

@@ -6,6 +6,7 @@ import dev.cascade.models.http.Backoff;
 import dev.cascade.models.http.Backoff.Jitter;
 import dev.cascade.models.http.Retries;
 import dev.cascade.models.http.RetryBudget;
+import dev.cascade.models.world.Sampled;
 import dev.cascade.models.world.Slow;
 import dev.cascade.models.world.TestWorld;
 import dev.cascade.network.NetworkPlan;
@@ -49,6 +50,7 @@ class RetryStormScenarioTest {
   }
 
   /** An attempt waits 3 s with probability 0.5 exp(-5 · 3) = 1.5e-7 in M/M/1 at half load. */
+  @Sampled
   @ParameterizedTest
   @MethodSource("seeds")
   void fivePerSecondStaysGoodForHours(long seed) {
@@ -57,6 +59,7 @@ class RetryStormScenarioTest {
     }
   }
 
+  @Sampled
   @ParameterizedTest
   @MethodSource("seeds")
   void atFivePerSecondTheBadStateOutlivesItsCause(long seed) {
@@ -77,6 +80,7 @@ class RetryStormScenarioTest {
   }
 
   /** In M/M/1 at 0.95 load one attempt in five waits 3 s, and each of them adds to the load. */
+  @Sampled
   @ParameterizedTest
   @MethodSource("seeds")
   void ninePointFivePerSecondTipsOverByItself(long seed) {
@@ -134,6 +138,7 @@ class RetryStormScenarioTest {
         Arguments.of("a full queue that rejects", queue.overflow(WhenFull.REJECT), retries));
   }
 
+  @Sampled
   @ParameterizedTest(name = "{0}")
   @MethodSource("placebos")
   void atFivePerSecondItDoesNotRecoverWith(String placebo, QueueSpec queue, Retries retries) {
@@ -144,6 +149,7 @@ class RetryStormScenarioTest {
    * A lost SYN is retransmitted after 1 s, before its user times out: more attempts hit the full
    * queue, and the bad state is the same.
    */
+  @Sampled
   @ParameterizedTest
   @CsvSource({"100, 0", "25, 1"})
   void lostSynsThatAreSentAgainChangeNothing(int capacity, double share) {

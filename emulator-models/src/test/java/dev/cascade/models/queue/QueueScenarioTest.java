@@ -11,7 +11,6 @@ import dev.cascade.models.service.Endpoint;
 import dev.cascade.models.service.ServiceConfig;
 import dev.cascade.models.service.ServiceModel;
 import dev.cascade.models.world.Interval;
-import dev.cascade.models.world.Slow;
 import dev.cascade.models.world.TestWorld;
 import dev.cascade.node.Address;
 import dev.cascade.node.QueueSpec;
@@ -20,6 +19,7 @@ import dev.cascade.random.DurationDistribution;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -118,7 +118,7 @@ class QueueScenarioTest {
   }
 
   /** Erlang's formula C: how long a message waits for one of 4 threads, at a load of 0.6. */
-  @Slow
+  @Tag("long")
   @Test
   void messagesWaitAsInAQueueWithSoManyServers() {
     int threads = 4;

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -76,6 +77,7 @@ class AsyncTheoryScenarioTest {
    * offered load a, a share B(K) is rejected, with B(0) = 1 and B(k) = a B(k-1) / (k + a B(k-1)),
    * for any service time distribution.
    */
+  @Tag("long")
   @ParameterizedTest
   @CsvSource({"5, 40, true", "5, 40, false", "20, 200, true"})
   void aLimitBeforeAnEventLoopLosesWhatErlangsLinesLose(
@@ -120,6 +122,7 @@ class AsyncTheoryScenarioTest {
    * Requests share the loop's CPU: one loop on four cores is one server, M/M/1, 1 / (rate of
    * service - load).
    */
+  @Tag("long")
   @Test
   void aLoopUsesOneCoreForAllItsRequests() {
     ServiceConfig loop =

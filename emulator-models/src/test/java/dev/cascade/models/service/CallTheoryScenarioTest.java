@@ -6,6 +6,7 @@ import dev.cascade.models.call.Hedging;
 import dev.cascade.models.load.LoadConfig;
 import dev.cascade.models.load.LoadModel;
 import dev.cascade.models.world.Interval;
+import dev.cascade.models.world.Sampled;
 import dev.cascade.models.world.Slow;
 import dev.cascade.models.world.TestWorld;
 import dev.cascade.node.QueueSpec;
@@ -58,6 +59,7 @@ class CallTheoryScenarioTest {
    * c connections busy, with B(0) = 1 and B(c) = a B(c-1) / (c + a B(c-1)), for any distribution of
    * call durations.
    */
+  @Sampled
   @ParameterizedTest
   @CsvSource({"1, 5", "5, 30", "5, 80", "20, 150"})
   void aPoolWithoutPendingLosesWhatErlangsLinesLose(int connections, double perSecond) {

@@ -3,6 +3,7 @@ package dev.cascade.models.service;
 import dev.cascade.models.load.LoadConfig;
 import dev.cascade.models.load.LoadModel;
 import dev.cascade.models.world.Interval;
+import dev.cascade.models.world.Sampled;
 import dev.cascade.models.world.Slow;
 import dev.cascade.models.world.TestWorld;
 import dev.cascade.node.HostSpec.CpuDiscipline;
@@ -33,6 +34,7 @@ class QueueingTheoryScenarioTest {
    * a^n / n! up to c, and falling by a / c from there. The queue's length, and so the mean wait, is
    * the same for every discipline that does not look at how long work takes.
    */
+  @Sampled
   @ParameterizedTest
   @CsvSource({
     "1, 9, 9, FIFO",

@@ -2,6 +2,7 @@ package dev.cascade.models.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.cascade.models.world.Sampled;
 import dev.cascade.models.world.Slow;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.RunResult;
@@ -36,6 +37,7 @@ class SmallScenariosScenarioTest {
     return result;
   }
 
+  @Sampled({1, 6, 11, 16, 21})
   @ParameterizedTest
   @CsvSource({
     "three-services, timeout",
