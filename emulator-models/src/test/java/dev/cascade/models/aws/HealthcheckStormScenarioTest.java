@@ -306,7 +306,6 @@ class HealthcheckStormScenarioTest {
   }
 
   /** Twenty more pods, two a node, are ten more nodes. */
-  @Tag("long")
   @Test
   void aThirdMoreOfTheLargestServiceTakesTheClusterFromThirtyNodesToForty() {
     String[] settings = with(ARRIVED, "duration=7m");
@@ -320,6 +319,7 @@ class HealthcheckStormScenarioTest {
    * The wait grows less than the checks: at 30 nodes already the burst fills the listen queue, and
    * its half connected rest follows after 0.2 s.
    */
+  @Tag("long")
   @Test
   void aThirdMoreOfTheLargestServiceSlowsTheSmallOnesAndLosesMoreChecks() {
     List<Growth> grown = // ten pairs with -Pfull
