@@ -42,6 +42,7 @@ class DeadSystemScenarioTest {
         "25s | action: pause                | eventually: success() > 99%                | 3 | was not back in time",
         "25s | action: pause                | eventually: success() > 99%, holdsFor: 10s | 3 | was not back in time",
         "25s | action: pause | eventually: success() > 99% && seconds() > 32 | 0 | under way at the trigger",
+        "5m  | action: pause | eventually: mean('http_client_request_duration_seconds') < 9 | 0 | all later requests hang",
         "50s | action: pause | eventually: total('http_client_requests_total') > 100 | 3 | counts from before its trigger",
         "2s  | action: pause, duration: 5s  | eventually: success() > 99%                | 0 | holds, after 1"
       })

@@ -55,6 +55,9 @@ final class Caveats {
       notes.add(
           "It was last true at %s, perhaps only by requests that were under way at the trigger. Maybe use eventually with a window and holdsFor."
               .formatted(Times.seconds(lastSatisfiedNanos)));
+    } else if (expression.averagesWholeRun() && mayRestOnEarlierRequests(triggerNanos)) {
+      notes.add(
+          "Without a window, a few replies after the trigger can satisfy it while all later requests hang. Maybe give it one, such as '10s'.");
     }
     Duration within = spec.within();
     if (within != null && spec.eventually() == null) {
