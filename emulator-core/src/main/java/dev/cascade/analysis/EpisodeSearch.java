@@ -286,6 +286,7 @@ final class EpisodeSearch {
         Episode.End.of(Episode.End.Reason.UNKNOWN),
         null,
         List.of(),
+        List.of(),
         List.of());
   }
 

@@ -32,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param sustainedBy what went on after the causes had ended
  * @param loadCut null unless far fewer requests than usual were sent when the harm ended
  * @param chain the mechanism, from the harmed users to the deepest cause; empty if none was seen
+ * @param mechanism the causal graph, from cause to effect; empty if none was seen
  * @param sentences all this in words
  */
 @RecordBuilder
@@ -60,6 +61,7 @@ public record Episode(
     End end,
     @JsonInclude(Include.NON_NULL) @Nullable LoadCut loadCut,
     List<ChainLink> chain,
+    List<Fact> mechanism,
     List<String> sentences) {
 
   public Episode {
@@ -71,6 +73,7 @@ public record Episode(
     trials = List.copyOf(trials);
     sustainedBy = List.copyOf(sustainedBy);
     chain = List.copyOf(chain);
+    mechanism = List.copyOf(mechanism);
     sentences = List.copyOf(sentences);
   }
 

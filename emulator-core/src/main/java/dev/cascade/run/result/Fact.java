@@ -1,0 +1,74 @@
+package dev.cascade.run.result;
+
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * One node of an episode's causal graph: something that was measured, and differs from the healthy
+ * period. The facts of a mechanism are listed from cause to effect; those of a loop stand together,
+ * and the last of them causes the first.
+ *
+ * @param node the node of the system's graph at which it happened
+ * @param name the step, the event, the limited thing, or the subject of the messages
+ * @param at when it began
+ * @param text a clause in the present tense, without a full stop
+ * @param figure its count or its change, such as {@code 151ms → 3s}; may be empty
+ * @param causes the facts that led to it
+ * @param harms whether it led directly to the episode's harm
+ * @param minor whether a short account may leave it out; never true in a loop
+ */
+public record Fact(
+    Kind kind,
+    Part part,
+    String node,
+    String name,
+    Duration at,
+    String text,
+    String figure,
+    List<Cause> causes,
+    boolean harms,
+    boolean minor) {
+  public Fact {
+    causes = List.copyOf(causes);
+  }
+
+  /** Kinds of facts. */
+  public enum Kind {
+    /** A step of the method. */
+    STEP,
+    /** A program decided or noticed something. */
+    EVENT,
+    /** A limited thing ran out. */
+    LIMIT,
+    /** Calls failed or were slow. */
+    CALL,
+    /** There was more of some work. */
+    LOAD
+  }
+
+  /** The parts of a mechanism. */
+  public enum Part {
+    /** Before the loop, or in a mechanism without one. */
+    CHAIN,
+    LOOP,
+    /** After a loop, or work that only shares a limited thing with the cause. */
+    SPREAD
+  }
+
+  /** The kinds of evidence for a link. */
+  public enum Evidence {
+    /** Messages and timers led from the one to the other. */
+    MESSAGE,
+    /** Work held the limited thing, or waited for it or for the call. */
+    WAIT,
+    /** The cause had changed a program or host that the effect is about. This is inferred. */
+    STATE
+  }
+
+  /**
+   * A link of the graph.
+   *
+   * @param fact the cause's index in the mechanism
+   */
+  public record Cause(int fact, Evidence evidence) {}
+}
