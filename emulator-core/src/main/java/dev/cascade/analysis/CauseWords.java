@@ -117,6 +117,13 @@ final class CauseWords {
         };
   }
 
+  /** Whether the causes of an episode were proved with the run's own seed alone. */
+  static boolean hasOneSeed(Episode episode) {
+    return episode.proved()
+        && !episode.causes().isEmpty()
+        && episode.trials().stream().allMatch(trial -> trial.seeds() == 1);
+  }
+
   private List<String> proved() {
     List<String> causes = episode.causes();
     if (causes.isEmpty()) {
@@ -128,7 +135,9 @@ final class CauseWords {
     List<String> sentences = new ArrayList<>();
     if (causes.size() == 1) {
       sentences.add("Cause: %s.".formatted(deeds(causes)));
-      sentences.add("Without that step, %s.".formatted(outcome()));
+      sentences.add(
+          "Without that step, %s%s."
+              .formatted(outcome(), hasOneSeed(episode) ? " (tested with one seed)" : ""));
     } else if (episode.needs() == Episode.Needs.ALL) {
       sentences.add("Causes, only together: %s.".formatted(deeds(causes)));
       sentences.add("If one of them is left out, %s.".formatted(outcome()));

@@ -518,6 +518,43 @@ class EpisodesScenarioTest {
     }
   }
 
+  private static Answer quickAnswer(RunResult result) {
+    try (Runner runner = Runner.inCallingThread()) {
+      return Ablation.quick(result, Ablation.DEFAULT_BUDGET).answer(runner);
+    }
+  }
+
+  @Test
+  void testsAClearCutOutageWithOneSeedAndSaysSo() {
+    RunResult result =
+        run(
+            APP + method("down, at: 2m, action: crash, target: app, duration: 40s"),
+            "load.users.timeout=1s");
+
+    Answer quick = quickAnswer(result);
+    Answer full = Ablation.answer(result, Ablation.UNLIMITED);
+
+    assertThat(only(quick).proved()).isTrue();
+    assertThat(only(quick).causes()).containsExactly("down").isEqualTo(only(full).causes());
+    assertThat(only(quick).trials()).map(Episode.Trial::seeds).containsExactly(1);
+    assertThat(only(full).trials()).map(Episode.Trial::seeds).containsExactly(3);
+    assertThat(text(quick)).contains("one seed");
+    assertThat(text(full)).doesNotContain("one seed");
+  }
+
+  @Test
+  void testsSeveralSeedsIfTheOutageComesLateOrNeverEnds() {
+    for (String step :
+        List.of(
+            "slow, at: 30s, action: cpu, target: app, percent: 60%, duration: 100s",
+            "down, at: 2m, action: crash, target: app")) {
+      assertThat(only(quickAnswer(run(APP + method(step)))).trials())
+          .as(step)
+          .isNotEmpty()
+          .allMatch(trial -> trial.seeds() >= 3);
+    }
+  }
+
   @Test
   void answerIsTheSameOnOneThreadAndOnSeveral() {
     RunResult result = run(TOGETHER, "duration=2m");

@@ -21,7 +21,10 @@ public final class CauseRuns {
 
   /** The run's answer, with the causes that a budget of events can prove. */
   public static Answer answer(RunResult result, long budget, OutputOptions output) {
-    Ablation ablation = new Ablation(result, budget);
+    Ablation ablation =
+        budget == Ablation.UNLIMITED
+            ? new Ablation(result, budget)
+            : Ablation.quick(result, budget);
     if (ablation.leastRuns() == 0) {
       return ablation.answer(Runner.inCallingThread());
     }

@@ -100,7 +100,8 @@ public final class RunningOptions {
   @Option(
       names = "--causes",
       description =
-          "Proves the causes of harm by repeating a run without steps, however long that takes.")
+          "Proves the causes of harm by repeating a run without steps, with several seeds, however"
+              + " long that takes.")
   public boolean causes;
 
   @Option(

@@ -31,19 +31,33 @@ public final class Ablation {
   private final List<CauseSearch> searches = new ArrayList<>();
 
   /**
-   * Plans the search.
+   * Plans a search that tests each cause with several seeds.
    *
    * @param result a run's result, with its series
    * @param budget events that the repetitions may take
    */
   public Ablation(RunResult result, long budget) {
+    this(result, budget, false);
+  }
+
+  private Ablation(RunResult result, long budget, boolean mayUseOneSeed) {
     this.result = result;
     this.search = new AnswerSearch(result);
     this.tested = search.episodes().stream().limit(EPISODES_MAX).toList();
     this.repetitions = new Repetitions(result, tested, budget);
     for (int i = 0; i < tested.size(); i++) {
-      searches.add(new CauseSearch(search, tested.get(i), new Trials(repetitions, i)));
+      Episode episode = tested.get(i);
+      boolean isClearCut =
+          mayUseOneSeed
+              && tested.size() == 1
+              && ClearCut.is(episode, search.stepsUpTo(episode), result.scenario().timing());
+      searches.add(new CauseSearch(search, episode, new Trials(repetitions, i, isClearCut)));
     }
+  }
+
+  /** Plans a search that tests the cause of a clear-cut outage with the run's own seed alone. */
+  public static Ablation quick(RunResult result, long budget) {
+    return new Ablation(result, budget, true);
   }
 
   /**
@@ -56,8 +70,9 @@ public final class Ablation {
   }
 
   /**
-   * The least number of repetitions that will be run. It is 0 if nothing is to be proved, the run
-   * cannot be repeated, or the budget would not settle the first episode that has steps.
+   * The least number of repetitions for a test with several seeds. It is 0 if nothing is to be
+   * proved, the run cannot be repeated, or the budget would not settle the first episode that has
+   * steps.
    */
   public int leastRuns() {
     if (result.end().ending() != Ending.COMPLETED || !result.isOpenToTrials()) {

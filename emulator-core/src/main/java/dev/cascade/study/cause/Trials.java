@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * <p>One run with the harm proves that the steps are not needed. One run without it proves little,
  * as leaving out a step also shifts chance. So two more seeds must have about the same harm with
  * the steps, and none without them; if they do not, more seeds are compared by Fisher's exact test.
+ * Only a {@link ClearCut} episode can do without them.
  */
 final class Trials {
   /** Further seeds that settle an episode which does not depend on chance. */
@@ -25,7 +26,7 @@ final class Trials {
   /** Numbers of further seeds at which an episode that depends on chance is judged. */
   private static final List<Integer> ROUNDS = List.of(6, 12, 20);
 
-  private static final double SIGNIFICANCE = 0.01;
+  static final double SIGNIFICANCE = 0.01;
 
   /** A run has the episode if this share of its harm is left. */
   private static final double PRESENT = 0.1;
@@ -38,6 +39,7 @@ final class Trials {
 
   private final Repetitions repetitions;
   private final int episode;
+  private final boolean isClearCut;
   private final List<Trial> made = new ArrayList<>();
 
   /** Whether the episode happens. */
@@ -47,9 +49,10 @@ final class Trials {
     UNKNOWN
   }
 
-  Trials(Repetitions repetitions, int episode) {
+  Trials(Repetitions repetitions, int episode, boolean isClearCut) {
     this.repetitions = repetitions;
     this.episode = episode;
+    this.isClearCut = isClearCut;
   }
 
   /** The trials that {@link #decide} has made. */
@@ -118,10 +121,12 @@ final class Trials {
   /** The outcome, with as many seeds as it takes. */
   Outcome decide(List<String> without) {
     Outcome first = glance(without);
-    if (first == Outcome.HAPPENS) {
-      made.add(trial(without, 0));
+    if (first == Outcome.UNKNOWN) {
+      return first;
     }
-    if (first != Outcome.IS_GONE) {
+    Trial own = trial(without, 0);
+    if (first == Outcome.HAPPENS || (isClearCut && own.harmLeft() == 0 && own.failedShare() == 0)) {
+      made.add(own);
       return first;
     }
     Trial trial = hasSeeds(without, FURTHER_SEEDS) ? trial(without, FURTHER_SEEDS) : null;
