@@ -1,5 +1,6 @@
 package dev.cascade.models.broker;
 
+import dev.cascade.node.Fallible;
 import dev.cascade.node.ReplyTo;
 import dev.cascade.node.WireMessage;
 import dev.cascade.node.WireRequest;
@@ -67,10 +68,15 @@ public sealed interface ProducerCall extends WireRequest {
    *
    * @param taken false if the broker does not lead the partition
    */
-  record Produced(boolean taken) implements WireMessage {
+  record Produced(boolean taken) implements WireMessage, Fallible {
     @Override
     public int sizeBytes() {
       return HEADER_BYTES;
+    }
+
+    @Override
+    public String failure() {
+      return taken ? "" : "not-written";
     }
   }
 }

@@ -1,5 +1,6 @@
 package dev.cascade.models.broker;
 
+import dev.cascade.node.Fallible;
 import dev.cascade.node.ReplyTo;
 import dev.cascade.node.WireMessage;
 import dev.cascade.node.WireRequest;
@@ -181,10 +182,15 @@ final class ReplicaWire {
   }
 
   /** The broker does not lead a partition that a client asks for: NOT_LEADER_OR_FOLLOWER. */
-  record NotLeader() implements WireMessage {
+  record NotLeader() implements WireMessage, Fallible {
     @Override
     public int sizeBytes() {
       return HEADER_BYTES;
+    }
+
+    @Override
+    public String failure() {
+      return "not-leader";
     }
   }
 }

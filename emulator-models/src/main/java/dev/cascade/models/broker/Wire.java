@@ -1,5 +1,6 @@
 package dev.cascade.models.broker;
 
+import dev.cascade.node.Fallible;
 import dev.cascade.node.ReplyTo;
 import dev.cascade.node.TcpRequest;
 import dev.cascade.node.WireMessage;
@@ -82,9 +83,14 @@ final class Wire {
   }
 
   /** The answer to a {@link Write}, with the partitions whose batch is not acknowledged. */
-  record Written(List<Integer> failed) implements Small {
+  record Written(List<Integer> failed) implements Small, Fallible {
     Written {
       failed = List.copyOf(failed);
+    }
+
+    @Override
+    public String failure() {
+      return failed.isEmpty() ? "" : "not-written";
     }
   }
 
@@ -247,10 +253,19 @@ final class Wire {
   }
 
   /** The answer with its code. */
-  record Answer(Code code) implements WireMessage {
+  record Answer(Code code) implements WireMessage, Fallible {
     @Override
     public int sizeBytes() {
       return HEADER_BYTES;
+    }
+
+    @Override
+    public String failure() {
+      return switch (code) {
+        case NONE, REBALANCE_IN_PROGRESS -> "";
+        case ILLEGAL_GENERATION, UNKNOWN_MEMBER_ID -> "not-a-member";
+        case NOT_COORDINATOR -> "not-coordinator";
+      };
     }
   }
 }

@@ -1,5 +1,6 @@
 package dev.cascade.models.consul;
 
+import dev.cascade.node.Fallible;
 import dev.cascade.node.WireMessage;
 import java.util.Collections;
 import java.util.List;
@@ -48,5 +49,10 @@ public sealed interface ConsulReply extends WireMessage {
   record Index(long index) implements ConsulReply {}
 
   /** 500: the call failed or its result is unknown. */
-  record Failed(String reason) implements ConsulReply {}
+  record Failed(String reason) implements ConsulReply, Fallible {
+    @Override
+    public String failure() {
+      return "500";
+    }
+  }
 }

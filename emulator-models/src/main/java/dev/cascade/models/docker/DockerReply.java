@@ -1,5 +1,6 @@
 package dev.cascade.models.docker;
 
+import dev.cascade.node.Fallible;
 import dev.cascade.node.WireMessage;
 import java.util.List;
 
@@ -24,5 +25,10 @@ public sealed interface DockerReply extends WireMessage {
    * @param status as in HTTP: 404 no such container or image, 409 the name is taken or the
    *     container is running, 500 the pull failed
    */
-  record Failed(int status) implements DockerReply {}
+  record Failed(int status) implements DockerReply, Fallible {
+    @Override
+    public String failure() {
+      return status == 404 ? "" : Integer.toString(status);
+    }
+  }
 }

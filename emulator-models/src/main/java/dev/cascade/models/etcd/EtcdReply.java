@@ -1,5 +1,6 @@
 package dev.cascade.models.etcd;
 
+import dev.cascade.node.Fallible;
 import dev.cascade.node.WireMessage;
 import java.util.Collections;
 import java.util.Map;
@@ -45,10 +46,15 @@ public sealed interface EtcdReply extends WireMessage {
    * @param code as in etcd: 100 no such key, 101 it has changed since, 105 it exists already, 300
    *     no leader or no majority, 401 the history does not reach back so far
    */
-  record Failed(long index, int code, String reason) implements EtcdReply {
+  record Failed(long index, int code, String reason) implements EtcdReply, Fallible {
     /** Whether another try, at another member, may do better. */
     public boolean isTrouble() {
       return code == TROUBLE;
+    }
+
+    @Override
+    public String failure() {
+      return isTrouble() ? "unavailable" : "";
     }
   }
 

@@ -2,6 +2,7 @@ package dev.cascade.models.http;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
+import dev.cascade.node.Fallible;
 import dev.cascade.node.PathVariables;
 import dev.cascade.node.WireMessage;
 import java.time.Duration;
@@ -23,7 +24,7 @@ public record HttpResponse(
     int bodyBytes,
     long retryAfterNanos,
     @JsonInclude(Include.NON_NULL) @Nullable Content content)
-    implements WireMessage {
+    implements WireMessage, Fallible {
   /** Status line and headers: a guess. */
   private static final int HEADER_BYTES = 300;
 
@@ -113,5 +114,13 @@ public record HttpResponse(
   /** Whether the status is 2xx or 3xx. */
   public boolean succeeded() {
     return status >= 200 && status < 400;
+  }
+
+  @Override
+  public String failure() {
+    if (status < 500 && status != 429) {
+      return "";
+    }
+    return equals(READ_ONLY) ? "read-only" : Integer.toString(status);
   }
 }

@@ -1,6 +1,7 @@
 package dev.cascade.models.kinesis;
 
 import dev.cascade.models.records.Records;
+import dev.cascade.node.Fallible;
 import dev.cascade.node.ReplyTo;
 import dev.cascade.node.WireMessage;
 import dev.cascade.node.WireRequest;
@@ -74,10 +75,15 @@ final class Wire {
   }
 
   /** ProvisionedThroughputExceeded: the shard was read too much. */
-  record Throttled() implements WireMessage {
+  record Throttled() implements WireMessage, Fallible {
     @Override
     public int sizeBytes() {
       return HEADER_BYTES;
+    }
+
+    @Override
+    public String failure() {
+      return "throttled";
     }
   }
 

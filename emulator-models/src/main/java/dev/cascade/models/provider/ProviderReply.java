@@ -1,6 +1,7 @@
 package dev.cascade.models.provider;
 
 import dev.cascade.node.Address;
+import dev.cascade.node.Fallible;
 import dev.cascade.node.WireMessage;
 import java.util.Collections;
 import java.util.SortedMap;
@@ -24,5 +25,10 @@ public sealed interface ProviderReply extends WireMessage {
    * @param status as in HTTP: 404 no such address, 409 it is being moved, 429 too many moves, 503
    *     try again
    */
-  record NotMoved(int status) implements ProviderReply {}
+  record NotMoved(int status) implements ProviderReply, Fallible {
+    @Override
+    public String failure() {
+      return Integer.toString(status);
+    }
+  }
 }

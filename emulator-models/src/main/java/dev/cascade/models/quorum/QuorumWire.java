@@ -1,6 +1,7 @@
 package dev.cascade.models.quorum;
 
 import dev.cascade.models.raft.LeaderCall;
+import dev.cascade.node.Fallible;
 import dev.cascade.node.ReplyTo;
 import dev.cascade.node.WireMessage;
 import dev.cascade.node.WireRequest;
@@ -26,7 +27,12 @@ sealed interface QuorumWire extends WireMessage {
   record Agreed(long writes) implements QuorumWire {}
 
   /** The request has failed; a write may still be committed. */
-  record NotAgreed() implements QuorumWire {}
+  record NotAgreed() implements QuorumWire, Fallible {
+    @Override
+    public String failure() {
+      return "not-agreed";
+    }
+  }
 
   /** Is answered with {@link Agreed} when the member has applied this many writes. */
   record AwaitApply(long writes, ReplyTo replyTo) implements QuorumWire, WireRequest {}

@@ -1,5 +1,6 @@
 package dev.cascade.models.records;
 
+import dev.cascade.node.Fallible;
 import dev.cascade.node.WireMessage;
 import java.util.List;
 
@@ -9,7 +10,7 @@ import java.util.List;
  *
  * @param throttled number of rejected records per group, in request order
  */
-public record PutResult(List<Integer> throttled) implements WireMessage {
+public record PutResult(List<Integer> throttled) implements WireMessage, Fallible {
   /** A record's shard and number, or its error: a guess. */
   private static final int BYTES_EACH = 100;
 
@@ -20,5 +21,10 @@ public record PutResult(List<Integer> throttled) implements WireMessage {
   @Override
   public int sizeBytes() {
     return BYTES_EACH * Math.max(1, throttled.size());
+  }
+
+  @Override
+  public String failure() {
+    return throttled.isEmpty() ? "" : "throttled";
   }
 }

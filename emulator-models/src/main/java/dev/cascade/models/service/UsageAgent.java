@@ -4,6 +4,7 @@ import dev.cascade.models.workload.ThreadUse;
 import dev.cascade.node.Address;
 import dev.cascade.node.Boot;
 import dev.cascade.node.Env;
+import dev.cascade.node.Fallible;
 import dev.cascade.node.Outcome;
 import dev.cascade.node.ProcessSpec;
 import dev.cascade.node.ReplyTo;
@@ -63,10 +64,15 @@ public final class UsageAgent extends AbstractBehavior<WireMessage> {
   }
 
   /** The host is well, but its server process does not listen. */
-  public record NotServing() implements WireMessage {
+  public record NotServing() implements WireMessage, Fallible {
     @Override
     public int sizeBytes() {
       return CALL_BYTES;
+    }
+
+    @Override
+    public String failure() {
+      return "not-serving";
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.cascade.models.pekko.store;
 
+import dev.cascade.node.Fallible;
 import dev.cascade.node.WireMessage;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -9,7 +10,12 @@ public sealed interface StoreReply extends WireMessage {
   record Committed() implements StoreReply {}
 
   /** The change would break a constraint, and nothing of it was made. */
-  record Rejected(String reason) implements StoreReply {}
+  record Rejected(String reason) implements StoreReply, Fallible {
+    @Override
+    public String failure() {
+      return "rejected";
+    }
+  }
 
   record Highest(long sequenceNr) implements StoreReply {}
 
