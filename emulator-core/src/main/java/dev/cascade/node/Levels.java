@@ -88,7 +88,10 @@ public final class Levels {
 
   /** Begins the warm-up, if there is one. */
   public void makeCold() {
-    cold = warmUp == null ? null : new Running(warmUp, null);
+    if (warmUp != null) {
+      cold = new Running(warmUp, null);
+      env.event(ResourceMetrics.COLD_EVENT, "program", name);
+    }
   }
 
   /** Adds what this many served requests for a path add. */

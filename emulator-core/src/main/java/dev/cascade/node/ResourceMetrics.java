@@ -29,6 +29,7 @@ public final class ResourceMetrics {
   public static final String PAUSES = "program_pauses_total";
   public static final String PAUSED = "program_paused_nanoseconds_total";
   public static final String PAUSED_EVENT = "program-paused";
+  public static final String COLD_EVENT = "program-cold";
   public static final String OOM_KILLED_EVENT = "container-oom-killed";
   public static final String THRASHING_EVENT = "host-thrashing";
   public static final String PORTS_EXHAUSTED_EVENT = "ports-exhausted";
@@ -130,6 +131,10 @@ public final class ResourceMetrics {
               PAUSED_EVENT,
               List.of("reason", "millis"),
               "A program was stopped for a second or more, for its garbage collector or a level."),
+          new EventInfo(
+              COLD_EVENT,
+              List.of("program"),
+              "A program began its warmUp, after a start or a promotion."),
           new EventInfo(
               THRASHING_EVENT,
               List.of(),

@@ -287,7 +287,9 @@ final class Autoscaler extends AbstractBehavior<WireMessage> {
         "from",
         Integer.toString(from),
         "to",
-        Integer.toString(to));
+        Integer.toString(to),
+        "direction",
+        to > from ? "up" : "down");
     for (int i = from; i < to; i++) {
       launch(replicas.start());
     }

@@ -201,8 +201,8 @@ public final class AutoscalerModel implements Model<AutoscalerConfig> {
     return List.of(
         new EventInfo(
             "service-scaled",
-            List.of("autoscaler", "service", "from", "to"),
-            "The autoscaler changed the number of replicas."),
+            List.of("autoscaler", "service", "from", "to", "direction"),
+            "The autoscaler changed the number of replicas, up or down."),
         new EventInfo("replica-ready", replica, "A new or recovered replica serves requests."),
         new EventInfo(
             "replica-lost",

@@ -184,6 +184,7 @@ final class ScalingGroup extends AbstractBehavior<WireMessage> {
 
   private void launch() {
     for (String instance : state.launches()) {
+      env.event("instance-launched", "group", env.host().entry(), "instance", instance);
       env.fleet()
           .launch(
               ScalingGroupModel.INSTANCE,
@@ -191,7 +192,6 @@ final class ScalingGroup extends AbstractBehavior<WireMessage> {
               state.zone(instance),
               config.launchTime(),
               Map.of(LAUNCHED_BY, env.self().toString()));
-      env.event("instance-launched", "group", env.host().entry(), "instance", instance);
       launching.put(instance, env.monotonicNanos() + config.launchTime().toNanos());
       timers.startSingleTimer(new InService(instance), config.launchTime());
     }

@@ -2,6 +2,7 @@ package dev.cascade.models.classifier;
 
 import dev.cascade.models.files.DiskConfig;
 import dev.cascade.models.files.FileClient;
+import dev.cascade.models.files.FileSystem;
 import dev.cascade.node.Env;
 import dev.cascade.node.EventInfo;
 import dev.cascade.node.MetricInfo;
@@ -39,6 +40,7 @@ public final class Updates {
   /** The events of updates. */
   public static final List<EventInfo> EVENTS =
       List.of(
+          FileSystem.OVERLAP,
           new EventInfo(
               "classifier-unreadable",
               List.of("bytes"),

@@ -79,6 +79,9 @@ final class Automation extends AbstractBehavior<WireMessage> {
 
   private Behavior<WireMessage> onMayStop(MayStop ask) {
     int jobs = foreground + (batch && config.backgroundBlocksRestart() ? 1 : 0);
+    if (jobs == 0 && batch && !config.check().persistProgress()) {
+      env.event("batch-abandoned");
+    }
     env.reply(ask.replyTo(), new StopAnswer(jobs));
     return this;
   }

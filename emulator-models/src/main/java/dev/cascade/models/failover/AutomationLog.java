@@ -42,6 +42,10 @@ final class AutomationLog {
               List.of("moved"),
               "A batch ended after this number of moved addresses."),
           new EventInfo(
+              "batch-abandoned",
+              List.of(),
+              "The automation allowed a restart during a batch that it will not resume, so no page reports its end."),
+          new EventInfo(
               "probe-failed",
               List.of("vip"),
               "The first moved address did not answer. The automation moves it back."),

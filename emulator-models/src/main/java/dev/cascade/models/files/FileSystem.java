@@ -4,6 +4,7 @@ import dev.cascade.node.Address;
 import dev.cascade.node.Cost;
 import dev.cascade.node.Disk;
 import dev.cascade.node.Env;
+import dev.cascade.node.EventInfo;
 import dev.cascade.node.Overflow;
 import dev.cascade.node.ProcessSpec;
 import dev.cascade.node.WireMessage;
@@ -18,6 +19,13 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
 public final class FileSystem extends AbstractBehavior<WireMessage> {
   /** Process name of the file system on each host that has one. */
   public static final String PROCESS = "fs";
+
+  /** The event that a model with a file system declares. */
+  public static final EventInfo OVERLAP =
+      new EventInfo(
+          "read-overlapped-write",
+          List.of("bytes"),
+          "After this number of bytes, a reader reached the end of a file that another process was still writing.");
 
   /** Maximum calls waiting for the disk. Each process of the host has at most one. */
   private static final int CAPACITY = 1024;
@@ -99,17 +107,21 @@ public final class FileSystem extends AbstractBehavior<WireMessage> {
   }
 
   private Behavior<WireMessage> onRead(FileCall.Read read) {
-    boolean open = inodes.isOpen(read.file(), read.replyTo().client());
-    return reply(
-        read,
-        open
-            ? new FileReply.Bytes(inodes.read(read.file(), read.offset(), read.length()))
-            : new FileReply.NoSuchFile());
+    Address reader = read.replyTo().client();
+    if (!inodes.isOpen(read.file(), reader)) {
+      return reply(read, new FileReply.NoSuchFile());
+    }
+    String bytes = inodes.read(read.file(), read.offset(), read.length());
+    if (bytes.length() < read.length() && inodes.isWrittenByOther(read.file(), reader)) {
+      env.event(OVERLAP.name(), "bytes", Integer.toString(read.offset() + bytes.length()));
+    }
+    return reply(read, new FileReply.Bytes(bytes));
   }
 
   private Behavior<WireMessage> onWrite(FileCall.Write write) {
     boolean open = inodes.isOpen(write.file(), write.replyTo().client());
     if (open) {
+      inodes.writtenBy(write.file(), write.replyTo().client());
       inodes.write(write.file(), write.offset(), write.bytes());
     }
     return reply(write, done(open));
@@ -118,6 +130,7 @@ public final class FileSystem extends AbstractBehavior<WireMessage> {
   private Behavior<WireMessage> onTruncate(FileCall.Truncate truncate) {
     boolean open = inodes.isOpen(truncate.file(), truncate.replyTo().client());
     if (open) {
+      inodes.writtenBy(truncate.file(), truncate.replyTo().client());
       inodes.truncate(truncate.file());
     }
     return reply(truncate, done(open));

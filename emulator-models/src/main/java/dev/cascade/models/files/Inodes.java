@@ -18,6 +18,7 @@ final class Inodes {
   private final Map<String, Long> names = new TreeMap<>();
   private final Map<Long, String> contents = new TreeMap<>();
   private final Map<Long, List<Address>> users = new TreeMap<>();
+  private final Map<Long, Address> writers = new TreeMap<>(); // until they close the file
   private long next = 1;
 
   /** Loads the existing files from the disk. */
@@ -53,7 +54,17 @@ final class Inodes {
     return users.getOrDefault(file, List.of()).contains(user);
   }
 
+  /** Notes who is changing an open file. */
+  void writtenBy(long file, Address user) {
+    writers.put(file, user);
+  }
+
+  boolean isWrittenByOther(long file, Address user) {
+    return !writers.getOrDefault(file, user).equals(user);
+  }
+
   void close(long file, Address user) {
+    writers.remove(file, user);
     List<Address> all = users.get(file);
     if (all != null) {
       all.remove(user);
@@ -62,6 +73,7 @@ final class Inodes {
   }
 
   void closeAll(Predicate<Address> gone) {
+    writers.values().removeIf(gone);
     for (long file : new ArrayList<>(users.keySet())) {
       users.getOrDefault(file, List.of()).removeIf(gone);
       forget(file);

@@ -380,7 +380,12 @@ final class ApiServer extends AbstractBehavior<ApiServer.Command> {
     }
     if (state.revision() != before) {
       if (refused.isEmpty()) {
-        env.event("node-evicted", "node", evict.node());
+        env.event(
+            "node-evicted",
+            "node",
+            evict.node(),
+            "reason",
+            evict.withinBudgets() ? "drain" : "not-ready");
       }
       state.node(evict.node()).ifPresent(this::assign);
     }
@@ -432,13 +437,16 @@ final class ApiServer extends AbstractBehavior<ApiServer.Command> {
   }
 
   private Behavior<Command> onScaleDeployment(ScaleDeployment scale) {
+    int before = state.replicas(scale.deployment());
     if (state.scale(scale.deployment(), scale.replicas())) {
       env.event(
           "deployment-scaled",
           "deployment",
           scale.deployment(),
           "replicas",
-          Integer.toString(scale.replicas()));
+          Integer.toString(scale.replicas()),
+          "direction",
+          scale.replicas() == before ? "none" : scale.replicas() > before ? "up" : "down");
     }
     return changed();
   }

@@ -123,7 +123,10 @@ final class ClusterDocumentation {
             "admission-failed",
             List.of("object"),
             "The webhook's reviews began to fail for the pods of a deployment, or for kube-system."),
-        new EventInfo("node-evicted", List.of("node"), "All pods of a node were deleted."),
+        new EventInfo(
+            "node-evicted",
+            List.of("node", "reason"),
+            "All pods of a node were deleted: not-ready, or drain (by an operator or the cluster autoscaler)."),
         new EventInfo(
             "node-removed", List.of("node"), "The API server deleted a node and its pods."),
         new EventInfo(
@@ -132,8 +135,8 @@ final class ClusterDocumentation {
             "A zone entered or left a disruption, which changes how fast its nodes are evicted."),
         new EventInfo(
             "deployment-scaled",
-            List.of("deployment", "replicas"),
-            "An operator or a HorizontalPodAutoscaler changed the number of pods."),
+            List.of("deployment", "replicas", "direction"),
+            "An operator or a HorizontalPodAutoscaler changed the number of pods; the direction is up, down or none."),
         new EventInfo(
             "rollout-started",
             List.of("deployment"),

@@ -76,6 +76,11 @@ final class ClusterState {
     return true;
   }
 
+  /** The number of pods that a deployment should have. */
+  int replicas(String deployment) {
+    return deployments.replicas(deployment);
+  }
+
   /**
    * Creates a pending pod, unless one has its name.
    *

@@ -112,6 +112,10 @@ final class DeploymentTable {
     return true;
   }
 
+  int replicas(String deployment) {
+    return replicas.getOrDefault(deployment, 0);
+  }
+
   /** Counts a new pod, and returns how many the deployment has ever had. */
   int countPod(String deployment) {
     view = null;

@@ -66,7 +66,7 @@ final class Kubelet extends AbstractBehavior<Kubelet.Command> {
   }
 
   /** A pod has become ready or unready. */
-  record PodReadiness(String pod, boolean isReady) implements Command {}
+  record PodReadiness(String pod, String service, boolean isReady) implements Command {}
 
   /**
    * A pod has ended.
@@ -265,7 +265,8 @@ final class Kubelet extends AbstractBehavior<Kubelet.Command> {
     } else {
       ready.remove(pod.pod());
     }
-    env.event(pod.isReady() ? "pod-ready" : "pod-unready", "pod", pod.pod());
+    env.event(
+        pod.isReady() ? "pod-ready" : "pod-unready", "pod", pod.pod(), "service", pod.service());
     reportChange(pod.pod());
     return this;
   }

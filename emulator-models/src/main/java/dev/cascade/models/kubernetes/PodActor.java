@@ -498,7 +498,7 @@ final class PodActor extends AbstractBehavior<PodActor.Command> {
     boolean now = containers.areUp() && probes.pass();
     if (now != isReady && !isEnding()) {
       isReady = now;
-      host.tell(new Kubelet.PodReadiness(spec.name(), now));
+      host.tell(new Kubelet.PodReadiness(spec.name(), spec.service(), now));
     }
     return this;
   }

@@ -34,8 +34,9 @@ final class PodDocumentation {
 
   static List<EventInfo> events() {
     return List.of(
-        new EventInfo("pod-ready", List.of("pod"), "A pod receives requests."),
-        new EventInfo("pod-unready", List.of("pod"), "A pod no longer receives requests."),
+        new EventInfo("pod-ready", List.of("pod", "service"), "A pod receives requests."),
+        new EventInfo(
+            "pod-unready", List.of("pod", "service"), "A pod no longer receives requests."),
         new EventInfo("pod-stopped", List.of("pod"), "A deleted pod ended."),
         new EventInfo(
             "pod-restarted",

@@ -35,6 +35,7 @@ final class Publishers {
   private final boolean isRabbit;
   private final DiskUse use;
   private final DiskAccount disk;
+  private final String queue;
   private final String file;
   private final BooleanSupplier isAtMaxMemory;
   private final Consumer<HttpRequest> enqueue;
@@ -59,6 +60,7 @@ final class Publishers {
       Consumer<HttpRequest> enqueue) {
     this.env = env;
     this.timers = timers;
+    this.queue = queue;
     this.isRabbit = config.protocol() == Protocol.RABBITMQ;
     this.use = DiskUse.of(config);
     this.disk = env.diskAccount();
@@ -89,7 +91,17 @@ final class Publishers {
       if (waiting.size() == 1) {
         awaitRoom();
       }
+      if (awaitsWorkers) {
+        countBlocked();
+      }
     }
+  }
+
+  private void countBlocked() {
+    String reason = stored >= blocksAt ? "length" : "memory";
+    env.metrics()
+        .counter("queue_messages_blocked_total", "queue", queue, "reason", reason)
+        .increment();
   }
 
   void onFlushed(Flushed flushed) {

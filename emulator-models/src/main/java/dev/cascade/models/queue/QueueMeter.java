@@ -59,6 +59,11 @@ final class QueueMeter {
               "queue_messages_retried_total",
               "Messages that workers sent again by their jobRetries.",
               LABEL),
+          MetricInfo.counter(
+              "queue_messages_blocked_total",
+              "Messages whose publishers had to wait for workers to make room, by the limit: length or memory.",
+              LABEL,
+              "reason"),
           MetricInfo.gauge(
               "queue_publishers_blocked",
               "Messages whose publishers wait for room in the queue, or for its disk.",

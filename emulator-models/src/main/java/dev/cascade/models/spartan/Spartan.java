@@ -176,7 +176,8 @@ final class Spartan extends AbstractBehavior<WireMessage> {
   private void lose() {
     state = State.WAITING;
     if (view.inRing() && silentNanos() >= config.sessionTimeout().toNanos()) {
-      drop("silence"); // others may already consider the session expired
+      meter.evicted("silence");
+      drop(); // others may already consider the session expired
     }
     connectAfter(config.reconnect().sample(delay, config.unit()));
   }
@@ -248,8 +249,8 @@ final class Spartan extends AbstractBehavior<WireMessage> {
   private Behavior<WireMessage> onReconnect(Reconnect command) {
     String at = instances.get(instance).host();
     if (state == State.CONNECTED && (command.from() == null || command.from().equals(at))) {
-      close(false);
       meter.lost("cut");
+      close(false);
       lose();
       for (int i = 0; i < instances.size(); i++) {
         if (instances.get(i).host().equals(command.to())) {
@@ -339,10 +340,11 @@ final class Spartan extends AbstractBehavior<WireMessage> {
 
   /** Leaves the ring, and joins it again later. */
   private void evict(String reason, boolean hasSession) {
+    meter.evicted(reason);
     if (hasSession) {
       close(true);
     }
-    drop(reason);
+    drop();
     state = State.WAITING;
     connectAfter(rejoinTime());
   }
@@ -368,9 +370,8 @@ final class Spartan extends AbstractBehavior<WireMessage> {
     return Duration.ofNanos(Math.round(time.toNanos() * factor));
   }
 
-  private void drop(String reason) {
+  private void drop() {
     view.drop();
-    meter.evicted(reason);
     log.write(Level.ERROR, "left_the_ring", config.traceLines());
     meter.show(view);
   }
