@@ -209,7 +209,8 @@ public final class AnswerSearch {
             untried,
             AnswerWords.suggestion(result.scenario(), untried),
             List.of());
-    return AnswerCopy.of(facts).sentences(AnswerWords.of(facts, run, properties)).build();
+    return new AnswerLines(run, reach, properties, this::aftermath)
+        .addTo(AnswerCopy.of(facts).sentences(AnswerWords.of(facts, run, properties)).build());
   }
 
   private Answer.@Nullable Harm harm(@Nullable Episode worst) {

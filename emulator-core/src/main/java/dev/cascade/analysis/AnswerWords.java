@@ -6,11 +6,15 @@ import dev.cascade.run.Checks;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.result.Answer;
 import dev.cascade.run.result.Episode;
+import dev.cascade.run.result.Line;
+import dev.cascade.run.result.Line.Label;
+import dev.cascade.run.result.Line.Rank;
 import dev.cascade.scenario.Mitigation;
 import dev.cascade.scenario.Scenario;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Puts the sentences of an answer in order. */
@@ -21,9 +25,8 @@ final class AnswerWords {
   private AnswerWords() {}
 
   static List<String> of(Answer facts, RunSeries run, PropertyWords properties) {
-    List<String> violatedChecks = violatedChecks(run.result());
-    List<String> sentences = new ArrayList<>(violatedChecks);
-    sentences.addAll(MissedFaults.sentences(run.result()));
+    List<String> sentences = new ArrayList<>();
+    openingNotes(run.result()).forEach(note -> sentences.add(note.text()));
     List<Episode> episodes = facts.episodes();
     if (episodes.size() > 1) {
       sentences.add("There were %d incidents; the worst comes first.".formatted(episodes.size()));
@@ -32,45 +35,78 @@ final class AnswerWords {
     if (episodes.size() > EPISODES_TOLD) {
       sentences.add(others(episodes.subList(EPISODES_TOLD, episodes.size())));
     }
-    boolean isOfUsers = episodes.stream().anyMatch(one -> !one.loads().isEmpty());
+    List<String> symptoms =
+        properties.sentences(facts.violated()).stream()
+            .distinct()
+            .filter(one -> !sentences.contains(one))
+            .toList();
+    closingNotes(facts, run, properties, symptoms).forEach(note -> sentences.add(note.text()));
+    return sentences;
+  }
+
+  /** The caveats that come before the episodes. */
+  static List<Line> openingNotes(RunResult result) {
+    return Stream.concat(violatedChecks(result).stream(), MissedFaults.sentences(result).stream())
+        .map(AnswerWords::caveat)
+        .toList();
+  }
+
+  /**
+   * The sentences that follow the episodes.
+   *
+   * @param symptoms the violated properties that no episode has told
+   */
+  static List<Line> closingNotes(
+      Answer facts, RunSeries run, PropertyWords properties, List<String> symptoms) {
+    List<Line> notes = new ArrayList<>();
+    boolean isOfUsers = facts.episodes().stream().anyMatch(one -> !one.loads().isEmpty());
     Answer.Steady steady = facts.steady();
     if (steady != null) {
-      sentences.addAll(new HarmWords(run).of(steady, isOfUsers));
+      new HarmWords(run)
+          .of(steady, isOfUsers)
+          .forEach(text -> notes.add(isOfUsers ? note(text) : caveat(text)));
     }
     run.byNode(Role.WRITES_LOST)
         .forEach(
             (node, counters) -> {
               long lost = RunSeries.increase(counters, run.measured());
               if (lost > 0) {
-                sentences.add(
-                    "In failovers, %s lost %s of the writes that it had confirmed."
-                        .formatted(node, Words.count(lost)));
+                notes.add(
+                    caveat(
+                        "In failovers, %s lost %s of the writes that it had confirmed."
+                            .formatted(node, Words.count(lost))));
               }
             });
-    Answer.Violated violated = facts.violated();
-    if (episodes.size() != 1 || episodes.get(0).kind() != Episode.Kind.VIOLATION) {
-      properties.sentences(violated).stream()
-          .filter(one -> !sentences.contains(one))
-          .forEach(sentences::add);
-    }
+    symptoms.forEach(text -> notes.add(note(text)));
     long requests = facts.toll().requests();
-    boolean isOfMessages = episodes.stream().anyMatch(one -> one.messages() != null);
+    boolean isOfMessages = facts.episodes().stream().anyMatch(one -> one.messages() != null);
     if (facts.harm() == null && requests > 0 && isOfMessages) {
-      sentences.add("Users saw no error.");
+      notes.add(note("Users saw no error."));
     } else if (facts.harm() == null && requests > 0) {
-      sentences.add(
-          requests == 1
-              ? "The only user request succeeded."
-              : "All %s user requests succeeded.".formatted(Words.count(requests)));
+      notes.add(
+          note(
+              requests == 1
+                  ? "The only user request succeeded."
+                  : "All %s user requests succeeded.".formatted(Words.count(requests))));
     }
     if (!isOfUsers && !isOfMessages) {
-      RestartWords.of(run, run.loads(), run.measured()).ifPresent(sentences::add);
+      RestartWords.of(run, run.loads(), run.measured()).ifPresent(text -> notes.add(note(text)));
     }
-    if (facts.harm() == null && violated == null && violatedChecks.isEmpty()) {
-      sentences.addAll(properties.undisturbed());
+    if (facts.harm() == null
+        && facts.violated() == null
+        && violatedChecks(run.result()).isEmpty()) {
+      properties.undisturbed().forEach(text -> notes.add(note(text)));
     }
-    sentences.addAll(RealClientWords.of(run.result(), facts));
-    return sentences;
+    RealClientWords.of(run.result(), facts).forEach(text -> notes.add(caveat(text)));
+    return notes;
+  }
+
+  private static Line note(String text) {
+    return Line.of(Label.NOTE, Rank.MAJOR, text);
+  }
+
+  private static Line caveat(String text) {
+    return Line.of(Label.NOTE, Rank.CAVEAT, text);
   }
 
   private static List<String> violatedChecks(RunResult result) {
@@ -103,7 +139,7 @@ final class AnswerWords {
     return null;
   }
 
-  private static String others(List<Episode> episodes) {
+  static String others(List<Episode> episodes) {
     Duration first = episodes.stream().map(Episode::from).min(Duration::compareTo).orElseThrow();
     Duration last = episodes.stream().map(Episode::to).max(Duration::compareTo).orElseThrow();
     return "%s %s, with %s failed requests%s; results.json has the details."

@@ -22,11 +22,7 @@ final class DeedWords {
 
   static String of(MethodStep step) {
     if (step.deed() instanceof MethodStep.Operate<?, ?> operate) {
-      return "ran `%s` on %s%s"
-          .formatted(
-              operate.action().name(),
-              FaultText.hosts(operate.target()),
-              settings((Record) operate.parameters()));
+      return of(operate);
     }
     if (step.deed() instanceof MethodStep.Configure configure) {
       String hosts = FaultText.hosts(configure.target());
@@ -35,6 +31,18 @@ final class DeedWords {
           : "restarted %s with other settings".formatted(hosts);
     }
     return ((MethodStep.Inject) step.deed()).fault().describe();
+  }
+
+  private static <P> String of(MethodStep.Operate<?, P> operate) {
+    String target = FaultText.hosts(operate.target());
+    return operate
+        .action()
+        .describe(target, operate.parameters())
+        .orElseGet(
+            () ->
+                "ran `%s` on %s%s"
+                    .formatted(
+                        operate.action().name(), target, settings((Record) operate.parameters())));
   }
 
   /** Whether an action sets a rate, which holds until the next such action. */

@@ -20,10 +20,10 @@ final class HarmWords {
   private static final int LOADS_TOLD = 4;
 
   /** Share of failures below which the latency is told too. */
-  private static final double FEW_FAILURES = 0.1;
+  static final double FEW_FAILURES = 0.1;
 
   /** Fewer failures than this are told by their number. */
-  private static final int COUNTED = 10;
+  static final int COUNTED = 10;
 
   /** A stall is told beside failures if it began this long before them. */
   private static final Duration STALL_TOLD = Duration.ofSeconds(10);
@@ -123,7 +123,7 @@ final class HarmWords {
         : List.of(loss, "It also had a backlog: %s.".formatted(backlog));
   }
 
-  private static String messageCount(long count) {
+  static String messageCount(long count) {
     return Words.count(count) + (count == 1 ? " message" : " messages");
   }
 
@@ -159,7 +159,7 @@ final class HarmWords {
         .formatted(Words.percent(share), ever == share ? "before" : "since the previous incident");
   }
 
-  private String part(LoadRequests load) {
+  String part(LoadRequests load) {
     if (load.failed() < COUNTED) {
       return "%d of %s %s".formatted(load.failed(), Words.count(load.requests()), requests);
     }
@@ -171,7 +171,7 @@ final class HarmWords {
                 share.substring(0, 1).toUpperCase(Locale.ROOT), share.substring(1), requests);
   }
 
-  private static String shares(List<LoadRequests> loads) {
+  static String shares(List<LoadRequests> loads) {
     List<String> parts = new ArrayList<>();
     loads.stream()
         .limit(LOADS_TOLD)
@@ -186,11 +186,11 @@ final class HarmWords {
     return "`" + load.load() + "`" + (load.path() == null ? "" : " " + load.path());
   }
 
-  private String of(LoadRequests load) {
+  String of(LoadRequests load) {
     return of(List.of(load.load())) + (load.path() == null ? "" : " for " + load.path());
   }
 
-  private String of(List<String> loads) {
+  String of(List<String> loads) {
     return !namesLoads
         ? ""
         : loads.size() > LOADS_TOLD
@@ -198,12 +198,12 @@ final class HarmWords {
             : " of " + Words.names(loads, "and");
   }
 
-  private static boolean isSlow(LoadRequests load) {
+  static boolean isSlow(LoadRequests load) {
     Latency usual = load.usualLatency();
     return usual != null && Judge.isSlow(load.latency(), usual);
   }
 
-  private static double slowdown(LoadRequests load) {
+  static double slowdown(LoadRequests load) {
     Latency now = load.latency();
     Latency usual = load.usualLatency();
     return now == null || usual == null ? 0 : now.p95Seconds() - usual.p95Seconds();

@@ -49,6 +49,12 @@ final class PropertyWords {
     return symptom == null ? violated(violated) : symptom(symptom, verdict);
   }
 
+  /** The same as a clause. */
+  String clause(Violated violated) {
+    String words = Words.clause(sentence(violated));
+    return Character.toLowerCase(words.charAt(0)) + words.substring(1);
+  }
+
   private String symptom(String symptom, PropertyVerdict verdict) {
     Violated violated = violations.violated(verdict);
     Double worst = violated.worst();

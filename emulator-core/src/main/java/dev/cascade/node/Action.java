@@ -1,5 +1,6 @@
 package dev.cascade.node;
 
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +40,16 @@ public interface Action<C, P> {
   /** Whether a step may name one of the entry's hosts as its target, and not only the entry. */
   default boolean takesHosts() {
     return false;
+  }
+
+  /**
+   * Describes a step in the past tense, as in {@code scaled web to 3 pods}. If empty, an answer
+   * names the action and its first parameters.
+   *
+   * @param target the step's target in words
+   */
+  default Optional<String> describe(String target, P parameters) {
+    return Optional.empty();
   }
 
   /** Performs the action. */

@@ -146,7 +146,7 @@ class AnswerScenarioTest {
     Told told = Told.of("torn-classifier", "", "duration=12m");
 
     assertThat(told.text())
-        .contains("messages failed from 3m53s", "`job` ran `change-classifier`")
+        .contains("messages failed from 3m53s", "`job` made dougal change its classifier")
         .contains("At 3m, the automation believed a half-written classifier.");
     assertThat(told.answer().suggestion()).contains("`lock`");
   }

@@ -343,7 +343,7 @@ class EpisodesScenarioTest {
 
     assertThat(only(answer).end().kind()).isEqualTo(End.Reason.AUTOSCALER);
     assertThat(text(answer))
-        .contains("(rate: 26/s)", "15s after scaler raised app from 2 to 4 replicas, at 1m45s");
+        .contains("to 26/s", "15s after scaler raised app from 2 to 4 replicas, at 1m45s");
   }
 
   @Test

@@ -202,7 +202,7 @@ class StallsAndEndsScenarioTest {
     assertThat(episode.resource())
         .as("60/s of 10 ms need 0.6 cores")
         .isEqualTo(new Resource("api", Resource.Kind.CPU_LIMIT, null));
-    assertThat(String.join(" ", episode.sentences())).contains("(rate: 6x)");
+    assertThat(String.join(" ", episode.sentences())).contains("to 6x");
   }
 
   @Test

@@ -11,11 +11,13 @@ import dev.cascade.run.Emulation;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.remote.RunPool;
 import dev.cascade.run.result.Answer;
+import dev.cascade.run.result.Line;
 import dev.cascade.scenario.Mitigation;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.ScenarioFile;
 import dev.cascade.study.compare.WhatHelps;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -48,14 +50,14 @@ public final class WhatHelpsText {
       return answer;
     }
     if (answer.untried().isEmpty()) {
-      return answer.and("The scenario has no mitigation to try.", List.of());
+      return untried(answer, "The scenario has no mitigation to try.");
     }
     Scenario scenario = result.scenario();
     Emulation original = how.emulation(file, scenario.active()).withSeed(scenario.timing().seed());
     WhatHelps question = new WhatHelps(original, answer);
     if (question.planned().isEmpty()) {
-      return answer.and(
-          OPENING + ": unknown, as each mitigation changes the length of the run.", List.of());
+      return untried(
+          answer, OPENING + ": unknown, as each mitigation changes the length of the run.");
     }
     List<WhatHelps.Trial> trials;
     int whole;
@@ -70,8 +72,7 @@ public final class WhatHelpsText {
       whole = runs.whole();
     }
     if (trials.isEmpty()) {
-      return answer.and(
-          OPENING + ": unknown, as no run with a mitigation came to its end.", List.of());
+      return untried(answer, OPENING + ": unknown, as no run with a mitigation came to its end.");
     }
     int planned = question.planned().size();
     String missing =
@@ -79,10 +80,35 @@ public final class WhatHelpsText {
             ? ""
             : " Only %d of %d runs came to their end; the others are not ranked."
                 .formatted(whole, planned);
-    return answer.and(
-        trials.stream().map(trial -> sentence(trial, file)).collect(Collectors.joining(" "))
-            + missing,
-        trials.stream().flatMap(trial -> trial.remedies().stream()).toList());
+    List<Line> fixes = new ArrayList<>();
+    trials.forEach(trial -> fixes.addAll(lines(trial, file)));
+    if (!missing.isEmpty()) {
+      fixes.add(Line.of(Line.Label.NOTE, Line.Rank.CAVEAT, missing.strip()));
+    }
+    return answer
+        .withFixes(fixes)
+        .and(
+            trials.stream().map(trial -> sentence(trial, file)).collect(Collectors.joining(" "))
+                + missing,
+            trials.stream().flatMap(trial -> trial.remedies().stream()).toList());
+  }
+
+  private static Answer untried(Answer answer, String reason) {
+    return answer
+        .and(reason, List.of())
+        .withFixes(List.of(Line.of(Line.Label.NOTE, Line.Rank.ESSENTIAL, reason)));
+  }
+
+  private static List<Line> lines(WhatHelps.Trial trial, ScenarioFile file) {
+    String where =
+        trial.combined().isEmpty() ? "" : "with " + String.join(", ", trial.combined()) + ", ";
+    List<Line> lines = new ArrayList<>(new RankingText(trial.ranking()).fixes(where));
+    trial.ranking().helpful().stream()
+        .limit(1)
+        .map(best -> meaning(best.variant(), file).strip())
+        .filter(words -> !words.isEmpty())
+        .forEach(words -> lines.add(Line.of(Line.Label.NOTE, Line.Rank.MINOR, words)));
+    return lines;
   }
 
   /** Prints and saves the run, and only then removes the trials that were saved for it. */

@@ -134,7 +134,7 @@ public final class RunCommand implements Callable<Integer> {
                 output
                     .screen()
                     .print(
-                        RunDigest.of(result, causes, answer, command, output.paint()),
+                        RunDigest.of(result, answer, command, output.paint()),
                         begun.path().resolve(RunPage.FILE).toString());
               }
               save(begun, result, answer, command, page);

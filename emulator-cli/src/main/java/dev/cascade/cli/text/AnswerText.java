@@ -1,6 +1,7 @@
 package dev.cascade.cli.text;
 
 import dev.cascade.run.result.Answer;
+import dev.cascade.run.result.Line;
 import dev.cascade.text.Wrapping;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -12,11 +13,27 @@ final class AnswerText {
 
   private AnswerText() {}
 
-  /** Prints each episode as a paragraph, and the commands that would tell more. */
-  static void print(Answer answer, String command, boolean isRepeatable, PrintWriter out) {
+  /** Prints the lines, each episode as a paragraph, and the commands that would tell more. */
+  static void print(
+      Answer answer, String command, boolean isRepeatable, Paint paint, PrintWriter out) {
+    // Most notes are sentences, which follow anyway.
+    List<Line> lines =
+        answer.lines().stream()
+            .filter(
+                line ->
+                    line.label() != Line.Label.NOTE || !answer.sentences().contains(line.text()))
+            .toList();
+    if (!lines.isEmpty()) {
+      paint.rows(lines, 2).forEach(out::println);
+      out.println();
+    }
     for (List<String> paragraph : answer.paragraphs()) {
       paragraph(String.join(" ", paragraph)).forEach(out::println);
       out.println();
+    }
+    String suggestion = answer.suggestion();
+    if (isRepeatable && hasRemedies(answer) && suggestion != null) {
+      paragraph(suggestion).forEach(out::println);
     }
     List<List<String>> hints = hints(answer, command, isRepeatable);
     hints.forEach(hint -> hint.forEach(out::println));
@@ -28,15 +45,10 @@ final class AnswerText {
   /** Returns the lines of each hint at what to try next. */
   static List<List<String>> hints(Answer answer, String command, boolean isRepeatable) {
     List<List<String>> hints = new ArrayList<>();
-    boolean isHurt = answer.harm() != null || answer.violated() != null;
-    boolean hasRemedies = isHurt && !answer.untried().isEmpty() && answer.remedies().isEmpty();
+    boolean hasRemedies = hasRemedies(answer);
     boolean hasCandidates = answer.hasUntestedCauses();
     if (!isRepeatable || !(hasRemedies || hasCandidates)) {
       return hints;
-    }
-    String suggestion = answer.suggestion();
-    if (hasRemedies && suggestion != null) {
-      hints.add(paragraph(suggestion));
     }
     if (hasCandidates) {
       hints.add(hint("Test the causes:", command + " --causes"));
@@ -45,6 +57,11 @@ final class AnswerText {
       hints.add(hint("Test the remedies:", command + " --what-helps"));
     }
     return hints;
+  }
+
+  private static boolean hasRemedies(Answer answer) {
+    boolean isHurt = answer.harm() != null || answer.violated() != null;
+    return isHurt && !answer.untried().isEmpty() && answer.remedies().isEmpty();
   }
 
   private static List<String> paragraph(String text) {

@@ -1,11 +1,13 @@
 package dev.cascade.cli.text;
 
+import dev.cascade.run.result.Line;
 import dev.cascade.text.Wrapping;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -18,6 +20,8 @@ import java.util.stream.Stream;
 public final class Digest {
   /** The order in which items get room. */
   public enum Priority {
+    /** Shown even if the screen then scrolls: the harm, trigger and loop of the worst incident. */
+    ALWAYS,
     /** Impact, cause and best remedy. */
     ANSWER,
     /** A reason not to trust the answer. */
@@ -50,6 +54,7 @@ public final class Digest {
     final String noun;
     final String sentence;
     final List<String> lines;
+    List<Line> labelled = List.of();
     boolean isShown;
 
     Item(Section section, Priority priority, String noun, String sentence, List<String> lines) {
@@ -58,6 +63,7 @@ public final class Digest {
       this.noun = noun;
       this.sentence = sentence;
       this.lines = lines;
+      this.isShown = priority == Priority.ALWAYS;
     }
   }
 
@@ -68,6 +74,7 @@ public final class Digest {
     private final List<Item> items = new ArrayList<>();
     private boolean isAttached;
     private boolean isCut;
+    private Paint paint = new Paint(false);
 
     private Section(int indent, List<String> heading) {
       this.indent = indent;
@@ -102,6 +109,14 @@ public final class Digest {
     }
 
     private List<String> shown() {
+      List<Line> labelled =
+          items.stream()
+              .filter(item -> item.isShown)
+              .flatMap(item -> item.labelled.stream())
+              .toList();
+      if (!labelled.isEmpty()) {
+        return paint.rows(labelled, indent);
+      }
       List<String> lines = new ArrayList<>();
       List<String> paragraph = new ArrayList<>();
       for (Item item : items) {
@@ -141,6 +156,46 @@ public final class Digest {
                 .toList());
     sections.add(section);
     return section;
+  }
+
+  /** Adds a whole section of labelled lines. The lines of a loop are one item. */
+  public Section section(
+      int indent, List<Line> lines, Function<Line, Priority> priority, Paint paint) {
+    Section section = section(indent);
+    section.paint = paint;
+    int start = 0;
+    for (int end = 1; end <= lines.size(); end++) {
+      Line line = lines.get(start);
+      if (end < lines.size()
+          && line.label() == Line.Label.LOOP
+          && line.sharesLabelWith(lines.get(end))) {
+        continue;
+      }
+      boolean beginsIncident =
+          line.label().isHarm()
+              && (start == 0 || !line.episodes().equals(lines.get(start - 1).episodes()));
+      String noun =
+          line.rank() == Line.Rank.CAVEAT
+              ? "caveat"
+              : line.label() == Line.Label.LOOP ? "loop" : "line";
+      Item item =
+          new Item(
+              section, priority.apply(line), beginsIncident ? "incident" : noun, "", List.of());
+      item.labelled = lines.subList(start, end);
+      section.items.add(item);
+      start = end;
+    }
+    return section;
+  }
+
+  /** The priority of a line of the worst incident or finding. */
+  public static Priority priority(Line line) {
+    return switch (line.rank()) {
+      case ESSENTIAL -> Priority.ALWAYS;
+      case CAVEAT -> Priority.DOUBT;
+      case MAJOR -> Priority.RESULT;
+      case MINOR -> Priority.DETAIL;
+    };
   }
 
   /** Names a part that only the full output has. */

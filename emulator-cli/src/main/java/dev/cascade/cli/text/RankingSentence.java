@@ -1,5 +1,8 @@
 package dev.cascade.cli.text;
 
+import dev.cascade.run.result.Line;
+import dev.cascade.run.result.Line.Label;
+import dev.cascade.run.result.Line.Rank;
 import dev.cascade.study.compare.Lead;
 import dev.cascade.study.compare.Ranking;
 import dev.cascade.study.compare.Ranking.Row;
@@ -7,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -28,11 +32,7 @@ final class RankingSentence {
   /** The text after an opening such as {@code What helps most:}. */
   String text() {
     List<Row> others = ranking.rows().stream().filter(row -> !row.equals(base)).toList();
-    boolean isHealthy =
-        base.harm().mean() < Ranking.TIE
-            && base.violated().isEmpty()
-            && Duration.ZERO.equals(base.lasted());
-    if (isHealthy) {
+    if (isHealthy()) {
       return withoutHarm();
     }
     if (!others.isEmpty() && others.stream().noneMatch(Row::isComparable)) {
@@ -56,6 +56,91 @@ final class RankingSentence {
     named.forEach(row -> sentences.addAll(costs(row)));
     sentences.addAll(doubts(named));
     return String.join(" ", sentences) + uncompared;
+  }
+
+  private boolean isHealthy() {
+    return base.harm().mean() < Ranking.TIE
+        && base.violated().isEmpty()
+        && Duration.ZERO.equals(base.lasted());
+  }
+
+  /**
+   * Returns a line for each mitigation that helps, with its gain and its price.
+   *
+   * @param opening words before each line; may be empty
+   */
+  List<Line> lines(String opening) {
+    List<Row> named = ranking.helpful().stream().limit(NAMED_MAX).toList();
+    if (isHealthy() || named.isEmpty()) {
+      return List.of(
+          Line.of(Label.FIX, Rank.ESSENTIAL, opening + text().replaceFirst("\\.$", ""))
+              .withFigure(Figures.count(base.runs(), "seed")));
+    }
+    List<Line> lines = new ArrayList<>();
+    for (Row row : named) {
+      List<String> prices = prices(row);
+      String text =
+          "%s%s: %s%s"
+              .formatted(
+                  opening,
+                  row.variant(),
+                  gain(row),
+                  prices.isEmpty() ? "" : ", but " + String.join("; ", prices));
+      Rank rank =
+          lines.isEmpty()
+              ? Rank.ESSENTIAL
+              : Lead.of(named.get(0), row).isEmpty() ? Rank.MAJOR : Rank.MINOR;
+      lines.add(Line.of(Label.FIX, rank, text).withFigure(Figures.count(row.runs(), "seed")));
+    }
+    return lines;
+  }
+
+  private String gain(Row row) {
+    List<String> gains = new ArrayList<>();
+    if (ranking.measure() == Ranking.Measure.FAILED_REQUESTS && ranking.loadsDiffer()) {
+      for (String load : mostChanged(row)) {
+        change(load + " not served", base.load(load).unserved(), row.load(load).unserved())
+            .ifPresent(gains::add);
+      }
+    } else {
+      change(new RankingText(ranking).heading(), base.harm().mean(), row.harm().mean())
+          .ifPresent(gains::add);
+    }
+    if (gains.isEmpty()) {
+      List<String> mended =
+          base.violated().stream().filter(name -> !row.violated().contains(name)).toList();
+      return mended.isEmpty()
+          ? "ranks higher with about the same harm"
+          : "no violation of " + list(mended);
+    }
+    return String.join(", ", gains);
+  }
+
+  private static Optional<String> change(String name, double before, double after) {
+    String from = RankingText.percent(before);
+    String to = RankingText.percent(after);
+    return from.equals(to) ? Optional.empty() : Optional.of("%s %s → %s".formatted(name, from, to));
+  }
+
+  private List<String> prices(Row row) {
+    List<String> prices = loadCosts(row);
+    if (row.otherHarm().lost() > 0) {
+      prices.add(
+          change("lost messages", base.otherHarm().lost(), row.otherHarm().lost())
+              .filter(any -> base.otherHarm().lost() > 0)
+              .orElse(RankingText.lostMessages(row)));
+    }
+    List<String> broken = ranking.brokenBy(row);
+    if (!broken.isEmpty()) {
+      prices.add("newly violates " + list(broken));
+    }
+    List<String> left = row.violated().stream().filter(name -> !broken.contains(name)).toList();
+    if (!left.isEmpty()) {
+      prices.add(
+          "still violates "
+              + (left.size() == 1 ? left.get(0) : Figures.count(left.size(), "property")));
+    }
+    return prices;
   }
 
   /** A base without harm or violations needs nothing only as far as it was judged. */
@@ -126,8 +211,8 @@ final class RankingSentence {
         .toList();
   }
 
-  /** Sentences about the costs of a mitigation. */
-  private List<String> costs(Row row) {
+  /** The costs of a mitigation to loads, as clauses. */
+  private List<String> loadCosts(Row row) {
     List<String> costs = new ArrayList<>();
     String turnedDown = RankingText.turnedDown(row, ranking.loads());
     if (!turnedDown.isEmpty()) {
@@ -137,6 +222,12 @@ final class RankingSentence {
     if (!harmed.isEmpty()) {
       costs.add("shifts harm to " + list(harmed));
     }
+    return costs;
+  }
+
+  /** Sentences about the costs of a mitigation. */
+  private List<String> costs(Row row) {
+    List<String> costs = loadCosts(row);
     if (row.otherHarm().lost() >= base.otherHarm().lost() + Ranking.TIE) {
       double gain = base.mean(Lead.Criterion.UNSERVED) - row.mean(Lead.Criterion.UNSERVED);
       costs.add(

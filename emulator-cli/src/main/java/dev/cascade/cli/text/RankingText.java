@@ -9,6 +9,7 @@ import dev.cascade.cli.text.Digest.Section;
 import dev.cascade.property.MeanInterval;
 import dev.cascade.property.Result;
 import dev.cascade.random.DurationText;
+import dev.cascade.run.result.Line;
 import dev.cascade.run.result.Toll;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.study.compare.Lead;
@@ -60,6 +61,14 @@ public final class RankingText {
             .row(Scenario.BASE)
             .map(base -> new RankingSentence(ranking, base).text())
             .orElse("unknown, as there is no run without mitigations.");
+  }
+
+  /** Returns the best mitigations as labelled lines, each after an opening that may be empty. */
+  public List<Line> fixes(String opening) {
+    return ranking
+        .row(Scenario.BASE)
+        .map(base -> new RankingSentence(ranking, base).lines(opening))
+        .orElse(List.of());
   }
 
   /** The sign of a variant's properties, and how many hold in every run; empty without any. */
@@ -218,20 +227,17 @@ public final class RankingText {
       boolean isBestOrBase = i == 0 || row.variant().equals(Scenario.BASE);
       table.lines(isBestOrBase ? Priority.RESULT : Priority.EXPLANATION, "variant", item);
     }
-    addSentences(digest, sentence(opening), List.of());
+    addSentences(digest, sentence(opening));
   }
 
   /**
    * Adds a text that begins with a {@link #sentence}: the best mitigations, then costs and doubts.
-   *
-   * @param described mitigations whose description may follow, after their name and a colon
    */
-  static void addSentences(Digest digest, String text, List<String> described) {
+  private static void addSentences(Digest digest, String text) {
     Section section = digest.section(2);
     Priority priority = Priority.ANSWER;
     for (String sentence : text.split("(?<=\\.) ", -1)) {
-      boolean describes = described.stream().anyMatch(name -> sentence.startsWith(name + ": "));
-      section.sentence(describes ? Priority.RESULT : priority, sentence);
+      section.sentence(priority, sentence);
       priority = Priority.DOUBT;
     }
   }

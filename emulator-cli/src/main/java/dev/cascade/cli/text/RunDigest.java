@@ -14,19 +14,14 @@ import dev.cascade.run.PortReport;
 import dev.cascade.run.PropertyVerdict;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.result.Answer;
-import dev.cascade.run.result.Episode;
+import dev.cascade.run.result.Line;
 import dev.cascade.scenario.DrawnSteps;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Ranks the parts of a run's {@link Summary} for one screen. */
 public final class RunDigest {
-  /** Without such a sentence, an incident's times would suggest that it ended. */
-  private static final Pattern NO_RECOVERY = Pattern.compile("did not recover|was no recovery");
-
   private final Digest digest = new Digest();
   private final RunResult result;
   private final Paint paint;
@@ -41,19 +36,13 @@ public final class RunDigest {
   /**
    * Returns the digest of a run.
    *
-   * @param causes the answer before mitigations were tried
-   * @param answer the same, with what helps if that was asked
    * @param command the command that repeats the run
    */
-  public static Digest of(
-      RunResult result, Answer causes, Answer answer, String command, Paint paint) {
+  public static Digest of(RunResult result, Answer answer, String command, Paint paint) {
     RunDigest run = new RunDigest(result, paint);
     Digest digest = run.digest;
+    digest.section(2, answer.lines(), RunDigest::priority, paint);
     run.checks();
-    causes.paragraphs().forEach(paragraph -> run.paragraph(paragraph, causes));
-    answer.sentences().stream()
-        .skip(causes.sentences().size())
-        .forEach(helps -> RankingText.addSentences(digest, helps, answer.untried()));
     Section faults = digest.section(4, "  " + paint.bold("DRAWN FAULTS"));
     DrawnSteps.of(result.scenario())
         .forEach(fault -> faults.row(Priority.EXPLANATION, "drawn fault", "    " + fault.words()));
@@ -61,7 +50,7 @@ public final class RunDigest {
     AnswerText.hints(answer, command, result.isOpenToTrials())
         .forEach(hint -> next.lines(Priority.RESULT, "hint", hint));
     run.notes();
-    digest.omit("totals");
+    digest.omit("details");
     digest.verdict(
         paint.of(Summary.match(result), result.verdict().word())
             + ": "
@@ -73,11 +62,11 @@ public final class RunDigest {
     Section rows = digest.section(2);
     probes(rows, "before", result.findings().steadyBefore());
     for (Checks.Check check : result.findings().checks().results()) {
-      List<String> lines = CheckText.lines(check, 2, paint);
-      if (check.outcome() == Checks.Outcome.HOLDS) {
-        rows.lines(Priority.DETAIL, "expected result", lines);
-      } else {
-        rows.lines(Priority.DEVIATION, check.outcome().word() + " check", lines);
+      if (check.outcome() != Checks.Outcome.HOLDS) {
+        rows.lines(
+            Priority.DEVIATION,
+            check.outcome().word() + " check",
+            CheckText.lines(check, 2, paint));
       }
     }
     properties(rows);
@@ -86,22 +75,20 @@ public final class RunDigest {
     timeline
         .reasons(paint, "timeline")
         .forEach(reason -> rows.row(Priority.DEVIATION, "deviation", "  " + reason));
-    if (!timeline.isEmpty()) {
-      digest.omit("timeline");
-    }
-    result
-        .findings()
-        .measurements()
-        .forEach(
-            (name, value) ->
-                rows.row(
-                    Priority.DETAIL,
-                    "measurement",
-                    "    %s: %s".formatted(name, Summary.measurement(result, units, name, value))));
+  }
+
+  private static boolean isDoubtful(PropertyVerdict property) {
+    return property.conclusion().match() == Match.INCONCLUSIVE
+        || (!property.isSkipped()
+            && (property.result().result() == Result.UNKNOWN
+                || !property.result().notes().isEmpty()));
   }
 
   private void properties(Section rows) {
-    List<PropertyVerdict> properties = result.findings().properties();
+    List<PropertyVerdict> properties =
+        result.findings().properties().stream()
+            .filter(one -> one.conclusion().match() == Match.DEVIATED || isDoubtful(one))
+            .toList();
     Table table = new Table();
     for (PropertyVerdict property : properties) {
       Match match = property.conclusion().match();
@@ -120,15 +107,12 @@ public final class RunDigest {
       List<String> lines = new ArrayList<>(Digest.wrapped(texts.get(i), 6));
       List<String> notes = property.result().notes();
       notes.forEach(note -> lines.addAll(Digest.wrapped("      " + note, 6)));
-      Result found = property.result().result();
+
       if (property.conclusion().match() == Match.DEVIATED) {
         rows.lines(isFirstDeviation ? Priority.ANSWER : Priority.DEVIATION, "deviation", lines);
         isFirstDeviation = false;
-      } else if (property.conclusion().match() == Match.INCONCLUSIVE
-          || (!property.isSkipped() && (found == Result.UNKNOWN || !notes.isEmpty()))) {
-        rows.lines(Priority.DEVIATION, "doubtful property", lines);
       } else {
-        rows.lines(Priority.DETAIL, "expected result", lines);
+        rows.lines(Priority.DEVIATION, "doubtful property", lines);
       }
     }
   }
@@ -143,10 +127,12 @@ public final class RunDigest {
 
   private void probes(Section rows, String when, List<ProbeResult> probes) {
     for (ProbeResult probe : probes) {
-      boolean holds = probe.result() == Result.HOLDS;
+      if (probe.result() == Result.HOLDS) {
+        continue;
+      }
       rows.row(
-          holds ? Priority.DETAIL : Priority.DOUBT,
-          holds ? "expected result" : "deviation",
+          Priority.DOUBT,
+          "deviation",
           "  %s steady state %s: %s  %s%s"
               .formatted(
                   paint.mark(probe.result()),
@@ -157,36 +143,16 @@ public final class RunDigest {
     }
   }
 
-  /** Sentences outside of episodes rank as doubts: missed faults and lost writes are among them. */
-  private void paragraph(List<String> sentences, Answer answer) {
-    Section section = digest.section(2);
-    int place = answer.episodes().stream().map(Episode::sentences).toList().indexOf(sentences);
-    if (!sentences.get(0).equals(answer.sentences().get(0))) {
-      section.attach();
+  /** Further incidents get room after the worst one's mechanism, and their own mechanisms last. */
+  private static Priority priority(Line line) {
+    if (line.episodes().isEmpty() || line.episodes().contains(0)) {
+      return Digest.priority(line);
     }
-    for (String sentence : sentences) {
-      if (place >= 0) {
-        section.sentence(priority(sentence, answer.episodes().get(place), place == 0), sentence);
-      } else {
-        boolean isFirst = sentence.equals(answer.sentences().get(0));
-        section.sentence(isFirst ? Priority.ANSWER : Priority.DOUBT, sentence);
-      }
-    }
-  }
-
-  private static Priority priority(String sentence, Episode episode, boolean isWorst) {
-    if (episode.chain().stream().anyMatch(link -> link.sentence().equals(sentence))) {
-      return isWorst ? Priority.EXPLANATION : Priority.DETAIL;
-    }
-    boolean namesCause =
-        Stream.concat(episode.causes().stream(), episode.alsoOneOf().stream())
-            .anyMatch(step -> sentence.contains("`" + step + "`"));
-    if (namesCause
-        || NO_RECOVERY.matcher(sentence).find()
-        || sentence.equals(episode.sentences().get(0))) {
-      return isWorst ? Priority.ANSWER : Priority.RESULT;
-    }
-    return isWorst ? Priority.RESULT : Priority.DETAIL;
+    return switch (line.rank()) {
+      case ESSENTIAL, CAVEAT -> Priority.RESULT;
+      case MAJOR -> Priority.EXPLANATION;
+      case MINOR -> Priority.DETAIL;
+    };
   }
 
   private void notes() {
@@ -197,21 +163,12 @@ public final class RunDigest {
         .unused()
         .forEach(
             warning -> notes.lines(Priority.DOUBT, "caveat", Digest.labelled("warning", warning)));
-    int corrections = CorrectedDefaults.of(result).size();
-    if (corrections > 0) {
-      notes.sentence(
-          Priority.DOUBT,
-          "If the file is from an earlier release, see %s with -v."
-              .formatted(Figures.count(corrections, "corrected default")));
-    }
     PortReport ports = result.recording().ports();
     if (ports != null) {
       notes.lines(Priority.DOUBT, "caveat", Digest.labelled("clients", ports.words()));
     }
     if (result.options().isRealTime()) {
       notes.sentence(Priority.DOUBT, RealTimeWords.NOTE + " " + RealTimeWords.lag(result));
-    } else {
-      digest.omit("trace hash");
     }
     TeamworkWords.of(result)
         .forEach(words -> notes.lines(Priority.RESULT, "note", Digest.labelled("jvms", words)));

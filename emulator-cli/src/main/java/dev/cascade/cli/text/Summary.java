@@ -33,9 +33,11 @@ import dev.cascade.text.Wrapping;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Prints a run summary in the style of k6. */
@@ -72,7 +74,7 @@ public final class Summary {
   public static void print(
       RunResult result, Answer answer, String command, Paint paint, PrintWriter out) {
     Summary summary = new Summary(result, paint, out);
-    AnswerText.print(answer, command, result.isOpenToTrials(), out);
+    AnswerText.print(answer, command, result.isOpenToTrials(), paint, out);
     summary.checks();
     summary.drawnFaults();
     summary.warnings();
@@ -373,7 +375,16 @@ public final class Summary {
               "  note     written for an earlier release? -o json lists %s:"
                   .formatted(Figures.count(corrections.size(), "corrected default"))));
       List<String> names =
-          corrections.stream().map(CorrectedDefaults.Correction::name).distinct().toList();
+          corrections.stream()
+              .collect(
+                  Collectors.groupingBy(
+                      CorrectedDefaults.Correction::name,
+                      LinkedHashMap::new,
+                      Collectors.counting()))
+              .entrySet()
+              .stream()
+              .map(one -> one.getKey() + (one.getValue() > 1 ? " (" + one.getValue() + ")" : ""))
+              .toList();
       Wrapping.of(" ".repeat(11) + String.join(", ", names), 11, TERMINAL_COLUMNS)
           .forEach(line -> out.println(paint.dim(line)));
     }

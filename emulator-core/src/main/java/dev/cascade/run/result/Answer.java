@@ -31,6 +31,8 @@ import org.jspecify.annotations.Nullable;
  * @param suggestion a sentence about the untried mitigation that the scenario recommends; null if
  *     there is none
  * @param remedies results of the same run with each untried mitigation; empty unless requested
+ * @param lines the answer as labelled lines, from cause to effect; empty in folders of older
+ *     releases
  */
 @RecordBuilder
 public record Answer(
@@ -45,7 +47,8 @@ public record Answer(
     Toll toll,
     List<String> untried,
     @JsonInclude(Include.NON_NULL) @Nullable String suggestion,
-    List<RemedyResult> remedies) {
+    List<RemedyResult> remedies,
+    List<Line> lines) {
 
   public Answer {
     sentences = List.copyOf(sentences);
@@ -53,6 +56,37 @@ public record Answer(
     episodes = List.copyOf(episodes);
     untried = List.copyOf(untried);
     remedies = List.copyOf(remedies);
+    lines = List.copyOf(lines);
+  }
+
+  /** Creates an answer without lines. */
+  public Answer(
+      List<String> sentences,
+      @Nullable Harm harm,
+      @Nullable Violated violated,
+      @Nullable Trigger trigger,
+      List<Saturation> saturated,
+      @Nullable Duration ended,
+      List<Episode> episodes,
+      @Nullable Steady steady,
+      Toll toll,
+      List<String> untried,
+      @Nullable String suggestion,
+      List<RemedyResult> remedies) {
+    this(
+        sentences,
+        harm,
+        violated,
+        trigger,
+        saturated,
+        ended,
+        episodes,
+        steady,
+        toll,
+        untried,
+        suggestion,
+        remedies,
+        List.of());
   }
 
   /**
@@ -195,6 +229,24 @@ public record Answer(
     List<String> more = new ArrayList<>(sentences);
     more.add(sentence);
     return AnswerCopy.of(this).sentences(more).remedies(tried).build();
+  }
+
+  /** Returns a copy with these lines after its incidents, in place of an untested fix. */
+  public Answer withFixes(List<Line> fixes) {
+    List<Line> all = new ArrayList<>(lines);
+    all.removeIf(line -> line.label() == Line.Label.FIX);
+    int end = all.size();
+    while (end > 0 && all.get(end - 1).episodes().isEmpty()) {
+      end--;
+    }
+    all.addAll(end == 0 ? all.size() : end, fixes);
+    return AnswerCopy.of(this).lines(all).build();
+  }
+
+  /** The lines of the incident that an episode is part of. */
+  public List<Line> linesOf(Episode episode) {
+    int index = episodes.indexOf(episode);
+    return lines.stream().filter(line -> line.episodes().contains(index)).toList();
   }
 
   /** Total duration of the episodes; null if there was no recovery from one. */

@@ -6,6 +6,7 @@ import dev.cascade.node.Action;
 import dev.cascade.node.Address;
 import dev.cascade.node.Operation;
 import java.time.Duration;
+import java.util.Optional;
 
 /** Operator action that sets the desired number of instances. */
 final class ResizeAction implements Action<ScalingGroupConfig, ResizeAction.Parameters> {
@@ -42,6 +43,11 @@ final class ResizeAction implements Action<ScalingGroupConfig, ResizeAction.Para
                   config.max(),
                   parameters.desired() > config.max() ? "raise the max" : "lower the min"));
     }
+  }
+
+  @Override
+  public Optional<String> describe(String target, Parameters parameters) {
+    return Optional.of("set the size of %s to %d".formatted(target, parameters.desired()));
   }
 
   @Override

@@ -8,6 +8,7 @@ import dev.cascade.node.HostInfo;
 import dev.cascade.node.Operation;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /** Operator action that runs commands on one machine after the other. */
 final class RunAction implements Action<MachineConfig, RunAction.Parameters> {
@@ -56,6 +57,17 @@ final class RunAction implements Action<MachineConfig, RunAction.Parameters> {
   @Override
   public void check(MachineConfig config, Parameters parameters) {
     parameters.commands().forEach(line -> config.check(ShellCommand.parse(line)));
+  }
+
+  @Override
+  public Optional<String> describe(String target, Parameters parameters) {
+    int more = parameters.commands().size() - 1;
+    return Optional.of(
+        "ran `%s`%s on %s"
+            .formatted(
+                parameters.commands().get(0),
+                more == 0 ? "" : " and %d more".formatted(more),
+                parameters.hosts().isEmpty() ? target : String.join(", ", parameters.hosts())));
   }
 
   @Override

@@ -4,6 +4,7 @@ import dev.cascade.models.database.ReplicationWire.Switchover;
 import dev.cascade.node.Action;
 import dev.cascade.node.Operation;
 import java.time.Duration;
+import java.util.Optional;
 
 /** A planned change of the primary, as {@code patronictl switchover}. */
 final class SwitchoverAction implements Action<DatabaseConfig, SwitchoverAction.Parameters> {
@@ -31,6 +32,11 @@ final class SwitchoverAction implements Action<DatabaseConfig, SwitchoverAction.
       throw new IllegalArgumentException(
           "A switchover needs a database with failover. Maybe add replication: {failover: {}}?");
     }
+  }
+
+  @Override
+  public Optional<String> describe(String target, Parameters parameters) {
+    return Optional.of("began a switchover of the primary of " + target);
   }
 
   @Override

@@ -5,6 +5,7 @@ import dev.cascade.node.Address;
 import dev.cascade.node.HostInfo;
 import dev.cascade.node.Operation;
 import java.time.Duration;
+import java.util.Optional;
 
 /** A job changes an entry of the classifier now. */
 final class ChangeAction implements Action<AutomationConfig, ChangeAction.Now> {
@@ -32,6 +33,11 @@ final class ChangeAction implements Action<AutomationConfig, ChangeAction.Now> {
       throw new IllegalArgumentException(
           "The writers (0) must be at least 1 to change the classifier. Maybe 1?");
     }
+  }
+
+  @Override
+  public Optional<String> describe(String target, Now now) {
+    return Optional.of("made %s change its classifier".formatted(target));
   }
 
   @Override

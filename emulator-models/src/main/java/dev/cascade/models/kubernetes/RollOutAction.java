@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -79,6 +80,12 @@ final class RollOutAction implements Action<ClusterConfig, RollOutAction.Paramet
                 .formatted(reference.entry(), name));
       }
     }
+  }
+
+  @Override
+  public Optional<String> describe(String target, Parameters parameters) {
+    return Optional.of(
+        "began a rollout of " + Objects.requireNonNullElse(parameters.deployment(), target));
   }
 
   @Override

@@ -5,8 +5,10 @@ import dev.cascade.node.Action;
 import dev.cascade.node.Durations;
 import dev.cascade.node.Operation;
 import dev.cascade.node.WorkloadConfig;
+import dev.cascade.random.DurationText;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** An operator changes a deployment's replica count; scaling from zero models a new deployment. */
@@ -78,6 +80,18 @@ final class ScaleAction implements Action<ClusterConfig, ScaleAction.Parameters>
       }
       workload.checkPods(most);
     }
+  }
+
+  @Override
+  public Optional<String> describe(String target, Parameters parameters) {
+    Duration over = parameters.over();
+    return Optional.of(
+        "scaled %s to %d %s%s"
+            .formatted(
+                Objects.requireNonNullElse(parameters.deployment(), target),
+                parameters.replicas(),
+                parameters.replicas() == 1 ? "pod" : "pods",
+                over == null ? "" : " over " + DurationText.format(over)));
   }
 
   @Override

@@ -7,7 +7,9 @@ import dev.cascade.node.Address;
 import dev.cascade.node.HostInfo;
 import dev.cascade.node.Operation;
 import dev.cascade.node.Rate;
+import dev.cascade.random.DurationText;
 import java.time.Duration;
+import java.util.Optional;
 
 /** Operator action that changes the rate of a load. */
 final class RateChange implements Action<LoadConfig, RateChange.To> {
@@ -50,6 +52,16 @@ final class RateChange implements Action<LoadConfig, RateChange.To> {
               .formatted(to.rate()));
     }
     new Rate(to.rate().perSecond(config.peakPerSecond())); // validates the product
+  }
+
+  @Override
+  public Optional<String> describe(String target, To to) {
+    return Optional.of(
+        "set the rate of %s to %s%s"
+            .formatted(
+                target,
+                to.rate(),
+                to.over().isZero() ? "" : " over " + DurationText.format(to.over())));
   }
 
   @Override

@@ -8,6 +8,7 @@ import dev.cascade.node.HostInfo;
 import dev.cascade.node.Operation;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /** Operator action that sends single requests, such as a migration or a report. */
 final class SendAction implements Action<LoadConfig, SendAction.Requests> {
@@ -51,6 +52,14 @@ final class SendAction implements Action<LoadConfig, SendAction.Requests> {
           "The count (%d) is above the load's maxVUs (%d). Maybe raise the maxVUs?"
               .formatted(requests.count(), config.maxVus()));
     }
+  }
+
+  @Override
+  public Optional<String> describe(String target, Requests requests) {
+    return Optional.of(
+        requests.count() == 1
+            ? "sent one request of " + target
+            : "sent %d requests of %s at once".formatted(requests.count(), target));
   }
 
   @Override

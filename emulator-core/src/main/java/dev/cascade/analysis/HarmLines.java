@@ -1,0 +1,239 @@
+package dev.cascade.analysis;
+
+import dev.cascade.run.result.Episode;
+import dev.cascade.run.result.Line;
+import dev.cascade.run.result.Line.Label;
+import dev.cascade.run.result.Line.Rank;
+import dev.cascade.run.result.LoadRequests;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+
+/** The harm of an episode as labelled lines. */
+final class HarmLines {
+  private static final int LOADS_TOLD = 3;
+
+  /** The least time without a success that is told beside the mean; as for a stall. */
+  private static final int TOTAL_SECONDS = 5;
+
+  /** A mean share of failures from which it hides no total outage. */
+  private static final double NEARLY_ALL = 0.8;
+
+  /** A usual share of failures from which it is shown. */
+  private static final double NOTABLE = 0.01;
+
+  private final RunSeries run;
+  private final HarmWords words;
+  private final Episode episode;
+
+  HarmLines(RunSeries run, Episode episode) {
+    this.run = run;
+    this.words = new HarmWords(run);
+    this.episode = episode;
+  }
+
+  /** Returns the lines of an episode of requests or messages, the main one first. */
+  List<Line> lines() {
+    Episode.Messages messages = episode.messages();
+    if (messages != null) {
+      return messages(messages);
+    }
+    return episode.kind() == Episode.Kind.LATENCY ? slowness() : failures();
+  }
+
+  private String period(Duration from, Duration to) {
+    return episode.lastsToEnd() && to.equals(episode.to())
+        ? "from %s, with no recovery".formatted(Words.time(from))
+        : Words.period(from, to, false);
+  }
+
+  private List<Line> messages(Episode.Messages messages) {
+    String when = period(episode.from(), episode.to());
+    List<Line> lines = new ArrayList<>();
+    if (messages.late() > 0 || messages.lost() == 0) {
+      lines.add(
+          Line.of(
+              Label.BACKLOG,
+              Rank.ESSENTIAL,
+              "up to %s in `%s` %s"
+                  .formatted(
+                      HarmWords.messageCount(messages.mostWaiting()), messages.node(), when)));
+      lines.add(
+          Line.of(
+              Label.BACKLOG,
+              Rank.MINOR,
+              "the oldest waits for at least " + Words.time(messages.longestWait())));
+    }
+    List<String> fates = new ArrayList<>();
+    if (messages.lost() > messages.deadLetters()) {
+      fates.add("loses " + HarmWords.messageCount(messages.lost() - messages.deadLetters()));
+    }
+    if (messages.deadLetters() > 0) {
+      fates.add(
+          "moves %s to its dead-letter queue"
+              .formatted(HarmWords.messageCount(messages.deadLetters())));
+    }
+    if (!fates.isEmpty()) {
+      String text =
+          "`%s` %s%s"
+              .formatted(
+                  messages.node(), Words.listed(fates, "and"), lines.isEmpty() ? " " + when : "");
+      lines.add(0, Line.of(Label.LOST, Rank.ESSENTIAL, text));
+    }
+    return lines;
+  }
+
+  private List<Line> slowness() {
+    LoadRequests worst =
+        Collections.max(episode.byLoad(), Comparator.comparing(HarmWords::slowdown));
+    List<Line> lines = new ArrayList<>();
+    Episode.Stall stall = episode.stall();
+    if (stall != null) {
+      lines.add(stall(stall));
+    }
+    if (stall == null || HarmWords.isSlow(worst)) {
+      lines.add(slow(worst, Rank.ESSENTIAL, period(episode.from(), episode.to())));
+    }
+    episode.byLoad().stream()
+        .filter(load -> !load.equals(worst) && HarmWords.isSlow(load))
+        .limit(LOADS_TOLD)
+        .forEach(load -> lines.add(slow(load, Rank.MINOR, "too")));
+    if (episode.failed() > 0) {
+      lines.add(
+          Line.of(
+              Label.ERRORS,
+              Rank.MAJOR,
+              "%s of %s requests fail in that time"
+                  .formatted(Words.count(episode.failed()), Words.count(episode.requests()))));
+    }
+    return lines;
+  }
+
+  private Line stall(Episode.Stall stall) {
+    return Line.of(
+        Label.OUTAGE,
+        Rank.ESSENTIAL,
+        "requests%s hang: none succeeds %s"
+            .formatted(words.of(List.of(stall.load())), period(stall.from(), stall.to())));
+  }
+
+  private Line slow(LoadRequests load, Rank rank, String when) {
+    Line line = Line.of(Label.SLOW, rank, "requests%s are slow %s".formatted(words.of(load), when));
+    LoadRequests.Latency now = load.latency();
+    LoadRequests.Latency usual = load.usualLatency();
+    if (now == null || usual == null || !Judge.isSlow(now, usual)) {
+      return line;
+    }
+    return line.withFigure(
+        Judge.isMedianSlow(now, usual)
+            ? "median %s → %s"
+                .formatted(Words.seconds(usual.medianSeconds()), Words.seconds(now.medianSeconds()))
+            : "p95 %s → %s"
+                .formatted(Words.seconds(usual.p95Seconds()), Words.seconds(now.p95Seconds())));
+  }
+
+  /** Failures are counted up to the last one, so that later slowness does not dilute them. */
+  private List<Line> failures() {
+    Duration to = Objects.requireNonNullElse(episode.lastFailure(), episode.to());
+    Span span = run.span(episode.from(), to);
+    List<LoadRequests> loads =
+        episode.byLoad().stream()
+            .map(load -> episode.lastFailure() == null ? load : countedIn(span, load))
+            .sorted(Comparator.comparing(load -> -load.failedShare()))
+            .toList();
+    LoadRequests worst = loads.get(0);
+    Optional<Line> total = total(worst, span);
+    Label label = worst.failedShare() < HarmWords.FEW_FAILURES ? Label.ERRORS : Label.OUTAGE;
+    List<Line> lines = new ArrayList<>();
+    total.ifPresent(lines::add);
+    String text =
+        "%s%s %s %s"
+            .formatted(
+                words.part(worst).toLowerCase(Locale.ROOT),
+                words.of(worst),
+                worst.timedOut() == worst.failed() ? "time out" : "fail",
+                period(episode.from(), to));
+    lines.add(
+        Line.of(label, Rank.ESSENTIAL, text)
+            .withFigure(
+                worst.usualFailedShare() < NOTABLE
+                    ? ""
+                    : "usually " + Words.percent(worst.usualFailedShare())));
+    List<LoadRequests> others = loads.stream().skip(1).filter(load -> load.failed() > 0).toList();
+    if (!others.isEmpty()) {
+      lines.add(Line.of(label, Rank.MAJOR, "also failing: " + HarmWords.shares(others)));
+    }
+    Duration slowFrom = episode.slowFrom();
+    if (episode.lastFailure() != null) {
+      String when = period(Objects.requireNonNullElse(slowFrom, to), episode.to());
+      LoadRequests slowest =
+          Collections.max(episode.byLoad(), Comparator.comparing(HarmWords::slowdown));
+      lines.add(slow(slowest, episode.lastsToEnd() ? Rank.ESSENTIAL : Rank.MAJOR, when));
+    } else if (slowFrom != null && total.isEmpty()) {
+      lines.add(Line.of(Label.SLOW, Rank.MINOR, "requests are slow from " + Words.time(slowFrom)));
+    }
+    if (episode.lastFailure() == null) {
+      loads.stream()
+          .filter(load -> load.failedShare() < HarmWords.FEW_FAILURES && HarmWords.isSlow(load))
+          .findFirst()
+          .ifPresent(load -> lines.add(slow(load, Rank.MAJOR, "in that time")));
+    }
+    return lines;
+  }
+
+  private UserRequests requests(LoadRequests load) {
+    return run.only(load.path()).requests(List.of(load.load()));
+  }
+
+  private LoadRequests countedIn(Span span, LoadRequests load) {
+    UserRequests all = requests(load);
+    return new LoadRequests(
+        load.load(),
+        load.path(),
+        all.ended(span.after(), span.last()),
+        all.failed(span.after(), span.last()),
+        all.unanswered(span.after(), span.last()),
+        load.failedShareBefore(),
+        load.usualFailedShare(),
+        load.latency(),
+        load.usualLatency());
+  }
+
+  /** A time without any success, if the share or the start of the failures would hide it. */
+  private Optional<Line> total(LoadRequests load, Span span) {
+    Episode.Stall stall = episode.stall();
+    if (stall != null && stall.from().plusSeconds(TOTAL_SECONDS).compareTo(episode.from()) <= 0) {
+      return Optional.of(stall(stall));
+    }
+    UserRequests all = requests(load);
+    Span longest = new Span(span.after(), span.after());
+    int after = span.after();
+    for (int tick = after + 1; tick <= span.last(); tick++) {
+      long failed = all.failed(tick - 1, tick);
+      if (all.ended(tick - 1, tick) > failed || all.failed(after, tick) == 0) {
+        after = tick;
+      } else if (failed > 0 && tick - after > longest.ticks()) {
+        longest = new Span(after, tick);
+      }
+    }
+    if (load.failedShare() >= NEARLY_ALL
+        || run.seconds(longest) < TOTAL_SECONDS
+        || all.failed(longest.after(), longest.last()) < HarmWords.COUNTED) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        Line.of(
+            Label.OUTAGE,
+            Rank.ESSENTIAL,
+            "all %ss%s fail %s"
+                .formatted(
+                    HarmWords.noun(run),
+                    words.of(load),
+                    period(run.time(longest.after()), run.time(longest.last())))));
+  }
+}

@@ -1,0 +1,62 @@
+package dev.cascade.analysis;
+
+import dev.cascade.run.result.ChainLink;
+import dev.cascade.run.result.Fact;
+import dev.cascade.run.result.Line;
+import dev.cascade.run.result.Line.Label;
+import dev.cascade.run.result.Line.Rank;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** A mechanism as labelled lines, from cause to effect. */
+public final class MechanismLines {
+  private MechanismLines() {}
+
+  /**
+   * Returns a line for each fact of a causal graph.
+   *
+   * @param isCovered the steps to leave out, unless they are part of a loop
+   */
+  public static List<Line> ofGraph(List<Fact> facts, Predicate<Fact> isCovered) {
+    return facts.stream()
+        .filter(
+            fact ->
+                fact.kind() != Fact.Kind.STEP
+                    || fact.part() == Fact.Part.LOOP
+                    || !isCovered.test(fact))
+        .map(MechanismLines::line)
+        .toList();
+  }
+
+  private static Line line(Fact fact) {
+    Rank rank = fact.minor() ? Rank.MINOR : Rank.MAJOR;
+    Line line =
+        switch (fact.part()) {
+          case CHAIN -> Line.of(Label.CHAIN, rank, fact.text());
+          case LOOP -> Line.of(Label.LOOP, Rank.ESSENTIAL, fact.text());
+          case SPREAD -> Line.of(Label.SPREAD, rank, fact.text());
+        };
+    return line.withTime(fact.at()).withFigure(fact.figure());
+  }
+
+  /** Returns the sentences of a chain as lines, for harm that has no graph. */
+  public static List<Line> ofChain(List<ChainLink> chain) {
+    List<Line> lines = new ArrayList<>();
+    for (ChainLink link : chain) {
+      if (!link.sentence().isEmpty()) {
+        lines.add(
+            0,
+            switch (link.kind()) {
+              case LOOP -> Line.of(Label.LOOP, Rank.ESSENTIAL, link.sentence());
+              case BYSTANDER -> Line.of(Label.SPREAD, Rank.MAJOR, link.sentence());
+              case LIMIT, CALL, SOURCE, BACKLOG, REASON ->
+                  Line.of(Label.CHAIN, Rank.MAJOR, link.sentence());
+            });
+      }
+    }
+    lines.sort(Comparator.comparing(Line::label));
+    return lines;
+  }
+}
