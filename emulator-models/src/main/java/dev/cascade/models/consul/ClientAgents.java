@@ -20,6 +20,7 @@ public final class ClientAgents {
   private final String entry;
   private final ConsulAgentConfig config;
   private final Agents gossip;
+  private final boolean hasGivenMembers;
 
   /**
    * Agents of an entry; to be made once when it is placed.
@@ -34,6 +35,7 @@ public final class ClientAgents {
   ClientAgents(String entry, ConsulAgentConfig config, int givenFailed) {
     this.entry = entry;
     this.config = config;
+    this.hasGivenMembers = givenFailed > 0;
     this.gossip = new Agents(entry, config.gossip(), config.servers(), givenFailed);
   }
 
@@ -55,7 +57,7 @@ public final class ClientAgents {
             .toList();
     gossip.startFor(boot, new Audience(told, members(all)::contains));
     int members = all.size() + boot.addresses(entry).size();
-    boot.start(ConsulModel.PROCESS, ConsulAgent.spec(all, members, config));
+    boot.start(ConsulModel.PROCESS, ConsulAgent.spec(all, members, hasGivenMembers, config));
   }
 
   /**

@@ -84,6 +84,7 @@ final class ConsulAgent extends AbstractBehavior<WireMessage> {
       Address gossip,
       List<Address> servers,
       int members,
+      boolean hasGivenMembers,
       ConsulAgentConfig config) {
     super(env.context());
     this.env = env;
@@ -94,7 +95,7 @@ final class ConsulAgent extends AbstractBehavior<WireMessage> {
     this.members = members;
     this.services = config.services();
     this.consul = new ConsulClient(env, servers);
-    this.watchers = new Watchers(env, timers, consul, config.watchers());
+    this.watchers = new Watchers(env, timers, consul, config.watchers(), hasGivenMembers);
     consul.lookUpServers(gossip);
     timers.startSingleTimer(SyncDue.class, new SyncDue(), AntiEntropy.untilFirst(members, random));
   }
@@ -105,13 +106,14 @@ final class ConsulAgent extends AbstractBehavior<WireMessage> {
    * @param members assumed pool size until gossip reports the real one
    */
   static ProcessSpec<WireMessage> spec(
-      List<Address> servers, int members, ConsulAgentConfig config) {
+      List<Address> servers, int members, boolean hasGivenMembers, ConsulAgentConfig config) {
     return ProcessSpec.of(
         env ->
             Behaviors.withTimers(
                 timers -> {
                   Address gossip = Agents.of(env.host().name());
-                  return new ConsulAgent(env, timers, gossip, servers, members, config);
+                  return new ConsulAgent(
+                      env, timers, gossip, servers, members, hasGivenMembers, config);
                 }));
   }
 
@@ -130,7 +132,8 @@ final class ConsulAgent extends AbstractBehavior<WireMessage> {
                 timers -> {
                   env.spawn(GOSSIP, gossip.apply(env.self()));
                   Address member = env.self().child(GOSSIP);
-                  return new ConsulAgent(env, timers, member, servers, servers.size(), config);
+                  return new ConsulAgent(
+                      env, timers, member, servers, servers.size(), false, config);
                 }));
   }
 

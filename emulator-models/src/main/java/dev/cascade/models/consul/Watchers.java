@@ -29,6 +29,10 @@ final class Watchers {
   @Guess("an HTTP client that outlasts Consul's longest blocking query")
   private static final Duration CALL_LIMIT = Duration.ofMinutes(10);
 
+  /** Time in which the first members of a run fill the catalog. */
+  @Guess("the 2,000 pods of gossip-poisoning need up to 90 s")
+  private static final Duration FIRST_REGISTRATIONS = Duration.ofMinutes(2);
+
   /**
    * A watcher's pause is over; to be given to {@link #on}.
    *
@@ -41,19 +45,30 @@ final class Watchers {
   private final ConsulClient consul;
   private final WatchConfig config;
 
-  /** Starts the watchers, each at a random point of its cycle. */
+  /**
+   * Starts the watchers, each at a random point of its cycle.
+   *
+   * @param hasGivenMembers whether the catalog is older than the run. Its live members would be in
+   *     it already, so their first registrations must not wake queries over all the failed ones.
+   */
   Watchers(
       Env<WireMessage> env,
       TimerScheduler<WireMessage> timers,
       ConsulClient consul,
-      WatchConfig config) {
+      WatchConfig config,
+      boolean hasGivenMembers) {
     this.env = env;
     this.timers = timers;
     this.consul = consul;
     this.config = config;
+    long delayNanos =
+        hasGivenMembers && config.service() != null
+            ? Math.max(0, FIRST_REGISTRATIONS.toNanos() - env.monotonicNanos())
+            : 0;
     RandomStream phases = env.random("watchers");
     for (int watcher = 0; watcher < config.count(); watcher++) {
-      askAfter(Duration.ofNanos(1 + phases.nextLong(idleCycle().toNanos())), watcher, 0);
+      askAfter(
+          Duration.ofNanos(delayNanos + 1 + phases.nextLong(idleCycle().toNanos())), watcher, 0);
     }
   }
 

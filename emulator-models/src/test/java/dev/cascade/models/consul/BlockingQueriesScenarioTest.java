@@ -73,6 +73,18 @@ class BlockingQueriesScenarioTest {
     assertThat(increase(ELECTIONS, 7, 9, HERD, WEB_DIES)).isPositive();
   }
 
+  @Test
+  void liveMembersRegisterBeforeTheWatchersOfAGivenCatalogStart() {
+    ScenarioFile file = read(HERD, "topology.apps.watchers.blockFor=1m");
+    try (Emulation run = Emulation.of(file.scenario()).start()) {
+      run.advanceTo(Duration.ofMinutes(2));
+      assertThat(run.value("orElse(" + ANSWERS + ", 0)")).isZero();
+      run.advanceTo(Duration.ofMinutes(4));
+      assertThat(run.value(ANSWERS)).isGreaterThanOrEqualTo(300);
+      assertThat(run.value(ELECTIONS)).isEqualTo(1);
+    }
+  }
+
   /** A query watches 2 + 3 x 100 entries. */
   @ParameterizedTest
   @CsvSource({"302, false", "301, true"})
