@@ -142,16 +142,45 @@ public record LevelSpec(
           level.perItem == 0,
           level.name,
           "has a perItem, which only work queues and caches count: use perRequest");
-      for (String path :
-          Stream.concat(
-                  Stream.concat(level.perRequest.keySet().stream(), level.rejects.stream())
-                      .filter(key -> !key.equals(ANY_PATH)),
-                  level.slows.stream())
-              .toList()) {
+      for (String path : level.namedPaths()) {
         if (!paths.contains(path)) {
           throw new IllegalArgumentException(
               "The level (%s) names a path (%s) that the program does not serve.%s"
                   .formatted(level.name, path, Suggestion.maybe(path, paths)));
+        }
+      }
+    }
+  }
+
+  private List<String> namedPaths() {
+    return Stream.concat(
+            Stream.concat(perRequest.keySet().stream(), rejects.stream())
+                .filter(key -> !key.equals(ANY_PATH)),
+            slows.stream())
+        .distinct()
+        .toList();
+  }
+
+  /** Warns of the paths in the levels of a store that no caller sends to it. */
+  public static void warnOfUnsentPaths(String entry, List<LevelSpec> levels, Surroundings others) {
+    if (levels.stream().allMatch(level -> level.namedPaths().isEmpty())) {
+      return;
+    }
+    List<String> sent =
+        others.requestedPaths(entry).stream().map(PathPattern::withoutMethod).distinct().toList();
+    for (LevelSpec level : levels) {
+      for (String path : level.namedPaths()) {
+        if (!sent.contains(path)) {
+          String hint = Suggestion.maybe(path, sent);
+          others.warning(
+              entry,
+              path,
+              "The level (%s) names a path (%s) that no load or call sends to (%s).%s"
+                  .formatted(
+                      level.name,
+                      path,
+                      entry,
+                      hint.isEmpty() ? " Maybe add a load for it?" : hint));
         }
       }
     }

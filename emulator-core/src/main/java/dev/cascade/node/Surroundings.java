@@ -82,4 +82,12 @@ public interface Surroundings {
   default List<PoolClaim> pools(String target) {
     return List.of();
   }
+
+  /** Declares, during {@link Model#check}, a path that is requested from a target. */
+  default void request(String target, String path) {}
+
+  /** The paths that all entries declare to a target, or to a proxy in front of it. */
+  default List<String> requestedPaths(String target) {
+    return List.of();
+  }
 }

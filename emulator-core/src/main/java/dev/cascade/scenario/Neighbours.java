@@ -1,9 +1,11 @@
 package dev.cascade.scenario;
 
+import dev.cascade.node.Demand;
 import dev.cascade.node.IdleKey;
 import dev.cascade.node.Offer;
 import dev.cascade.node.PoolClaim;
 import dev.cascade.node.Reference;
+import dev.cascade.node.Router;
 import dev.cascade.node.Surroundings;
 import dev.cascade.node.WorkloadConfig;
 import java.util.ArrayList;
@@ -40,6 +42,9 @@ final class Neighbours implements Surroundings {
 
   /** The declared pools by caller, name and target; null unless this view collects them. */
   private @Nullable SortedMap<String, PoolClaim> claims;
+
+  /** The declared paths by target; null unless this view collects them. */
+  private @Nullable SortedMap<String, TreeSet<String>> requested;
 
   /** Receives an entry's problems and their locations. */
   interface Complaints {
@@ -222,6 +227,40 @@ final class Neighbours implements Surroundings {
         .filter(pool -> pool.target().equals(target))
         .map(pool -> pool.growingTo(most.getOrDefault(pool.caller(), 0)))
         .toList();
+  }
+
+  @Override
+  public void request(String target, String path) {
+    TopologyEntry<?> found = entries.get(Reference.owner(target));
+    if (requested != null
+        && found != null
+        && requested.computeIfAbsent(target, name -> new TreeSet<>()).add(path)) {
+      passOn(found, target, path);
+    }
+  }
+
+  /** Follows a request through a proxy or an ingress. Other programs declare their own calls. */
+  private <C> void passOn(TopologyEntry<C> entry, String target, String path) {
+    if (names(entry).contains(target)
+        && workload(target).map(program -> program.config() instanceof Router).orElse(true)) {
+      entry
+          .model()
+          .demandsOnBehalf(entry.config(), new Demand(target, path, 1, 1), this)
+          .forEach(next -> request(next.target(), next.path()));
+    }
+  }
+
+  @Override
+  public List<String> requestedPaths(String target) {
+    if (claims != null) {
+      return List.of(); // a check that runs only to declare its own
+    }
+    Neighbours collector = new Neighbours(entries, (entry, where, message) -> {});
+    SortedMap<String, TreeSet<String>> declared = new TreeMap<>();
+    collector.requested = declared;
+    collector.claims = new TreeMap<>();
+    entries.values().forEach(entry -> collector.collect(entry, new TreeMap<>()));
+    return List.copyOf(declared.getOrDefault(target, new TreeSet<>()));
   }
 
   private <C> void collect(TopologyEntry<C> entry, Map<String, Integer> mostReplicas) {

@@ -139,6 +139,7 @@ public final class CacheModel implements Hosted<CacheConfig> {
 
   @Override
   public void check(String entry, CacheConfig config, Surroundings others) {
+    LevelSpec.warnOfUnsentPaths(entry, config.extras().levels(), others);
     Origin origin = config.origin();
     if (origin != null) {
       new AskedPath(origin.call().target(), origin.call().path()).warn(entry, others);

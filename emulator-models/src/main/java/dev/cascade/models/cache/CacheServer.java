@@ -1,6 +1,8 @@
 package dev.cascade.models.cache;
 
 import static dev.cascade.models.call.LookAside.DELETE_PREFIX;
+import static dev.cascade.models.call.LookAside.GET_PATH;
+import static dev.cascade.models.call.LookAside.SET_PATH;
 
 import dev.cascade.models.call.CallClient;
 import dev.cascade.models.discovery.Upstream;
@@ -29,9 +31,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Request handling on the threads of one cache server. */
 final class CacheServer implements WorkerPool.Service<WireRequest> {
-
-  /** The path of a direct call that stores an item; any further path reads one. */
-  private static final String SET_PATH = "/set";
 
   /** Size of a value that a direct call stores: a guess, as for an origin's items. */
   static final int VALUE_BYTES = 1_000;
@@ -145,7 +144,7 @@ final class CacheServer implements WorkerPool.Service<WireRequest> {
     if (request instanceof HttpRequest http) {
       return http.path();
     }
-    return request instanceof CacheSet ? SET_PATH : "/get";
+    return request instanceof CacheSet ? SET_PATH : GET_PATH;
   }
 
   @Override

@@ -179,6 +179,10 @@ public record Call(
     if (lookup != null) {
       new AskedPath(lookup.server(), lookup.path()).check(entry, others);
     }
+    if (cache != null) {
+      others.request(cache.target(), LookAside.GET_PATH);
+      others.request(cache.target(), LookAside.SET_PATH);
+    }
     checkReuse(entry, target, others);
     extras.check(entry, this, others);
     if (connectionPool != null) {

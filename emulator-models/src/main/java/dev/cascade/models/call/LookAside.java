@@ -66,6 +66,12 @@ public final class LookAside extends AbstractBehavior<LookAside.Command> {
   /** Begins the path of a cache that deletes an item; its call's target and path follow. */
   public static final String DELETE_PREFIX = "/delete/";
 
+  /** The path by which a cache's levels know a read. */
+  public static final String GET_PATH = "/get";
+
+  /** The path by which they know a write. A direct call of it also stores an item. */
+  public static final String SET_PATH = "/set";
+
   private final Env<Command> env;
   private final TimerScheduler<Command> timers;
   private final Call call;

@@ -32,6 +32,7 @@ public record AskedPath(String target, String path) {
   }
 
   private void check(String entry, Surroundings others, Offer offer) {
+    others.request(target, path);
     List<String> served = offer.paths();
     if (served == null || PathPattern.first(served, path) != null) {
       if (served != null

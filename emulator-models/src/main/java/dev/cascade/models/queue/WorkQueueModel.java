@@ -11,6 +11,7 @@ import dev.cascade.node.Demand;
 import dev.cascade.node.Facility;
 import dev.cascade.node.Forecast;
 import dev.cascade.node.HostSpec;
+import dev.cascade.node.LevelSpec;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Occupancy;
 import dev.cascade.node.Offer;
@@ -155,6 +156,10 @@ public final class WorkQueueModel implements Stateful<QueueConfig> {
 
   @Override
   public void check(String entry, QueueConfig config, Surroundings others) {
+    QueueHostConfig server = config.extras().server();
+    if (server != null) {
+      LevelSpec.warnOfUnsentPaths(entry, server.levels(), others);
+    }
     if (others.replicas(entry) != 1) {
       others.problem(
           entry,

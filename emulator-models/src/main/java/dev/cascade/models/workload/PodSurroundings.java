@@ -90,4 +90,14 @@ record PodSurroundings(WorkloadPods<?> pods, String cluster, Surroundings others
   public List<PoolClaim> pools(String target) {
     return others.pools(full(target));
   }
+
+  @Override
+  public void request(String target, String path) {
+    others.request(full(target), path);
+  }
+
+  @Override
+  public List<String> requestedPaths(String target) {
+    return others.requestedPaths(full(target));
+  }
 }
