@@ -56,7 +56,7 @@ final class LineBatch {
 
   /** Returns the lines packed into records. */
   List<Records> records() {
-    List<Records> all = new ArrayList<>();
+    List<Records> all = new ArrayList<>(2 * byKind.size());
     for (Lines lines : byKind.values()) {
       int perRecord = config.linesPerRecord(lines.kind().bytes());
       int full = lines.count() / perRecord;

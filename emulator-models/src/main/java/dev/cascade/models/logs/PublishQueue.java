@@ -3,6 +3,7 @@ package dev.cascade.models.logs;
 import dev.cascade.models.records.Records;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 
 /**
@@ -12,7 +13,10 @@ import java.util.List;
 final class PublishQueue {
   private final AgentConfig config;
   private LineBatch gathered;
-  private final ArrayDeque<ArrayDeque<Records>> batches = new ArrayDeque<>();
+
+  /** Each is immutable, so that checkpoints can share it. */
+  private final ArrayDeque<List<Records>> batches = new ArrayDeque<>();
+
   private List<Records> underWay = List.of();
 
   PublishQueue(AgentConfig config) {
@@ -25,9 +29,9 @@ final class PublishQueue {
 
   /** Returns the current checkpoint. */
   Kept kept() {
-    List<List<Records>> all = new ArrayList<>();
+    List<List<Records>> all = new ArrayList<>(batches.size() + 2);
     all.add(underWay);
-    batches.forEach(batch -> all.add(List.copyOf(batch)));
+    all.addAll(batches);
     all.add(gathered.records());
     return new Kept(all);
   }
@@ -66,13 +70,13 @@ final class PublishQueue {
 
   /** Lines that it holds. */
   long lines() {
-    long waiting = batches.stream().flatMap(ArrayDeque::stream).mapToLong(Records::lines).sum();
+    long waiting = batches.stream().flatMap(List::stream).mapToLong(Records::lines).sum();
     return gathered.lines() + waiting + underWay.stream().mapToLong(Records::lines).sum();
   }
 
   /** Puts a batch at the end. */
   void add(List<Records> batch) {
-    batches.addLast(new ArrayDeque<>(batch));
+    batches.addLast(List.copyOf(batch));
   }
 
   /** Takes records for a request: the oldest, of as many batches as there is room for. */
@@ -80,8 +84,11 @@ final class PublishQueue {
     List<Records> taken = new ArrayList<>();
     int records = 0;
     long bytes = 0;
-    while (!batches.isEmpty()) {
-      ArrayDeque<Records> batch = batches.element();
+    ArrayDeque<Records> batch = new ArrayDeque<>();
+    while (!batch.isEmpty() || !batches.isEmpty()) {
+      if (batch.isEmpty()) {
+        batch.addAll(batches.remove());
+      }
       Records group = batch.element();
       long byBytes = (maxBytes - bytes) / group.bytesEach();
       int some = (int) Math.min(group.count(), Math.min(maxRecords - records, byBytes));
@@ -97,10 +104,8 @@ final class PublishQueue {
         batch.addFirst(group.of(group.count() - some));
         break;
       }
-      if (batch.isEmpty()) {
-        batches.remove();
-      }
     }
+    putBack(batch);
     underWay = taken;
     return taken;
   }
@@ -118,8 +123,12 @@ final class PublishQueue {
       }
     }
     underWay = List.of();
-    if (!again.isEmpty()) {
-      batches.addFirst(again);
+    putBack(again);
+  }
+
+  private void putBack(Collection<Records> batch) {
+    if (!batch.isEmpty()) {
+      batches.addFirst(List.copyOf(batch));
     }
   }
 
