@@ -8,6 +8,7 @@ spec:
   duration: 3h
   warmup: 1m
   sampling: 5s
+  metricFilesStep: 30s   # ./cascade export gives every tick
 
   configuration: {fanOut: shared, split: false}
 

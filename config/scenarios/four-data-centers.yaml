@@ -7,6 +7,7 @@ metadata:
 spec:
   duration: 3m
   sampling: 10s
+  metricFilesStep: 1m   # ./cascade export gives every tick
 
   configuration: {agents: 1000, timings: lan}
 

@@ -6,6 +6,7 @@ metadata:
   labels: {class: learning, layer: membership, level: advanced}
 spec:
   duration: 20m
+  metricFilesStep: 10s   # ./cascade export gives every tick
 
   configuration:
     platform: 20

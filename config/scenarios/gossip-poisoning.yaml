@@ -19,6 +19,7 @@ spec:
   duration: 5h40m
   warmup: 4m
   sampling: 20s
+  metricFilesStep: 5m   # ./cascade export gives every tick
 
   network:
     synRetransmits: [1s, 3s, 7s]   # Linux before 6.5

@@ -15,6 +15,7 @@ spec:
   duration: 20m
   warmup: 1m
   sampling: 1s
+  metricFilesStep: 10s   # ./cascade export gives every tick
   network: {synRetransmits: [1s, 3s, 7s]}   # Linux before 6.5, as all was then
 
   configuration:
@@ -238,21 +239,18 @@ spec:
   timeline:   # the post-mortem has no clock: times after its cause, from what autoscalers and AWS say of theirs
     - {name: the-fifth-service, clock: +0s, given: event('deployment-scaled')}
     - name: nodes-are-asked-for   # a loop of 10 s decides in less than 30 s
-      clock: +15s
-      tolerance: 15s
+      clock: by +30s
       follows: the-fifth-service
       emergent: "event('instance-launched')"
     - name: cluster-has-grown   # a node takes 2 to 4 minutes
-      clock: +3m
-      tolerance: 1m
+      clock: between +2m and +4m
       emergent: "max(gauge('kubernetes_nodes_ready')) >= 28"
     - name: checks-have-multiplied   # 48 a second, as soon as the nodes are there
       clock: +3m30s
       tolerance: 1m
       emergent: "orElse(sum(rate('lb_health_checks_total{load_balancer=\"alb-cart\"}', '30s')), 0) > 45"
     - name: connections-are-lost   # while they join
-      clock: +3m
-      tolerance: 1m
+      clock: between +2m and +4m
       emergent: "orElse(increase('service_rejected_total{service=\"cart\",reason=\"full\"}', '30s'), 0) > 0"
 
   measurements:

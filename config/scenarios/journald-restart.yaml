@@ -13,6 +13,7 @@ spec:
   duration: 85m
   warmup: 5m
   sampling: 5s
+  metricFilesStep: 15s   # ./cascade export gives every tick
 
   network: {synRetransmits: [1s, 3s, 7s]}   # Linux before 6.5, as all was then
 

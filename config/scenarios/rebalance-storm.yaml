@@ -7,6 +7,7 @@ metadata:
 spec:
   duration: 4h
   warmup: 5m
+  metricFilesStep: 15s   # ./cascade export gives every tick
 
   topology:
     - {name: kafka, model: broker, config: {topics: [{name: orders, partitions: 8}]}}

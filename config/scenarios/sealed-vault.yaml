@@ -7,6 +7,7 @@ metadata:
 spec:
   duration: 43m
   warmup: 90s
+  metricFilesStep: 5s   # ./cascade export gives every tick
 
   # Linux before 6.5, as beneath this Vault of 2018: later ones get through more often
   network:

@@ -14,6 +14,7 @@ spec:
   duration: $(duration)
   warmup: 2m
   sampling: 5s
+  metricFilesStep: 30m   # ./cascade export gives every tick
   network: {synRetransmits: [1s, 3s, 7s]}   # Linux before 6.5, as all was then
 
   configuration:
@@ -398,9 +399,8 @@ spec:
       clock: "12:48"
       tolerance: 2m30s
       emergent: "max(gauge('alarms_firing')) >= 24"
-    - name: four-of-five-are-out   # "spreading across the cluster": by then
-      clock: "13:19"
-      tolerance: 36m
+    - name: four-of-five-are-out   # "spreading across the cluster"
+      clock: by 13:19
       emergent: "avg(gauge('spartan_in_ring')) < 0.2"
     - {name: recovery-begins, clock: "13:19", given: event('stop-services')}
     - name: payments-with-partial-capacity
@@ -427,9 +427,8 @@ spec:
       tolerance: 30m
       follows: sessions-move-again
       emergent: "sum(gauge('sparta_sessions')) >= 4 * count(gauge('spartan_in_ring'))"
-    - name: visibility-lost   # between 19:45 and 20:35
-      clock: "20:35"
-      tolerance: 45m
+    - name: visibility-lost   # logs choke at 19:45, so they are ten minutes behind at 19:55 at the earliest
+      clock: between 19:55 and 20:35
       follows: sessions-move-again
       emergent: "max(gauge('log_newest_visible_age_seconds')) >= 600"
     - {name: traffic-blocked, clock: "20:35", given: event('block-traffic')}

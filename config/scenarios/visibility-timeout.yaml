@@ -7,6 +7,7 @@ metadata:
 spec:
   duration: 2h
   warmup: 1m
+  metricFilesStep: 15s   # ./cascade export gives every tick
 
   topology:
     - {name: jobs, model: work-queue, config: {protocol: sqs, visibilityTimeout: 30s}}

@@ -10,6 +10,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests timeline output: expected time, measured time, and whether they agree within tolerance. */
 class TimelineOutputTest {
@@ -82,5 +84,28 @@ class TimelineOutputTest {
     return Stream.of(patterns)
         .map("<td class=\"number\">%s</td>"::formatted)
         .collect(Collectors.joining("\\s*", "\\s*", ""));
+  }
+
+  private String bounded(String clock) throws IOException {
+    return cli.file(
+        "queue.yaml", Files.readString(Path.of(scenario(clock))).replace(" tolerance: 5s,", ""));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"by 09:00:30, by 50s", "between 09:00:02 and 09:00:30, between 22s and 50s"})
+  void boundsAreShownWithoutATolerance(String clock, String expected) throws IOException {
+    Cli.Said said = cli.keeping("run", bounded(clock), "-q", "--no-causes", "--no-why");
+
+    assertThat(said.out())
+        .containsPattern("✓ +users-wait +%s +%s +2\\ds +in time".formatted(clock, expected));
+    assertThat(page()).containsPattern(clock + "</td>" + cells(expected, "2\\d.*s", "", ""));
+  }
+
+  @Test
+  void contradictoryBoundsAreRefused() throws IOException {
+    assertThat(cli.call("run", scenario("by 09:00:30")).err()).contains("has its own bounds");
+    assertThat(cli.call("run", bounded("between +9s and +2s")).err()).contains("needs two times");
+    assertThat(cli.call("run", bounded("between 09:00:30 and 09:00:02")).err())
+        .contains("begins before");
   }
 }

@@ -2,6 +2,7 @@ package dev.cascade.metrics;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.Arrays;
 
 /**
@@ -27,8 +28,13 @@ public final class MetricsCsv {
 
   /** Writes all series. */
   public static void write(SeriesStore store, Appendable out) {
+    write(store, Duration.ZERO, out);
+  }
+
+  /** Writes all series with their ticks merged into steps; a step of zero keeps every tick. */
+  public static void write(SeriesStore store, Duration step, Appendable out) {
     try {
-      new MetricsCsv(store, out).write();
+      new MetricsCsv(CoarseSeries.of(store, step), out).write();
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
     }

@@ -10,6 +10,8 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -87,14 +89,21 @@ public final class OpenMetrics {
    */
   public static void write(
       SeriesStore store, List<MetricInfo> infos, Instant start, Appendable out) {
+    write(store, Duration.ZERO, infos, start, out);
+  }
+
+  /** Writes all series with their ticks merged into steps; a step of zero keeps every tick. */
+  public static void write(
+      SeriesStore store, Duration step, List<MetricInfo> infos, Instant start, Appendable out) {
     try {
-      new OpenMetrics(store, infos, start, out).write();
+      new OpenMetrics(CoarseSeries.of(store, step), infos, start, out)
+          .write(new OpenMetrics(store, infos, start, out));
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
     }
   }
 
-  private void write() throws IOException {
+  private void write(OpenMetrics everyTick) throws IOException {
     for (String name : store.names()) {
       boolean first = true;
       for (Series series : store.family(name)) {
@@ -102,10 +111,20 @@ public final class OpenMetrics {
           header(name, series.kind());
           first = false;
         }
-        samples(series);
+        if (livesOnlyBetweenTicks(series)) {
+          everyTick.samples(Objects.requireNonNull(everyTick.store.find(series.key())));
+        } else {
+          samples(series);
+        }
       }
     }
     out.append("# EOF\n");
+  }
+
+  private static boolean livesOnlyBetweenTicks(Series series) {
+    return series instanceof GaugeSeries gauge
+        && IntStream.range(0, gauge.changes())
+            .allMatch(change -> Double.isNaN(gauge.lastOf(change)));
   }
 
   private void header(String name, MetricInfo.Kind kind) throws IOException {

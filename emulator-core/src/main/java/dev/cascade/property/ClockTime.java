@@ -6,23 +6,54 @@ import dev.cascade.random.DurationText;
 import java.time.Duration;
 import java.time.LocalTime;
 import java.time.format.DateTimeParseException;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A timestamp from a post-mortem: a time of day, {@code 15:54} or {@code 12:43:08.850}, or a time
- * after the first entry, {@code +5m}.
+ * after the first entry, {@code +5m}. Where only bounds are known: {@code by 13:19}, or {@code
+ * between 19:45 and 20:35}.
  */
 public final class ClockTime {
   private static final Duration DAY = Duration.ofDays(1);
 
-  private final String written;
-  private final @Nullable LocalTime timeOfDay;
-  private final Duration sinceFirst;
+  private static final String BY = "by ";
+  private static final Pattern BETWEEN = Pattern.compile("between (\\S+) and (\\S+)");
 
-  private ClockTime(String written, @Nullable LocalTime timeOfDay, Duration sinceFirst) {
+  /** How exactly the time is known. */
+  private enum Kind {
+    AT,
+    BY,
+    BETWEEN
+  }
+
+  private final String written;
+  private final Kind kind;
+  private final Point first;
+  private final Point last;
+
+  /** A time after midnight, or after the first entry. */
+  private record Point(Duration offset, boolean isTimeOfDay) {
+    static Point of(String text) {
+      return text.startsWith("+")
+          ? new Point(DurationText.parse(text.substring(1)), false)
+          : new Point(Duration.ofNanos(LocalTime.parse(text).toNanoOfDay()), true);
+    }
+  }
+
+  private ClockTime(String written, Kind kind, String first, String last) {
     this.written = written;
-    this.timeOfDay = timeOfDay;
-    this.sinceFirst = sinceFirst;
+    this.kind = kind;
+    this.first = Point.of(first);
+    this.last = Point.of(last);
+    if (kind == Kind.BETWEEN
+        && (this.first.isTimeOfDay() != isTimeOfDay() || length().compareTo(Duration.ZERO) <= 0)) {
+      throw new IllegalArgumentException(
+          "The clock (%s) needs two times of the same form, the earlier one first. Maybe between 19:45 and 20:35, or between +2m and +4m."
+              .formatted(written));
+    }
   }
 
   /**
@@ -33,32 +64,34 @@ public final class ClockTime {
   @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
   public static ClockTime of(String written) {
     String text = written.strip();
-    if (text.startsWith("+")) {
-      return new ClockTime(text, null, DurationText.parse(text.substring(1)));
-    }
+    Matcher between = BETWEEN.matcher(text);
     try {
-      return new ClockTime(text, LocalTime.parse(text), Duration.ZERO);
+      if (between.matches()) {
+        return new ClockTime(text, Kind.BETWEEN, between.group(1), between.group(2));
+      }
+      boolean isBy = text.startsWith(BY);
+      String time = isBy ? text.substring(BY.length()) : text;
+      return new ClockTime(text, isBy ? Kind.BY : Kind.AT, time, time);
     } catch (DateTimeParseException invalid) {
       throw new IllegalArgumentException(
-          "The clock (%s) is neither a time of day nor a time after the first entry. Maybe \"09:54\", \"12:43:08.850\" or +5m."
+          "The clock (%s) is neither a time of day nor a time after the first entry. Maybe \"09:54\", \"12:43:08.850\" or +5m. Bounds are written as by 13:19, or between 19:45 and 20:35."
               .formatted(written),
           invalid);
     }
   }
 
   /**
-   * The offset of this time from the first entry.
+   * The offset of this time, or of its upper bound, from the first entry.
    *
-   * @param first the time of the first entry
+   * @param start the time of the first entry
    * @param before the offset of the previous entry; an earlier time of day rolls over to the next
    *     day
    */
-  Duration after(ClockTime first, Duration before) {
-    if (timeOfDay == null) {
-      return sinceFirst;
+  Duration after(ClockTime start, Duration before) {
+    if (!isTimeOfDay()) {
+      return last.offset();
     }
-    LocalTime origin = first.timeOfDay == null ? LocalTime.MIDNIGHT : first.timeOfDay;
-    Duration since = Duration.between(origin, timeOfDay);
+    Duration since = last.offset().minus(start.isTimeOfDay() ? start.last.offset() : Duration.ZERO);
     while (since.compareTo(before) < 0) {
       since = since.plus(DAY);
     }
@@ -67,7 +100,36 @@ public final class ClockTime {
 
   /** Whether it is a time of day. */
   public boolean isTimeOfDay() {
-    return timeOfDay != null;
+    return last.isTimeOfDay();
+  }
+
+  /** The offset of the lower bound from the first entry, given that of the upper bound. */
+  public Duration earliest(Duration latest) {
+    return kind == Kind.BY ? Duration.ZERO : latest.minus(length());
+  }
+
+  private Duration length() {
+    Duration length = last.offset().minus(first.offset());
+    return length.isNegative() && isTimeOfDay() ? length.plus(DAY) : length;
+  }
+
+  /** Whether it gives bounds, and no time. */
+  public boolean isBound() {
+    return kind != Kind.AT;
+  }
+
+  /**
+   * Describes the expected time in a run: {@code 5m}, {@code by 5m} or {@code between 3m and 5m}.
+   *
+   * @param time formats the expected time, shifted by a duration
+   */
+  public String expectation(Duration tolerance, Function<Duration, String> time) {
+    return switch (kind) {
+      case AT -> time.apply(Duration.ZERO);
+      case BY -> BY + time.apply(tolerance);
+      case BETWEEN ->
+          "between %s and %s".formatted(time.apply(tolerance.negated()), time.apply(tolerance));
+    };
   }
 
   /** The time as written in files. */

@@ -21,7 +21,7 @@ public record TimelineEntry(
         @Nullable String description,
     @JsonProperty(required = true)
         @JsonPropertyDescription(
-            "Time on the post-mortem's clock: 15:54, 12:43:08.850, or +5m after the first entry. A time of day earlier than the entry before it is on the next day.")
+            "Time on the post-mortem's clock: 15:54, 12:43:08.850, or +5m after the first entry. A time of day earlier than the entry before it is on the next day. If only bounds are known: by 13:19, or between 19:45 and 20:35.")
         ClockTime clock,
     @JsonPropertyDescription(
             "Expression or event that the method causes. It is shown, not scored. The first entry must be given, as it aligns the post-mortem's clock with the run's.")
@@ -65,6 +65,10 @@ public record TimelineEntry(
         given == null || tolerance == null,
         name,
         "a given entry is not scored, and needs no tolerance. Maybe remove it?");
+    check(
+        tolerance == null || !clock.isBound(),
+        name,
+        "a clock with by or between has its own bounds. Maybe remove the tolerance?");
   }
 
   private static void check(boolean holds, String name, String otherwise) {

@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
  * The measured and expected time of a timeline entry in a run.
  *
  * @param entry the timeline entry
- * @param expected virtual time according to the post-mortem; null if the first entry, which aligns
- *     the clocks, never occurred
+ * @param expected virtual time according to the post-mortem, or the middle of its bounds; null if
+ *     the first entry, which aligns the clocks, never occurred
  * @param measured virtual time at which it occurred; null if it did not
  * @param tolerance the maximum allowed difference
  * @param result whether the difference is within the tolerance; unknown if the run could not show

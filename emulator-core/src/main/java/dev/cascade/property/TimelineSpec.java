@@ -20,20 +20,28 @@ public record TimelineSpec(List<TimelineEntry> entries) {
     entries = List.copyOf(entries);
   }
 
-  /** Each entry's offset from the first according to the post-mortem, in order. */
+  /**
+   * Each entry's offset from the first according to the post-mortem, in order; of bounds, the upper
+   * one.
+   */
   public List<Duration> sinceFirst() {
     List<Duration> times = new ArrayList<>();
     Duration before = Duration.ZERO;
     for (TimelineEntry entry : entries) {
       Duration since = entry.clock().after(entries.get(0).clock(), before);
       times.add(times.isEmpty() ? Duration.ZERO : since);
-      before = since;
+      before = entry.clock().isBound() ? before : since; // the next entry may lie within the bounds
     }
     return List.copyOf(times);
   }
 
-  /** The tolerance of an entry at the given offset from the first. */
+  /**
+   * The tolerance of an entry at the given offset from the first; of bounds, half their distance.
+   */
   static Duration tolerance(TimelineEntry entry, Duration sinceFirst) {
+    if (entry.clock().isBound()) {
+      return sinceFirst.minus(entry.clock().earliest(sinceFirst)).dividedBy(2);
+    }
     Duration tolerance = entry.tolerance();
     return tolerance == null ? sinceFirst.dividedBy(TOLERANCE_PARTS) : tolerance;
   }

@@ -78,7 +78,8 @@ public final class TimelineWatch {
           "The first entry (%s) never occurred, so the clocks cannot be aligned."
               .formatted(arrivals.get(0).entry.name()));
     }
-    Duration expected = first.plus(sinceFirst);
+    Duration expected =
+        first.plus(entry.clock().isBound() ? sinceFirst.minus(tolerance) : sinceFirst);
     Duration end = Duration.ofNanos(lastTickNanos);
     if (measured == null && end.compareTo(expected.plus(tolerance)) < 0) {
       String reason =

@@ -46,7 +46,10 @@ public final class Rendering {
 
   /** The parts that determine a run and its verdicts, without freely chosen names. */
   static Mapping essence(Scenario scenario) {
-    Mapping spec = spec(scenario).without(List.of(Section.EXPECT.key, Section.TIMELINE.key));
+    Mapping spec =
+        spec(scenario)
+            .without(
+                List.of(Section.EXPECT.key, Section.TIMELINE.key, TimingExtras.METRIC_FILES_STEP));
     List<Mapping> properties = records(scenario.properties());
     SteadyState steadyState = scenario.steadyState();
     List<Mapping> probes = steadyState == null ? List.of() : records(steadyState.probes());

@@ -1,6 +1,7 @@
 package dev.cascade.scenario;
 
 import dev.cascade.scenario.config.Problems;
+import dev.cascade.scenario.config.RecordShape;
 import dev.cascade.scenario.config.RecordWriter;
 import dev.cascade.scenario.config.Substitution;
 import dev.cascade.scenario.config.Tree;
@@ -40,7 +41,7 @@ final class Rewriting {
   static ScenarioDocument whole(ScenarioDocument old, Scenario scenario) {
     Mapping spec = (Mapping) Substitution.escaped(Rendering.spec(scenario));
     ScenarioDocument changed = old.with("metadata", scenario.metadata());
-    for (String key : List.of("seed", "duration", "warmup", "sampling", "schedule")) {
+    for (String key : RecordShape.of(Timing.class).names()) {
       changed = changed.with(key, spec.get(key));
     }
     for (Section section :

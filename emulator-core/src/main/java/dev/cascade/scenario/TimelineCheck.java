@@ -1,6 +1,7 @@
 package dev.cascade.scenario;
 
 import dev.cascade.node.Suggestion;
+import dev.cascade.property.ClockTime;
 import dev.cascade.property.PropertySpec;
 import dev.cascade.property.TimelineEntry;
 import dev.cascade.random.DurationText;
@@ -79,6 +80,12 @@ final class TimelineCheck {
                   + " emergent. Maybe begin with the trigger?")
               .formatted(first.name()));
     }
+    if (first.clock().isBound()) {
+      problems.error(
+          where.of(SECTION, first.name(), "clock"),
+          "The first clock (%s) aligns the timeline with the run. Maybe give one time, without by or between?"
+              .formatted(first.clock()));
+    }
     boolean anyTimeOfDay = entries.stream().anyMatch(entry -> entry.clock().isTimeOfDay());
     if (anyTimeOfDay && !first.clock().isTimeOfDay()) {
       problems.error(
@@ -91,7 +98,13 @@ final class TimelineCheck {
     Duration duration = scenario.timing().duration();
     List<Duration> sinceFirst = scenario.timeline().sinceFirst();
     for (int i = 0; i < entries.size(); i++) {
-      if (sinceFirst.get(i).compareTo(duration) > 0) {
+      ClockTime clock = entries.get(i).clock();
+      if (i > 0 && clock.earliest(sinceFirst.get(i)).isNegative()) {
+        problems.error(
+            where.of(SECTION, entries.get(i).name(), "clock"),
+            "The clock (%s) begins before the first entry. Maybe put the earlier time first, or use by?"
+                .formatted(clock));
+      } else if (sinceFirst.get(i).compareTo(duration) > 0) {
         problems.warn(
             where.of(SECTION, entries.get(i).name(), "clock"),
             "The clock (%s) is %s after the first entry, and the run lasts %s."

@@ -2,6 +2,7 @@ package dev.cascade.scenario;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.cascade.random.DurationText;
 import dev.cascade.schedule.Schedule;
 import io.soabase.recordbuilder.core.RecordBuilder;
@@ -26,7 +27,8 @@ public record Timing(
         Duration sampling,
     @JsonPropertyDescription(
             "Message order to replay, as found by explore: pct:depth=3,steps=400,seed=7. If absent, the run's seed determines the order.")
-        @Nullable Schedule schedule) {
+        @Nullable Schedule schedule,
+    @JsonUnwrapped TimingExtras extras) {
   public Timing {
     if (duration.isZero()) {
       throw new IllegalArgumentException("The duration (0s) must be longer than zero.");
@@ -49,6 +51,16 @@ public record Timing(
     }
   }
 
+  /** With every tick in the metric files. */
+  public Timing(
+      long seed,
+      Duration duration,
+      Duration warmup,
+      Duration sampling,
+      @Nullable Schedule schedule) {
+    this(seed, duration, warmup, sampling, schedule, new TimingExtras(null));
+  }
+
   /** Without a schedule. */
   public Timing(long seed, Duration duration, Duration warmup, Duration sampling) {
     this(seed, duration, warmup, sampling, null);
@@ -62,6 +74,12 @@ public record Timing(
   /** The length of the run after its warm-up. */
   public Duration measured() {
     return duration.minus(warmup);
+  }
+
+  /** The step of metrics.csv and metrics.om; zero if they have every tick. */
+  public Duration metricFilesStep() {
+    Duration step = extras.metricFilesStep();
+    return step == null || step.compareTo(sampling) <= 0 ? Duration.ZERO : step;
   }
 
   /** The same with another seed. */

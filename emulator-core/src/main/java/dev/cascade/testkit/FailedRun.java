@@ -2,6 +2,7 @@ package dev.cascade.testkit;
 
 import dev.cascade.analysis.AnswerSearch;
 import dev.cascade.engine.RunFailure;
+import dev.cascade.property.ClockTime;
 import dev.cascade.property.TimelineFinding;
 import dev.cascade.random.DurationText;
 import dev.cascade.run.Checks;
@@ -13,6 +14,7 @@ import dev.cascade.run.folder.RunFolderWriter;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.text.Wrapping;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -136,15 +138,25 @@ record FailedRun(RunResult result, @Nullable String test) {
   private static String line(TimelineVerdict entry) {
     TimelineFinding finding = entry.finding();
     String reason = finding.reason();
-    return "timeline %s: %s, came %s, expected %s within %s%s"
+    return "timeline %s: %s, came %s, expected %s%s"
         .formatted(
             entry.name(),
             finding.result().word(),
             finding.measured() == null ? "never" : "at " + DurationText.instant(finding.measured()),
-            finding.expected() == null
-                ? "at no time"
-                : "at " + DurationText.instant(finding.expected()),
-            DurationText.format(finding.tolerance()),
+            expected(finding),
             reason == null ? "" : ": " + reason);
+  }
+
+  private static String expected(TimelineFinding finding) {
+    Duration expected = finding.expected();
+    ClockTime clock = finding.entry().clock();
+    if (expected != null && clock.isBound()) {
+      return clock.expectation(
+          finding.tolerance(), shift -> DurationText.instant(expected.plus(shift)));
+    }
+    return "at %s within %s"
+        .formatted(
+            expected == null ? "no time" : DurationText.instant(expected),
+            DurationText.format(finding.tolerance()));
   }
 }

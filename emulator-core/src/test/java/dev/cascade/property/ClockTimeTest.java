@@ -49,7 +49,7 @@ class ClockTimeTest {
   void whatIsNoTimeIsToldSo() {
     assertThatThrownBy(() -> ClockTime.of("25:00"))
         .hasMessage(
-            "The clock (25:00) is neither a time of day nor a time after the first entry. Maybe \"09:54\", \"12:43:08.850\" or +5m.");
+            "The clock (25:00) is neither a time of day nor a time after the first entry. Maybe \"09:54\", \"12:43:08.850\" or +5m. Bounds are written as by 13:19, or between 19:45 and 20:35.");
     assertThatThrownBy(() -> ClockTime.of("+5")).isInstanceOf(IllegalArgumentException.class);
   }
 }

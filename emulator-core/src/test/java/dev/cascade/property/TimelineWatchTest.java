@@ -6,6 +6,8 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the measured times of timeline entries in a run with one-second ticks. */
 class TimelineWatchTest {
@@ -138,5 +140,33 @@ class TimelineWatchTest {
     run.ticks(9);
 
     assertThat(watch.finish()).extracting(TimelineFinding::result).containsOnly(Result.UNKNOWN);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "by 10:00:05,",
+    "by +1m,",
+    "by 10:00:04, It came too late.",
+    "between +5s and +9s,",
+    "between 10:00:01 and 10:00:05,",
+    "between 10:00:01 and 00:30,",
+    "between +6s and +9s, It came too early.",
+    "between +1s and +4s, It came too late."
+  })
+  void boundsIncludeTheirEndsAndNothingElse(String clock, @Nullable String reason) {
+    TimelineWatch watch = watching(emergent(clock, "event('node-ready')", null, null));
+
+    run.tick().event(0.5, "leader-lost").ticks(5).event(0.5, "node-ready").ticks(10);
+
+    assertThat(watch.finish().get(1).reason()).isEqualTo(reason);
+  }
+
+  @Test
+  void anEntryWithinTheBoundsOfTheOneBeforeIsOnTheSameDay() {
+    TimelineSpec timeline =
+        new TimelineSpec(
+            List.of(TRIGGER, given("a", "by 10:30", "true"), given("b", "10:10", "true")));
+
+    assertThat(timeline.sinceFirst()).map(Duration::toMinutes).containsExactly(0L, 30L, 10L);
   }
 }

@@ -123,7 +123,7 @@ class BrokenScenarioTest {
             """
                 - {name: cut, clock: "9:00", given: event('slow')}
             """,
-            "48:26: The clock (9:00) is neither a time of day nor a time after the first entry. Maybe \"09:54\", \"12:43:08.850\" or +5m."),
+            "48:26: The clock (9:00) is neither a time of day nor a time after the first entry. Maybe \"09:54\", \"12:43:08.850\" or +5m. Bounds are written as by 13:19, or between 19:45 and 20:35."),
         timeline(
             """
                 - {name: cut, clock: "09:00", emergent: event('slow')}

@@ -12,6 +12,7 @@ import dev.cascade.cli.report.ComparePage;
 import dev.cascade.cli.report.RealTimeWords;
 import dev.cascade.cli.text.ComparisonText;
 import dev.cascade.cli.text.Digest;
+import dev.cascade.cli.text.FolderSize;
 import dev.cascade.cli.text.RankingText;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.WholeFiles;
@@ -40,6 +41,7 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Variants that are run with the same seeds, each run saved in its folder as it ends. */
@@ -266,14 +268,18 @@ final class SavedBatch {
   }
 
   private Optional<String> firstFolder() {
+    return folders().findFirst();
+  }
+
+  private Stream<String> folders() {
     return saved.values().stream()
         .flatMap(List::stream)
         .map(Saved::folder)
-        .filter(Objects::nonNull)
-        .findFirst();
+        .filter(Objects::nonNull);
   }
 
   private void printPlaces(@Nullable Path page, PrintWriter out) {
+    FolderSize.print(folders().map(folder -> RunFolder.at(Path.of(folder))).toList(), out);
     if (page == null || !output.isOneScreen()) {
       firstFolder()
           .ifPresentOrElse(

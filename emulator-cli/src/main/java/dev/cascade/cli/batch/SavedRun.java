@@ -5,7 +5,7 @@ import dev.cascade.cli.option.PageKind;
 import dev.cascade.cli.report.RunPage;
 import dev.cascade.cli.report.TraceFile;
 import dev.cascade.cli.text.CorrectedDefaults;
-import dev.cascade.cli.text.Summary;
+import dev.cascade.cli.text.FolderSize;
 import dev.cascade.cli.text.WhyText;
 import dev.cascade.metrics.SeriesFile;
 import dev.cascade.run.JournalEntry;
@@ -160,8 +160,8 @@ public record SavedRun(
   /** Prints the last lines: where the run and its page are. On one screen, one path suffices. */
   public void printPlaces(PrintWriter out, boolean isOneScreen) {
     String report = report();
-    if (folder != null && !isOneScreen) {
-      Summary.printSize(RunFolder.at(Path.of(folder)), out);
+    if (folder != null) {
+      FolderSize.print(RunFolder.at(Path.of(folder)), isOneScreen, out);
     }
     if (folder != null && (!isOneScreen || report == null)) {
       out.println("  results  " + folder);

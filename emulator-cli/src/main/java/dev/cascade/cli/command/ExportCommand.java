@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "export",
     description =
-        "Writes a run's metrics.csv and metrics.om (for Prometheus), if --no-metric-files left them out.",
+        "Writes a run's metrics.csv and metrics.om (for Prometheus) with every tick, also after --no-metric-files.",
     mixinStandardHelpOptions = true,
     sortOptions = false)
 public final class ExportCommand implements Callable<Integer> {

@@ -1,5 +1,6 @@
 package dev.cascade.cli.report;
 
+import dev.cascade.property.ClockTime;
 import dev.cascade.run.result.TimelineReport;
 import java.time.Duration;
 import java.util.Arrays;
@@ -26,6 +27,7 @@ final class PostMortemTable {
 
   private static void row(Html html, TimelineReport entry) {
     boolean given = entry.kind().equals("given");
+    ClockTime clock = ClockTime.of(entry.clock());
     html.open("tr").open("td");
     if (entry.conclusion() != null) {
       Marks.write(html, entry.result(), entry.conclusion());
@@ -37,11 +39,22 @@ final class PostMortemTable {
       }
     }
     html.close("th").element("td", entry.clock());
-    html.element("td", Outcomes.time(entry.expected()), "class", "number");
+    html.element("td", expected(entry, clock), "class", "number");
     html.element("td", Outcomes.time(entry.measured()), "class", "number");
-    html.element("td", given ? "given" : late(entry), "class", "number");
-    html.element("td", given ? "" : "±" + Outcomes.time(entry.tolerance()), "class", "number");
+    html.element("td", given ? "given" : clock.isBound() ? "" : late(entry), "class", "number");
+    html.element(
+        "td",
+        given || clock.isBound() ? "" : "±" + Outcomes.time(entry.tolerance()),
+        "class",
+        "number");
     html.close("tr");
+  }
+
+  private static String expected(TimelineReport entry, ClockTime clock) {
+    Duration expected = entry.expected();
+    return expected == null
+        ? Outcomes.time(expected)
+        : clock.expectation(entry.tolerance(), shift -> Outcomes.time(expected.plus(shift)));
   }
 
   private static String late(TimelineReport entry) {

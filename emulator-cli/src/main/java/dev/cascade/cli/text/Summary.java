@@ -26,7 +26,6 @@ import dev.cascade.run.RunResult;
 import dev.cascade.run.Shell;
 import dev.cascade.run.ThresholdVerdict;
 import dev.cascade.run.Verdict;
-import dev.cascade.run.folder.RunFolder;
 import dev.cascade.run.result.Answer;
 import dev.cascade.scenario.DrawnSteps;
 import dev.cascade.text.Wrapping;
@@ -44,9 +43,6 @@ import org.jspecify.annotations.Nullable;
 public final class Summary {
   /** Sentences are wrapped for a terminal of the usual width. */
   private static final int TERMINAL_COLUMNS = 80;
-
-  /** Size of a run's metric files from which the summary says how to do without them. */
-  private static final long LARGE_METRIC_FILES_BYTES = 20_000_000;
 
   private static final int DROPS_SHOWN = 3;
 
@@ -89,16 +85,6 @@ public final class Summary {
     summary.verdict(answer);
     summary.noteCorrections();
     out.flush();
-  }
-
-  /** Says how to do without the metric files, if they are large. */
-  public static void printSize(RunFolder folder, PrintWriter out) {
-    long bytes = folder.metricFilesBytes();
-    if (bytes >= LARGE_METRIC_FILES_BYTES) {
-      out.println(
-          "  size     metrics.csv and metrics.om take %d MB; --no-metric-files omits them"
-              .formatted(bytes / 1_000_000));
-    }
   }
 
   private void checks() {

@@ -4,6 +4,7 @@ import dev.cascade.cli.report.Marks;
 import dev.cascade.property.Conclusion;
 import dev.cascade.property.Conclusion.Match;
 import dev.cascade.property.Result;
+import dev.cascade.property.TimelineEntry;
 import dev.cascade.property.TimelineFinding;
 import dev.cascade.random.DurationText;
 import dev.cascade.run.RunResult;
@@ -56,10 +57,10 @@ final class TimelineText {
               .orElse("·"),
           verdicts.get(0).name(),
           first.entry().clock().toString(),
-          range(verdicts.stream().map(verdict -> verdict.finding().expected()).toList()),
+          expected(verdicts),
           range(verdicts.stream().map(verdict -> verdict.finding().measured()).toList()),
           late(verdicts),
-          first.entry().isEmergent() ? "±" + time(first.tolerance()) : "",
+          hasTolerance(first.entry()) ? "±" + time(first.tolerance()) : "",
           words(verdicts, runs.size() - verdicts.size()));
     }
     return table;
@@ -107,8 +108,28 @@ final class TimelineText {
         + (spared == 0 ? "" : ", %d not scored".formatted(spared));
   }
 
+  private static boolean hasTolerance(TimelineEntry entry) {
+    return entry.isEmergent() && !entry.clock().isBound();
+  }
+
+  private static String expected(List<TimelineVerdict> verdicts) {
+    TimelineFinding first = verdicts.get(0).finding();
+    List<Duration> times =
+        verdicts.stream()
+            .map(verdict -> verdict.finding().expected())
+            .filter(Objects::nonNull)
+            .toList();
+    return times.isEmpty()
+        ? "-"
+        : first
+            .entry()
+            .clock()
+            .expectation(
+                first.tolerance(), shift -> range(times.stream().map(shift::plus).toList()));
+  }
+
   private static String late(List<TimelineVerdict> verdicts) {
-    if (!verdicts.get(0).finding().entry().isEmergent()) {
+    if (!hasTolerance(verdicts.get(0).finding().entry())) {
       return "";
     }
     return range(verdicts.stream().map(verdict -> verdict.finding().late()).toList());

@@ -16,6 +16,7 @@ import dev.cascade.scenario.Exposed;
 import dev.cascade.scenario.ModelCatalog;
 import dev.cascade.scenario.Scenario;
 import java.io.BufferedReader;
+import java.io.File;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -209,7 +210,7 @@ public final class RunFolder {
   }
 
   /**
-   * Writes metrics.csv and metrics.om anew, as the run did or would have done.
+   * Writes metrics.csv and metrics.om anew, with every tick.
    *
    * @return the paths of the files
    * @throws RunFolderException if the series cannot be read
@@ -224,6 +225,12 @@ public final class RunFolder {
     return Stream.of(MetricFile.values())
         .mapToLong(table -> path.resolve(table.fileName).toFile().length())
         .sum();
+  }
+
+  /** The size of all its files; 0 if the folder is gone. */
+  public long bytes() {
+    File[] files = path.toFile().listFiles();
+    return files == null ? 0 : Stream.of(files).mapToLong(File::length).sum();
   }
 
   /** When the run began, by the wall clock. */
@@ -242,7 +249,7 @@ public final class RunFolder {
     List<Path> files = new ArrayList<>();
     for (MetricFile table : MetricFile.values()) {
       Path file = path.resolve(table.fileName);
-      tables.addText(file, out -> table.write(series, start, out));
+      tables.addText(file, out -> table.write(series, Duration.ZERO, start, out));
       files.add(file);
     }
     tables.write();

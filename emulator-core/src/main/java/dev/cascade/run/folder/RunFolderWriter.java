@@ -236,10 +236,11 @@ public final class RunFolderWriter {
     RunResult.Recording recording = result.recording();
     if (withTables) {
       SeriesFile.Content series = new SeriesFile.Content(recording.series(), recording.metrics());
+      Duration step = scenario.timing().metricFilesStep();
       for (MetricFile table : MetricFile.values()) {
         Path file = partial.resolve(table.fileName);
         others.begin(
-            file, files().addText(file, out -> table.write(series, MetricFile.START, out)));
+            file, files().addText(file, out -> table.write(series, step, MetricFile.START, out)));
       }
     }
     Path latencies = partial.resolve("latency.hlog");
