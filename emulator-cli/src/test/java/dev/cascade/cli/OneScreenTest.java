@@ -74,7 +74,7 @@ class OneScreenTest {
     int shown = words.split("✗ bad-", -1).length - 1;
     assertThat(shown).isPositive();
     assertThat(words)
-        .contains("`power-cut`", "no-cut (", "one seed", (30 - shown) + " deviations")
+        .contains("`power-cut`", "FIX no-cut: ", "(1 seed)", (30 - shown) + " deviations")
         .doesNotContain("✓ good-", "Trying")
         .endsWith("report.html ");
   }
@@ -82,7 +82,14 @@ class OneScreenTest {
   @Test
   void aMissingRecoveryOutranksSixtyProperties() {
     assertThat(fitting("run --no-report --no-why", CROWDED.replace(", duration: 5s}", "}")))
-        .contains("It did not recover");
+        .contains("with no recovery");
+  }
+
+  @Test
+  void expectedResultsAreLeftToTheFullOutput() {
+    assertThat(fitting("run --no-report --no-why --no-causes", Cli.QUEUE))
+        .containsSubsequence("SLOW", "TRIGGER", "`power-cut`", "(not tested)", "END")
+        .doesNotContain("✓", "✗", "release");
   }
 
   @ParameterizedTest

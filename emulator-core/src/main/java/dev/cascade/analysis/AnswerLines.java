@@ -81,10 +81,7 @@ final class AnswerLines {
     lines.addAll(graph.isEmpty() ? withoutGraph(incident.worst()) : graph);
     Episode last = incident.last();
     if (last.kind() != Episode.Kind.VIOLATION) {
-      String subject =
-          incident.episodes().size() == 1
-              ? "it"
-              : last.messages() == null ? "the last harm to users" : "the last harm to messages";
+      String subject = incident.episodes().size() == 1 ? "it" : "the last episode";
       lines.addAll(EndLines.of(run, last, aftermath.apply(last).lastCause(), subject));
     }
     return lines;

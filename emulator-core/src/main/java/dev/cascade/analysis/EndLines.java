@@ -82,7 +82,7 @@ final class EndLines {
     Duration at = end.at();
     if (at == null) {
       return end.kind() == End.Reason.UNKNOWN
-          ? "with no step or end of a fault to explain it"
+          ? "without a step or the end of a fault"
           : "when the load falls";
     }
     Duration delay = episode.to().minus(at);

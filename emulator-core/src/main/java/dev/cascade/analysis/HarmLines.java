@@ -148,7 +148,7 @@ final class HarmLines {
             .toList();
     LoadRequests worst = loads.get(0);
     Optional<Line> total = total(worst, span);
-    Label label = worst.failedShare() < HarmWords.FEW_FAILURES ? Label.ERRORS : Label.OUTAGE;
+    Label label = Label.ofFailures(worst.failedShare());
     List<Line> lines = new ArrayList<>();
     total.ifPresent(lines::add);
     String text =

@@ -13,6 +13,8 @@ import dev.cascade.run.batch.Evaluation;
 import dev.cascade.run.batch.Finished;
 import dev.cascade.run.batch.Runner;
 import dev.cascade.run.batch.Variant;
+import dev.cascade.run.result.Line;
+import dev.cascade.run.result.LineLayout;
 import dev.cascade.scenario.Exposed;
 import dev.cascade.scenario.MethodStep;
 import dev.cascade.scenario.Scenario;
@@ -152,12 +154,15 @@ public final class EmulationAssert extends AbstractAssert<EmulationAssert, Emula
   }
 
   private static String words(Finding finding) {
-    return "%s (%s, %s). %s%s"
+    return "%s (%s, %s). %s%s%s"
         .formatted(
             finding.title(),
             finding.kind().label(),
             finding.change(),
             String.join(" ", finding.sentences()),
+            LineLayout.ASCII.rows(Line.besides(finding.sentences(), finding.lines()), 2).stream()
+                .map(row -> "\n" + row)
+                .collect(Collectors.joining()),
             finding.remedies().stream()
                 .map(remedy -> "\nRemedy:\n" + remedy.valuesText())
                 .collect(Collectors.joining()));

@@ -11,6 +11,8 @@ import dev.cascade.run.RunResult;
 import dev.cascade.run.TimelineVerdict;
 import dev.cascade.run.WriteException;
 import dev.cascade.run.folder.RunFolderWriter;
+import dev.cascade.run.result.Answer;
+import dev.cascade.run.result.LineLayout;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.text.Wrapping;
 import java.nio.file.Path;
@@ -48,6 +50,11 @@ record FailedRun(RunResult result, @Nullable String test) {
 
   /** Keeps the run and says what was wrong, what was measured and how to repeat it. */
   Failure failure(String message) {
+    return failure(message, AnswerSearch.of(result));
+  }
+
+  /** The same with an answer that is known already, and may have tested its causes. */
+  Failure failure(String message, Answer answer) {
     Scenario scenario = result.scenario();
     List<String> lines = new ArrayList<>();
     lines.add(message);
@@ -66,6 +73,9 @@ record FailedRun(RunResult result, @Nullable String test) {
               ? Wrapping.ofLines(what.replace("\n", "\n  "))
               : List.of(what));
     }
+    lines.addAll(
+        LineLayout.ASCII.rows(
+            answer.lines().stream().filter(line -> !line.episodes().isEmpty()).toList(), 2));
     result.findings().properties().forEach(property -> lines.add("  " + line(property)));
     result.findings().checks().results().stream()
         .filter(check -> check.violation() == null) // that is the failure above
@@ -93,17 +103,22 @@ record FailedRun(RunResult result, @Nullable String test) {
     if (explanation != null) {
       lines.addAll(explanation.lines());
     }
-    return saved(lines, explanation, true);
+    return saved(lines, explanation, true, answer);
   }
 
   /** Saves the run and its page, and adds their paths to a message. */
   Failure saved(List<String> message, @Nullable Explanation explanation, boolean addsCommand) {
+    return saved(message, explanation, addsCommand, AnswerSearch.of(result));
+  }
+
+  private Failure saved(
+      List<String> message, @Nullable Explanation explanation, boolean addsCommand, Answer answer) {
     List<String> lines = new ArrayList<>(message);
     Path runs = Path.of(System.getProperty(FOLDER_PROPERTY, "target/cascade")).toAbsolutePath();
     try {
       RunFolderWriter begun = RunFolderWriter.begin(runs, result.scenario());
       String command = Repeating.command(result, begun.path().resolve("scenario.yaml"), test);
-      Path folder = begun.finish(result, AnswerSearch.of(result), command).path();
+      Path folder = begun.finish(result, answer, command).path();
       lines.add("  run: " + folder);
       if (addsCommand) {
         lines.add("  repeat: " + command);

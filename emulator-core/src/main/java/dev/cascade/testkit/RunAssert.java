@@ -306,6 +306,7 @@ public final class RunAssert extends AbstractAssert<RunAssert, RunResult> {
   }
 
   private AssertionError deviation(String message) {
-    return new FailedRun(actual).failure(message);
+    FailedRun failed = new FailedRun(actual);
+    return answer == null ? failed.failure(message) : failed.failure(message, answer);
   }
 }

@@ -5,6 +5,7 @@ import dev.cascade.cli.text.Digest.Priority;
 import dev.cascade.cli.text.Digest.Section;
 import dev.cascade.cli.text.Figures;
 import dev.cascade.cli.text.Paint;
+import dev.cascade.run.result.Line;
 import dev.cascade.study.audit.AuditReport;
 import dev.cascade.study.audit.Comparison;
 import dev.cascade.study.audit.Finding;
@@ -99,24 +100,28 @@ public final class AuditDigest {
 
   private void worst(Finding finding) {
     Section section = digest.section(5);
-    section.lines(Priority.ANSWER, "finding", title(finding));
-    // The sentences go from the trigger with its impact over the mechanism to the doubts.
-    Priority priority = Priority.ANSWER;
-    for (String sentence : finding.sentences()) {
-      priority = isDoubt(sentence) ? Priority.DOUBT : priority;
-      section.sentence(priority, printable(sentence));
-      if (priority == Priority.ANSWER && sentence.startsWith("If ") && !finding.isPlain()) {
-        priority = Priority.EXPLANATION;
-      }
+    section.lines(Priority.ALWAYS, "finding", title(finding));
+    if (finding.lines().isEmpty()) {
+      finding
+          .sentences()
+          .forEach(
+              one ->
+                  section.sentence(
+                      isDoubt(one) ? Priority.DOUBT : Priority.ANSWER, printable(one)));
     }
-    section.sentence(Priority.DOUBT, printable(AuditWords.guesses(finding)));
+    digest.section(5, finding.lines(), AuditDigest::priority, paint).attach();
     Section help = digest.section(5);
     help.attach();
-    for (Remedy remedy : finding.remedies()) {
+    String guesses = AuditWords.guesses(finding);
+    if (!guesses.isEmpty()) {
       help.lines(
-          Priority.ANSWER,
-          "remedy",
-          Digest.wrapped(printable("     Remedy: " + AuditWords.remedy(remedy)), 5));
+          Priority.DOUBT,
+          "caveat",
+          paint.rows(List.of(Line.of(Line.Label.NOTE, Line.Rank.CAVEAT, guesses)), 5));
+    }
+    for (Remedy remedy : finding.remedies()) {
+      Line fix = Line.of(Line.Label.FIX, Line.Rank.ESSENTIAL, AuditWords.remedy(remedy));
+      help.lines(Priority.ANSWER, "remedy", paint.rows(List.of(fix), 5));
       RemedyPatch patch = remedy.patch();
       if (patch != null && !patch.diff().isEmpty()) {
         String words =
@@ -134,6 +139,11 @@ public final class AuditDigest {
     if (finding.remedies().isEmpty()) {
       help.sentence(Priority.EXPLANATION, printable(finding.remedyNote()));
     }
+  }
+
+  /** The next titles get room before the mechanism, but not before its loop. */
+  private static Priority priority(Line line) {
+    return line.rank() == Line.Rank.MAJOR ? Priority.EXPLANATION : Digest.priority(line);
   }
 
   private void notes() {

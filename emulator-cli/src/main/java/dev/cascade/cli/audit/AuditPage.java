@@ -1,7 +1,9 @@
 package dev.cascade.cli.audit;
 
 import dev.cascade.cli.report.ChainDrawing;
+import dev.cascade.cli.report.GraphDrawing;
 import dev.cascade.cli.report.Html;
+import dev.cascade.cli.report.LineList;
 import dev.cascade.cli.report.ShareCharts;
 import dev.cascade.cli.report.ShareCharts.Curve;
 import dev.cascade.cli.text.Figures;
@@ -192,9 +194,15 @@ final class AuditPage {
     if (finding.accepted() != null) {
       paragraph(AuditWords.accepted(finding.accepted()), "notice");
     }
-    paragraph(String.join(" ", finding.sentences()), "description");
+    if (finding.lines().isEmpty()) {
+      paragraph(String.join(" ", finding.sentences()), "description");
+    } else {
+      LineList.write(html, finding.lines(), finding.mechanism());
+    }
     AuditMap.write(html, report, finding);
-    ChainDrawing.write(html, List.of(), finding.chain());
+    if (!GraphDrawing.isWorthDrawing(finding.mechanism())) {
+      ChainDrawing.write(html, List.of(), finding.chain());
+    }
     chart(finding);
     html.open("dl");
     if (finding.place() != null) {

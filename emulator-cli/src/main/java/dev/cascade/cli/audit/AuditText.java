@@ -2,6 +2,8 @@ package dev.cascade.cli.audit;
 
 import dev.cascade.cli.text.Paint;
 import dev.cascade.run.Shell;
+import dev.cascade.run.result.Line;
+import dev.cascade.run.result.LineLayout;
 import dev.cascade.study.audit.AuditReport;
 import dev.cascade.study.audit.Finding;
 import dev.cascade.study.audit.Question;
@@ -137,6 +139,9 @@ public final class AuditText {
   }
 
   private void details(Finding finding) {
+    LineLayout.UNICODE
+        .rows(Line.besides(finding.sentences(), finding.lines()), 5)
+        .forEach(row -> text.append(row).append('\n'));
     paragraph(
         "     "
             + (String.join(" ", finding.sentences()) + " " + AuditWords.guesses(finding)).strip(),

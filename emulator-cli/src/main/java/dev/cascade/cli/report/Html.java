@@ -35,6 +35,20 @@ public final class Html {
     return this;
   }
 
+  /** Writes a sentence, rendering text between backticks as code. */
+  void sentence(String text) {
+    String[] parts = text.split("`", -1);
+    open("span");
+    for (int i = 0; i < parts.length; i++) {
+      if (i % 2 == 0) {
+        text(parts[i]);
+      } else {
+        element("code", parts[i]);
+      }
+    }
+    close("span");
+  }
+
   /** Appends unescaped HTML: our own scripts and styles, or another instance's output. */
   Html trusted(String html) {
     out.trusted(html);

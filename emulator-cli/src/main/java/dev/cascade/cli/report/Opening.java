@@ -2,7 +2,10 @@ package dev.cascade.cli.report;
 
 import dev.cascade.run.Verdict;
 import dev.cascade.run.result.Answer;
+import dev.cascade.run.result.Episode;
+import dev.cascade.run.result.Line;
 import dev.cascade.run.result.Results;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -46,14 +49,13 @@ final class Opening {
     boolean isOnlyTitle = run.results().title() != null && answer != null && answer.harm() == null;
     html.element("h1", (isOnlyTitle ? "Scenario: " : "") + run.results().heading());
     if (answer != null && !answer.sentences().isEmpty()) {
-      for (List<String> paragraph : answer.paragraphs()) {
-        html.open("p", "class", "answer");
-        paragraph.forEach(this::sentence);
-        html.close("p");
-        answer.episodes().stream()
-            .filter(episode -> episode.sentences().equals(paragraph))
-            .findFirst()
-            .ifPresent(episode -> ChainDrawing.write(html, episode.loads(), episode.chain()));
+      if (Line.besides(answer.sentences(), answer.lines()).isEmpty()) {
+        sentences(answer);
+      } else {
+        lines(answer);
+        html.open("details", "class", "next").element("summary", "In sentences");
+        sentences(answer);
+        html.close("details");
       }
       nextSteps(answer);
     }
@@ -75,9 +77,9 @@ final class Opening {
     boolean isHurt = answer.harm() != null || answer.violated() != null;
     boolean hasRemedies = isHurt && !answer.untried().isEmpty() && answer.remedies().isEmpty();
     String suggestion = answer.suggestion();
-    if (hasRemedies && suggestion != null) {
+    if (hasRemedies && suggestion != null && answer.lines().isEmpty()) {
       html.open("p", "class", "next");
-      sentence(suggestion);
+      html.sentence(suggestion);
       html.close("p");
     }
     if (answer.hasUntestedCauses() && run.about().isOpenToTrials()) {
@@ -99,18 +101,46 @@ final class Opening {
     html.element("code", run.about().command() + " " + option).text(note).close("p");
   }
 
-  /** Writes a sentence, rendering text between backticks as code. */
-  private void sentence(String text) {
-    String[] parts = text.split("`", -1);
-    html.open("span");
-    for (int i = 0; i < parts.length; i++) {
-      if (i % 2 == 0) {
-        html.text(parts[i]);
-      } else {
-        html.element("code", parts[i]);
+  /** Each incident stands beside its graph; lines about the whole run join their neighbours. */
+  private void lines(Answer answer) {
+    List<Line> block = new ArrayList<>();
+    List<Integer> incident = List.of();
+    for (Line line : answer.lines()) {
+      if (!line.episodes().isEmpty() && !line.episodes().equals(incident)) {
+        if (!incident.isEmpty()) {
+          incident(answer, block, incident);
+          block.clear();
+        }
+        incident = line.episodes();
       }
+      block.add(line);
     }
-    html.close("span");
+    incident(answer, block, incident);
+  }
+
+  private void incident(Answer answer, List<Line> lines, List<Integer> episodes) {
+    Episode worst =
+        episodes.stream()
+            .findFirst()
+            .filter(index -> index >= 0 && index < answer.episodes().size())
+            .map(answer.episodes()::get)
+            .orElse(null);
+    LineList.write(html, lines, worst == null ? List.of() : worst.mechanism());
+    if (worst != null && !GraphDrawing.isWorthDrawing(worst.mechanism())) {
+      ChainDrawing.write(html, worst.loads(), worst.chain());
+    }
+  }
+
+  private void sentences(Answer answer) {
+    for (List<String> paragraph : answer.paragraphs()) {
+      html.open("p", "class", "answer");
+      paragraph.forEach(html::sentence);
+      html.close("p");
+      answer.episodes().stream()
+          .filter(episode -> answer.lines().isEmpty() && episode.sentences().equals(paragraph))
+          .findFirst()
+          .ifPresent(episode -> ChainDrawing.write(html, episode.loads(), episode.chain()));
+    }
   }
 
   private String style() {

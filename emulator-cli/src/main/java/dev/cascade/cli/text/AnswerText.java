@@ -16,13 +16,7 @@ final class AnswerText {
   /** Prints the lines, each episode as a paragraph, and the commands that would tell more. */
   static void print(
       Answer answer, String command, boolean isRepeatable, Paint paint, PrintWriter out) {
-    // Most notes are sentences, which follow anyway.
-    List<Line> lines =
-        answer.lines().stream()
-            .filter(
-                line ->
-                    line.label() != Line.Label.NOTE || !answer.sentences().contains(line.text()))
-            .toList();
+    List<Line> lines = Line.besides(answer.sentences(), answer.lines());
     if (!lines.isEmpty()) {
       paint.rows(lines, 2).forEach(out::println);
       out.println();

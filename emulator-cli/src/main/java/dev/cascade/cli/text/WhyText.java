@@ -3,6 +3,7 @@ package dev.cascade.cli.text;
 import dev.cascade.random.DurationText;
 import dev.cascade.run.result.Answer;
 import dev.cascade.run.result.Episode;
+import dev.cascade.run.result.Line;
 import dev.cascade.run.why.Why;
 import dev.cascade.run.why.WhyChain.Step;
 import dev.cascade.run.why.WhyEpisode;
@@ -56,6 +57,11 @@ public final class WhyText {
     Episode episode = known.episode();
     if (episode != null) {
       out.add("  " + paint.bold("THE HARM AT THAT TIME"));
+      List<Line> lines = answer == null ? List.of() : answer.linesOf(episode);
+      if (!lines.isEmpty()) {
+        out.addAll(paint.rows(lines, 4));
+        out.add("");
+      }
       episode.sentences().forEach(sentence -> wrap(out, "    " + sentence, 4));
       out.add("");
     }

@@ -24,7 +24,7 @@ class AuditDigestTest {
 
   @Test
   void largeAndHostileAuditsFit() {
-    assertThat(words(SampleAudits.large())).contains(" 1. ", "Remedy: ", " verdict ");
+    assertThat(words(SampleAudits.large())).contains(" 1. ", " FIX ", " verdict ");
     assertThat(words(SampleAudits.hostile())).contains(" verdict ");
   }
 

@@ -46,6 +46,13 @@ public record Line(
     FIX,
     NOTE;
 
+    private static final double OUTAGE_SHARE = 0.1;
+
+    /** The label for a share of failed requests, 0 to 1. */
+    public static Label ofFailures(double share) {
+      return share < OUTAGE_SHARE ? ERRORS : OUTAGE;
+    }
+
     /** Whether it states the harm, with which an incident begins. */
     public boolean isHarm() {
       return compareTo(TRIGGER) < 0;
@@ -65,6 +72,11 @@ public record Line(
   /** Returns a line about the whole run, without a time or a figure. */
   public static Line of(Label label, Rank rank, String text) {
     return new Line(label, null, text, "", rank, List.of());
+  }
+
+  /** Returns the lines to show beside sentences: all but those that only repeat one. */
+  public static List<Line> besides(List<String> sentences, List<Line> lines) {
+    return lines.stream().filter(line -> !sentences.contains(line.text)).toList();
   }
 
   public Line withTime(Duration time) {

@@ -49,6 +49,7 @@ record Drift(Observation usual, Observation control) {
         causes.flooded(),
         causes.resource(),
         causes.chain(),
+        causes.mechanism(),
         causes.sustainedBy(),
         longer.callSeconds(),
         causes.events(),

@@ -2,6 +2,8 @@ package dev.cascade.study.audit;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import dev.cascade.run.result.ChainLink;
+import dev.cascade.run.result.Fact;
+import dev.cascade.run.result.Line;
 import dev.cascade.run.result.Resource;
 import dev.cascade.scenario.GuessedValue;
 import io.soabase.recordbuilder.core.RecordBuilder;
@@ -39,6 +41,8 @@ import org.jspecify.annotations.Nullable;
  * @param remedyNote the changes that were tried or rejected, or why none was; empty if nothing is
  *     to say
  * @param change beside a baseline, new or worse; null without one, or if it is known
+ * @param mechanism the causal graph, as in an episode of a run; empty if none was seen
+ * @param lines the sentences as labelled lines; empty for a finding without a trigger
  */
 @RecordBuilder
 public record Finding(
@@ -68,7 +72,70 @@ public record Finding(
     @JsonIgnore String scenarioText,
     List<Remedy> remedies,
     String remedyNote,
-    @Nullable String change) {
+    @Nullable String change,
+    List<Fact> mechanism,
+    List<Line> lines) {
   /** The time that each harmed share stands for; the first begins with the trigger. */
   public static final int SHARE_SECONDS = Timetable.BUCKET;
+
+  /** Creates a finding without a graph or lines. */
+  public Finding(
+      String id,
+      Kind kind,
+      String title,
+      @Nullable String part,
+      String setting,
+      @Nullable Place place,
+      boolean isPlain,
+      List<Assumption> dependsOn,
+      List<Double> harmedShares,
+      @Nullable Acceptance accepted,
+      List<Trigger> faults,
+      List<Harm> harms,
+      List<String> violated,
+      int outlastsSeconds,
+      boolean lastsToEnd,
+      @Nullable Resource resource,
+      List<ChainLink> chain,
+      List<String> sentences,
+      List<Long> seeds,
+      boolean isFullSize,
+      List<String> otherTriggers,
+      List<GuessedValue> guesses,
+      List<GuessedValue> untestedGuesses,
+      String scenarioText,
+      List<Remedy> remedies,
+      String remedyNote,
+      @Nullable String change) {
+    this(
+        id,
+        kind,
+        title,
+        part,
+        setting,
+        place,
+        isPlain,
+        dependsOn,
+        harmedShares,
+        accepted,
+        faults,
+        harms,
+        violated,
+        outlastsSeconds,
+        lastsToEnd,
+        resource,
+        chain,
+        sentences,
+        seeds,
+        isFullSize,
+        otherTriggers,
+        guesses,
+        untestedGuesses,
+        scenarioText,
+        remedies,
+        remedyNote,
+        change,
+        List.of(),
+        List.of());
+  }
 }

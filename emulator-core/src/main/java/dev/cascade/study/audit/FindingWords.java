@@ -1,7 +1,11 @@
 package dev.cascade.study.audit;
 
+import dev.cascade.analysis.MechanismLines;
 import dev.cascade.run.result.Answer;
 import dev.cascade.run.result.ChainLink;
+import dev.cascade.run.result.Line;
+import dev.cascade.run.result.Line.Label;
+import dev.cascade.run.result.Line.Rank;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -136,41 +140,58 @@ final class FindingWords {
   }
 
   /**
-   * The finding in sentences; the first is its question, if it has assumptions.
+   * The finding in words; the first sentence is its question, if it has assumptions.
    *
    * @param check the guesses that it may rest on
    * @param isImported whether the system itself is declared to be guessed in part
    */
-  List<String> sentences(List<Assumption> assumptions, GuessCheck check, boolean isImported) {
+  FindingText text(List<Assumption> assumptions, GuessCheck check, boolean isImported) {
     Effect effect = spot.smallest();
     List<Harm> harms = effect.harmsAs(spot.kind());
-    List<String> sentences = new ArrayList<>();
+    FindingText text = new FindingText();
+    boolean isProved =
+        size == Size.FULL && check.relevant == 0 && assumptions.isEmpty() && !isImported;
+    Line trigger =
+        Line.of(Label.TRIGGER, Rank.ESSENTIAL, effect.disturbance().words())
+            .withFigure(isProved ? "proved" : spot.seeds().size() + " seeds");
     assumptions.stream()
         .findFirst()
         .map(one -> question(one, "this finding applies"))
-        .ifPresent(sentences::add);
+        .ifPresent(one -> text.add(Label.NOTE, Rank.ESSENTIAL, one));
     if (spot.family() == Disturbance.Family.FULL_POOLS && spot.part() != null) {
-      sentences.add(new FullPools(outline, spot.part()).words());
+      text.add(Label.NOTE, Rank.ESSENTIAL, new FullPools(outline, spot.part()).words());
     }
     if (spot.isPlain() && outline.areCallsGuessed() && spot.family() == Disturbance.Family.WHOLE) {
       // Import lets each request make each call, so the harmed paths and their shares are its own.
-      sentences.add(
-          "If %s, the work that uses it fails or waits.".formatted(effect.disturbance().words()));
-      sentences.add("Which requests use it is an assumption. Maybe import traces too?");
+      text.add(
+          List.of(
+              "If %s, the work that uses it fails or waits."
+                  .formatted(effect.disturbance().words())),
+          List.of(
+              Line.of(
+                  harmLabel(harms),
+                  Rank.ESSENTIAL,
+                  "the work that uses the faulty part fails or waits"),
+              trigger));
+      text.add(
+          Label.NOTE,
+          Rank.CAVEAT,
+          "Which requests use it is an assumption. Maybe import traces too?");
       if (size == Size.REDUCED) {
-        sentences.add("It was not run at full size.");
+        text.add(Label.NOTE, Rank.CAVEAT, "It was not run at full size.");
       }
-      return sentences;
+      return text;
     }
-    String harm = outcome(effect, harms);
-    sentences.add(
-        "If %s, %s%s."
-            .formatted(
-                effect.disturbance().words(),
-                harm,
-                spot.kind() == Kind.SPREADS ? ", although they never use the faulty part" : ""));
+    String harm =
+        outcome(effect, harms)
+            + (spot.kind() == Kind.SPREADS ? ", although they never use the faulty part" : "");
+    text.add(
+        List.of("If %s, %s.".formatted(effect.disturbance().words(), harm)),
+        List.of(Line.of(harmLabel(harms), Rank.ESSENTIAL, harm), trigger));
     if (spot.kind() == Kind.METASTABLE) {
-      sentences.add(
+      text.add(
+          Label.END,
+          Rank.MAJOR,
           (effect.lastsToEnd()
                   ? "It has not recovered %s after the trigger."
                   : "The outage is last seen %s after the trigger.")
@@ -182,7 +203,9 @@ final class FindingWords {
           .filter(slow -> slow.secondsUntilReady() > Timetable.FAULT)
           .ifPresent(
               slow ->
-                  sentences.add(
+                  text.add(
+                      Label.END,
+                      Rank.MAJOR,
                       "It goes on for %s: by its start time and probes, a new replica of %s needs %s."
                           .formatted(
                               Timetable.text(effect.outlasts()),
@@ -191,7 +214,9 @@ final class FindingWords {
     }
     Effect strongest = spot.strongest();
     if (spot.kind() == Kind.DIRECT && strongest.kind() != Kind.DIRECT) {
-      sentences.add(
+      text.add(
+          Label.NOTE,
+          Rank.MAJOR,
           "With some seeds it also "
               + (strongest.kind() == Kind.METASTABLE
                   ? "outlasts its trigger."
@@ -199,19 +224,22 @@ final class FindingWords {
     }
     Observation seen = effect.observation();
     List<String> mechanism = mechanism();
-    sentences.addAll(mechanism);
+    List<Line> graph = MechanismLines.ofGraph(spot.mechanism(), step -> true);
+    if (!mechanism.isEmpty()) {
+      text.add(mechanism, graph.isEmpty() ? MechanismLines.ofChain(spot.chain()) : graph);
+    }
     boolean namesLimit =
         !mechanism.isEmpty() && spot.chain().stream().anyMatch(link -> link.limit() != null);
     if (spot.resource() != null
         && !namesLimit
         && (spot.kind() != Kind.DIRECT || spot.family() != Disturbance.Family.WHOLE)) {
-      sentences.add("The bottleneck is " + spot.resource().words() + ".");
+      text.add(Label.NOTE, Rank.MAJOR, "The bottleneck is " + spot.resource().words() + ".");
     }
     Part part = spot.part();
     if (spot.resource() == null && !namesLimit && spot.kind() != Kind.DIRECT && part != null) {
       lack("Meanwhile", seen.saturated(), part)
           .or(() -> lack("When the fault ended,", seen.flooded(), part))
-          .ifPresent(sentences::add);
+          .ifPresent(one -> text.add(Label.NOTE, Rank.MAJOR, one));
     }
     List<String> events =
         seen.events().stream()
@@ -219,12 +247,14 @@ final class FindingWords {
             .limit(2)
             .toList();
     if (spot.kind() != Kind.DIRECT && !events.isEmpty()) {
-      sentences.add("The journal shows " + list(events) + ".");
+      text.add(Label.NOTE, Rank.MINOR, "The journal shows " + list(events) + ".");
     }
     if (spot.kind() == Kind.METASTABLE
         && !seen.sustainedBy().isEmpty()
         && Objects.equals(seen.resource(), spot.resource())) {
-      sentences.add(
+      text.add(
+          Label.END,
+          Rank.MINOR,
           "After the trigger, the run shows: "
               + list(
                   seen.sustainedBy().stream()
@@ -233,17 +263,16 @@ final class FindingWords {
               + ".");
     }
     if (!effect.violated().isEmpty()) {
-      sentences.add("It violates " + list(effect.violated()) + ".");
+      text.add(Label.NOTE, Rank.MINOR, "It violates " + list(effect.violated()) + ".");
     }
-    sentences.add(
+    text.add(
+        Label.NOTE,
+        size == Size.REDUCED ? Rank.CAVEAT : Rank.MINOR,
         switch (size) {
           case FULL ->
               "%s: %d seeds, each with and without the trigger."
                   .formatted(
-                      check.relevant == 0 && assumptions.isEmpty() && !isImported
-                          ? "The cause is proved"
-                          : "It is reproducible",
-                      spot.seeds().size());
+                      isProved ? "The cause is proved" : "It is reproducible", spot.seeds().size());
           case REPEATED ->
               "These figures are from a run at full size; %d seeds show it on a smaller system."
                   .formatted(spot.seeds().size());
@@ -252,13 +281,30 @@ final class FindingWords {
                   .formatted(spot.seeds().size());
         });
     if (!check.withstood.isEmpty() && check.untested.isEmpty() && assumptions.isEmpty()) {
-      sentences.add(
+      text.add(
+          Label.NOTE,
+          Rank.MINOR,
           "It also holds with %s."
               .formatted(
                   list(check.withstood.stream().map(Guess.Choice::words).distinct().toList())));
     }
-    longerWork().ifPresent(sentences::add);
-    return sentences;
+    longerWork().ifPresent(one -> text.add(Label.NOTE, Rank.MINOR, one));
+    return text;
+  }
+
+  private static Label harmLabel(List<Harm> harms) {
+    List<Harm> ofRequests = harms.stream().filter(one -> !one.flow().hasMessages()).toList();
+    if (harms.isEmpty()) {
+      return Label.NOTE;
+    } else if (ofRequests.isEmpty()) {
+      return harms.stream().anyMatch(Harm::isFailure) ? Label.LOST : Label.BACKLOG;
+    }
+    return ofRequests.stream()
+        .filter(Harm::isFailure)
+        .map(Harm::worstShare)
+        .max(Double::compare)
+        .map(Label::ofFailures)
+        .orElse(Label.SLOW);
   }
 
   /** The question of an assumption, and what follows from the answer that a finding needs. */

@@ -1,5 +1,6 @@
 package dev.cascade.study.audit;
 
+import dev.cascade.run.result.Line;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -297,6 +298,14 @@ final class Findings {
                 ? FindingWords.Size.REDUCED
                 : wasReduced ? FindingWords.Size.REPEATED : FindingWords.Size.FULL);
     List<Guess> untested = entry.alternatives().isEmpty() ? entry.check().untested : List.of();
+    FindingText text =
+        words.text(
+            entry.assumptions(),
+            entry.check(),
+            subject.scenario().guesses().stream().anyMatch(Guess::isDeclared));
+    words
+        .doubts(subject.scenario().metadata().doubts())
+        .forEach(doubt -> text.add(Line.Label.NOTE, Line.Rank.CAVEAT, doubt));
     return new Finding(
         id,
         spot.kind(),
@@ -315,15 +324,7 @@ final class Findings {
         effect.lastsToEnd(),
         spot.resource(),
         spot.chain(),
-        Stream.concat(
-                words
-                    .sentences(
-                        entry.assumptions(),
-                        entry.check(),
-                        subject.scenario().guesses().stream().anyMatch(Guess::isDeclared))
-                    .stream(),
-                words.doubts(subject.scenario().metadata().doubts()).stream())
-            .toList(),
+        text.sentences(),
         spot.seeds(),
         isFullSize,
         spot.members().stream()
@@ -342,6 +343,8 @@ final class Findings {
             lab),
         Stream.ofNullable(outcome.remedy()).toList(),
         outcome.note(),
-        change);
+        change,
+        spot.mechanism(),
+        text.lines());
   }
 }

@@ -19,6 +19,7 @@ import dev.cascade.run.RunResult;
 import dev.cascade.run.result.Answer;
 import dev.cascade.run.result.ChainLink;
 import dev.cascade.run.result.Episode;
+import dev.cascade.run.result.Fact;
 import dev.cascade.run.result.LoadRequests.Latency;
 import dev.cascade.run.result.Resource;
 import dev.cascade.scenario.graph.SystemGraph;
@@ -42,6 +43,7 @@ import org.jspecify.annotations.Nullable;
  * @param saturated the parts that ran out of capacity in the worst episode, the earliest first
  * @param flooded the parts that ran out of capacity when the triggers ended, as a backlog arrived
  * @param chain the mechanism of the worst episode
+ * @param mechanism its causal graph
  * @param callSeconds the 99th percentile of each call, by its caller's label and its name
  * @param events the first kinds of events after the triggers, each with its pod's or service's name
  */
@@ -54,6 +56,7 @@ record Observation(
     List<Answer.Saturation> flooded,
     @Nullable Resource resource,
     List<ChainLink> chain,
+    List<Fact> mechanism,
     List<Episode.Sustainer> sustainedBy,
     Map<String, Double> callSeconds,
     List<String> events,
@@ -120,6 +123,7 @@ record Observation(
         null,
         List.of(),
         List.of(),
+        List.of(),
         Map.of(),
         List.of(),
         Upsets.NONE);
@@ -181,6 +185,7 @@ record Observation(
                 .find(end.minusSeconds(1), end, SystemGraph.of(result.scenario())),
         worst == null ? null : worst.resource(),
         worst == null ? List.of() : worst.chain(),
+        worst == null ? List.of() : worst.mechanism(),
         worst == null ? List.of() : worst.sustainedBy(),
         calls,
         events(result, start),

@@ -1,6 +1,7 @@
 package dev.cascade.study.audit;
 
 import dev.cascade.run.result.ChainLink;
+import dev.cascade.run.result.Fact;
 import dev.cascade.run.result.Resource;
 import java.util.List;
 import java.util.Locale;
@@ -32,6 +33,11 @@ record Spot(
     boolean isPlain) {
   Effect strongest() {
     return members.get(0);
+  }
+
+  /** The causal graph under its smallest trigger; empty wherever the chain is. */
+  List<Fact> mechanism() {
+    return chain.isEmpty() ? List.of() : smallest.observation().mechanism();
   }
 
   boolean isFullSize() {

@@ -1,0 +1,41 @@
+package dev.cascade.study.audit;
+
+import dev.cascade.run.result.Line;
+import dev.cascade.run.result.Line.Label;
+import dev.cascade.run.result.Line.Rank;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/** Collects the sentences of a finding, and the labelled lines that say the same. */
+final class FindingText {
+  private final List<String> sentences = new ArrayList<>();
+  private final List<Line> lines = new ArrayList<>();
+
+  void add(List<String> prose, List<Line> labelled) {
+    sentences.addAll(prose);
+    lines.addAll(labelled);
+  }
+
+  /** Adds a sentence that is its own line. */
+  void add(Label label, Rank rank, String sentence) {
+    add(List.of(sentence), List.of(Line.of(label, rank, sentence)));
+  }
+
+  List<String> sentences() {
+    return List.copyOf(sentences);
+  }
+
+  /** The lines in the order of their labels; those of the mechanism keep their own order. */
+  List<Line> lines() {
+    return lines.stream()
+        .sorted(
+            Comparator.comparing(
+                line ->
+                    switch (line.label()) {
+                      case LOOP, SPREAD -> Label.CHAIN;
+                      default -> line.label();
+                    }))
+        .toList();
+  }
+}

@@ -1,0 +1,89 @@
+package dev.cascade.models;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.cascade.analysis.AnswerSearch;
+import dev.cascade.run.result.Answer;
+import dev.cascade.run.result.Line;
+import dev.cascade.run.result.Line.Label;
+import dev.cascade.run.result.Line.Rank;
+import dev.cascade.run.result.ResultMapper;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** The labelled lines of small runs. */
+class LinesScenarioTest {
+  private static Answer answer(String... steps) {
+    String spec =
+        """
+        duration: 3m
+        topology:
+          - {name: app, model: service, config: {threads: 50, queue: {capacity: 10}, endpoints: [{path: /, hold: 10ms}]}}
+        load: [{name: users, executor: constant-arrival-rate, target: app, path: /, rate: 5/s, timeout: 5s}]
+        method: [{%s}]
+        """;
+    return AnswerSearch.of(
+        Scenarios.start(spec.replace("%s", String.join("}, {", steps))).runToEnd());
+  }
+
+  private static List<String> texts(Answer answer, Label label) {
+    return answer.lines().stream().filter(line -> line.label() == label).map(Line::text).toList();
+  }
+
+  @Test
+  void laterSlownessDoesNotDiluteAShortTotalOutage() {
+    Answer answer =
+        answer(
+            "name: down, at: 30s, action: crash, target: app/server, duration: 10s",
+            "name: lag, at: 30s, action: latency, target: app, direction: from, latency: 900ms");
+
+    assertThat(answer.lines().get(0).label()).isEqualTo(Label.OUTAGE);
+    assertThat(answer.lines().get(0).text())
+        .matches("(all|[89]\\d % of) requests fail from 3.s to 4.s");
+    assertThat(texts(answer, Label.SLOW)).singleElement().asString().endsWith("with no recovery");
+  }
+
+  @Test
+  void episodesOfOneRepeatingStepAreOneIncident() {
+    Answer answer =
+        answer(
+            "name: flap, when: seconds() > 30.0, after: 0s, times: 3, cooldown: 40s, action: crash, target: app/server, duration: 5s");
+
+    assertThat(answer.episodes()).hasSize(3);
+    assertThat(answer.lines().get(0).episodes()).containsExactly(0, 1, 2);
+    assertThat(texts(answer, Label.OUTAGE)).last().asString().contains("worst of 3 episodes");
+    assertThat(texts(answer, Label.TRIGGER))
+        .containsExactly("`flap` crashed app/server, 3 times in all");
+  }
+
+  @Test
+  void episodesOfDifferentStepsStayApart() {
+    Answer answer =
+        answer(
+            "name: blip, at: 30s, action: crash, target: app/server, duration: 5s",
+            "name: long, at: 2m, action: crash, target: app/server, duration: 20s");
+
+    assertThat(texts(answer, Label.TRIGGER))
+        .containsExactly("`long` crashed app/server", "`blip` crashed app/server");
+    assertThat(answer.linesOf(answer.episodes().get(1)))
+        .noneMatch(line -> line.text().contains("`long`"));
+  }
+
+  @Test
+  void stepThatNeverRanIsACaveat() {
+    assertThat(answer("name: react, when: success() < 50%, action: restart, target: app").lines())
+        .contains(Line.of(Label.NOTE, Rank.CAVEAT, "Not reached in this run: the step `react`."));
+  }
+
+  @Test
+  void answerIsReadBackWithOrWithoutItsLines() throws IOException {
+    Answer answer = answer("name: blip, at: 30s, action: crash, target: app/server, duration: 5s");
+    ObjectNode json = ResultMapper.tree(answer);
+    assertThat(ResultMapper.read(json.toString(), Answer.class).lines()).isEqualTo(answer.lines());
+
+    json.remove("lines");
+    assertThat(ResultMapper.read(json.toString(), Answer.class).lines()).isEmpty();
+  }
+}
