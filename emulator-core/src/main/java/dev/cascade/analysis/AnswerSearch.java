@@ -11,6 +11,7 @@ import dev.cascade.run.result.AnswerCopy;
 import dev.cascade.run.result.ChainLink;
 import dev.cascade.run.result.Episode;
 import dev.cascade.run.result.EpisodeCopy;
+import dev.cascade.run.result.Fact;
 import dev.cascade.run.result.LoadRequests;
 import dev.cascade.scenario.Mitigation;
 import java.time.Duration;
@@ -39,6 +40,7 @@ public final class AnswerSearch {
   private final @Nullable Violated violated;
   private final List<Episode> episodes;
   private @Nullable Occupancies occupancies;
+  private @Nullable Flows flows;
 
   /** Analyzes a finished run. The result must still contain its series. */
   public AnswerSearch(RunResult result) {
@@ -151,18 +153,58 @@ public final class AnswerSearch {
         .build();
   }
 
-  /** The mechanism of one of this run's episodes. */
+  /** The chain of one of this run's episodes. */
   public List<ChainLink> chain(Episode episode) {
+    return new ChainSearch(run, occupancies(), reach.steps(), episode, calm(episode))
+        .from(origins(episode));
+  }
+
+  /** The causal graph of one of this run's episodes. */
+  public List<Fact> mechanism(Episode episode) {
+    if (flows == null) {
+      flows = new Flows(run);
+    }
+    Span calm = calm(episode);
+    for (DoneStep step : reach.steps()) { // a step can act where the system's graph has no edge
+      int before = run.tick(step.at().minusNanos(1));
+      calm = before > calm.after() && before < calm.last() ? new Span(calm.after(), before) : calm;
+    }
+    List<DoneStep> steps =
+        stepsUpTo(episode).stream()
+            .filter(
+                step ->
+                    !episode.proved()
+                        || episode.causes().contains(step.name())
+                        || episode.alsoOneOf().contains(step.name())
+                        || episode.worsenedBy().contains(step.name()))
+            .toList();
+    Window window =
+        new Window(run.time(calm.last()).toNanos(), episode.to().plus(run.tickLength()).toNanos());
+    CauseGraph graph = new CauseGraph(run, flows, occupancies(), steps, episode, calm, window);
+    if (episode.property() == null) {
+      graph.harmAt(episode.origins());
+    } else {
+      violations.during(episode).forEach(graph::violated);
+    }
+    return graph.facts();
+  }
+
+  private Occupancies occupancies() {
     if (occupancies == null) {
       occupancies = new Occupancies(run);
     }
+    return occupancies;
+  }
+
+  private List<String> origins(Episode episode) {
     String property = episode.property();
-    List<String> origins = property == null ? episode.origins() : violations.nodesOf(property);
+    return property == null ? episode.origins() : violations.nodesOf(property);
+  }
+
+  private Span calm(Episode episode) {
     Span span =
         run.span(Objects.requireNonNullElse(episode.slowFrom(), episode.from()), episode.to());
-    return new ChainSearch(
-            run, occupancies, reach.steps(), episode, search.calmBefore(episode.origins(), span))
-        .from(origins);
+    return search.calmBefore(episode.origins(), span);
   }
 
   private Aftermath aftermath(Episode episode) {
@@ -176,7 +218,7 @@ public final class AnswerSearch {
     PropertyWords properties = new PropertyWords(result, violations);
     List<Episode> told = new ArrayList<>();
     for (Episode bare : ended) {
-      Episode episode = EpisodeCopy.of(bare).chain(chain(bare)).build();
+      Episode episode = EpisodeCopy.of(bare).chain(chain(bare)).mechanism(mechanism(bare)).build();
       List<String> sentences =
           new ArrayList<>(
               violated != null && episode.kind() == Episode.Kind.VIOLATION

@@ -22,6 +22,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Follows an episode from the harmed work to its deepest cause. At each node it asks what the work
@@ -71,6 +72,7 @@ final class ChainSearch {
   private final Set<List<String>> visited = new LinkedHashSet<>();
   private final Map<Awaited.Limit, LimitUse> told = new LinkedHashMap<>();
   private final List<CallFacts> harmed = new ArrayList<>();
+  private final Map<ChainLink, LimitWords> words = new LinkedHashMap<>();
   private long failed;
 
   /** The threads that waited for the call being followed, on average; 0 if not known. */
@@ -147,7 +149,7 @@ final class ChainSearch {
     if (messages != null) {
       for (LimitUse use : uses(messages.node(), Kind.PERMITS)) {
         if (use.fullShare() >= FULL && !told.containsKey(use.limit())) {
-          links.add(0, new LimitWords(occupancies, use, false).link(null));
+          links.add(0, limit(use, false, null));
         }
       }
       boolean consumersDie =
@@ -161,6 +163,42 @@ final class ChainSearch {
         .distinct()
         .sorted(Comparator.comparing(link -> link.kind() == ChainLink.Kind.LOOP))
         .toList();
+  }
+
+  /** The chain that begins with the work for a path at a node. */
+  List<ChainLink> at(String node, String path) {
+    visit(node, path);
+    return links;
+  }
+
+  /** The chain that begins with a node's memory or CPU, if one of them ran out. */
+  List<ChainLink> starved(String node) {
+    if (!lacksMemory(node)) {
+      computes(node, "");
+    }
+    return links;
+  }
+
+  /** The words of a limit in a chain of this search. */
+  LimitWords wordsOf(ChainLink limit) {
+    return Objects.requireNonNull(words.get(limit.untold()));
+  }
+
+  private ChainLink limit(LimitUse use, boolean isOfEpisode, @Nullable Awaited awaited) {
+    LimitWords limit = new LimitWords(occupancies, use, isOfEpisode, awaited);
+    ChainLink link = limit.link();
+    words.put(link.untold(), limit);
+    return link;
+  }
+
+  private boolean lacksMemory(String node) {
+    for (LimitUse memory : uses(node, Kind.MEMORY)) {
+      if (memory.in(early).fullShare() > 0 && !told.containsKey(memory.limit())) {
+        exhausted(memory.in(early));
+        return true;
+      }
+    }
+    return false;
   }
 
   private boolean isOfFailures() {
@@ -192,7 +230,7 @@ final class ChainSearch {
           disk.mean(Measure.REPLICAS, SampleKey::isFull)
               - disk.in(calm).mean(Measure.REPLICAS, SampleKey::isFull);
       if (links.size() == before && isOfFailures() && filled >= FULL) {
-        links.add(new LimitWords(occupancies, disk, true).link(null));
+        links.add(limit(disk, true, null));
       }
     }
     if (links.size() == before && reasons.stream().anyMatch(ChainReasons::isRemoval)) {
@@ -219,7 +257,7 @@ final class ChainSearch {
               ? use.fullShare() >= Math.max(FULL, GROWN * use.in(calm).fullShare())
               : blocks(use, key -> true);
       if (isShort && told.putIfAbsent(use.limit(), use) == null) {
-        links.add(new LimitWords(occupancies, use, true).link(null));
+        links.add(limit(use, true, null));
       }
     }
     new ChainReasons(run, occupancies, span, calm.last())
@@ -233,11 +271,8 @@ final class ChainSearch {
 
   private void examine(String node, String path) {
     String work = occupancies.work(node, path);
-    for (LimitUse memory : uses(node, Kind.MEMORY)) {
-      if (memory.in(early).fullShare() > 0 && !told.containsKey(memory.limit())) {
-        exhausted(memory.in(early));
-        return;
-      }
+    if (lacksMemory(node)) {
+      return;
     }
     for (Kind kind : GATES) {
       for (LimitUse use : uses(node, kind)) {
@@ -323,9 +358,7 @@ final class ChainSearch {
       node = occupancies.node(holder.node());
       awaited = occupancies.callOf(holder, span); // the limit's server cannot see it
     }
-    links.add(
-        new LimitWords(occupancies, use, episode.kind() != Episode.Kind.LOST_MESSAGES)
-            .link(awaited));
+    links.add(limit(use, episode.kind() != Episode.Kind.LOST_MESSAGES, awaited));
     if (use.kind() == Kind.QUEUE) {
       backlog(node);
     }

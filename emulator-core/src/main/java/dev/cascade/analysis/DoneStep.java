@@ -164,6 +164,18 @@ public record DoneStep(
         .allMatch(node -> node == null || entries.contains(node.name()));
   }
 
+  /** Whether one of its targets is among some nodes; one that names no entry may be. */
+  boolean touches(Set<String> nodes, SystemGraph graph) {
+    return places.isEmpty()
+        || places.stream()
+            .map(
+                place ->
+                    graph.node(place) != null
+                        ? graph.node(place)
+                        : graph.ownerOf(Reference.owner(place)))
+            .anyMatch(node -> node != null && nodes.contains(node.name()));
+  }
+
   /** As {@link #isWithin}, but a workload counts as itself, and not as its entry. */
   boolean isAmong(Set<String> nodes, SystemGraph graph) {
     return places.stream()

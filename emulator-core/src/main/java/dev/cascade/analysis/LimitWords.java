@@ -24,15 +24,105 @@ final class LimitWords {
   private final Occupancies occupancies;
   private final LimitUse use;
   private final boolean isOfEpisode; // else its span began earlier
+  private final @Nullable Awaited awaited; // by the largest holder, for most of its time
 
-  LimitWords(Occupancies occupancies, LimitUse use, boolean isOfEpisode) {
+  LimitWords(
+      Occupancies occupancies, LimitUse use, boolean isOfEpisode, @Nullable Awaited awaited) {
+    this.awaited = awaited;
     this.isOfEpisode = isOfEpisode;
     this.occupancies = occupancies;
     this.use = use;
   }
 
-  /** The link, given what the largest holder mostly waited for. */
-  ChainLink link(@Nullable Awaited awaited) {
+  /** The first tick after another in which it was full, if that lasted into its span. */
+  int fullSince(int earliest) {
+    int tick = use.span().after() + 1;
+    while (tick < use.span().last() && !isFullAt(tick)) {
+      tick++;
+    }
+    while (tick - 1 > earliest && isFullAt(tick - 1)) {
+      tick--;
+    }
+    return tick;
+  }
+
+  private boolean isFullAt(int tick) {
+    return use.in(new Span(tick - 1, tick)).fullShare() > 0;
+  }
+
+  /** The fact for a line of the mechanism. */
+  String clause() {
+    String node = use.node();
+    String thing = thing(use.limit(), node);
+    String size = isCounted() ? " (" + Words.count(use.capacity()) + ")" : "";
+    String state =
+        switch (use.kind()) {
+          case MEMORY -> container() + " is out of memory";
+          case CPU -> node + " is out of CPU";
+          case DISK_SPACE -> node + " is out of disk space";
+          case LOCK -> thing + " is contended";
+          case POOL -> "the pool `%s` of %s%s runs out".formatted(use.limit().name(), node, size);
+          case TOKENS, PERMITS, CPU_LIMIT -> thing + size + " is reached";
+          case QUEUE, BULKHEAD, LEVEL -> thing + size + " is full";
+          case THREADS, EVENT_LOOPS, CONNECTIONS -> thing + size + " run out";
+        };
+    if (isCounted() && use.heldShareWhileAwaited() < WorkerPool.FULL) {
+      return "work waits for " + thing + ", although some are not in use";
+    }
+    return state
+        + use.holders().stream()
+            .findFirst()
+            .filter(one -> use.shareOf(one) >= NAMED)
+            .map(
+                one ->
+                    ": %s goes to %s%s"
+                        .formatted(
+                            Words.percent(use.shareOf(one)),
+                            List.of(Holder.Kind.ENDPOINT, Holder.Kind.QUERY).contains(one.kind())
+                                    && one.name().length() > 1
+                                    && nodeOf(one).equals(node)
+                                ? one.name()
+                                : holder(one),
+                            awaited instanceof Awaited.Call ? waiting(one, awaited) : ""))
+            .orElse("");
+  }
+
+  /** Where or when it ran out, if not nearly everywhere and always. */
+  String figure() {
+    if (use.kind() == Occupancy.Kind.MEMORY) {
+      return "";
+    }
+    return !replicas().isEmpty() ? replicas().strip() : use.fullShare() < 0.5 ? "at times" : "";
+  }
+
+  private String replicas() {
+    long full = use.mostReplicas(SampleKey::isFull);
+    long all = use.mostReplicas(key -> true);
+    return 2 * full <= all
+            && use.kind() != Occupancy.Kind.POOL
+            && use.kind() != Occupancy.Kind.DISK_SPACE
+        ? " in %d of %d replicas".formatted(full, all)
+        : "";
+  }
+
+  private String container() {
+    String container = use.limit().name();
+    return container.startsWith(Reference.service(use.node()) + ".") ? container : use.node();
+  }
+
+  private boolean isCounted() {
+    return use.capacity() > 0
+        && List.of(
+                Occupancy.Kind.THREADS,
+                Occupancy.Kind.BULKHEAD,
+                Occupancy.Kind.EVENT_LOOPS,
+                Occupancy.Kind.CONNECTIONS,
+                Occupancy.Kind.POOL,
+                Occupancy.Kind.PERMITS)
+            .contains(use.kind());
+  }
+
+  ChainLink link() {
     double least = use.kind() == Occupancy.Kind.DISK_SPACE ? NAMED_ON_DISK : NAMED;
     List<Holder> holders =
         use.holders().stream().filter(one -> use.shareOf(one) >= least).limit(3).toList();
@@ -66,11 +156,8 @@ final class LimitWords {
 
   private String state() {
     if (use.kind() == Occupancy.Kind.MEMORY) {
-      String container = use.limit().name();
-      boolean isSidecar = container.startsWith(Reference.service(use.node()) + ".");
-      return "The memory of %s ran out".formatted(isSidecar ? container : use.node());
+      return "The memory of %s ran out".formatted(container());
     }
-    long full = use.mostReplicas(SampleKey::isFull);
     long all = use.mostReplicas(key -> true);
     String verb =
         switch (use.kind()) {
@@ -81,16 +168,7 @@ final class LimitWords {
           default -> "ran out";
         };
     String thing = thing(use.limit(), use.node());
-    boolean isCounted =
-        use.capacity() > 0
-            && List.of(
-                    Occupancy.Kind.THREADS,
-                    Occupancy.Kind.BULKHEAD,
-                    Occupancy.Kind.EVENT_LOOPS,
-                    Occupancy.Kind.CONNECTIONS,
-                    Occupancy.Kind.POOL,
-                    Occupancy.Kind.PERMITS)
-                .contains(use.kind());
+    boolean isCounted = isCounted();
     String size =
         isCounted ? " (%s%s)".formatted(Words.count(use.capacity()), all > 1 ? " each" : "") : "";
     double held = isCounted ? use.heldShareWhileAwaited() : 1;
@@ -103,11 +181,7 @@ final class LimitWords {
             Words.capital(thing),
             size,
             verb,
-            2 * full <= all
-                    && use.kind() != Occupancy.Kind.POOL
-                    && use.kind() != Occupancy.Kind.DISK_SPACE
-                ? " in %d of %d replicas".formatted(full, all)
-                : "",
+            replicas(),
             use.fullShare() >= THROUGHOUT
                 ? ""
                 : !isOfEpisode

@@ -11,8 +11,10 @@ import dev.cascade.run.MetricVocabulary;
 import dev.cascade.run.PropertyVerdict;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.result.Answer.Violated;
+import dev.cascade.run.result.Episode;
 import dev.cascade.scenario.graph.SystemGraph;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -66,6 +68,37 @@ final class Violations {
                 verdict.thresholds().isEmpty() && !verdict.spec().expression().contains("total("))
         .map(this::violated)
         .toList();
+  }
+
+  /**
+   * The things that a violated property reads.
+   *
+   * @param names of its metrics and events
+   * @param window from its first violation to the end of its last
+   */
+  record Reading(List<String> names, List<String> nodes, Window window) {}
+
+  /** The readings of the properties that were first violated in an episode. */
+  List<Reading> during(Episode episode) {
+    List<Reading> readings = new ArrayList<>();
+    for (PropertyVerdict verdict : all()) {
+      Violated one = violated(verdict);
+      Duration from = one.from();
+      if (from != null
+          && from.compareTo(episode.from()) >= 0
+          && from.compareTo(episode.to()) <= 0) {
+        CompiledProperty compiled =
+            CompiledProperty.of(verdict.spec(), MetricVocabulary.vocabulary(result.scenario()));
+        List<String> names = new ArrayList<>(compiled.events());
+        compiled.selectors().forEach(selector -> names.add(selector.name()));
+        readings.add(
+            new Reading(
+                names,
+                nodesOf(one.property()),
+                new Window(from.toNanos(), Objects.requireNonNullElse(one.to(), from).toNanos())));
+      }
+    }
+    return readings;
   }
 
   /** Whether a property measures users' requests, which the answer tells anyway. */

@@ -1,6 +1,7 @@
 package dev.cascade.engine;
 
 import dev.cascade.engine.WorkCounts.Cause;
+import dev.cascade.engine.census.Lineage;
 import dev.cascade.node.ReplyTo;
 import dev.cascade.node.Slowdown;
 import java.util.ArrayList;
@@ -42,6 +43,9 @@ final class Bill {
 
   /** The last local turn that served the request, and thus the cause of later work on it. */
   long turn;
+
+  /** The lineage of that turn. */
+  @Nullable Lineage lineage;
 
   /** Work for this request that is charged to other causes, such as a server's retries. */
   private @Nullable List<Bill> others;

@@ -1,5 +1,6 @@
 package dev.cascade.engine;
 
+import dev.cascade.engine.census.Census;
 import dev.cascade.engine.host.CpuUse;
 import dev.cascade.engine.parallel.Prospect;
 import dev.cascade.engine.parallel.ThreadTime;
@@ -256,6 +257,11 @@ public final class Engine implements AutoCloseable {
     return sum;
   }
 
+  /** Returns which kinds of message and event have caused which so far. */
+  public Census census() {
+    return Census.sum(team.all(new Order.TakeCensus()));
+  }
+
   /** The use of the cores of this JVM's hosts, by host name. */
   public Map<String, CpuUse> cpuUse() {
     return team.here().cpuUse();
@@ -364,6 +370,7 @@ public final class Engine implements AutoCloseable {
 
   /** Attributes the method's subsequent actions to the named step. */
   public void beginStep(String name) {
+    team.perform(new Order.BeginStep(name));
     CauseLog causes = shard().causes();
     if (causes != null) {
       causes.step(name, nowNanos);

@@ -1,5 +1,6 @@
 package dev.cascade.engine;
 
+import dev.cascade.engine.census.CensusPlan;
 import dev.cascade.engine.check.Scrutiny;
 import dev.cascade.network.NetworkPlan;
 import dev.cascade.schedule.Schedule;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param schedule chooses the order of concurrent messages; if null, the seed decides and choices
  *     are not tracked
  * @param scrutiny its invariants, and whether values are copied
+ * @param census how causes and effects are counted
  */
 @RecordBuilder
 public record EngineSettings(
@@ -27,7 +29,8 @@ public record EngineSettings(
     boolean checked,
     Clock clock,
     @Nullable Schedule schedule,
-    Scrutiny scrutiny) {
+    Scrutiny scrutiny,
+    CensusPlan census) {
   /** The time source of a run. */
   public enum Clock {
     /** Time jumps from event to event; the history is a function of scenario and seed. */
@@ -50,6 +53,18 @@ public record EngineSettings(
           "A schedule (%s) chooses the order of messages, which in real time the machine decides."
               .formatted(schedule));
     }
+  }
+
+  /** Creates settings with a census of messages only. */
+  public EngineSettings(
+      long seed,
+      int shards,
+      NetworkPlan network,
+      boolean checked,
+      Clock clock,
+      @Nullable Schedule schedule,
+      Scrutiny scrutiny) {
+    this(seed, shards, network, checked, clock, schedule, scrutiny, CensusPlan.BARE);
   }
 
   /** Creates settings for virtual time, without a schedule. */

@@ -1,10 +1,12 @@
 package dev.cascade.engine;
 
+import dev.cascade.engine.census.Lineage;
 import dev.cascade.node.Address;
 import dev.cascade.node.HostInfo;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The launch or termination of a host. Every shard applies it at the same time, so that all know
@@ -31,8 +33,10 @@ sealed interface FleetChange {
     private final FleetChange change;
     private final long causeHost;
     private final long causeTurn;
+    final @Nullable Lineage lineage;
 
-    Copy(FleetChange change, long causeHost, long causeTurn) {
+    Copy(FleetChange change, long causeHost, long causeTurn, @Nullable Lineage lineage) {
+      this.lineage = lineage;
       this.change = change;
       this.causeHost = causeHost;
       this.causeTurn = causeTurn;
@@ -62,6 +66,7 @@ sealed interface FleetChange {
       if (causes != null && change instanceof Launch launch) {
         causes.launched(launch.host(), causeHost, causeTurn, shard().nowNanos());
       }
+      shard().census.lineage = lineage;
       shard().machines().apply(change);
     }
   }

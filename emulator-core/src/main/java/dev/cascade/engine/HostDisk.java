@@ -1,5 +1,6 @@
 package dev.cascade.engine;
 
+import dev.cascade.engine.census.Lineage;
 import dev.cascade.engine.host.OwnMetrics;
 import dev.cascade.engine.host.Space;
 import dev.cascade.node.DiskAccount;
@@ -48,7 +49,11 @@ final class HostDisk {
   HostDisk(HostRuntime host, Space space) {
     this.host = host;
     this.space = space;
-    this.metrics = new OwnMetrics(host.shard().metrics(host.name()), () -> !host.isUp());
+    this.metrics =
+        new OwnMetrics(
+            host.shard().metrics(host.name()),
+            () -> !host.isUp(),
+            host.shard().census.watch(host, host::name));
     show();
   }
 
@@ -146,11 +151,18 @@ final class HostDisk {
     if (isSlow) {
       countWriters(1);
     }
-    syncs.waiting.addLast(new Sync(host.nowNanos(), host.shard().causeTurn(), isSlow, whenOver));
+    syncs.waiting.addLast(
+        new Sync(
+            host.nowNanos(),
+            host.shard().causeTurn(),
+            host.shard().census.lineage,
+            isSlow,
+            whenOver));
     syncs.schedule();
   }
 
-  private record Sync(long startNanos, long cause, boolean isSlow, Runnable whenOver) {}
+  private record Sync(
+      long startNanos, long cause, @Nullable Lineage lineage, boolean isSlow, Runnable whenOver) {}
 
   /** The syncs under way, and the end of the oldest. */
   private final class Syncs extends Event {
@@ -166,7 +178,7 @@ final class HostDisk {
     @Override
     public void fire() {
       Sync over = waiting.removeFirst();
-      host.shard().enter(host, over.cause());
+      host.shard().enter(host, over.cause(), over.lineage());
       if (over.isSlow()) {
         countWriters(-1);
       }

@@ -1,5 +1,6 @@
 package dev.cascade.engine;
 
+import dev.cascade.engine.census.Tallies;
 import dev.cascade.engine.host.Cpu;
 import dev.cascade.engine.host.Disks;
 import dev.cascade.engine.host.FileTable;
@@ -59,6 +60,7 @@ final class HostRuntime implements Cpu.Clock {
   private boolean syncsInline;
   private boolean up = true;
 
+  final Tallies.OfHost tallies = new Tallies.OfHost();
   private final Shard shard;
   private final HostInfo info;
   private final Cpu cpu;
@@ -574,7 +576,9 @@ final class HostRuntime implements Cpu.Clock {
 
   CpuHolders cpuHolders() {
     if (cpuHolders == null) {
-      untilCrash = new OwnMetrics(shard.metrics(info.name()), () -> !up);
+      untilCrash =
+          new OwnMetrics(
+              shard.metrics(info.name()), () -> !up, shard.census.watch(this, this::name));
       cpuHolders =
           new CpuHolders(
               this,
@@ -631,6 +635,7 @@ final class HostRuntime implements Cpu.Clock {
     for (int i = 0; i < fields.length; i += 2) {
       pairs.put(fields[i], fields[i + 1]);
     }
+    shard.census.event(this, process, name, pairs);
     shard.record(
         new RecordedEvent(nowNanos(), name(), process, name, Collections.unmodifiableMap(pairs)));
   }

@@ -1,5 +1,6 @@
 package dev.cascade.engine;
 
+import dev.cascade.engine.census.Lineage;
 import dev.cascade.node.Address;
 import dev.cascade.node.ReplyTo;
 import dev.cascade.node.WireMessage;
@@ -42,6 +43,9 @@ final class Message extends Parcel {
   final long causeHost;
 
   final long causeTurn;
+
+  /** Null if no step, event, failure or retry led to it. */
+  @Nullable Lineage lineage;
 
   /** Hash of its serialized form in check mode, else 0. */
   long wireHash;
@@ -99,6 +103,7 @@ final class Message extends Parcel {
     Message copy = new Message(kind, content, from, to, connection, causeHost, causeTurn);
     copy.wireHash = wireHash;
     copy.position = position;
+    copy.lineage = lineage;
     copy.bill = bill; // only one of them goes on
     return copy;
   }

@@ -2,7 +2,11 @@ package dev.cascade.engine;
 
 import dev.cascade.engine.WorkCounts.Cause;
 import dev.cascade.engine.WorkCounts.End;
+import dev.cascade.engine.census.Lineage;
+import dev.cascade.engine.census.Sign;
+import dev.cascade.engine.census.Tally;
 import dev.cascade.node.Address;
+import dev.cascade.node.Fallible;
 import dev.cascade.node.Fin;
 import dev.cascade.node.Outcome;
 import dev.cascade.node.Purpose;
@@ -28,6 +32,8 @@ final class OpenRequest {
   private final Purpose purpose;
   private final Cause why;
   private final long turn; // the turn that opened it; cause of time-outs and retransmissions
+  private final Tally tally;
+  private final @Nullable Lineage lineage;
   private long sentNanos; // the last transmission
   private int synsResent;
   private int dataResent;
@@ -74,6 +80,10 @@ final class OpenRequest {
     this.served = current == null || current.closed ? null : current;
     this.why = host.shard().work().cause(purpose, host, served);
     this.turn = host.shard().causeTurn();
+    CensusTaker census = host.shard().census;
+    this.tally =
+        census.tally(host, Sign.What.ASKED, connection().client(), server, request, purpose);
+    this.lineage = tally.sent(census.lineage, startNanos, host.name(), server);
     host.shard().work().opened();
     CauseLog causes = host.shard().causes();
     if (causes != null) {
@@ -284,6 +294,23 @@ final class OpenRequest {
       return;
     }
     host.shard().transport().outcome(this, outcome, message, cause);
+  }
+
+  @Nullable Lineage lineage() {
+    return lineage;
+  }
+
+  /** Counts the outcome for the census, and returns the lineage of what follows it. */
+  @Nullable Lineage count(Outcome outcome, @Nullable Message reply) {
+    Lineage brought = reply == null ? null : reply.lineage;
+    Lineage meanwhile = brought != null && brought.sinceNanos() > startNanos ? brought : null;
+    String failure =
+        outcome instanceof Outcome.Reply answer
+            ? answer.message() instanceof Fallible fallible ? fallible.failure() : ""
+            : word(outcome);
+    Lineage failed =
+        tally.ended(failure, meanwhile, startNanos, host.nowNanos(), host.name(), server);
+    return failed != null ? failed : meanwhile != null ? meanwhile : lineage;
   }
 
   private boolean wasConnected(Outcome outcome) {

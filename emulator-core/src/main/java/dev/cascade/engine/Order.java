@@ -1,5 +1,6 @@
 package dev.cascade.engine;
 
+import dev.cascade.engine.census.Census;
 import dev.cascade.engine.parallel.ThreadTime;
 import dev.cascade.network.HostSet;
 import dev.cascade.network.LinkFault;
@@ -116,6 +117,19 @@ public sealed interface Order<A extends Record> {
     @Override
     public Class<Gathered> answer() {
       return Gathered.class;
+    }
+  }
+
+  /** Asks for the counts of causes and effects since the start. */
+  record TakeCensus() implements Order<Census> {
+    @Override
+    public Census perform(ShardGroup group) {
+      return group.census();
+    }
+
+    @Override
+    public Class<Census> answer() {
+      return Census.class;
     }
   }
 
@@ -468,6 +482,15 @@ public sealed interface Order<A extends Record> {
     @Override
     public Done perform(ShardGroup group) {
       commands.forEach(command -> command.perform(group));
+      return group.done(true);
+    }
+  }
+
+  /** Names the step of the method that the next deeds belong to. */
+  record BeginStep(String name) implements Deed {
+    @Override
+    public Done perform(ShardGroup group) {
+      group.beginStep(name);
       return group.done(true);
     }
   }

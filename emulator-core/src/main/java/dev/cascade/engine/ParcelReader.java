@@ -1,5 +1,6 @@
 package dev.cascade.engine;
 
+import dev.cascade.engine.census.Lineage;
 import dev.cascade.engine.wire.WireFormat;
 import dev.cascade.mesh.InBytes;
 import dev.cascade.node.Address;
@@ -71,7 +72,8 @@ public final class ParcelReader {
   private Parcel fleetChange() {
     long causeHost = in.fixed();
     long causeTurn = in.number();
-    return new FleetChange.Copy(Values.read(in.bytes(), FleetChange.class), causeHost, causeTurn);
+    return new FleetChange.Copy(
+        Values.read(in.bytes(), FleetChange.class), causeHost, causeTurn, Lineage.read(in));
   }
 
   private Notice notice() {
@@ -93,6 +95,7 @@ public final class ParcelReader {
     long wireHash = in.fixed();
     int resent = (int) in.number();
     long position = kind == Message.Kind.ORDERED ? in.number() : 0;
+    Lineage lineage = Lineage.read(in);
     Bill bill = bill();
     Object payload = withPayload ? text().type().read(in.bytes()) : SAID;
     Message message = new Message(kind, payload, from, to, connection, causeHost, causeTurn);
@@ -100,6 +103,7 @@ public final class ParcelReader {
     message.resent = resent;
     message.position = position;
     message.bill = bill;
+    message.lineage = lineage;
     return message;
   }
 

@@ -1,5 +1,6 @@
 package dev.cascade.engine;
 
+import dev.cascade.engine.census.Lineage;
 import dev.cascade.engine.wire.WireFormat;
 import dev.cascade.mesh.OutBytes;
 import dev.cascade.node.Address;
@@ -48,6 +49,7 @@ final class ParcelWriter {
         out.fixed(copy.causeHost());
         out.number(copy.causeTurn());
         out.bytes(Values.write(copy.change(), FleetChange.class));
+        Lineage.write(copy.lineage, out);
       } else {
         throw new IllegalStateException("This parcel cannot cross JVMs: " + parcel);
       }
@@ -73,6 +75,7 @@ final class ParcelWriter {
     if (message.kind == Message.Kind.ORDERED) {
       out.number(message.position);
     }
+    Lineage.write(message.lineage, out);
     bill(message.bill);
   }
 

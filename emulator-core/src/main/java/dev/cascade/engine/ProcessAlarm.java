@@ -1,7 +1,9 @@
 package dev.cascade.engine;
 
+import dev.cascade.engine.census.Lineage;
 import dev.cascade.node.Alarm;
 import dev.cascade.time.Event;
+import org.jspecify.annotations.Nullable;
 
 /** An {@link Alarm}: one event, which is moved and used again. */
 final class ProcessAlarm extends Event implements Alarm {
@@ -10,6 +12,7 @@ final class ProcessAlarm extends Event implements Alarm {
   private final ProcessQueue process;
   private final Object message;
   private long turn; // the turn that set it
+  private @Nullable Lineage lineage;
 
   ProcessAlarm(HostRuntime host, ProcessQueue process, Object message) {
     this.shard = host.shard();
@@ -22,6 +25,7 @@ final class ProcessAlarm extends Event implements Alarm {
   public void ringAt(long monotonicNanos) {
     shard.guard().checkContact(process, message);
     turn = shard.causeTurn();
+    lineage = shard.census.lineage;
     if (monotonicNanos == Long.MAX_VALUE) {
       shard.cancel(this);
     } else if (monotonicNanos > shard.nowNanos()) {
@@ -45,7 +49,9 @@ final class ProcessAlarm extends Event implements Alarm {
   private void ring() {
     if (!process.isDead()) {
       shard.ledger().sent();
-      process.admit(new Message(Message.Kind.TELL, message, null, null, null, host.key(), turn));
+      Message ring = new Message(Message.Kind.TELL, message, null, null, null, host.key(), turn);
+      ring.lineage = lineage;
+      process.admit(ring);
     }
   }
 }

@@ -1,5 +1,6 @@
 package dev.cascade.engine;
 
+import dev.cascade.engine.census.Lineage;
 import dev.cascade.engine.host.Cpu;
 import dev.cascade.engine.host.OwnMetrics;
 import dev.cascade.node.Address;
@@ -121,6 +122,9 @@ final class ProcessQueue
   /** Wraps the metrics of a top-level process and its children; null for none. */
   @Nullable UnaryOperator<Metrics> metricsWrapper;
 
+  /** The lineage of its next turn until that handles a message: of its start or its stop. */
+  @Nullable Lineage wokenBy;
+
   @SuppressWarnings("unchecked") // the spec and the messages of one process have one type
   ProcessQueue(
       Shard shard,
@@ -202,6 +206,7 @@ final class ProcessQueue
             shard.causeHost(),
             shard.causeTurn());
     message.envelope = envelope;
+    message.lineage = shard.census.lineage;
     Bill served = shard.bill();
     if (served != null) {
       message.bill = served;
@@ -260,6 +265,9 @@ final class ProcessQueue
       lose(left);
     }
     if (host != null) {
+      if (top == this) {
+        shard.census.exited(host, this);
+      }
       host.gone(this);
       if (cgroup != null || onExit != null) {
         reportExit(host);
@@ -694,7 +702,11 @@ final class ProcessQueue
       throw new IllegalStateException("Pekko's own actors have no metrics: " + description());
     }
     if (metrics == null) {
-      metrics = new OwnMetrics(shard.metrics(home.name()), this::isDead);
+      metrics =
+          new OwnMetrics(
+              shard.metrics(home.name()),
+              this::isDead,
+              shard.census.watch(home, this::description));
     }
     return metrics;
   }

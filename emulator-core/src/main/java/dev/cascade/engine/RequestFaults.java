@@ -148,6 +148,7 @@ final class RequestFaults {
       if (one.fault().effect() instanceof RequestFault.Fail fail && hits(one, host, message, hop)) {
         count(host, one, "error");
         shard.enterForStep(host, one.stepTurn());
+        shard.census.lineage = shard.census.ofStep(one.step());
         answer(host, message, fail);
         return true;
       }

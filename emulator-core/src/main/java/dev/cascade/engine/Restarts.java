@@ -1,11 +1,13 @@
 package dev.cascade.engine;
 
+import dev.cascade.engine.census.Lineage;
 import dev.cascade.node.Metrics;
 import dev.cascade.node.RestartBackoff;
 import dev.cascade.time.Event;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** Starts the failed processes of a host's boot again, with the back-off of a kubelet. */
 final class Restarts {
@@ -27,6 +29,7 @@ final class Restarts {
     Restart restart = byProcess.computeIfAbsent(process, name -> new Restart(name, restarts));
     long now = host.nowNanos();
     restart.cause = host.turns();
+    restart.lineage = host.shard().census.lineage;
     host.wakeAt(restart, now + restart.backoff.next(now).toNanos());
   }
 
@@ -43,6 +46,7 @@ final class Restarts {
     private final Metrics.Counter restarts;
     private final RestartBackoff backoff = new RestartBackoff(FIRST, MAX);
     private long cause;
+    private @Nullable Lineage lineage;
 
     Restart(String process, Metrics.Counter restarts) {
       this.process = process;
@@ -52,7 +56,7 @@ final class Restarts {
     @Override
     public void fire() {
       if (host.isUp() && !host.isRunning(process)) {
-        host.shard().enter(host, cause);
+        host.shard().enter(host, cause, lineage);
         if (host.shard().machines().restartInTurn(host, process)) {
           restarts.increment();
         }

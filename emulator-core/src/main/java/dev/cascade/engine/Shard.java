@@ -1,6 +1,7 @@
 package dev.cascade.engine;
 
 import dev.cascade.engine.agent.AskStages;
+import dev.cascade.engine.census.Lineage;
 import dev.cascade.engine.check.PublishedState;
 import dev.cascade.engine.host.Directory;
 import dev.cascade.engine.parallel.ShardLayout;
@@ -51,6 +52,7 @@ public class Shard {
   private final Directory directory;
   private final Transport transport;
   private final Inspection inspection;
+  final CensusTaker census;
 
   private long nowNanos;
   private long boundNanos; // end of this window; lowered if a reply could arrive earlier
@@ -79,6 +81,7 @@ public class Shard {
     this.seed = settings.seed();
     this.layout = layout;
     this.metrics = metrics;
+    this.census = new CensusTaker(this, settings.census());
     this.outbox = new Outbox(layout.shards());
     this.directory = new Directory(network);
     this.transport = new Transport(this, network, settings.checked());
@@ -137,6 +140,7 @@ public class Shard {
     eventOrigin = event.origin();
     eventSequence = event.sequence();
     eventCount++;
+    census.lineage = null;
     event.fire();
     drain();
   }
@@ -162,6 +166,7 @@ public class Shard {
     currentHost = host;
     causeHost = 0;
     causeTurn = causes == null ? 0 : causes.stepTurn();
+    census.methodActs();
     bill = null;
     eventTie = Long.MIN_VALUE; // the method acts before all events of its time
     eventOrigin = 0;
@@ -178,12 +183,14 @@ public class Shard {
 
   private void leave() {
     guard.leave();
+    census.lineage = null;
     currentHost = null;
     current = null;
   }
 
   /** Runs turns until the ready queue is empty. */
   void drain() {
+    Lineage outer = census.lineage;
     flush();
     Turn turn = ready.poll();
     while (turn != null && !guard.hasFailed()) {
@@ -191,6 +198,7 @@ public class Shard {
       flush();
       turn = ready.poll();
     }
+    census.lineage = outer;
   }
 
   /** Moves the mailboxes submitted by the last turn to the ready queue, in order of creation. */
@@ -223,6 +231,8 @@ public class Shard {
     currentHost = host;
     current = process;
     turnsStarted++;
+    census.lineage = host == null ? null : process.wokenBy;
+    process.wokenBy = null;
     bill = null;
     if (host != null) {
       causeHost = host.key();
@@ -263,14 +273,16 @@ public class Shard {
     guard.checkThread("work", runnable, process);
     if (process != null) {
       process.runRequested = true;
+      process.wokenBy = census.lineage;
       submit(process);
       return;
     }
     HostRuntime host = currentHost;
     long turn = causeTurn;
+    Lineage lineage = census.lineage;
     ready.add(
         () -> {
-          enter(host, turn);
+          enter(host, turn, lineage);
           runnable.run();
         });
   }
@@ -319,9 +331,11 @@ public class Shard {
       return; // Pekko's own messages are not counted
     }
     bill = message.bill;
+    census.lineage = message.lineage;
     ledger.handled(process, MessageType.unwrap(message.payload), bill);
     if (bill != null) {
       bill.turn = causeTurn;
+      bill.lineage = message.lineage;
     }
     if (process.isHostActor()) {
       if (causes != null) {
@@ -353,11 +367,13 @@ public class Shard {
       HostRuntime host, ProcessQueue owner, Message datagram, ObjLongConsumer<WireMessage> reader) {
     long outerTurn = causeTurn;
     Bill outerBill = bill;
+    Lineage outerLineage = census.lineage;
     causeTurn = host.nextTurn();
     handling(owner, datagram);
     reader.accept((WireMessage) datagram.payload, datagram.timeNanos());
     causeTurn = outerTurn;
     bill = outerBill;
+    census.lineage = outerLineage;
   }
 
   // ---- current turn
@@ -376,9 +392,16 @@ public class Shard {
     bill = null;
   }
 
+  /** The same, with the lineage that the earlier turn had. */
+  void enter(@Nullable HostRuntime host, long turn, @Nullable Lineage lineage) {
+    enter(host, turn);
+    census.lineage = lineage;
+  }
+
   /** Sets the current host for an effect of a step, given the {@link #causeTurn} of that step. */
   void enterForStep(HostRuntime host, long stepTurn) {
     enter(host, stepTurn);
+    census.methodActs();
     causeHost = 0;
   }
 
@@ -389,6 +412,9 @@ public class Shard {
    */
   void serve(@Nullable Bill served) {
     bill = served;
+    if (served != null) {
+      census.lineage = served.lineage;
+    }
     if (currentHost != null) {
       causeTurn = served != null && served.turn != 0 ? served.turn : currentHost.turns();
     }
@@ -552,7 +578,7 @@ public class Shard {
     long at = nowNanos + Math.max(delay.toNanos(), transport.latencyMinNanos());
     long sequence = asker.nextSequence();
     for (int target = 0; target < layout.shards(); target++) {
-      Parcel copy = new FleetChange.Copy(change, causeHost, causeTurn);
+      Parcel copy = new FleetChange.Copy(change, causeHost, causeTurn, census.lineage);
       copy.key(at, tie(at, asker.key()), asker.key(), sequence);
       post(copy, target);
     }
@@ -562,7 +588,7 @@ public class Shard {
    * Schedules the method's fleet change before all other events at that time; call on every shard.
    */
   void changeFleetAt(FleetChange change, long timeNanos, long sequence) {
-    Parcel copy = new FleetChange.Copy(change, causeHost, causeTurn);
+    Parcel copy = new FleetChange.Copy(change, causeHost, causeTurn, census.lineage);
     copy.key(timeNanos, Long.MIN_VALUE, 0, sequence);
     post(copy, index);
   }

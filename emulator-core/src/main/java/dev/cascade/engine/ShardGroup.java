@@ -1,5 +1,6 @@
 package dev.cascade.engine;
 
+import dev.cascade.engine.census.Census;
 import dev.cascade.engine.check.Cues;
 import dev.cascade.engine.host.CpuUse;
 import dev.cascade.engine.parallel.Driver;
@@ -281,6 +282,20 @@ public final class ShardGroup implements AutoCloseable {
     now.entrySet().removeIf(entry -> entry.getValue().equals(before.get(entry.getKey())));
     before.putAll(now);
     return now;
+  }
+
+  void beginStep(String name) {
+    for (Shard shard : shards) {
+      shard.census.beginStep(name);
+    }
+  }
+
+  Census census() {
+    List<Census> parts = new ArrayList<>();
+    for (Shard shard : shards) {
+      parts.add(shard.census.census());
+    }
+    return Census.sum(parts);
   }
 
   Counted count() {

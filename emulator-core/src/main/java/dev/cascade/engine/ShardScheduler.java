@@ -2,6 +2,7 @@ package dev.cascade.engine;
 
 import com.typesafe.config.Config;
 import dev.cascade.engine.agent.AskStages;
+import dev.cascade.engine.census.Lineage;
 import dev.cascade.time.Event;
 import java.util.concurrent.ThreadFactory;
 import org.apache.pekko.actor.AbstractScheduler;
@@ -85,6 +86,7 @@ public final class ShardScheduler extends AbstractScheduler {
     private final Shard shard;
     private final @Nullable HostRuntime host;
     private final long turn;
+    private final @Nullable Lineage lineage;
     private final long intervalNanos;
     private final Runnable task;
     private final ExecutionContext executor;
@@ -94,6 +96,7 @@ public final class ShardScheduler extends AbstractScheduler {
       this.shard = shard;
       this.host = shard.currentHost();
       this.turn = shard.causeTurn();
+      this.lineage = shard.census.lineage;
       this.intervalNanos = intervalNanos;
       this.task = task;
       this.executor = executor;
@@ -101,7 +104,7 @@ public final class ShardScheduler extends AbstractScheduler {
 
     @Override
     public void fire() {
-      shard.enter(host, turn);
+      shard.enter(host, turn, lineage);
       if (intervalNanos > 0) {
         shard.schedule(host, this, shard.nowNanos() + intervalNanos);
       }

@@ -1,5 +1,7 @@
 package dev.cascade.engine;
 
+import dev.cascade.engine.census.Lineage;
+import dev.cascade.engine.census.Sign;
 import dev.cascade.network.Fate;
 import dev.cascade.network.Hop;
 import dev.cascade.network.LinkEnd;
@@ -105,7 +107,7 @@ final class Transport {
   // ---- sending
 
   void datagram(HostRuntime host, Address from, Address to, WireMessage payload) {
-    Message message = message(Message.Kind.DATAGRAM, payload, from, to, null);
+    Message message = counted(host, Message.Kind.DATAGRAM, payload, from, to);
     if (payload instanceof Observation && to.hostKey() != host.key()) {
       shard.ledger().sent();
       host.acts();
@@ -117,7 +119,7 @@ final class Transport {
   }
 
   void ordered(HostRuntime host, Address from, Address to, WireMessage payload) {
-    dispatch(host, message(Message.Kind.ORDERED, payload, from, to, null));
+    dispatch(host, counted(host, Message.Kind.ORDERED, payload, from, to));
   }
 
   /** An operator's command on a host's console. */
@@ -129,7 +131,7 @@ final class Transport {
       shard.send(host, arrival, shard.nowNanos() + 1);
       return;
     }
-    Message message = message(Message.Kind.DATAGRAM, payload, console, process, null);
+    Message message = counted(host, Message.Kind.DATAGRAM, payload, console, process);
     shard.ledger().sent();
     long loopback = network.loopbackNanos(host.networkRandom());
     shard.send(host, message, shard.nowNanos() + delay.toNanos() + loopback);
@@ -140,13 +142,31 @@ final class Transport {
     Address client = open.connection().client();
     Bill bill = open.newBill();
     bill.isProbe = bill.cause.purpose() == Purpose.HEALTH_CHECK && open.served() == null;
-    forward(open.host(), client, open.server(), open.request(), bill);
+    request(open.host(), client, open.server(), open.request(), bill, open.lineage());
   }
 
   /** Sends a request on behalf of the client that opened the connection. */
   void forward(HostRuntime host, Address from, Address to, WireRequest request, Bill bill) {
+    request(
+        host,
+        from,
+        to,
+        request,
+        bill,
+        shard.census.sent(
+            host, Sign.What.FORWARDED, request.replyTo().client(), to, request, Purpose.REQUEST));
+  }
+
+  private void request(
+      HostRuntime host,
+      Address from,
+      Address to,
+      WireRequest request,
+      Bill bill,
+      @Nullable Lineage lineage) {
     Message message = message(Message.Kind.REQUEST, request, from, to, request.replyTo());
     message.bill = bill;
+    message.lineage = lineage;
     shard.requestFaults().sent(message);
     dispatch(host, message);
   }
@@ -164,7 +184,17 @@ final class Transport {
       Address to,
       @Nullable ReplyTo connection) {
     Object sent = shard.inspection().handedOver(payload);
-    return new Message(kind, sent, from, to, connection, shard.causeHost(), shard.causeTurn());
+    Message message =
+        new Message(kind, sent, from, to, connection, shard.causeHost(), shard.causeTurn());
+    message.lineage = shard.census.lineage;
+    return message;
+  }
+
+  private Message counted(
+      HostRuntime host, Message.Kind kind, WireMessage payload, Address from, Address to) {
+    Message message = message(kind, payload, from, to, null);
+    message.lineage = shard.census.sent(host, Sign.What.SENT, from, to, payload, Purpose.REQUEST);
+    return message;
   }
 
   private void dispatch(HostRuntime host, Message plain) {
@@ -381,6 +411,7 @@ final class Transport {
     Message outcome =
         new Message(Message.Kind.OUTCOME, payload, from, client.address(), null, host, turn);
     outcome.bill = open.served();
+    outcome.lineage = open.count(what, cause);
     CauseLog causes = shard.causes();
     if (causes != null) {
       causes.ended(open.connection(), what, client, outcome, shard.nowNanos());

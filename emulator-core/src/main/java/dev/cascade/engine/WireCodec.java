@@ -32,6 +32,7 @@ final class WireCodec {
             message.causeTurn);
     copy.wireHash = Hash64.of(bytes);
     copy.resent = message.resent;
+    copy.lineage = message.lineage;
     copy.bill = message.bill;
     return copy;
   }

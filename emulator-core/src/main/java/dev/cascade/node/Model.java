@@ -191,6 +191,14 @@ public interface Model<C> {
   }
 
   /**
+   * Words for its events and counters; of those for one name, the first that matches counts. An
+   * event without any is told by its name, and a counter is not told.
+   */
+  default List<Phrase> phrases() {
+    return Phrase.beside(getClass());
+  }
+
+  /**
    * Expected load at each place, for {@code cascade plan}: sentences with numbers, worked out from
    * the configuration alone.
    */

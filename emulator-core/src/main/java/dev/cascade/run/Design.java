@@ -2,6 +2,7 @@ package dev.cascade.run;
 
 import dev.cascade.engine.EngineSettings;
 import dev.cascade.engine.Entry;
+import dev.cascade.engine.census.CensusPlan;
 import dev.cascade.engine.check.Scrutiny;
 import dev.cascade.fault.Fault;
 import dev.cascade.node.SessionLimit;
@@ -56,7 +57,12 @@ public record Design(EngineSettings settings, List<Entry> entries) {
             options.checked(),
             options.clock(),
             scenario.timing().schedule(),
-            new Scrutiny(scenario.faults() != null, scenario.invariants()));
+            new Scrutiny(scenario.faults() != null, scenario.invariants()),
+            CensusPlan.of(
+                scenario.timing().duration(),
+                scenario.timing().sampling(),
+                scenario.topology().stream().map(TopologyEntry::name).toList(),
+                MetricVocabulary.phrases(scenario)));
     return new Design(settings, entries);
   }
 

@@ -499,7 +499,8 @@ public final class Run implements AutoCloseable {
             engine.scheduleCounts(),
             engine.lag(),
             engine.teamwork(),
-            ports));
+            ports,
+            engine.census()));
   }
 
   private static RunFailure unbalanced(long now, MessageCounts messages) {

@@ -6,6 +6,7 @@ import dev.cascade.engine.RequestSpan;
 import dev.cascade.engine.RunFailure;
 import dev.cascade.engine.Teamwork;
 import dev.cascade.engine.WorkCounts;
+import dev.cascade.engine.census.Census;
 import dev.cascade.metrics.SeriesStore;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.property.ProbeResult;
@@ -182,6 +183,7 @@ public record RunResult(
    * @param lag how far the run fell behind the wall clock; null in virtual time
    * @param teamwork how several JVMs shared the run; null if there was only one
    * @param ports how well real clients were served; null if there were none, and in a replay
+   * @param census the kinds of message and event, counted by their causes
    */
   public record Recording(
       String traceHash,
@@ -196,10 +198,43 @@ public record RunResult(
       @Nullable ScheduleCounts schedule,
       @Nullable Lag lag,
       @Nullable Teamwork teamwork,
-      @Nullable PortReport ports) {
+      @Nullable PortReport ports,
+      Census census) {
     public Recording {
       metrics = List.copyOf(metrics);
       journal = List.copyOf(journal);
+    }
+
+    /** Creates a recording without a census. */
+    public Recording(
+        String traceHash,
+        long events,
+        MessageCounts messages,
+        WorkCounts work,
+        SeriesStore series,
+        List<MetricInfo> metrics,
+        List<JournalEntry> journal,
+        Requests requests,
+        Checkpoints checkpoints,
+        @Nullable ScheduleCounts schedule,
+        @Nullable Lag lag,
+        @Nullable Teamwork teamwork,
+        @Nullable PortReport ports) {
+      this(
+          traceHash,
+          events,
+          messages,
+          work,
+          series,
+          metrics,
+          journal,
+          requests,
+          checkpoints,
+          schedule,
+          lag,
+          teamwork,
+          ports,
+          Census.NONE);
     }
 
     /** Creates the recording of a run without real clients. */

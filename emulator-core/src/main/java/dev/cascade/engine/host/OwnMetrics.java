@@ -9,8 +9,16 @@ import java.util.function.BooleanSupplier;
 public final class OwnMetrics implements Metrics {
   private final Metrics metrics;
   private final BooleanSupplier dead;
+  private final Watch watch;
 
-  public OwnMetrics(Metrics metrics, BooleanSupplier dead) {
+  /** Wraps the counters that it wants to see. */
+  public interface Watch {
+    /** Returns the counter, or one that passes its increments on to it. */
+    Counter of(Counter counter, String name, String... labels);
+  }
+
+  public OwnMetrics(Metrics metrics, BooleanSupplier dead, Watch watch) {
+    this.watch = watch;
     this.metrics = metrics;
     this.dead = dead;
   }
@@ -20,7 +28,7 @@ public final class OwnMetrics implements Metrics {
     if (dead.getAsBoolean()) {
       return amount -> {};
     }
-    Counter counter = metrics.counter(name, labels);
+    Counter counter = watch.of(metrics.counter(name, labels), name, labels);
     return amount -> {
       if (!dead.getAsBoolean()) {
         counter.add(amount);

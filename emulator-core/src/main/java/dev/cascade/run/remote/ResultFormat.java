@@ -10,6 +10,7 @@ import dev.cascade.engine.RequestSpan;
 import dev.cascade.engine.RunFailure;
 import dev.cascade.engine.Teamwork;
 import dev.cascade.engine.WorkCounts;
+import dev.cascade.engine.census.Census;
 import dev.cascade.mesh.RemoteException;
 import dev.cascade.mesh.ValueMapper;
 import dev.cascade.metrics.SeriesFile;
@@ -118,7 +119,8 @@ public final class ResultFormat {
       ByteBuffer checkpoints,
       @Nullable ScheduleCounts schedule,
       @Nullable Lag lag,
-      @Nullable Teamwork teamwork) {}
+      @Nullable Teamwork teamwork,
+      Census census) {}
 
   private record Messages(
       long sent,
@@ -257,7 +259,8 @@ public final class ResultFormat {
         ByteBuffer.wrap(checkpoints.toByteArray()),
         recording.schedule(),
         recording.lag(),
-        recording.teamwork());
+        recording.teamwork(),
+        recording.census());
   }
 
   // ---- reading
@@ -378,6 +381,8 @@ public final class ResultFormat {
         Checkpoints.read(new ByteBufferBackedInputStream(recording.checkpoints())),
         recording.schedule(),
         recording.lag(),
-        recording.teamwork());
+        recording.teamwork(),
+        null,
+        recording.census());
   }
 }

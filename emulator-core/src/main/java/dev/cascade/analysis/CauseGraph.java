@@ -1,0 +1,286 @@
+package dev.cascade.analysis;
+
+import dev.cascade.engine.census.Census.Row;
+import dev.cascade.engine.census.Sign.Place;
+import dev.cascade.engine.census.Sign.What;
+import dev.cascade.run.result.Episode;
+import dev.cascade.run.result.Fact;
+import dev.cascade.run.result.Fact.Evidence;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Builds an episode's causal graph backwards from its harm. It asks each change for its cause: the
+ * lineage of its messages, else what it waited for, else the state that it met. See ADR 24.
+ */
+final class CauseGraph {
+  /** Share of an effect's occurrences from which a cause counts. */
+  private static final double SHARE = 0.2;
+
+  /** Retries explain an event only if it takes this many of them, as when they fill a heap. */
+  private static final int MANY = 10;
+
+  private final Flows flows;
+  private final Deviations deviations;
+  private final StateCauses state;
+  private final WaitCauses waits;
+  private final Set<Vertex> explained = new LinkedHashSet<>();
+  private final Set<Vertex> seen = new LinkedHashSet<>();
+  private final Vertex harm;
+  private final Episode episode;
+
+  CauseGraph(
+      RunSeries run,
+      Flows flows,
+      Occupancies occupancies,
+      List<DoneStep> steps,
+      Episode episode,
+      Span calm,
+      Window window) {
+    this.flows = flows;
+    this.episode = episode;
+    long bin = flows.census().binNanos();
+    Window healthy =
+        new Window(
+            run.time(calm.after()).toNanos() / bin * bin,
+            run.time(calm.last()).toNanos() / bin * bin);
+    this.deviations = new Deviations(flows, steps, healthy, window);
+    this.state = new StateCauses(run, flows, deviations);
+    this.waits = new WaitCauses(run, flows, occupancies, deviations, steps, episode, calm, healthy);
+    this.harm =
+        new Vertex(
+            Vertex.Sort.CONDITION,
+            "",
+            "",
+            new Window(episode.from().toNanos(), window.toNanos()),
+            List.of());
+    deviations.all().forEach(this::followMessages);
+    for (Vertex event : deviations.all()) {
+      // An attempt after a failure meets its cause again, and does not make it.
+      if (event.sort == Vertex.Sort.EVENT
+          && event
+              .causes
+              .keySet()
+              .removeIf(
+                  cause -> cause.sort == Vertex.Sort.FAILURE && cause.causes.containsKey(event))
+          && event.causes.isEmpty()) {
+        explained.remove(event);
+      }
+    }
+  }
+
+  /** Explains the harm to requests or messages that begin at some nodes. */
+  void harmAt(List<String> origins) {
+    waits.ofEpisode(harm, origins);
+    boolean isOfMessages = episode.messages() != null;
+    if (episode.failed() > 0 || isOfMessages) {
+      deviations.all().stream()
+          .filter(
+              one ->
+                  one.sort == Vertex.Sort.FAILURE
+                      && origins.contains(one.node)
+                      && harm.window.count(one.rows) > 0)
+          .max(Comparator.comparing(one -> harm.window.count(one.rows)))
+          .filter(one -> episode.kind() != Episode.Kind.LATENCY)
+          .ifPresent(
+              failure -> {
+                if (!explained.contains(failure)) {
+                  harm.causes.forEach(failure::causedBy);
+                }
+                harm.causedBy(failure, Evidence.MESSAGE);
+              });
+    }
+    if (isOfMessages) {
+      List<String> nodes = new ArrayList<>(origins);
+      nodes.add(Objects.requireNonNull(episode.messages()).node());
+      deviations.all().stream()
+          .filter(
+              one ->
+                  one.sort == Vertex.Sort.EVENT
+                      && nodes.contains(one.node)
+                      && harm.window.count(one.rows) > 0)
+          .forEach(one -> harm.causedBy(one, Evidence.STATE));
+    }
+  }
+
+  /**
+   * Explains a violation by the events and counters that its property reads, or else by its nodes.
+   */
+  void violated(Violations.Reading reading) {
+    List<Vertex> read =
+        deviations.all().stream()
+            .filter(one -> one.sort == Vertex.Sort.EVENT && reading.names().contains(one.name))
+            .toList();
+    read.stream()
+        .max(Comparator.comparing(one -> one.count))
+        .ifPresent(one -> harm.causedBy(one, Evidence.MESSAGE));
+    if (read.isEmpty()) {
+      Vertex violation = new Vertex(Vertex.Sort.CONDITION, "", "", reading.window(), List.of());
+      harm.causedBy(violation, Evidence.MESSAGE);
+      explained.add(violation);
+      for (String node : reading.nodes()) {
+        if (violation.causes.isEmpty()) {
+          waits.at(violation, node, "");
+        }
+      }
+      if (violation.causes.isEmpty()) {
+        state
+            .within(
+                violation,
+                reading.nodes().stream().flatMap(node -> flows.places(node).stream()).toList())
+            .ifPresent(cause -> violation.causedBy(cause, Evidence.STATE));
+      }
+    }
+  }
+
+  /** The graph behind all harm that was given. */
+  List<Fact> facts() {
+    List.copyOf(harm.causes.keySet()).forEach(this::explain);
+    harm.ancestors().stream().filter(one -> !one.rows.isEmpty()).forEach(deviations::describe);
+    return new Mechanism(harm, episode.loads()).facts();
+  }
+
+  private void explain(Vertex effect) {
+    if (!seen.add(effect) || effect.sort == Vertex.Sort.STEP) {
+      return;
+    }
+    if (effect.sort == Vertex.Sort.SURGE) {
+      followMessages(effect);
+    }
+    List<Vertex> down =
+        effect.sort == Vertex.Sort.FAILURE
+            ? state.down(effect, flows.servers(effect.sign(), effect.window))
+            : List.of();
+    if (!down.isEmpty()) {
+      effect.causes.values().removeIf(evidence -> evidence == Evidence.WAIT);
+      down.forEach(cause -> effect.causedBy(cause, Evidence.STATE));
+    } else if (effect.sort == Vertex.Sort.LIMIT) {
+      ofLimit(effect);
+    } else if (!explained.contains(effect)
+        && effect.causes.entrySet().stream()
+            .noneMatch(
+                cause ->
+                    cause.getValue() == Evidence.WAIT
+                        && (cause.getKey().sort != Vertex.Sort.CONDITION
+                            || effect.sort != Vertex.Sort.FAILURE))) {
+      infer(effect);
+    }
+    List.copyOf(effect.causes.keySet()).forEach(this::explain);
+  }
+
+  /** Links what began a change, and what kept it up. */
+  private void followMessages(Vertex effect) {
+    if (effect.sort == Vertex.Sort.REPEAT) {
+      flows.along(effect.sign(), What.FAILED).stream()
+          .map(row -> deviations.of(row.sign().id()))
+          .filter(Objects::nonNull)
+          .forEach(failure -> effect.causedBy(failure, Evidence.MESSAGE));
+    }
+    Map<Vertex, Double> shares = lineages(effect, effect.rows, effect.window);
+    Map<Vertex, Double> first =
+        lineages(effect, effect.rows, new Window(effect.onset(), effect.onset() + 1));
+    shares.keySet().forEach(cause -> effect.causedBy(cause, Evidence.MESSAGE));
+    if (shares.keySet().stream().allMatch(cause -> cause.onset() > effect.onset())) {
+      first.keySet().forEach(cause -> effect.causedBy(cause, Evidence.MESSAGE));
+    }
+    double share =
+        shares.entrySet().stream()
+            .filter(one -> one.getKey().sort != Vertex.Sort.REPEAT)
+            .mapToDouble(Map.Entry::getValue)
+            .sum();
+    if (share >= 0.5
+        && effect.causes.keySet().stream()
+            .anyMatch(cause -> cause.onset() <= effect.reached(SHARE))) {
+      explained.add(effect);
+    }
+  }
+
+  /** The changes that led to a good share of some rows, the largest first. */
+  private Map<Vertex, Double> lineages(Vertex effect, List<Row> rows, Window window) {
+    Map<Vertex, Long> counts = new LinkedHashMap<>();
+    long all = 0;
+    for (Row row : rows) {
+      boolean isWork = effect.sort == Vertex.Sort.LIMIT || effect.sort == Vertex.Sort.SURGE;
+      Vertex cause = deviations.of(isWork && row.sign().repeats() ? row.sign().id() : row.cause());
+      long count = effect.equals(cause) ? 0 : window.count(List.of(row));
+      all += count;
+      // Whoever goes on after a failure does the work that it would have done anyway.
+      boolean isCause =
+          cause != null
+              && count > 0
+              && (isWork
+                  ? cause.sort != Vertex.Sort.FAILURE
+                  : cause.sort != Vertex.Sort.REPEAT
+                      || (effect.sort == Vertex.Sort.EVENT && cause.count > MANY * effect.count));
+      if (isCause) {
+        counts.merge(cause, count, Long::sum);
+      }
+    }
+    double whole = all;
+    Map<Vertex, Double> shares = new LinkedHashMap<>();
+    counts.entrySet().stream()
+        .filter(one -> one.getValue() > SHARE * whole)
+        .sorted(Map.Entry.<Vertex, Long>comparingByValue().reversed())
+        .forEach(one -> shares.put(one.getKey(), one.getValue() / whole));
+    return shares;
+  }
+
+  private void infer(Vertex effect) {
+    boolean isCall = effect.sort == Vertex.Sort.FAILURE;
+    List<Place> places =
+        isCall
+            ? flows.servers(effect.sign(), effect.window)
+            : effect.rows.isEmpty() ? flows.places(waits.target(effect)) : effect.places();
+    List<String> nodes = places.stream().map(flows::node).distinct().toList();
+    if (isCall && nodes.stream().anyMatch(node -> waits.at(effect, node, effect.name))) {
+      return;
+    }
+    if (effect.sort == Vertex.Sort.EVENT && waits.limitAt(effect, effect.node)) {
+      effect.causes.keySet().removeIf(cause -> cause.sort == Vertex.Sort.REPEAT);
+      return;
+    }
+    state
+        .within(effect, places)
+        .or(() -> state.around(effect, places))
+        .or(() -> state.step(effect, effect.places()))
+        .ifPresent(cause -> effect.causedBy(cause, Evidence.STATE));
+  }
+
+  /** Finds where the work came from that filled a limited thing, unless it waited for another. */
+  private void ofLimit(Vertex limit) {
+    if (limit.causes.keySet().stream().anyMatch(cause -> cause.sort != Vertex.Sort.CONDITION)) {
+      return;
+    }
+    List<Row> work = waits.work(limit);
+    Map<Vertex, Double> sources = lineages(limit, work, limit.window);
+    sources.keySet().removeIf(source -> source.sort == Vertex.Sort.STEP);
+    Optional<Vertex> surge =
+        work.stream()
+            .map(Row::sign)
+            .distinct()
+            .flatMap(sign -> deviations.surge(sign).stream())
+            .filter(one -> limit.window.count(one.rows) >= SHARE * limit.window.count(work))
+            .max(Comparator.comparing(one -> one.count));
+    if (surge.isPresent()
+        && sources.keySet().stream().allMatch(source -> source.count * MANY < surge.get().count)) {
+      limit.causedBy(surge.get(), Evidence.WAIT);
+    } else {
+      sources.keySet().forEach(source -> limit.causedBy(source, Evidence.MESSAGE));
+    }
+    List<Place> places = flows.places(waits.target(limit));
+    if (limit.causes.isEmpty()) {
+      state
+          .within(limit, places)
+          .filter(cause -> cause.sort != Vertex.Sort.FAILURE)
+          .ifPresent(cause -> limit.causedBy(cause, Evidence.STATE));
+    }
+    state.step(limit, places).ifPresent(step -> limit.causedBy(step, Evidence.STATE));
+  }
+}

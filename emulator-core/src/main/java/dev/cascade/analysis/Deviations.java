@@ -1,0 +1,204 @@
+package dev.cascade.analysis;
+
+import dev.cascade.engine.census.Census.Row;
+import dev.cascade.engine.census.Sign;
+import dev.cascade.engine.census.Sign.Place;
+import dev.cascade.engine.census.Sign.What;
+import dev.cascade.node.Phrase;
+import dev.cascade.node.Purpose;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** The steps, and the signs that became far more frequent than in health, as nodes of a graph. */
+final class Deviations {
+  private final Flows flows;
+  private final Window healthy;
+  private final Window window;
+  private final List<Vertex> all = new ArrayList<>();
+  private final Map<Long, Vertex> bySign = new TreeMap<>();
+  private final Map<Vertex, DoneStep> steps = new LinkedHashMap<>();
+  private final Map<List<Object>, Optional<Vertex>> surges = new LinkedHashMap<>();
+
+  Deviations(Flows flows, List<DoneStep> done, Window healthy, Window window) {
+    this.flows = flows;
+    this.healthy = healthy;
+    this.window = window;
+    for (DoneStep step : done) {
+      Window time = new Window(step.at().toNanos(), window.toNanos());
+      Vertex vertex =
+          new Vertex(
+              Vertex.Sort.STEP,
+              step.places().isEmpty() ? "" : step.places().get(0),
+              step.name(),
+              time,
+              List.of());
+      vertex.text = step.deed();
+      if (bySign.putIfAbsent(Sign.ofStep(step.name()).id(), vertex) == null) {
+        steps.put(vertex, step);
+      }
+    }
+    Map<List<Object>, List<Row>> groups = new LinkedHashMap<>();
+    for (Row row : flows.census().rows()) {
+      Sign sign = row.sign();
+      List<Object> key =
+          switch (sign.what()) {
+            case EVENT -> List.of(Vertex.Sort.EVENT, words(sign));
+            case EXIT -> List.of(Vertex.Sort.EXIT, sign.at());
+            case FAILED -> List.of(Vertex.Sort.FAILURE, Flows.Route.of(sign));
+            default ->
+                sign.repeats() ? List.of(Vertex.Sort.REPEAT, Flows.Route.of(sign)) : List.of();
+          };
+      if (!key.isEmpty()) {
+        groups.computeIfAbsent(key, any -> new ArrayList<>()).add(row);
+      }
+    }
+    groups.forEach(
+        (key, rows) ->
+            risen((Vertex.Sort) key.get(0), rows)
+                .ifPresent(
+                    vertex -> {
+                      all.add(vertex);
+                      rows.forEach(row -> bySign.put(row.sign().id(), vertex));
+                    }));
+    all.sort(Comparator.comparingLong(Vertex::onset));
+  }
+
+  private String words(Sign event) {
+    return event.detail().replace(Phrase.SELF, flows.owner(event.at()));
+  }
+
+  private Optional<Vertex> risen(Vertex.Sort sort, List<Row> rows) {
+    Window risen = window.risen(rows, healthy, flows.census().binNanos());
+    if (risen == null) {
+      return Optional.empty();
+    }
+    Sign sign =
+        Collections.max(rows, Comparator.comparing(row -> risen.count(List.of(row)))).sign();
+    return Optional.of(new Vertex(sort, flows.node(sign.at()), sign.subject(), risen, rows));
+  }
+
+  /** All but the steps and surges, in the order of their onsets. */
+  List<Vertex> all() {
+    return all;
+  }
+
+  Map<Vertex, DoneStep> steps() {
+    return steps;
+  }
+
+  /** The node of a sign; null if it has not changed. */
+  @Nullable Vertex of(long sign) {
+    return bySign.get(sign);
+  }
+
+  /** The node for messages like these, if there were far more of them. */
+  Optional<Vertex> surge(Sign sign) {
+    return healthy.toNanos() <= healthy.fromNanos()
+        ? Optional.empty()
+        : surges.computeIfAbsent(
+            List.of(Flows.Route.of(sign), sign.what()),
+            any -> risen(Vertex.Sort.SURGE, flows.along(sign, sign.what())));
+  }
+
+  /** Gives a node of the census its words and its figure. */
+  void describe(Vertex vertex) {
+    Sign sign = vertex.sign();
+    Window time = vertex.window;
+    String from = flows.name(sign.at());
+    List<Place> servers = flows.servers(sign, time);
+    List<Place> workloads =
+        servers.stream().filter(place -> !flows.node(place).equals(place.entry())).toList();
+    String to =
+        flows.name(
+            workloads.size() == 1 && sign.what() != What.FORWARDED
+                ? workloads.get(0)
+                : sign.other());
+    String subject =
+        sign.subject().length() > 1
+                && sign.purpose() != Purpose.CONNECTION
+                && flows.along(sign, What.values()).stream()
+                    .allMatch(row -> row.sign().subject().equals(sign.subject()))
+            ? sign.subject()
+            : "";
+    String target =
+        subject.isEmpty()
+            ? to
+            : subject.startsWith("/") ? to + " " + subject : to + " (" + subject + ")";
+    String times = vertex.count == 1 ? "" : Words.count(vertex.count) + " times";
+    String rates = rate(healthy.perSecond(vertex.rows)) + " → " + rate(time.perSecond(vertex.rows));
+    switch (vertex.sort) {
+      case EVENT -> {
+        vertex.text = words(sign);
+        vertex.figure = healthy.count(vertex.rows) == 0 ? times : rates;
+      }
+      case FAILURE -> {
+        vertex.text =
+            "%s from %s to %s %s".formatted(noun(sign), from, target, failure(sign.detail()));
+        long alike =
+            time.count(
+                vertex.rows.stream()
+                    .filter(row -> row.sign().detail().equals(sign.detail()))
+                    .toList());
+        vertex.figure =
+            "%s of %s"
+                .formatted(
+                    Words.count(alike),
+                    Words.count(time.count(flows.along(sign, What.FAILED, What.ANSWERED))));
+      }
+      case REPEAT -> {
+        vertex.text =
+            (sign.purpose() == Purpose.RECONNECT
+                    ? "clients of %s reconnect to %s"
+                    : sign.purpose() == Purpose.HEDGE
+                        ? "%s hedges its calls to %s"
+                        : "%s retries its calls to %s")
+                .formatted(from, target);
+        vertex.figure =
+            sign.purpose() == Purpose.RECONNECT
+                ? times
+                : Words.percent((double) vertex.count / time.count(flows.along(sign, What.ASKED)))
+                    + " of attempts";
+      }
+      case SURGE -> {
+        vertex.text = "more %s go from %s to %s".formatted(noun(sign), from, target);
+        vertex.figure = rates;
+      }
+      default -> {}
+    }
+    if (vertex.sort != Vertex.Sort.EVENT
+        && vertex.bins.stream().allMatch(bin -> bin.about().contains(bin.host()))
+        && sign.at().equals(sign.other())) {
+      vertex.text = ""; // a program's call to itself is a detail of its model
+    }
+  }
+
+  private static String rate(double perSecond) {
+    return Words.about(perSecond) + "/s";
+  }
+
+  private static String noun(Sign sign) {
+    return switch (sign.purpose()) {
+      case HEALTH_CHECK -> "health checks";
+      case CONNECTION -> "connections";
+      case RECONNECT -> "reconnects";
+      default -> sign.what() == What.SENT ? "messages" : "calls";
+    };
+  }
+
+  /** The verb for the word of a failure, as the engine or a caller's metric has it. */
+  static String failure(String word) {
+    return switch (word) {
+      case "timed-out", "timeout" -> "time out";
+      case "refused", "reset" -> "are " + word;
+      case "error", "" -> "fail";
+      default -> "fail (" + word + ")";
+    };
+  }
+}

@@ -1,0 +1,216 @@
+package dev.cascade.analysis;
+
+import dev.cascade.engine.census.Census.Bin;
+import dev.cascade.engine.census.Census.Row;
+import dev.cascade.engine.census.Sign.Place;
+import dev.cascade.engine.census.Tallies;
+import dev.cascade.node.Reference;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Infers the cause of what no message explains, such as a decision that follows from stored state
+ * or from a missing heartbeat: the latest earlier change that is closest to it.
+ */
+final class StateCauses {
+  /** Share of failures that may precede their cause, and so have another. */
+  private static final double EARLY = 0.1;
+
+  private final RunSeries run;
+  private final Flows flows;
+  private final Deviations deviations;
+
+  StateCauses(RunSeries run, Flows flows, Deviations deviations) {
+    this.run = run;
+    this.flows = flows;
+    this.deviations = deviations;
+  }
+
+  /** A change of the programs at which the effect arose, or of the thing that it is about. */
+  Optional<Vertex> within(Vertex effect, List<Place> places) {
+    return latest(
+            effect,
+            cause ->
+                effect.sort == Vertex.Sort.EVENT
+                    && cause.sort == Vertex.Sort.EVENT
+                    && sharesSubject(effect, cause))
+        .or(
+            () ->
+                latest(
+                    effect,
+                    cause ->
+                        cause.sort != Vertex.Sort.FAILURE
+                            && (isAt(cause, places) || names(cause, places))))
+        .or(
+            () ->
+                latest(
+                    effect,
+                    cause ->
+                        isAt(cause, places)
+                            || (effect.sort == Vertex.Sort.EVENT
+                                && isAt(cause, peers(places))
+                                && sharesSubject(effect, cause))));
+  }
+
+  /** The end of the programs whose connections were refused or reset, and what kept them down. */
+  List<Vertex> down(Vertex failure, List<Place> servers) {
+    if (!List.of("refused", "reset").contains(failure.sign().detail())) {
+      return List.of();
+    }
+    return Stream.of(
+            latest(failure, cause -> cause.sort == Vertex.Sort.EXIT && isAt(cause, servers)),
+            latest(failure, cause -> !isAt(cause, servers) && names(cause, servers)))
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  private List<Place> peers(List<Place> places) {
+    return places.stream().flatMap(place -> flows.peers(place).stream()).toList();
+  }
+
+  /** The time by which a cause must have begun. What is sampled is known to a tick. */
+  private long deadline(Vertex effect) {
+    return effect.rows.isEmpty()
+        ? effect.onset() + run.tickLength().toNanos()
+        : effect.sort == Vertex.Sort.FAILURE ? effect.reached(EARLY) : effect.onset();
+  }
+
+  /** A change whose messages reached these programs; else one on their host, or in their peers. */
+  Optional<Vertex> around(Vertex effect, List<Place> places) {
+    Set<Vertex> arrived = new LinkedHashSet<>();
+    Window before = new Window(0, deadline(effect) + 1);
+    for (Place place : places) {
+      for (Row row : flows.into(place)) {
+        Vertex cause = deviations.of(row.cause());
+        if (cause != null && before.count(List.of(row)) > 0) {
+          arrived.add(cause);
+        }
+      }
+    }
+    List<Place> peers = peers(places);
+    boolean isEvent = effect.sort == Vertex.Sort.EVENT;
+    return latest(
+            effect,
+            cause ->
+                cause.sort == Vertex.Sort.EVENT
+                    && (arrived.contains(cause) || (isEvent && sharesHost(effect, cause))))
+        .or(() -> step(effect, places))
+        .or(
+            () ->
+                latest(
+                    effect,
+                    cause ->
+                        cause.sort == Vertex.Sort.EVENT
+                            && effect.sort != Vertex.Sort.FAILURE
+                            && isAt(cause, peers)))
+        .or(
+            () ->
+                arrived.stream()
+                    .filter(cause -> cause.sort == Vertex.Sort.STEP)
+                    .max(Comparator.comparingLong(Vertex::onset)));
+  }
+
+  /** The latest earlier step that was aimed at some programs, or at their hosts. */
+  Optional<Vertex> step(Vertex effect, List<Place> places) {
+    Set<String> nodes = new TreeSet<>();
+    for (Place place : places) {
+      nodes.addAll(List.of(place.entry(), flows.node(place), Reference.owner(flows.node(place))));
+    }
+    long until = deadline(effect);
+    return deviations.steps().entrySet().stream()
+        .filter(one -> one.getKey().onset() <= until && one.getValue().touches(nodes, run.graph()))
+        .map(Map.Entry::getKey)
+        .reduce((earlier, later) -> later);
+  }
+
+  private Optional<Vertex> latest(Vertex effect, Predicate<Vertex> isClose) {
+    long until = deadline(effect);
+    return deviations.all().stream()
+        .filter(cause -> cause.onset() <= until && !cause.equals(effect) && mayCause(cause, effect))
+        .filter(isClose)
+        .filter(
+            cause ->
+                cause.onset() < effect.onset()
+                    || (cause.sort == Vertex.Sort.EXIT && effect.sort == Vertex.Sort.FAILURE)
+                    || !cause.ancestors().contains(effect))
+        .reduce(
+            (one, later) ->
+                one.onset() == later.onset() && one.ancestors().contains(later) ? one : later);
+  }
+
+  /** A failed call leaves no state, so it must go on until the effect begins. */
+  private static boolean mayCause(Vertex cause, Vertex effect) {
+    return switch (cause.sort) {
+      case EVENT, EXIT -> true;
+      case FAILURE -> cause.window.toNanos() >= effect.onset();
+      default -> false;
+    };
+  }
+
+  private static boolean isAt(Vertex cause, List<Place> places) {
+    return cause.places().stream().anyMatch(places::contains);
+  }
+
+  /** Whether an event's fields name one of the programs, as those of its supervisor do. */
+  private boolean names(Vertex cause, List<Place> places) {
+    return cause.sort == Vertex.Sort.EVENT
+        && cause.samples().stream()
+            .flatMap(bin -> bin.about().stream())
+            .map(Tallies::unnumbered)
+            .anyMatch(
+                value ->
+                    places.stream()
+                        .anyMatch(
+                            place ->
+                                cause.sign().at().entry().equals(place.entry())
+                                    && (value.equals(place.process())
+                                        || ("pod-" + value).equals(place.process()))));
+  }
+
+  /** The hosts and pods that the fields of an occurrence name. */
+  Stream<String> subjects(Bin bin) {
+    return bin.about().stream()
+        .map(value -> value.split("/", -1)[0])
+        .filter(value -> !Tallies.unnumbered(value).equals(value));
+  }
+
+  private boolean sharesSubject(Vertex effect, Vertex cause) {
+    return mostlyFollows(
+        effect,
+        cause,
+        (later, earlier) ->
+            subjects(later)
+                    .anyMatch(
+                        subject ->
+                            subject.equals(earlier.host())
+                                || subjects(earlier).anyMatch(subject::equals))
+                || (cause.sort == Vertex.Sort.EVENT
+                    && subjects(earlier).anyMatch(later.host()::equals)));
+  }
+
+  private static boolean sharesHost(Vertex effect, Vertex cause) {
+    return mostlyFollows(effect, cause, (later, earlier) -> later.host().equals(earlier.host()));
+  }
+
+  private static boolean mostlyFollows(Vertex effect, Vertex cause, BiPredicate<Bin, Bin> belong) {
+    long matched =
+        effect.samples().stream()
+            .filter(
+                later ->
+                    cause.bins.stream()
+                        .anyMatch(
+                            earlier ->
+                                earlier.firstNanos() <= later.firstNanos()
+                                    && belong.test(later, earlier)))
+            .count();
+    return matched > 0 && 2 * matched >= effect.samples().size();
+  }
+}

@@ -1,0 +1,120 @@
+package dev.cascade.analysis;
+
+import dev.cascade.engine.census.Census.Bin;
+import dev.cascade.engine.census.Census.Row;
+import dev.cascade.engine.census.Sign;
+import dev.cascade.engine.census.Sign.Place;
+import dev.cascade.run.result.Fact;
+import dev.cascade.run.result.Fact.Evidence;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** A node of the causal graph while it is built. */
+final class Vertex {
+  /** First occurrences whose hosts and fields are compared. */
+  private static final int SAMPLES = 12;
+
+  /** The sorts of nodes. */
+  enum Sort {
+    STEP(Fact.Kind.STEP),
+    EVENT(Fact.Kind.EVENT),
+    EXIT(Fact.Kind.EVENT),
+    FAILURE(Fact.Kind.CALL),
+    WAIT(Fact.Kind.CALL),
+    BYSTANDER(Fact.Kind.CALL),
+    REPEAT(Fact.Kind.LOAD),
+    SURGE(Fact.Kind.LOAD),
+    LIMIT(Fact.Kind.LIMIT),
+    /** A state of a node that its gauges or samples show. */
+    CONDITION(Fact.Kind.EVENT);
+
+    final Fact.Kind kind;
+
+    Sort(Fact.Kind kind) {
+      this.kind = kind;
+    }
+  }
+
+  final Sort sort;
+  final String node;
+  final String name;
+  final Window window;
+
+  /** Its rows of the census; empty for steps and for what was sampled. */
+  final List<Row> rows;
+
+  final List<Bin> bins;
+  final long count;
+  final Map<Vertex, Evidence> causes = new LinkedHashMap<>();
+
+  /** Empty if it only passes its causes on. */
+  String text = "";
+
+  String figure = "";
+
+  Vertex(Sort sort, String node, String name, Window window, List<Row> rows) {
+    this.sort = sort;
+    this.node = node;
+    this.name = name;
+    this.window = window;
+    this.rows = rows;
+    this.bins = window.sortedBins(rows);
+    this.count = bins.stream().mapToLong(Bin::count).sum();
+  }
+
+  long onset() {
+    return window.fromNanos();
+  }
+
+  /** The time by which a share of its occurrences had happened. */
+  long reached(double share) {
+    long sum = 0;
+    for (Bin bin : bins) {
+      sum += bin.count();
+      if (sum >= share * count) {
+        return bin.firstNanos();
+      }
+    }
+    return onset();
+  }
+
+  List<Bin> samples() {
+    return bins.subList(0, Math.min(bins.size(), SAMPLES));
+  }
+
+  /** Its most frequent sign; it must have rows. */
+  Sign sign() {
+    Map<Sign, Long> counts = new LinkedHashMap<>();
+    rows.forEach(row -> counts.merge(row.sign(), window.count(List.of(row)), Long::sum));
+    return Collections.max(counts.entrySet(), Map.Entry.comparingByValue()).getKey();
+  }
+
+  List<Place> places() {
+    return rows.stream().map(row -> row.sign().at()).distinct().toList();
+  }
+
+  void causedBy(Vertex cause, Evidence evidence) {
+    if (!cause.equals(this)) {
+      causes.putIfAbsent(cause, evidence);
+    }
+  }
+
+  /** All that it follows from; itself only if it is in a cycle. */
+  Set<Vertex> ancestors() {
+    Set<Vertex> found = new LinkedHashSet<>();
+    collect(found);
+    return found;
+  }
+
+  private void collect(Set<Vertex> found) {
+    for (Vertex cause : causes.keySet()) {
+      if (found.add(cause)) {
+        cause.collect(found);
+      }
+    }
+  }
+}

@@ -1,0 +1,265 @@
+package dev.cascade.analysis;
+
+import dev.cascade.engine.census.Census.Row;
+import dev.cascade.engine.census.Sign;
+import dev.cascade.engine.census.Sign.What;
+import dev.cascade.node.Holder;
+import dev.cascade.run.result.ChainLink;
+import dev.cascade.run.result.Episode;
+import dev.cascade.run.result.EpisodeCopy;
+import dev.cascade.run.result.Fact.Evidence;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Adds who holds and waits for what, as {@link ChainSearch} finds it, to the causal graph. */
+final class WaitCauses {
+  /** The reasons and sources that only gauges and samples show; the census has the others. */
+  private static final List<String> SAMPLED =
+      List.of(
+          "start-up",
+          "slow-work",
+          "overlap",
+          "long-hold",
+          "scaled-in",
+          "scaling-lag",
+          "pending",
+          "unconfigured",
+          "stale-endpoints");
+
+  private final RunSeries run;
+  private final Flows flows;
+  private final Occupancies occupancies;
+  private final Deviations deviations;
+  private final List<DoneStep> steps;
+  private final Episode episode;
+  private final Span calm;
+  private final Window healthy;
+  private final Map<List<String>, Vertex> known = new LinkedHashMap<>();
+  private final Map<Vertex, ChainLink> links = new LinkedHashMap<>();
+
+  WaitCauses(
+      RunSeries run,
+      Flows flows,
+      Occupancies occupancies,
+      Deviations deviations,
+      List<DoneStep> steps,
+      Episode episode,
+      Span calm,
+      Window healthy) {
+    this.run = run;
+    this.flows = flows;
+    this.occupancies = occupancies;
+    this.deviations = deviations;
+    this.steps = steps;
+    this.episode = episode;
+    this.calm = calm;
+    this.healthy = healthy;
+  }
+
+  void ofEpisode(Vertex harm, List<String> origins) {
+    ChainSearch search = new ChainSearch(run, occupancies, steps, episode, calm);
+    attach(harm, search, search.from(origins));
+  }
+
+  /**
+   * Links what work for a path lacked at a node during an effect; returns whether it lacked any.
+   */
+  boolean at(Vertex effect, String node, String path) {
+    ChainSearch search = during(effect);
+    return attach(effect, search, search.at(node, path));
+  }
+
+  /** The same for the node's memory and CPU, which all of its work needs. */
+  boolean limitAt(Vertex effect, String node) {
+    ChainSearch search = during(effect);
+    return attach(effect, search, search.starved(node));
+  }
+
+  private ChainSearch during(Vertex effect) {
+    Episode then =
+        EpisodeCopy.of(episode)
+            .from(Duration.ofNanos(effect.onset()))
+            .to(Duration.ofNanos(effect.window.toNanos()))
+            .kind(Episode.Kind.TIMEOUTS)
+            .messages(null)
+            .byLoad(List.of())
+            .lastsToEnd(false)
+            .build();
+    return new ChainSearch(run, occupancies, steps, then, calm);
+  }
+
+  private boolean attach(Vertex first, ChainSearch search, List<ChainLink> chain) {
+    Vertex effect = first;
+    Vertex before = first;
+    for (ChainLink link : chain) {
+      boolean isTold =
+          switch (link.kind()) {
+            case LIMIT, BYSTANDER, BACKLOG, REASON -> true;
+            case CALL -> !run.loads().contains(link.node());
+            case SOURCE -> isSampled(link);
+            case LOOP -> false;
+          };
+      if (!isTold) {
+        continue;
+      }
+      Vertex cause =
+          known.computeIfAbsent(
+              Stream.of(
+                      link.kind(),
+                      link.node(),
+                      link.limit(),
+                      link.name(),
+                      link.kind() == ChainLink.Kind.CALL ? link.target() : link.reason())
+                  .map(String::valueOf)
+                  .toList(),
+              any -> vertex(link, search, first.window));
+      links.putIfAbsent(cause, link);
+      if (cause.sort == Vertex.Sort.BYSTANDER) {
+        cause.causedBy(effect, Evidence.WAIT);
+        before.causedBy(cause, Evidence.WAIT);
+        continue;
+      }
+      effect.causedBy(cause, Evidence.WAIT);
+      if (cause.sort != Vertex.Sort.CONDITION || link.target() != null) {
+        before = effect;
+        effect = cause;
+      }
+    }
+    return !effect.equals(first);
+  }
+
+  private static boolean isSampled(ChainLink link) {
+    return SAMPLED.contains(link.name() != null ? link.name() : String.valueOf(link.reason()));
+  }
+
+  private Vertex vertex(ChainLink link, ChainSearch search, Window window) {
+    String name = Objects.requireNonNullElse(link.name(), "");
+    String node = flows.label(link.node());
+    String target = flows.label(Objects.requireNonNullElse(link.target(), ""));
+    if (link.kind() == ChainLink.Kind.LIMIT) {
+      LimitWords words = search.wordsOf(link);
+      Window full =
+          new Window(
+              Math.min(window.toNanos(), run.time(words.fullSince(calm.last())).toNanos()),
+              window.toNanos());
+      Vertex limit = new Vertex(Vertex.Sort.LIMIT, link.node(), name, full, List.of());
+      limit.text = link.sentence().isEmpty() ? "" : words.clause();
+      limit.figure = words.figure();
+      return limit;
+    }
+    if (link.kind() == ChainLink.Kind.CALL) {
+      return call(
+          link,
+          "calls from %s to %s%s ".formatted(node, target, name.length() > 1 ? " " + name : ""),
+          window);
+    }
+    Vertex.Sort sort =
+        link.kind() == ChainLink.Kind.BYSTANDER ? Vertex.Sort.BYSTANDER : Vertex.Sort.CONDITION;
+    Vertex other = new Vertex(sort, link.node(), name, window, List.of());
+    other.text =
+        switch (link.kind()) {
+          case BYSTANDER ->
+              "%s of %s waits too, although it never calls %s".formatted(name, node, target);
+          case BACKLOG -> "";
+          default ->
+              !isSampled(link)
+                  ? ""
+                  : Character.toLowerCase(link.sentence().charAt(0))
+                      + Words.clause(link.sentence()).substring(1);
+        };
+    return other;
+  }
+
+  /** The engine does not see calls that fail within their caller, or are only slow. */
+  private Vertex call(ChainLink link, String calls, Window window) {
+    String path = Objects.requireNonNullElse(link.name(), "");
+    Predicate<Sign> isMeant =
+        sign ->
+            flows.node(sign.at()).equals(link.node())
+                && (path.isEmpty() || sign.subject().equals(path))
+                && flows.servers(sign, window).stream()
+                    .map(flows::node)
+                    .anyMatch(
+                        node ->
+                            node.equals(link.target())
+                                || (!path.isEmpty() && run.callees(link.node()).size() == 1));
+    Double share = link.share();
+    String reason = String.valueOf(link.reason());
+    Optional<Vertex> seen =
+        deviations.all().stream()
+            .filter(
+                one ->
+                    one.sort == Vertex.Sort.FAILURE
+                        && window.count(one.rows) > 0
+                        && isMeant.test(one.sign()))
+            .max(Comparator.comparing(one -> window.count(one.rows)));
+    if (share != null && seen.isPresent()) {
+      return seen.get();
+    }
+    Vertex call = new Vertex(Vertex.Sort.WAIT, link.node(), path, window, List.of());
+    if (share != null) {
+      call.text = link.sentence().isEmpty() ? "" : calls + Deviations.failure(reason);
+      call.figure = Words.percent(share) + " fail";
+      return call;
+    }
+    call.text = calls + (reason.equals("no-timeout") ? "wait without a timeout" : "wait");
+    List<Row> ended =
+        flows.census().rows().stream()
+            .filter(
+                row ->
+                    (row.sign().what() == What.ANSWERED || row.sign().what() == What.FAILED)
+                        && isMeant.test(row.sign()))
+            .toList();
+    if (healthy.count(ended) > 0 && window.meanSeconds(ended) > healthy.meanSeconds(ended)) {
+      call.figure =
+          Words.seconds(healthy.meanSeconds(ended))
+              + " → "
+              + Words.seconds(window.meanSeconds(ended));
+    }
+    return call;
+  }
+
+  /** The node that a wait was for, or else its own. */
+  String target(Vertex wait) {
+    ChainLink link = links.get(wait);
+    return link == null
+        ? wait.node
+        : link.target() != null
+            ? link.target()
+            : link.holders().isEmpty() ? wait.node : link.holders().get(0).node();
+  }
+
+  /** The messages that brought the work which held or awaited a limited thing. */
+  List<Row> work(Vertex limit) {
+    List<Row> work = new ArrayList<>();
+    for (ChainLink.Held holder : Objects.requireNonNull(links.get(limit)).holders()) {
+      if (List.of(
+              Holder.Kind.ENDPOINT,
+              Holder.Kind.QUERY,
+              Holder.Kind.RECONNECT,
+              Holder.Kind.MESSAGE,
+              Holder.Kind.OTHER)
+          .contains(holder.kind())) {
+        flows.places(holder.node()).stream()
+            .flatMap(place -> flows.into(place).stream())
+            .filter(
+                row ->
+                    holder.name().isEmpty()
+                        || holder
+                            .name()
+                            .equals(occupancies.work(holder.node(), row.sign().subject())))
+            .forEach(work::add);
+        break;
+      }
+    }
+    return work;
+  }
+}

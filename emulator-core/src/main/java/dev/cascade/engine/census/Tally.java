@@ -1,0 +1,138 @@
+package dev.cascade.engine.census;
+
+import dev.cascade.node.Address;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** One shard's counts of a sign, by cause and time. */
+public final class Tally {
+  /** Further words for the failures of a request are counted as one. */
+  private static final int FAILURES_MAX = 64;
+
+  private final Sign sign;
+  private final long id;
+  private final long route;
+  private final long binNanos;
+  private final Bins uncaused = new Bins();
+  private final Map<Long, Bins> byCause = new TreeMap<>();
+  private final Map<String, Tally> outcomes = new TreeMap<>();
+
+  Tally(Sign sign, long binNanos) {
+    this.sign = sign;
+    this.id = sign.id();
+    this.route = sign.route();
+    this.binNanos = binNanos;
+  }
+
+  /** Counts an event, and returns the lineage of what follows it. */
+  public Lineage happened(
+      @Nullable Lineage cause, long nowNanos, String host, Collection<String> about) {
+    Bins bins = bins(cause);
+    if (bins.add(nowNanos, age(cause, nowNanos), host)) {
+      bins.about = about.stream().map(String::valueOf).toList();
+    }
+    return Lineage.of(id, nowNanos);
+  }
+
+  /** Counts a message, and returns the lineage that it carries. */
+  public @Nullable Lineage sent(@Nullable Lineage cause, long nowNanos, String host, Address to) {
+    Lineage passed =
+        cause == null || sign.what() == Sign.What.FORWARDED ? cause : cause.through(route);
+    add(passed, nowNanos, age(passed, nowNanos), host, to);
+    return sign.repeats() ? Lineage.of(id, nowNanos).through(route) : passed;
+  }
+
+  /**
+   * Counts the outcome of one of these requests.
+   *
+   * @param failure empty for a success
+   * @return the lineage of what follows a failure; null for a success
+   */
+  public @Nullable Lineage ended(
+      String failure,
+      @Nullable Lineage cause,
+      long startNanos,
+      long nowNanos,
+      String host,
+      Address server) {
+    Tally outcome = outcomes.get(failure);
+    if (outcome == null) {
+      outcome =
+          outcomes.computeIfAbsent(
+              failure.isEmpty() || outcomes.size() < FAILURES_MAX ? failure : "error",
+              word ->
+                  new Tally(
+                      sign.as(word.isEmpty() ? Sign.What.ANSWERED : Sign.What.FAILED, word),
+                      binNanos));
+    }
+    outcome.add(cause, nowNanos, nowNanos - startNanos, host, server);
+    return failure.isEmpty() ? null : Lineage.of(outcome.id, nowNanos);
+  }
+
+  private void add(@Nullable Lineage cause, long nowNanos, long nanos, String host, Address to) {
+    Bins bins = bins(cause);
+    if (bins.add(nowNanos, nanos, host)) {
+      bins.about = List.of(to.host());
+    }
+  }
+
+  private static long age(@Nullable Lineage cause, long nowNanos) {
+    return cause == null ? 0 : nowNanos - cause.sinceNanos();
+  }
+
+  private Bins bins(@Nullable Lineage cause) {
+    return cause == null ? uncaused : byCause.computeIfAbsent(cause.sign(), any -> new Bins());
+  }
+
+  void addTo(List<Census.Row> rows) {
+    uncaused.addTo(rows, Census.NO_CAUSE);
+    byCause.forEach((cause, bins) -> bins.addTo(rows, cause));
+    outcomes.values().forEach(outcome -> outcome.addTo(rows));
+  }
+
+  /** The closed bins of a row, and the open one. */
+  private final class Bins {
+    private final List<Census.Bin> closed = new ArrayList<>(0);
+    private long endNanos;
+    private long firstNanos;
+    private long count;
+    private long micros;
+    private String firstHost = "";
+    private List<String> about = List.of();
+
+    /** Returns whether this occurrence is now the first of its bin. */
+    boolean add(long nowNanos, long nanos, String host) {
+      if (nowNanos >= endNanos) {
+        addOpenTo(closed);
+        endNanos = (nowNanos / binNanos + 1) * binNanos;
+        firstNanos = nowNanos;
+        count = 0;
+        micros = 0;
+      }
+      micros += nanos / 1_000;
+      boolean isFirst = count++ == 0 || (nowNanos == firstNanos && host.compareTo(firstHost) < 0);
+      if (isFirst) {
+        firstHost = host;
+      }
+      return isFirst;
+    }
+
+    private void addOpenTo(List<Census.Bin> bins) {
+      if (count > 0) {
+        bins.add(new Census.Bin(firstNanos, count, micros, firstHost, about));
+      }
+    }
+
+    void addTo(List<Census.Row> rows, long cause) {
+      if (count > 0) {
+        List<Census.Bin> all = new ArrayList<>(closed);
+        addOpenTo(all);
+        rows.add(new Census.Row(sign, cause, all));
+      }
+    }
+  }
+}
