@@ -90,7 +90,12 @@ public record SavedRun(
   private static @Nullable SpaceTime diagram(RunResult result, PageKind page) {
     String check = Violations.checkToDraw(result, page);
     try {
-      return check == null ? null : SpaceTime.of(result, check);
+      if (check != null) {
+        return SpaceTime.of(result, check);
+      }
+      String property = Violations.of(result).possibleRace(result, page);
+      SpaceTime drawn = property == null ? null : SpaceTime.of(result, property);
+      return drawn != null && drawn.hasRivals() ? drawn : null;
     } catch (RuntimeException undrawn) {
       return null; // the page then names report --messages, which says why
     }

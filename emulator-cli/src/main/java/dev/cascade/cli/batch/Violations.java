@@ -2,8 +2,12 @@ package dev.cascade.cli.batch;
 
 import dev.cascade.cli.option.PageKind;
 import dev.cascade.cli.process.UsageException;
+import dev.cascade.node.ResourceMetrics;
+import dev.cascade.property.CompiledProperty;
+import dev.cascade.property.PropertySpec;
 import dev.cascade.run.Checks;
 import dev.cascade.run.Ending;
+import dev.cascade.run.MetricVocabulary;
 import dev.cascade.run.PropertyVerdict;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.folder.RunFolder;
@@ -70,6 +74,31 @@ public record Violations(
     return isWanted && result.isOpenToTrials() && !violated.isEmpty()
         ? violated.get(0).name()
         : null;
+  }
+
+  /**
+   * Returns the property whose messages a page of this kind searches for a race: the first one to
+   * be violated, if it forbids an event of a model. Null if there is none.
+   */
+  @Nullable String possibleRace(RunResult result, PageKind page) {
+    var earliest = first.entrySet().stream().min(Map.Entry.comparingByValue()).orElse(null);
+    if (earliest == null || !result.isOpenToTrials()) {
+      return null;
+    }
+    String name = earliest.getKey();
+    Violations alone =
+        new Violations(Map.of(name, earliest.getValue()), isRepeatable, eventsPerSecond);
+    return alone.areExplainedOn(page) && forbidsModelEvent(result.scenario(), name) ? name : null;
+  }
+
+  private static boolean forbidsModelEvent(Scenario scenario, String property) {
+    return scenario.properties().stream()
+        .filter(one -> one.name().equals(property) && one.mode() == PropertySpec.Mode.NEVER)
+        .flatMap(
+            one ->
+                CompiledProperty.of(one, MetricVocabulary.vocabulary(scenario)).events().stream())
+        .anyMatch(
+            event -> ResourceMetrics.EVENTS.stream().noneMatch(one -> one.name().equals(event)));
   }
 
   private static double perSecond(double events, double seconds) {

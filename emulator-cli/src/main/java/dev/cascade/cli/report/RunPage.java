@@ -118,10 +118,16 @@ public final class RunPage {
     ObjectNode numbers = RunJson.MAPPER.createObjectNode();
     new Opening(html, run).write(map);
     new RunFacts(html, run).write();
+    boolean isRace = around != null && around.hasRivals();
+    if (isRace) {
+      messagesAround();
+    }
     new RunTimeline(html, run).write();
     new PropertyTable(html, run, whys).write();
     CheckList.write(html, run, around != null);
-    messagesAround();
+    if (!isRace) {
+      messagesAround();
+    }
     new RunCharts(html, run, files.contains("metrics.csv")).write(numbers);
     new RunTables(html, run.results(), run.units()).write(run.history().milestones());
     files();

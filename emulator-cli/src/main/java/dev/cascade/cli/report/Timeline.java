@@ -16,6 +16,9 @@ final class Timeline {
   };
   private static final int STEPS_MAX = 8;
 
+  /** A violation below this share of the run would be a hairline, and gets a dot. */
+  private static final double BRIEF = 0.005;
+
   private final Html html;
   private final double end;
 
@@ -83,6 +86,9 @@ final class Timeline {
       html.close("rect");
     }
     html.open("line", "x1", x(from), "x2", x(from), "y1", "3", "y2", "15").close("line");
+    if (kind.equals("violated") && to - from < BRIEF * end) {
+      html.element("circle", "", "cx", x(from), "cy", "9", "r", "5");
+    }
     html.close("g");
     return this;
   }

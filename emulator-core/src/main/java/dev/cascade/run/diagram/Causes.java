@@ -34,6 +34,9 @@ final class Causes {
   /** Clients whose unsuccessful operation is shown for a standstill. */
   private static final int WAITING_MAX = 3;
 
+  /** Up to this many messages, a diagram has room for more than the two sides of an overlap. */
+  private static final int FEW_MESSAGES = 200;
+
   /** Stands for a turn that is not on the tape, such as the start of a process. */
   private static final Tape.Turn UNKNOWN = new Tape.Turn(0, -1);
 
@@ -45,6 +48,7 @@ final class Causes {
   private final Set<String> gauges = new TreeSet<>();
   private long timeNanos;
   private boolean isStandstill;
+  private @Nullable Overlap overlap;
 
   Causes(Tape tape, long timeNanos) {
     this.tape = tape;
@@ -82,6 +86,16 @@ final class Causes {
     return List.copyOf(all);
   }
 
+  /** The other side of a race; null if none is known. */
+  @Nullable Overlap overlap() {
+    return overlap;
+  }
+
+  /** Whether a message of the chains belongs only to the other side of a race. */
+  boolean isRival(Taped cause) {
+    return overlap != null && !chains.get(0).contains(cause);
+  }
+
   /** Whether a value may be drawn: a property that names gauges hides the others. */
   boolean admits(Shown value) {
     return value.kind() != Tape.Kind.GAUGE || gauges.isEmpty() || isNamedGauge(value);
@@ -108,9 +122,26 @@ final class Causes {
     if (found != null) {
       timeNanos = found.timeNanos();
       evidence.add(found);
-      followWithRivals(tape.behind(found.turn()));
+      follow(found);
     } else {
       followWithRivals(lastHandled(one -> one.handledNanos() <= timeNanos));
+    }
+  }
+
+  private void follow(Shown found) {
+    Taped last = tape.behind(found.turn());
+    List<Taped> own = chain(last, 0);
+    if (found.kind() == Tape.Kind.EVENT && messages.size() > FEW_MESSAGES) {
+      overlap = Overlap.find(tape, found, own).orElse(null);
+    }
+    if (overlap == null) {
+      followWithRivals(last);
+    } else {
+      long began = own.get(own.size() - 1).sentNanos();
+      chains.add(own);
+      overlap
+          .rivals()
+          .forEach(rival -> chains.add(chain(rival, Math.min(began, rival.sentNanos()))));
     }
   }
 
@@ -266,7 +297,7 @@ final class Causes {
     chains.add(chain(lastHandled(isEarlier), 0));
   }
 
-  private static long turnOf(Taped handled) {
+  static long turnOf(Taped handled) {
     return Objects.requireNonNull(handled.handled()).number();
   }
 

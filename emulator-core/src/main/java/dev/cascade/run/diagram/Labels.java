@@ -25,7 +25,7 @@ final class Labels {
   /** Returns a message's text without the fields that only name the ends of its arrow. */
   static String values(Taped message) {
     String field =
-        "\\w+=(?:%s|%s)"
+        "\\w+=(?:%s|%s|ReplyTo\\[[^]]*])"
             .formatted(
                 Pattern.quote(message.from().toString()), Pattern.quote(message.to().toString()));
     String text = message.content().replaceAll(field + ", |(?:, )?" + field + "(?=])", "");

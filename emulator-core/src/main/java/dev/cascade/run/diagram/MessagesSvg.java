@@ -27,7 +27,7 @@ public final class MessagesSvg {
 
   /** Explains the diagram on a page. */
   public static final String LEGEND =
-      "Time runs downwards, not to scale. Red text is the evidence. Blue arrows led to it, or to the messages that its process handled before. A cross is a dropped message. Bands are faults: orange on hosts, violet on their links. Boxes are operations; green text is a selection of states, events and gauges. An arrow with a count also stands for its later repeats. Hover for full values and times.";
+      "Time runs downwards, not to scale. Red text is the evidence. Blue arrows led to it, or to the messages that its process handled before. Magenta arrows are other work that came between the blue steps, as in a race. A cross is a dropped message. Bands are faults: orange on hosts, violet on their links. Boxes are operations; green text is a selection of states, events and gauges. An arrow with a count also stands for its later repeats. Hover for full values and times.";
 
   private static final int CLOCKS = 90;
   private static final int LEFT = 160;
@@ -37,11 +37,15 @@ public final class MessagesSvg {
   private static final int NAME_MAX = 28;
   private static final int VALUES_MAX = 60;
 
+  /** The lines of a race span no more than this, so that a report shows both sides at once. */
+  private static final int RACE_SPAN = 660;
+
   /** A generous mean width of a character, in pixels. */
   private static final int LETTER = 7;
 
   private final SpaceTime seen;
   private final Rows rows;
+  private final int column;
   private final int width;
   private final Markup svg = new Markup();
   private final Markup labels = new Markup(); // drawn last, so that no line crosses one
@@ -49,7 +53,11 @@ public final class MessagesSvg {
   private MessagesSvg(SpaceTime seen) {
     this.seen = seen;
     this.rows = new Rows(seen);
-    this.width = Math.max(WIDTH_MIN, LEFT + COLUMN * (seen.processes().size() - 1) + RIGHT);
+    this.column =
+        seen.hasRivals()
+            ? Math.min(COLUMN, RACE_SPAN / Math.max(1, seen.processes().size() - 1))
+            : COLUMN;
+    this.width = Math.max(WIDTH_MIN, LEFT + column * (seen.processes().size() - 1) + RIGHT);
   }
 
   /** Returns a standalone SVG document. */
@@ -108,7 +116,7 @@ public final class MessagesSvg {
   }
 
   private int x(String process) {
-    return LEFT + COLUMN * seen.processes().indexOf(process);
+    return LEFT + column * seen.processes().indexOf(process);
   }
 
   private void clock(long nanos, int y) {
@@ -130,7 +138,7 @@ public final class MessagesSvg {
     for (int i = 0; i < names.length; i++) {
       svg.element(
           "text",
-          Labels.cut(names[i], NAME_MAX),
+          Labels.cut(names[i], Math.min(NAME_MAX, column / LETTER)),
           "class",
           i == 0 ? "process" : "time",
           "x",
@@ -180,7 +188,10 @@ public final class MessagesSvg {
     boolean came =
         message.arrivedNanos() != Tape.NEVER && message.arrivedNanos() <= seen.violation();
     boolean isLost = message.loss() != null;
-    String kind = (arrow.led() ? " led" : "") + (isLost ? " lost" : came ? "" : " flying");
+    String kind =
+        (arrow.led() ? " led" : "")
+            + (arrow.isRival() ? " rival" : "")
+            + (isLost ? " lost" : came ? "" : " flying");
     int x1 = x(arrow.from());
     int y1 = rows.y(Kind.SEND, arrow);
     int x2 = x(arrow.to()) - (came ? 0 : 40 * Integer.signum(x(arrow.to()) - x1));
@@ -202,12 +213,25 @@ public final class MessagesSvg {
       }
     }
     svg.close("g");
-    String words = arrow.label(VALUES_MAX);
+    String words = sender(arrow) + arrow.label(VALUES_MAX);
     if (x2 < x1 && x1 - LETTER * words.length() >= CLOCKS) {
       write("type leftwards" + kind, words, title(arrow), x1 - 10, y1 - 6);
     } else {
       write("type" + kind, words, title(arrow), x2 < x1 ? CLOCKS : fitted(words, x1 + 10), y1 - 6);
     }
+  }
+
+  /** Names the child that sent a message, where both sides of a race share a process. */
+  private String sender(Arrow arrow) {
+    String address = arrow.first().from().toString();
+    boolean isShared =
+        seen.messages().stream()
+            .anyMatch(
+                one ->
+                    one.isRival() != arrow.isRival()
+                        && one.from().equals(arrow.from())
+                        && !one.first().from().equals(arrow.first().from()));
+    return isShared ? address.substring(address.lastIndexOf('/') + 1) + ": " : "";
   }
 
   private void head(int x1, int y1, int x2, int y2) {

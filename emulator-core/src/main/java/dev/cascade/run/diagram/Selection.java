@@ -180,6 +180,7 @@ final class Selection {
   private List<List<Taped>> chosen(List<List<Taped>> groups, int room) {
     boolean takesRoutine = groups.size() <= room || causes.isStandstill();
     return groups.stream()
+        .filter(group -> causes.overlap() == null || interest(group) == Interest.LOST)
         .filter(
             group ->
                 takesRoutine
@@ -210,14 +211,21 @@ final class Selection {
     return group.stream().allMatch(one -> one.content().equals(group.get(0).content()));
   }
 
-  private static Arrow arrow(List<Taped> group, boolean led) {
+  private Arrow arrow(List<Taped> group, boolean led) {
     return new Arrow(
-        group.get(0), group.size(), isUniform(group), group.get(group.size() - 1).sentNanos(), led);
+        group.get(0),
+        group.size(),
+        isUniform(group),
+        group.get(group.size() - 1).sentNanos(),
+        led,
+        led && causes.isRival(group.get(0)));
   }
 
   private List<Gap> gaps(Set<Taped> left, List<Arrow> drawn) {
     TreeSet<Long> edges = new TreeSet<>(faultEdges);
-    drawn.forEach(arrow -> edges.add(arrow.first().sentNanos()));
+    if (causes.overlap() == null) {
+      drawn.forEach(arrow -> edges.add(arrow.first().sentNanos()));
+    }
     Map<Long, List<Taped>> between = new TreeMap<>();
     Stream.concat(left.stream(), tape.folded().stream())
         .filter(one -> one.sentNanos() <= causes.timeNanos())
@@ -253,12 +261,17 @@ final class Selection {
       turns.add(arrow.first().cause());
       turns.add(arrow.first().handled());
     }
+    Overlap overlap = causes.overlap();
     List<Mark> all = new ArrayList<>();
     for (Shown one :
         Stream.concat(tape.shown().stream(), causes.evidence().stream()).distinct().toList()) {
       String process = processOf(one, processes);
       boolean isEvidence = causes.evidence().contains(one);
-      boolean isNear = one.kind() != Tape.Kind.GAUGE || turns.contains(one.turn());
+      boolean isNear =
+          overlap == null
+              ? one.kind() != Tape.Kind.GAUGE || turns.contains(one.turn())
+              : overlap.values().contains(one)
+                  || (one.kind() != Tape.Kind.GAUGE && turns.contains(one.turn()));
       if (process != null
           && one.timeNanos() <= causes.timeNanos()
           && (isEvidence || (isNear && causes.admits(one)))) {

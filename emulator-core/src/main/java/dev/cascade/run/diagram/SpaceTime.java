@@ -38,8 +38,15 @@ public record SpaceTime(
    * @param isUniform whether they all have the same content
    * @param lastNanos when the last of them was sent
    * @param led whether it is a cause of the violation or of its evidence
+   * @param isRival whether it is of other work, which overlapped with the work that led there
    */
-  public record Arrow(Taped first, int count, boolean isUniform, long lastNanos, boolean led) {
+  public record Arrow(
+      Taped first, int count, boolean isUniform, long lastNanos, boolean led, boolean isRival) {
+    /** An arrow that is no rival. */
+    public Arrow(Taped first, int count, boolean isUniform, long lastNanos, boolean led) {
+      this(first, count, isUniform, lastNanos, led, false);
+    }
+
     public String from() {
       return Labels.process(first.from());
     }
@@ -82,8 +89,13 @@ public record SpaceTime(
   public record Bar(
       String process, String label, long fromNanos, long untilNanos, boolean isCulprit) {}
 
-  /** Messages that are not drawn, from this time to the next arrow or fault. */
+  /** Messages that are not drawn, from this time to the next gap. */
   public record Gap(long fromNanos, String label) {}
+
+  /** Whether it shows two chains of messages that overlapped, as in a race. */
+  public boolean hasRivals() {
+    return messages.stream().anyMatch(Arrow::isRival);
+  }
 
   /**
    * Repeats a run that has violated a property or check.

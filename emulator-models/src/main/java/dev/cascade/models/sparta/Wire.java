@@ -144,6 +144,12 @@ public final class Wire {
       subjects = List.copyOf(subjects);
     }
 
+    /** Short, so that a diagram has room for the version. */
+    @Override
+    public String toString() {
+      return "Replicate[version=" + allocation.version() + ", services=" + subjects + "]";
+    }
+
     @Override
     public int sizeBytes() {
       return HEADER_BYTES + BYTES_PER_SERVICE;
