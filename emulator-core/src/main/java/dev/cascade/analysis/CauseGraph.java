@@ -3,6 +3,8 @@ package dev.cascade.analysis;
 import dev.cascade.engine.census.Census.Row;
 import dev.cascade.engine.census.Sign.Place;
 import dev.cascade.engine.census.Sign.What;
+import dev.cascade.node.Occupancy;
+import dev.cascade.node.ResourceMetrics;
 import dev.cascade.run.result.Episode;
 import dev.cascade.run.result.Fact;
 import dev.cascade.run.result.Fact.Evidence;
@@ -24,8 +26,11 @@ final class CauseGraph {
   /** Share of an effect's occurrences from which a cause counts. */
   private static final double SHARE = 0.2;
 
-  /** Retries explain an event only if it takes this many of them, as when they fill a heap. */
+  /** Messages that make a surge; it is told if each of its sources led to this many. */
   private static final int MANY = 10;
+
+  /** Events that are told although no link leads from them to the harm. */
+  private static final int FURTHER = 4;
 
   private final Flows flows;
   private final Deviations deviations;
@@ -54,15 +59,23 @@ final class CauseGraph {
     this.deviations = new Deviations(flows, steps, healthy, window);
     this.state = new StateCauses(run, flows, deviations);
     this.waits = new WaitCauses(run, flows, occupancies, deviations, steps, episode, calm, healthy);
-    this.harm =
-        new Vertex(
-            Vertex.Sort.CONDITION,
-            "",
-            "",
-            new Window(episode.from().toNanos(), window.toNanos()),
-            List.of());
+    this.harm = Vertex.end(new Window(episode.from().toNanos(), window.toNanos()));
     deviations.all().forEach(this::followMessages);
     for (Vertex event : deviations.all()) {
+      // Two events of one program that take turns are its rounds of work, and no loop.
+      if (event.sort == Vertex.Sort.EVENT
+          && event
+              .causes
+              .keySet()
+              .removeIf(
+                  cause ->
+                      cause.sort == Vertex.Sort.EVENT
+                          && cause.node.equals(event.node)
+                          && cause.causes.containsKey(event)
+                          && !lineages(event, event.rows, event.start()).containsKey(cause))
+          && event.causes.isEmpty()) {
+        explained.remove(event);
+      }
       // An attempt after a failure meets its cause again, and does not make it.
       if (event.sort == Vertex.Sort.EVENT
           && event
@@ -122,7 +135,7 @@ final class CauseGraph {
         .max(Comparator.comparing(one -> one.count))
         .ifPresent(one -> harm.causedBy(one, Evidence.MESSAGE));
     if (read.isEmpty()) {
-      Vertex violation = new Vertex(Vertex.Sort.CONDITION, "", "", reading.window(), List.of());
+      Vertex violation = Vertex.end(reading.window());
       harm.causedBy(violation, Evidence.MESSAGE);
       explained.add(violation);
       for (String node : reading.nodes()) {
@@ -143,8 +156,45 @@ final class CauseGraph {
   /** The graph behind all harm that was given. */
   List<Fact> facts() {
     List.copyOf(harm.causes.keySet()).forEach(this::explain);
-    harm.ancestors().stream().filter(one -> !one.rows.isEmpty()).forEach(deviations::describe);
-    return new Mechanism(harm, episode.loads()).facts();
+    Vertex whole = Vertex.end(harm.window);
+    whole.causedBy(harm, Evidence.STATE);
+    for (Vertex decision : meanwhile()) {
+      explain(decision);
+      whole.causedBy(decision, Evidence.STATE);
+    }
+    whole.ancestors().stream().filter(one -> !one.rows.isEmpty()).forEach(deviations::describe);
+    return new Mechanism(harm, whole, episode.loads()).facts(waits.loop());
+  }
+
+  /** The first further events of the programs in the graph, which may prolong the harm. */
+  private List<Vertex> meanwhile() {
+    Set<Vertex> known = harm.ancestors();
+    List<Place> places =
+        known.stream()
+            .filter(one -> one.sort != Vertex.Sort.STEP)
+            .flatMap(one -> places(one).stream())
+            .map(flows::node)
+            .distinct()
+            .flatMap(node -> flows.places(node).stream())
+            .toList();
+    long recovery = harm.window.toNanos() - (long) (SHARE * 1e9 * harm.window.seconds());
+    return deviations.all().stream()
+        .filter(
+            one -> one.sort == Vertex.Sort.EVENT && !known.contains(one) && deviations.isNovel(one))
+        .filter(
+            one ->
+                one.onset() < recovery
+                    && harm.window.count(one.rows) > 0
+                    && state.concerns(one, places))
+        .limit(FURTHER)
+        .toList();
+  }
+
+  /** The programs in which the cause of a change lies. */
+  private List<Place> places(Vertex effect) {
+    return effect.sort == Vertex.Sort.FAILURE
+        ? flows.servers(effect.sign(), effect.window)
+        : effect.rows.isEmpty() ? flows.places(waits.target(effect)) : effect.places();
   }
 
   private void explain(Vertex effect) {
@@ -158,11 +208,18 @@ final class CauseGraph {
         effect.sort == Vertex.Sort.FAILURE
             ? state.down(effect, flows.servers(effect.sign(), effect.window))
             : List.of();
+    Optional<Vertex> memory =
+        effect.name.equals(ResourceMetrics.OOM_KILLED_EVENT)
+            ? waits.lacked(effect, Occupancy.Kind.MEMORY)
+            : Optional.empty();
     if (!down.isEmpty()) {
-      effect.causes.values().removeIf(evidence -> evidence == Evidence.WAIT);
+      effect.causes.keySet().removeIf(cause -> cause.sort == Vertex.Sort.LIMIT);
       down.forEach(cause -> effect.causedBy(cause, Evidence.STATE));
     } else if (effect.sort == Vertex.Sort.LIMIT) {
       ofLimit(effect);
+    } else if (memory.isPresent()) {
+      effect.causes.clear(); // the message that took the last byte
+      effect.causedBy(memory.get(), Evidence.WAIT);
     } else if (!explained.contains(effect)
         && effect.causes.entrySet().stream()
             .noneMatch(
@@ -184,11 +241,20 @@ final class CauseGraph {
           .forEach(failure -> effect.causedBy(failure, Evidence.MESSAGE));
     }
     Map<Vertex, Double> shares = lineages(effect, effect.rows, effect.window);
-    Map<Vertex, Double> first =
-        lineages(effect, effect.rows, new Window(effect.onset(), effect.onset() + 1));
+    Map<Vertex, Double> first = lineages(effect, effect.rows, effect.start());
     shares.keySet().forEach(cause -> effect.causedBy(cause, Evidence.MESSAGE));
-    if (shares.keySet().stream().allMatch(cause -> cause.onset() > effect.onset())) {
+    if (shares.keySet().stream().allMatch(cause -> cause.onset() >= effect.onset())) {
       first.keySet().forEach(cause -> effect.causedBy(cause, Evidence.MESSAGE));
+    }
+    for (Vertex cause : effect.causes.keySet()) {
+      if (effect.sort != Vertex.Sort.REPEAT) {
+        effect.followed.put(
+            cause,
+            effect.window.count(
+                effect.rows.stream()
+                    .filter(row -> cause.equals(deviations.of(row.cause())))
+                    .toList()));
+      }
     }
     double share =
         shares.entrySet().stream()
@@ -218,7 +284,7 @@ final class CauseGraph {
               && (isWork
                   ? cause.sort != Vertex.Sort.FAILURE
                   : cause.sort != Vertex.Sort.REPEAT
-                      || (effect.sort == Vertex.Sort.EVENT && cause.count > MANY * effect.count));
+                      || effect.name.equals(ResourceMetrics.PAUSED_EVENT));
       if (isCause) {
         counts.merge(cause, count, Long::sum);
       }
@@ -234,20 +300,17 @@ final class CauseGraph {
 
   private void infer(Vertex effect) {
     boolean isCall = effect.sort == Vertex.Sort.FAILURE;
-    List<Place> places =
-        isCall
-            ? flows.servers(effect.sign(), effect.window)
-            : effect.rows.isEmpty() ? flows.places(waits.target(effect)) : effect.places();
+    List<Place> places = places(effect);
     List<String> nodes = places.stream().map(flows::node).distinct().toList();
     if (isCall && nodes.stream().anyMatch(node -> waits.at(effect, node, effect.name))) {
       return;
     }
-    if (effect.sort == Vertex.Sort.EVENT && waits.limitAt(effect, effect.node)) {
-      effect.causes.keySet().removeIf(cause -> cause.sort == Vertex.Sort.REPEAT);
-      return;
-    }
-    state
-        .within(effect, places)
+    Optional<Vertex> within = state.within(effect, places);
+    (effect.sort == Vertex.Sort.EVENT
+            ? waits.lacked(effect, Occupancy.Kind.CPU)
+            : Optional.<Vertex>empty())
+        .filter(cpu -> within.isEmpty() || within.get().onset() < cpu.onset())
+        .or(() -> within)
         .or(() -> state.around(effect, places))
         .or(() -> state.step(effect, effect.places()))
         .ifPresent(cause -> effect.causedBy(cause, Evidence.STATE));
@@ -262,25 +325,43 @@ final class CauseGraph {
     Map<Vertex, Double> sources = lineages(limit, work, limit.window);
     sources.keySet().removeIf(source -> source.sort == Vertex.Sort.STEP);
     Optional<Vertex> surge =
-        work.stream()
-            .map(Row::sign)
-            .distinct()
-            .flatMap(sign -> deviations.surge(sign).stream())
-            .filter(one -> limit.window.count(one.rows) >= SHARE * limit.window.count(work))
-            .max(Comparator.comparing(one -> one.count));
+        surge(limit, work, SHARE)
+            .or(
+                () ->
+                    work.isEmpty() ? Optional.empty() : surge(limit, flows.into(limit.node), 0.5));
     if (surge.isPresent()
-        && sources.keySet().stream().allMatch(source -> source.count * MANY < surge.get().count)) {
+        && sources.keySet().stream()
+            .allMatch(
+                source ->
+                    source.sort != Vertex.Sort.REPEAT && source.count * MANY < surge.get().count)) {
       limit.causedBy(surge.get(), Evidence.WAIT);
     } else {
       sources.keySet().forEach(source -> limit.causedBy(source, Evidence.MESSAGE));
     }
-    List<Place> places = flows.places(waits.target(limit));
-    if (limit.causes.isEmpty()) {
+    List<Place> places = places(limit);
+    if (limit.causes.isEmpty() && !waits.isMemory(limit)) {
       state
           .within(limit, places)
-          .filter(cause -> cause.sort != Vertex.Sort.FAILURE)
+          .filter(cause -> cause.sort != Vertex.Sort.FAILURE && !cause.ancestors().contains(limit))
           .ifPresent(cause -> limit.causedBy(cause, Evidence.STATE));
     }
     state.step(limit, places).ifPresent(step -> limit.causedBy(step, Evidence.STATE));
+  }
+
+  /**
+   * The messages that grew, and are a share of some work; their retries have a node of their own.
+   */
+  private Optional<Vertex> surge(Vertex limit, List<Row> work, double share) {
+    return work.stream()
+        .map(Row::sign)
+        .filter(sign -> !sign.repeats())
+        .distinct()
+        .flatMap(sign -> deviations.surge(sign).stream())
+        .filter(
+            one ->
+                one.count >= MANY
+                    && one.onset() <= limit.onset() + SHARE * 1e9 * limit.window.seconds()
+                    && limit.window.count(one.rows) >= share * limit.window.count(work))
+        .max(Comparator.comparing(one -> one.count));
   }
 }

@@ -171,9 +171,11 @@ final class ChainSearch {
     return links;
   }
 
-  /** The chain that begins with a node's memory or CPU, if one of them ran out. */
-  List<ChainLink> starved(String node) {
-    if (!lacksMemory(node)) {
+  /** The chain that begins with a node's memory or CPU, if that ran out. */
+  List<ChainLink> starved(String node, Kind kind) {
+    if (kind == Kind.MEMORY) {
+      lacksMemory(node);
+    } else {
       computes(node, "");
     }
     return links;

@@ -98,13 +98,23 @@ final class Deviations {
     return bySign.get(sign);
   }
 
+  /** Whether it never happened in health. */
+  boolean isNovel(Vertex vertex) {
+    return healthy.count(vertex.rows) == 0;
+  }
+
   /** The node for messages like these, if there were far more of them. */
   Optional<Vertex> surge(Sign sign) {
     return healthy.toNanos() <= healthy.fromNanos()
         ? Optional.empty()
         : surges.computeIfAbsent(
             List.of(Flows.Route.of(sign), sign.what()),
-            any -> risen(Vertex.Sort.SURGE, flows.along(sign, sign.what())));
+            any ->
+                risen(
+                    Vertex.Sort.SURGE,
+                    flows.along(sign, sign.what()).stream()
+                        .filter(row -> !row.sign().repeats())
+                        .toList()));
   }
 
   /** Gives a node of the census its words and its figure. */
@@ -131,16 +141,17 @@ final class Deviations {
         subject.isEmpty()
             ? to
             : subject.startsWith("/") ? to + " " + subject : to + " (" + subject + ")";
+    String way =
+        from.equals(to) ? "between replicas of " + target : "from " + from + " to " + target;
     String times = vertex.count == 1 ? "" : Words.count(vertex.count) + " times";
     String rates = rate(healthy.perSecond(vertex.rows)) + " → " + rate(time.perSecond(vertex.rows));
     switch (vertex.sort) {
       case EVENT -> {
         vertex.text = words(sign);
-        vertex.figure = healthy.count(vertex.rows) == 0 ? times : rates;
+        vertex.figure = isNovel(vertex) ? times : rates;
       }
       case FAILURE -> {
-        vertex.text =
-            "%s from %s to %s %s".formatted(noun(sign), from, target, failure(sign.detail()));
+        vertex.text = "%s %s %s".formatted(noun(sign), way, failure(sign.detail()));
         long alike =
             time.count(
                 vertex.rows.stream()
@@ -167,7 +178,7 @@ final class Deviations {
                     + " of attempts";
       }
       case SURGE -> {
-        vertex.text = "more %s go from %s to %s".formatted(noun(sign), from, target);
+        vertex.text = "more %s go %s".formatted(noun(sign), way);
         vertex.figure = rates;
       }
       default -> {}

@@ -110,6 +110,10 @@ final class Flows {
     return inbound.getOrDefault(place, List.of());
   }
 
+  List<Row> into(String node) {
+    return places(node).stream().flatMap(place -> into(place).stream()).toList();
+  }
+
   List<Row> from(Place place) {
     return outbound.getOrDefault(place, List.of());
   }

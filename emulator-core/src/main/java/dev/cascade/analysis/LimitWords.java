@@ -36,7 +36,11 @@ final class LimitWords {
 
   /** The first tick after another in which it was full, if that lasted into its span. */
   int fullSince(int earliest) {
-    int tick = use.span().after() + 1;
+    int tick =
+        1
+            + (use.kind() == Occupancy.Kind.MEMORY
+                ? earliest
+                : use.span().after()); // memory is full only at kills
     while (tick < use.span().last() && !isFullAt(tick)) {
       tick++;
     }
@@ -67,12 +71,16 @@ final class LimitWords {
           case THREADS, EVENT_LOOPS, CONNECTIONS -> thing + size + " run out";
         };
     if (isCounted() && use.heldShareWhileAwaited() < WorkerPool.FULL) {
-      return "work waits for " + thing + ", although some are not in use";
+      return "work waits for " + thing + size;
     }
     return state
         + use.holders().stream()
             .findFirst()
-            .filter(one -> use.shareOf(one) >= NAMED)
+            .filter(
+                one ->
+                    use.shareOf(one) >= NAMED
+                        && (awaited != null
+                            || !one.equals(Holder.endpoint(use.limit().node(), "/"))))
             .map(
                 one ->
                     ": %s goes to %s%s"

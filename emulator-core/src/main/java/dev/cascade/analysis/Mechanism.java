@@ -11,6 +11,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Puts the graph behind a harm in order, from cause to effect, and finds its loop. */
 final class Mechanism {
@@ -21,28 +23,46 @@ final class Mechanism {
   private static final int ROUNDS = 3;
 
   private final Vertex harm;
+  private final Vertex whole;
+  private final Set<Vertex> behind; // the harm
   private final List<String> loads;
   private final List<Vertex> order = new ArrayList<>();
   private final Set<Vertex> begun = new LinkedHashSet<>();
   private List<Vertex> loop = List.of();
 
-  Mechanism(Vertex harm, List<String> loads) {
+  /**
+   * Takes a graph by its ends.
+   *
+   * @param whole follows from the harm and from all else that is told
+   */
+  Mechanism(Vertex harm, Vertex whole, List<String> loads) {
+    this.whole = whole;
+    this.behind = harm.ancestors();
     this.harm = harm;
     this.loads = loads;
   }
 
-  List<Fact> facts() {
-    for (Vertex one : harm.ancestors()) {
+  /** The facts; without a cycle, a loop that is known otherwise follows the causes. */
+  List<Fact> facts(@Nullable Vertex knownLoop) {
+    for (Vertex one : whole.ancestors()) {
       List<Vertex> cycle = shortestCycle(one);
-      loop = shown(cycle).size() > Math.max(1, shown(loop).size()) ? cycle : loop;
+      loop = shown(cycle).size() > 1 && weight(cycle) > weight(loop) ? cycle : loop;
     }
     if (!loop.isEmpty()) {
       Collections.rotate(
           loop,
           -loop.indexOf(Collections.min(shown(loop), Comparator.comparingLong(Vertex::onset))));
     }
-    place(harm);
-    List<Vertex> shown = shown(order);
+    if (!loop.isEmpty()) {
+      place(loop.get(0));
+    }
+    place(whole);
+    whole.ancestors().forEach(this::place);
+    if (loop.isEmpty() && knownLoop != null) {
+      loop = List.of(knownLoop);
+      order.add(knownLoop);
+    }
+    List<Vertex> shown = shown(byTime());
     Set<Vertex> minor = minor(shown);
     Map<Vertex, Evidence> harming = shownCauses(harm);
     int loopStart = loop.isEmpty() ? shown.size() : shown.indexOf(loop.get(0));
@@ -51,7 +71,7 @@ final class Mechanism {
       Fact.Part part =
           loop.contains(one)
               ? Fact.Part.LOOP
-              : facts.size() > loopStart || one.sort == Vertex.Sort.BYSTANDER
+              : facts.size() > loopStart || one.sort == Vertex.Sort.BYSTANDER || isFurther(one)
                   ? Fact.Part.SPREAD
                   : Fact.Part.CHAIN;
       List<Fact.Cause> causes =
@@ -73,6 +93,21 @@ final class Mechanism {
               minor.contains(one)));
     }
     return facts;
+  }
+
+  /** Whether it leads neither to the harm nor to the loop. */
+  private boolean isFurther(Vertex one) {
+    return !behind.contains(one)
+        && !loop.contains(one)
+        && (loop.isEmpty() || !loop.get(0).ancestors().contains(one));
+  }
+
+  /** Of several cycles, that with most rounds is told; one behind the harm comes first. */
+  private double weight(List<Vertex> cycle) {
+    LongSummaryStatistics counts =
+        cycle.stream().mapToLong(one -> one.count).filter(count -> count > 0).summaryStatistics();
+    double weight = counts.getCount() == 0 ? 0 : counts.getMin() - 1.0 / counts.getSum();
+    return behind.containsAll(cycle) ? weight : weight / (1 + weight);
   }
 
   private static List<Vertex> shown(List<Vertex> all) {
@@ -107,8 +142,9 @@ final class Mechanism {
           (cause, evidence) -> {
             // An inferred link never leads back in time, so an observed one closes each loop.
             boolean recurs =
-                (cause.rows.isEmpty() || cause.count >= ROUNDS)
-                    && (evidence != Evidence.STATE || cause.onset() <= effect.onset());
+                (cause.rows.isEmpty() || effect.followed.getOrDefault(cause, cause.count) >= ROUNDS)
+                    && (evidence != Evidence.STATE
+                        || (cause.onset() <= effect.onset() && !effect.rows.isEmpty()));
             if (recurs && effects.putIfAbsent(cause, effect) == null) {
               open.add(cause);
             }
@@ -127,6 +163,10 @@ final class Mechanism {
     if (begun.addAll(group)) {
       group.stream()
           .flatMap(one -> one.causes.keySet().stream())
+          .filter(
+              cause ->
+                  (group.size() == 1 && (cause.rows.isEmpty() || cause.onset() <= effect.onset()))
+                      || !cause.ancestors().contains(effect))
           .sorted(Comparator.comparingLong(Vertex::onset))
           .toList()
           .forEach(this::place);
@@ -134,7 +174,35 @@ final class Mechanism {
     }
   }
 
-  /** The users' own failures, those that are only passed on, and then calls while room lacks. */
+  /**
+   * The order of time, as far as causes stay before their effects. What a loop does not cause
+   * precedes it.
+   */
+  private List<Vertex> byTime() {
+    Map<Vertex, Long> times = new LinkedHashMap<>();
+    Set<Vertex> late = new LinkedHashSet<>(loop);
+    for (Vertex one : order) {
+      long time = one.onset();
+      for (Vertex cause : one.causes.keySet()) {
+        time = Math.max(time, times.getOrDefault(cause, 0L));
+        if (late.contains(cause) && times.containsKey(cause)) {
+          late.add(one);
+        }
+      }
+      times.put(one, loop.contains(one) ? 0 : time);
+    }
+    return order.stream()
+        .sorted(
+            Comparator.<Vertex, Boolean>comparing(this::isFurther)
+                .thenComparing(late::contains)
+                .thenComparing(one -> times.getOrDefault(one, 0L)))
+        .toList();
+  }
+
+  /**
+   * The users' own failures and those that are passed on; while room lacks, calls and then the
+   * rarest side branches.
+   */
   private Set<Vertex> minor(List<Vertex> shown) {
     List<Vertex> told = shown.stream().filter(one -> one.sort != Vertex.Sort.STEP).toList();
     List<Vertex> calls =
@@ -143,13 +211,46 @@ final class Mechanism {
             .toList();
     Set<Vertex> minor = new LinkedHashSet<>();
     for (Vertex call : calls) {
-      if (told.size() > 1 && loads.contains(call.node)) {
+      Set<Vertex> causes = shownCauses(call).keySet();
+      boolean isPassedOn =
+          !causes.isEmpty() && causes.stream().allMatch(cause -> cause.sort == Vertex.Sort.FAILURE);
+      if (isPassedOn || (told.size() > 1 && loads.contains(call.node))) {
         minor.add(call);
       }
     }
-    for (Vertex call : calls) {
+    Set<String> phrases = new TreeSet<>();
+    for (Vertex one : told) {
+      boolean isEcho = one.sort == Vertex.Sort.EVENT && !phrases.add(one.sign().detail());
+      if ((isEcho && !loop.contains(one)) || (isFurther(one) && !whole.causes.containsKey(one))) {
+        minor.add(one);
+      }
+    }
+    Map<Vertex, List<Vertex>> paths = new LinkedHashMap<>();
+    List<Vertex> longest = List.of();
+    for (Vertex one : shown) {
+      List<Vertex> path =
+          new ArrayList<>(
+              shownCauses(one).keySet().stream()
+                  .map(cause -> paths.getOrDefault(cause, List.of()))
+                  .max(Comparator.comparing(List::size))
+                  .orElse(List.of()));
+      path.add(one);
+      paths.put(one, path);
+      longest = behind.contains(one) && path.size() > longest.size() ? path : longest;
+    }
+    List<Vertex> aside = new ArrayList<>(told);
+    aside.removeAll(longest);
+    aside.removeAll(loop);
+    aside.sort(Comparator.comparingLong(one -> one.count));
+    aside.addAll(
+        0,
+        told.stream()
+            .filter(this::isFurther)
+            .sorted(Comparator.comparingLong(one -> -one.onset()))
+            .toList());
+    for (Vertex one : Stream.concat(calls.stream(), aside.stream()).toList()) {
       if (told.size() - minor.size() > TOLD) {
-        minor.add(call);
+        minor.add(one);
       }
     }
     return minor;

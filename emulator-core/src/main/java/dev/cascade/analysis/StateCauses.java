@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -21,7 +22,7 @@ import java.util.stream.Stream;
  * or from a missing heartbeat: the latest earlier change that is closest to it.
  */
 final class StateCauses {
-  /** Share of failures that may precede their cause, and so have another. */
+  /** Share of failures that may precede their cause, and so have another; of events, its square. */
   private static final double EARLY = 0.1;
 
   private final RunSeries run;
@@ -45,10 +46,12 @@ final class StateCauses {
         .or(
             () ->
                 latest(
-                    effect,
-                    cause ->
-                        cause.sort != Vertex.Sort.FAILURE
-                            && (isAt(cause, places) || names(cause, places))))
+                    effect, cause -> cause.sort != Vertex.Sort.FAILURE && concerns(cause, places)))
+        .or(
+            () ->
+                effect.sort == Vertex.Sort.FAILURE
+                    ? step(effect, places).filter(this::isFault)
+                    : Optional.empty())
         .or(
             () ->
                 latest(
@@ -72,6 +75,15 @@ final class StateCauses {
         .toList();
   }
 
+  /** Whether a change happened in one of some programs, or is about it. */
+  boolean concerns(Vertex change, List<Place> places) {
+    return isAt(change, places) || names(change, places);
+  }
+
+  private boolean isFault(Vertex step) {
+    return Objects.requireNonNull(deviations.steps().get(step)).isFault();
+  }
+
   private List<Place> peers(List<Place> places) {
     return places.stream().flatMap(place -> flows.peers(place).stream()).toList();
   }
@@ -80,7 +92,9 @@ final class StateCauses {
   private long deadline(Vertex effect) {
     return effect.rows.isEmpty()
         ? effect.onset() + run.tickLength().toNanos()
-        : effect.sort == Vertex.Sort.FAILURE ? effect.reached(EARLY) : effect.onset();
+        : effect.sort == Vertex.Sort.FAILURE
+            ? effect.reached(EARLY)
+            : effect.reached(EARLY * EARLY);
   }
 
   /** A change whose messages reached these programs; else one on their host, or in their peers. */
@@ -131,19 +145,29 @@ final class StateCauses {
         .reduce((earlier, later) -> later);
   }
 
+  /** Of the close changes that began in time, those that never happen in health come first. */
   private Optional<Vertex> latest(Vertex effect, Predicate<Vertex> isClose) {
     long until = deadline(effect);
-    return deviations.all().stream()
-        .filter(cause -> cause.onset() <= until && !cause.equals(effect) && mayCause(cause, effect))
-        .filter(isClose)
-        .filter(
-            cause ->
-                cause.onset() < effect.onset()
-                    || (cause.sort == Vertex.Sort.EXIT && effect.sort == Vertex.Sort.FAILURE)
-                    || !cause.ancestors().contains(effect))
-        .reduce(
-            (one, later) ->
-                one.onset() == later.onset() && one.ancestors().contains(later) ? one : later);
+    List<Vertex> close =
+        deviations.all().stream()
+            .filter(
+                cause -> cause.onset() <= until && !cause.equals(effect) && mayCause(cause, effect))
+            .filter(isClose)
+            .filter(
+                cause ->
+                    cause.onset() < effect.onset()
+                        || (cause.sort == Vertex.Sort.EXIT && effect.sort == Vertex.Sort.FAILURE)
+                        || !cause.ancestors().contains(effect))
+            .toList();
+    List<Vertex> novel = close.stream().filter(deviations::isNovel).toList();
+    return (novel.isEmpty() ? close : novel)
+        .stream()
+            .reduce(
+                (one, later) ->
+                    (effect.sort == Vertex.Sort.EVENT && later.onset() > effect.onset())
+                            || (one.onset() == later.onset() && one.ancestors().contains(later))
+                        ? one
+                        : later);
   }
 
   /** A failed call leaves no state, so it must go on until the effect begins. */

@@ -51,6 +51,9 @@ final class Vertex {
   final long count;
   final Map<Vertex, Evidence> causes = new LinkedHashMap<>();
 
+  /** How often it followed each cause whose lineage it had. */
+  final Map<Vertex, Long> followed = new LinkedHashMap<>();
+
   /** Empty if it only passes its causes on. */
   String text = "";
 
@@ -66,8 +69,18 @@ final class Vertex {
     this.count = bins.stream().mapToLong(Bin::count).sum();
   }
 
+  /** A node without words that only collects causes. */
+  static Vertex end(Window window) {
+    return new Vertex(Sort.CONDITION, "", "", window, List.of());
+  }
+
   long onset() {
     return window.fromNanos();
+  }
+
+  /** The instant of its first occurrence. */
+  Window start() {
+    return new Window(onset(), onset() + 1);
   }
 
   /** The time by which a share of its occurrences had happened. */
@@ -79,7 +92,7 @@ final class Vertex {
         return bin.firstNanos();
       }
     }
-    return onset();
+    return onset() + (long) (share * 1e9 * window.seconds());
   }
 
   List<Bin> samples() {

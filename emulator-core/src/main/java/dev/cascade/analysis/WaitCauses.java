@@ -4,6 +4,7 @@ import dev.cascade.engine.census.Census.Row;
 import dev.cascade.engine.census.Sign;
 import dev.cascade.engine.census.Sign.What;
 import dev.cascade.node.Holder;
+import dev.cascade.node.Occupancy;
 import dev.cascade.run.result.ChainLink;
 import dev.cascade.run.result.Episode;
 import dev.cascade.run.result.EpisodeCopy;
@@ -18,6 +19,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Adds who holds and waits for what, as {@link ChainSearch} finds it, to the causal graph. */
 final class WaitCauses {
@@ -44,6 +46,7 @@ final class WaitCauses {
   private final Window healthy;
   private final Map<List<String>, Vertex> known = new LinkedHashMap<>();
   private final Map<Vertex, ChainLink> links = new LinkedHashMap<>();
+  private @Nullable Vertex loop;
 
   WaitCauses(
       RunSeries run,
@@ -66,28 +69,74 @@ final class WaitCauses {
 
   void ofEpisode(Vertex harm, List<String> origins) {
     ChainSearch search = new ChainSearch(run, occupancies, steps, episode, calm);
-    attach(harm, search, search.from(origins));
+    List<ChainLink> chain = search.from(origins);
+    attach(harm, search, chain);
+    chain.stream()
+        .filter(link -> link.kind() == ChainLink.Kind.LOOP)
+        .findFirst()
+        .ifPresent(
+            link -> {
+              Vertex round =
+                  new Vertex(
+                      Vertex.Sort.CONDITION,
+                      link.node(),
+                      String.valueOf(link.name()),
+                      harm.window,
+                      List.of());
+              round.text = clause(link);
+              loop = round;
+            });
+  }
+
+  /**
+   * The chain's loop, which may run through something that does not happen; null if it has none.
+   */
+  @Nullable Vertex loop() {
+    return loop;
   }
 
   /**
    * Links what work for a path lacked at a node during an effect; returns whether it lacked any.
    */
   boolean at(Vertex effect, String node, String path) {
-    ChainSearch search = during(effect);
-    return attach(effect, search, search.at(node, path));
+    ChainSearch search = during(effect.onset(), effect.window.toNanos());
+    List<ChainLink> chain = search.at(node, path);
+    return isInTime(search, chain, effect.reached(0.5)) && attach(effect, search, chain);
   }
 
-  /** The same for the node's memory and CPU, which all of its work needs. */
-  boolean limitAt(Vertex effect, String node) {
-    ChainSearch search = during(effect);
-    return attach(effect, search, search.starved(node));
+  /** The memory or the CPU of an event's own node, if that had run out by then. */
+  Optional<Vertex> lacked(Vertex event, Occupancy.Kind kind) {
+    ChainSearch search = during(event.onset() - run.tickLength().toNanos(), event.window.toNanos());
+    List<ChainLink> chain = search.starved(event.node, kind);
+    Vertex end = Vertex.end(event.window);
+    return isInTime(search, chain, event.reached(0.1)) && attach(end, search, chain)
+        ? end.causes.keySet().stream().findFirst()
+        : Optional.empty();
   }
 
-  private ChainSearch during(Vertex effect) {
+  private boolean isInTime(ChainSearch search, List<ChainLink> chain, long nanos) {
+    return chain.stream()
+            .filter(link -> link.kind() == ChainLink.Kind.LIMIT)
+            .mapToLong(link -> run.time(search.wordsOf(link).fullSince(calm.last()) - 1).toNanos())
+            .min()
+            .orElse(0)
+        <= nanos;
+  }
+
+  boolean isMemory(Vertex limit) {
+    return Objects.requireNonNull(links.get(limit)).limit() == Occupancy.Kind.MEMORY;
+  }
+
+  private static String clause(ChainLink link) {
+    return Character.toLowerCase(link.sentence().charAt(0))
+        + Words.clause(link.sentence()).substring(1);
+  }
+
+  private ChainSearch during(long fromNanos, long toNanos) {
     Episode then =
         EpisodeCopy.of(episode)
-            .from(Duration.ofNanos(effect.onset()))
-            .to(Duration.ofNanos(effect.window.toNanos()))
+            .from(Duration.ofNanos(fromNanos))
+            .to(Duration.ofNanos(toNanos))
             .kind(Episode.Kind.TIMEOUTS)
             .messages(null)
             .byLoad(List.of())
@@ -169,11 +218,7 @@ final class WaitCauses {
           case BYSTANDER ->
               "%s of %s waits too, although it never calls %s".formatted(name, node, target);
           case BACKLOG -> "";
-          default ->
-              !isSampled(link)
-                  ? ""
-                  : Character.toLowerCase(link.sentence().charAt(0))
-                      + Words.clause(link.sentence()).substring(1);
+          default -> !isSampled(link) ? "" : clause(link);
         };
     return other;
   }
@@ -195,11 +240,7 @@ final class WaitCauses {
     String reason = String.valueOf(link.reason());
     Optional<Vertex> seen =
         deviations.all().stream()
-            .filter(
-                one ->
-                    one.sort == Vertex.Sort.FAILURE
-                        && window.count(one.rows) > 0
-                        && isMeant.test(one.sign()))
+            .filter(one -> one.sort == Vertex.Sort.FAILURE && isMeant.test(one.sign()))
             .max(Comparator.comparing(one -> window.count(one.rows)));
     if (share != null && seen.isPresent()) {
       return seen.get();
@@ -230,11 +271,13 @@ final class WaitCauses {
   /** The node that a wait was for, or else its own. */
   String target(Vertex wait) {
     ChainLink link = links.get(wait);
-    return link == null
-        ? wait.node
-        : link.target() != null
-            ? link.target()
-            : link.holders().isEmpty() ? wait.node : link.holders().get(0).node();
+    if (link == null || link.target() != null || link.holders().isEmpty()) {
+      return Objects.requireNonNullElse(link == null ? null : link.target(), wait.node);
+    }
+    ChainLink.Held holder = link.holders().get(0);
+    return holder.kind() == Holder.Kind.CALL
+        ? occupancies.callee(holder.node(), holder.name())
+        : holder.node();
   }
 
   /** The messages that brought the work which held or awaited a limited thing. */
@@ -248,8 +291,7 @@ final class WaitCauses {
               Holder.Kind.MESSAGE,
               Holder.Kind.OTHER)
           .contains(holder.kind())) {
-        flows.places(holder.node()).stream()
-            .flatMap(place -> flows.into(place).stream())
+        flows.into(holder.node()).stream()
             .filter(
                 row ->
                     holder.name().isEmpty()

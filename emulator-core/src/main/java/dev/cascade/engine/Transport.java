@@ -154,7 +154,12 @@ final class Transport {
         request,
         bill,
         shard.census.sent(
-            host, Sign.What.FORWARDED, request.replyTo().client(), to, request, Purpose.REQUEST));
+            host,
+            Sign.What.FORWARDED,
+            request.replyTo().client(),
+            to,
+            request,
+            bill.isProbe ? Purpose.HEALTH_CHECK : Purpose.REQUEST));
   }
 
   private void request(

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.agrona.collections.Long2ObjectHashMap;
+import org.agrona.collections.LongHashSet;
 
 /** The tallies of one shard, found by the addresses and subjects of single messages. */
 public final class Tallies {
@@ -17,14 +18,17 @@ public final class Tallies {
   public static final String OTHERS = "*";
 
   /**
-   * Kinds that a host tells apart. The limit is a host's, so that shards do not change the result.
+   * Kinds of message, and of event, that a host tells apart. The limit is a host's, so that shards
+   * do not change the result.
    */
-  private static final int KINDS_MAX = 2_048;
+  private static final int KINDS_MAX = 1_024;
 
   /** Addresses whose places are remembered. */
   private static final int PLACES_MAX = 200_000;
 
   private static final Pattern NUMBER = Pattern.compile("[-@][0-9]+(?=$|\\.)");
+
+  private static final Pattern KEY = Pattern.compile("/[0-9]+(?=$|/)");
 
   private final CensusPlan plan;
   private final Map<Sign, Tally> all = new LinkedHashMap<>();
@@ -39,7 +43,9 @@ public final class Tallies {
 
   /** The tallies that one host has used. */
   public static final class OfHost {
-    private final Long2ObjectHashMap<Tally> used = new Long2ObjectHashMap<>();
+    private final Long2ObjectHashMap<Tally> recent = new Long2ObjectHashMap<>();
+    private final LongHashSet messages = new LongHashSet();
+    private final LongHashSet events = new LongHashSet();
   }
 
   /** The tally of a kind of message. */
@@ -51,21 +57,21 @@ public final class Tallies {
         ((sender.id * 31 + receiver.id) * 31 + Hash64.mix(subject.hashCode())) * 127
             + what.ordinal() * 11L
             + purpose.ordinal();
-    Tally tally = host.used.get(key);
+    Tally tally = host.recent.get(key);
     if (tally == null) {
-      if (host.used.size() >= KINDS_MAX && !subject.equals(OTHERS)) {
-        return ofMessage(host, what, from, to, OTHERS, purpose);
+      if (host.recent.size() >= KINDS_MAX) {
+        host.recent.clear();
       }
+      String kind =
+          KEY.matcher(subject.startsWith("/") ? subject : unnumbered(subject))
+              .replaceAll("/" + OTHERS);
+      Sign sign = new Sign(what, sender.place, receiver.place, kind, purpose, "");
       tally =
           of(
-              new Sign(
-                  what,
-                  sender.place,
-                  receiver.place,
-                  subject.startsWith("/") ? subject : unnumbered(subject),
-                  purpose,
-                  ""));
-      host.used.put(key, tally);
+              admits(host.messages, sign)
+                  ? sign
+                  : new Sign(what, sender.place, receiver.place, OTHERS, purpose, ""));
+      host.recent.put(key, tally);
     }
     return tally;
   }
@@ -82,13 +88,12 @@ public final class Tallies {
             ? place(process, "")
             : place(process.substring(0, slash), process.substring(slash + 1));
     Sign sign = new Sign(what, place, place, name, Purpose.REQUEST, words);
+    return of(admits(host.events, sign) ? sign : sign.as(what, Phrase.plain(name).words()));
+  }
+
+  private static boolean admits(LongHashSet kinds, Sign sign) {
     long id = sign.id();
-    if (host.used.size() >= KINDS_MAX && !host.used.containsKey(id)) {
-      return of(sign.as(what, Phrase.plain(name).words()));
-    }
-    Tally tally = of(sign);
-    host.used.put(id, tally);
-    return tally;
+    return kinds.contains(id) || (kinds.size() < KINDS_MAX && kinds.add(id));
   }
 
   private Tally of(Sign sign) {
