@@ -55,7 +55,7 @@ final class AnswerLines {
     List<Episode> untold =
         incidents.stream().skip(INCIDENTS_TOLD).flatMap(one -> one.episodes().stream()).toList();
     if (!untold.isEmpty()) {
-      lines.add(Line.of(Label.NOTE, Rank.CAVEAT, AnswerWords.others(untold)));
+      lines.add(Line.of(Label.NOTE, Rank.CAVEAT, AnswerWords.others(untold, "episode")));
     }
     lines.addAll(AnswerWords.closingNotes(facts, run, properties, symptoms));
     notReached().ifPresent(lines::add);
@@ -81,7 +81,11 @@ final class AnswerLines {
     lines.addAll(graph.isEmpty() ? withoutGraph(incident.worst()) : graph);
     Episode last = incident.last();
     if (last.kind() != Episode.Kind.VIOLATION) {
-      String subject = incident.episodes().size() == 1 ? "it" : "the last episode";
+      String subject =
+          incident.episodes().stream().filter(one -> one.kind() != Episode.Kind.VIOLATION).count()
+                  == 1
+              ? "it"
+              : "the last episode";
       lines.addAll(EndLines.of(run, last, aftermath.apply(last).lastCause(), subject));
     }
     return lines;

@@ -33,7 +33,7 @@ final class AnswerWords {
     }
     episodes.stream().limit(EPISODES_TOLD).forEach(one -> sentences.addAll(one.sentences()));
     if (episodes.size() > EPISODES_TOLD) {
-      sentences.add(others(episodes.subList(EPISODES_TOLD, episodes.size())));
+      sentences.add(others(episodes.subList(EPISODES_TOLD, episodes.size()), "incident"));
     }
     List<String> symptoms =
         properties.sentences(facts.violated()).stream()
@@ -139,14 +139,14 @@ final class AnswerWords {
     return null;
   }
 
-  static String others(List<Episode> episodes) {
+  static String others(List<Episode> episodes, String noun) {
     Duration first = episodes.stream().map(Episode::from).min(Duration::compareTo).orElseThrow();
     Duration last = episodes.stream().map(Episode::to).max(Duration::compareTo).orElseThrow();
     return "%s %s, with %s failed requests%s; results.json has the details."
         .formatted(
             episodes.size() == 1
-                ? "One more incident lasted"
-                : episodes.size() + " more incidents occurred",
+                ? "One more " + noun + " lasted"
+                : episodes.size() + " more " + noun + "s occurred",
             Words.period(first, last, false),
             Words.count(episodes.stream().mapToLong(Episode::failed).sum()),
             episodes.stream().anyMatch(one -> one.messages() != null)

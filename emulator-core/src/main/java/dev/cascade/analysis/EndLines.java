@@ -93,7 +93,10 @@ final class EndLines {
       case AUTOSCALER -> "%s %s raises %s".formatted(after, end.name(), end.change());
       default ->
           "%s `%s` runs%s"
-              .formatted(after, end.name(), end.proved() ? ", and not without that step" : "");
+              .formatted(
+                  after,
+                  end.name(),
+                  end.proved() ? ", and not without that step" : ", which may not be the reason");
     };
   }
 

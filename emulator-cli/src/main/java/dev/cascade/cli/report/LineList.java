@@ -13,7 +13,7 @@ public final class LineList {
 
   /** Writes the lines of one incident or finding; the graph may be empty. */
   public static void write(Html html, List<Line> lines, List<Fact> graph) {
-    html.open("div", "class", "incident").open("dl", "class", "lines");
+    html.open("div", "class", "incident").open("dl", "class", "labelled");
     for (int i = 0; i < lines.size(); i++) {
       Line line = lines.get(i);
       if (i == 0 || !line.sharesLabelWith(lines.get(i - 1))) {
@@ -27,7 +27,7 @@ public final class LineList {
           (at != null && line.label() == Line.Label.TRIGGER
                   ? "at " + DurationText.rounded(at) + ", "
                   : "")
-              + line.text());
+              + line.text().replace(" %", "\u00A0%"));
       if (!line.figure().isEmpty()) {
         html.text(" ").element("small", line.figure());
       }
