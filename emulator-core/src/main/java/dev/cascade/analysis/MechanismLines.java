@@ -30,13 +30,20 @@ public final class MechanismLines {
         .toList();
   }
 
+  /** The words of a fact; those of a step get its name as their subject. */
+  private static String text(Fact fact) {
+    return fact.kind() == Fact.Kind.STEP
+        ? "`%s` %s".formatted(fact.name(), fact.text())
+        : fact.text();
+  }
+
   private static Line line(Fact fact) {
     Rank rank = fact.minor() ? Rank.MINOR : Rank.MAJOR;
     Line line =
         switch (fact.part()) {
-          case CHAIN -> Line.of(Label.CHAIN, rank, fact.text());
-          case LOOP -> Line.of(Label.LOOP, Rank.ESSENTIAL, fact.text());
-          case SPREAD -> Line.of(Label.SPREAD, rank, fact.text());
+          case CHAIN -> Line.of(Label.CHAIN, rank, text(fact));
+          case LOOP -> Line.of(Label.LOOP, Rank.ESSENTIAL, text(fact));
+          case SPREAD -> Line.of(Label.SPREAD, rank, text(fact));
         };
     return line.withTime(fact.at()).withFigure(fact.figure());
   }

@@ -120,7 +120,7 @@ final class TriggerLines {
     if (!episode.proved()) {
       return episode.trials().isEmpty() ? "not tested" : "not proved";
     }
-    return episode.trials().stream().allMatch(trial -> trial.seeds() == 1) ? "1 seed" : "proved";
+    return CauseWords.hasOneSeed(episode) ? "1 seed" : "proved";
   }
 
   /** The counts of a trial whose seeds disagree. */

@@ -1,9 +1,12 @@
 package dev.cascade.models;
 
+import static dev.cascade.testkit.EmulationAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.cascade.analysis.AnswerSearch;
+import dev.cascade.run.RunResult;
 import dev.cascade.run.result.Answer;
 import dev.cascade.run.result.Line;
 import dev.cascade.run.result.Line.Label;
@@ -16,6 +19,10 @@ import org.junit.jupiter.api.Test;
 /** The labelled lines of small runs. */
 class LinesScenarioTest {
   private static Answer answer(String... steps) {
+    return AnswerSearch.of(run(steps));
+  }
+
+  private static RunResult run(String... steps) {
     String spec =
         """
         duration: 3m
@@ -24,8 +31,7 @@ class LinesScenarioTest {
         load: [{name: users, executor: constant-arrival-rate, target: app, path: /, rate: 5/s, timeout: 5s}]
         method: [{%s}]
         """;
-    return AnswerSearch.of(
-        Scenarios.start(spec.replace("%s", String.join("}, {", steps))).runToEnd());
+    return Scenarios.start(spec.replace("%s", String.join("}, {", steps))).runToEnd();
   }
 
   private static List<String> texts(Answer answer, Label label) {
@@ -85,5 +91,14 @@ class LinesScenarioTest {
 
     json.remove("lines");
     assertThat(ResultMapper.read(json.toString(), Answer.class).lines()).isEmpty();
+  }
+
+  @Test
+  void failedAssertionShowsTheLines() {
+    RunResult result = run("name: blip, at: 30s, action: crash, target: app/server, duration: 5s");
+
+    assertThatThrownBy(() -> assertThat(result).doesNoHarm())
+        .hasMessageContainingAll(
+            "  OUTAGE   ", "  TRIGGER  30s  `blip` crashed app/server (not tested)");
   }
 }

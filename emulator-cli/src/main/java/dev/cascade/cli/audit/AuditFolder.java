@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.cascade.run.Shell;
 import dev.cascade.run.WholeFiles;
 import dev.cascade.run.folder.JunitXml;
+import dev.cascade.run.result.ResultMapper;
 import dev.cascade.run.result.RunJson;
 import dev.cascade.study.audit.AuditReport;
 import dev.cascade.study.audit.Finding;
@@ -94,7 +95,13 @@ public record AuditFolder(Path path, AuditReport report) {
       String reason = experiments.get(rank - 1).reason();
       finding.put("chaosMesh", reason == null ? path.resolve(chaosName(rank)).toString() : null);
       finding.put("chaosMeshNote", reason);
-      List<Remedy> remedies = report.findings().get(rank - 1).remedies();
+      // These two have the form that they have in a run's results.
+      Finding found = report.findings().get(rank - 1);
+      finding
+          .putArray("mechanism")
+          .addAll(found.mechanism().stream().map(ResultMapper::tree).toList());
+      finding.putArray("lines").addAll(found.lines().stream().map(ResultMapper::tree).toList());
+      List<Remedy> remedies = found.remedies();
       for (int i = 0; i < remedies.size(); i++) {
         ObjectNode remedy = (ObjectNode) finding.path("remedies").path(i);
         remedy.put("values", path.resolve(remedyName(rank)).toString());

@@ -62,7 +62,7 @@ public final class GraphDrawing {
               ? "fact-loop"
               : fact.kind() == Fact.Kind.STEP ? "fact-step" : "fact",
           DurationText.rounded(fact.at()),
-          fact.text());
+          fact.kind() == Fact.Kind.STEP ? fact.name() + ": " + fact.text() : fact.text());
       for (Fact.Cause cause : fact.causes()) {
         if (cause.fact() >= 0 && cause.fact() < facts.size()) { // a folder may have been edited
           links.add(new Link(cause.fact(), i, cause.evidence() == Fact.Evidence.STATE));

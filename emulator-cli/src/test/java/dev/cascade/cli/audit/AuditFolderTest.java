@@ -6,15 +6,19 @@ import static dev.cascade.cli.audit.SampleAudits.crash;
 import static dev.cascade.cli.audit.SampleAudits.finding;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.cascade.analysis.MechanismLines;
+import dev.cascade.run.result.Fact;
 import dev.cascade.study.audit.AuditReport.Row;
 import dev.cascade.study.audit.AuditReportCopy;
 import dev.cascade.study.audit.Comparison;
+import dev.cascade.study.audit.FindingCopy;
 import dev.cascade.study.audit.Harm;
 import dev.cascade.study.audit.Kind;
 import dev.cascade.study.audit.Trigger;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -303,5 +307,32 @@ class AuditFolderTest {
           .contains("The budget ended.", "undecided")
           .doesNotContain("known");
     }
+  }
+
+  @Test
+  void linesAndGraphOfAFindingAreWrittenAsThoseOfARun() throws IOException {
+    List<Fact> graph =
+        List.of(
+            new Fact(
+                Fact.Kind.LIMIT,
+                Fact.Part.LOOP,
+                "db",
+                "cpu",
+                Duration.ofSeconds(30),
+                "db is out of CPU",
+                "",
+                List.of(),
+                true,
+                false));
+    audit.findings =
+        List.of(
+            FindingCopy.of(finding("db", null))
+                .mechanism(graph)
+                .lines(MechanismLines.ofGraph(graph, step -> true))
+                .build());
+
+    assertThat(folder().json().at("/findings/0/lines/0/label").asText()).isEqualTo("loop");
+    assertThat(folder().json().at("/findings/0/mechanism/0/at").asInt()).isEqualTo(30);
+    assertThat(written("audit.html")).contains(">LOOP<", "class=\"causal\"");
   }
 }

@@ -73,8 +73,8 @@ public record Finding(
     List<Remedy> remedies,
     String remedyNote,
     @Nullable String change,
-    List<Fact> mechanism,
-    List<Line> lines) {
+    @JsonIgnore List<Fact> mechanism,
+    @JsonIgnore List<Line> lines) {
   /** The time that each harmed share stands for; the first begins with the trigger. */
   public static final int SHARE_SECONDS = Timetable.BUCKET;
 
