@@ -32,6 +32,9 @@ public final class AnswerSearch {
   /** A violation this far from all harm to users is an episode of its own. */
   private static final Duration APART = Duration.ofSeconds(30);
 
+  /** Episodes that get a causal graph, the worst first. */
+  private static final int GRAPHS_MAX = 8;
+
   private final RunSeries run;
   private final StepReach reach;
   private final EpisodeSearch search;
@@ -165,10 +168,14 @@ public final class AnswerSearch {
       flows = new Flows(run);
     }
     Span calm = calm(episode);
+    int last = calm.last();
     for (DoneStep step : reach.steps()) { // a step can act where the system's graph has no edge
-      int before = run.tick(step.at().minusNanos(1));
-      calm = before > calm.after() && before < calm.last() ? new Span(calm.after(), before) : calm;
+      if (step.at().compareTo(run.result().scenario().timing().warmup()) >= 0) {
+        last = Math.min(last, run.tick(step.at().minusNanos(1)));
+      }
     }
+    // Without a calm after the warm-up, the second half of that is the best there is.
+    calm = new Span(last > calm.after() ? calm.after() : Math.floorDiv(last, 2), last);
     List<DoneStep> steps =
         stepsUpTo(episode).stream()
             .filter(
@@ -179,7 +186,9 @@ public final class AnswerSearch {
                         || episode.worsenedBy().contains(step.name()))
             .toList();
     Window window =
-        new Window(run.time(calm.last()).toNanos(), episode.to().plus(run.tickLength()).toNanos());
+        new Window(
+            since(episode, steps, run.time(calm.last())).toNanos(),
+            episode.to().plus(run.tickLength()).toNanos());
     CauseGraph graph = new CauseGraph(run, flows, occupancies(), steps, episode, calm, window);
     if (episode.property() == null) {
       graph.harmAt(episode.origins());
@@ -187,6 +196,23 @@ public final class AnswerSearch {
       violations.during(episode).forEach(graph::violated);
     }
     return graph.facts();
+  }
+
+  /** The end of the last episode that was over before this one's causes, or else of the calm. */
+  private Duration since(Episode episode, List<DoneStep> steps, Duration calmEnd) {
+    Stream<Duration> times =
+        steps.stream()
+            .map(DoneStep::at)
+            .filter(at -> at.compareTo(episode.from().plus(run.tickLength())) <= 0);
+    Duration caused =
+        (episode.proved() ? times.min(Duration::compareTo) : times.max(Duration::compareTo))
+            .orElse(episode.from());
+    return episodes.stream()
+        .filter(other -> other.from().compareTo(episode.from()) < 0)
+        .map(other -> other.to().plus(run.tickLength()))
+        .filter(end -> end.compareTo(caused) <= 0 && end.compareTo(calmEnd) > 0)
+        .max(Duration::compareTo)
+        .orElse(calmEnd);
   }
 
   private Occupancies occupancies() {
@@ -218,7 +244,11 @@ public final class AnswerSearch {
     PropertyWords properties = new PropertyWords(result, violations);
     List<Episode> told = new ArrayList<>();
     for (Episode bare : ended) {
-      Episode episode = EpisodeCopy.of(bare).chain(chain(bare)).mechanism(mechanism(bare)).build();
+      Episode episode =
+          EpisodeCopy.of(bare)
+              .chain(chain(bare))
+              .mechanism(told.size() < GRAPHS_MAX ? mechanism(bare) : List.of())
+              .build();
       List<String> sentences =
           new ArrayList<>(
               violated != null && episode.kind() == Episode.Kind.VIOLATION

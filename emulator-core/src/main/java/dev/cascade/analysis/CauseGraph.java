@@ -180,7 +180,11 @@ final class CauseGraph {
     long recovery = harm.window.toNanos() - (long) (SHARE * 1e9 * harm.window.seconds());
     return deviations.all().stream()
         .filter(
-            one -> one.sort == Vertex.Sort.EVENT && !known.contains(one) && deviations.isNovel(one))
+            one ->
+                one.sort == Vertex.Sort.EVENT
+                    && !known.contains(one)
+                    && deviations.hasBaseline()
+                    && deviations.isNovel(one))
         .filter(
             one ->
                 one.onset() < recovery
@@ -198,7 +202,7 @@ final class CauseGraph {
   }
 
   private void explain(Vertex effect) {
-    if (!seen.add(effect) || effect.sort == Vertex.Sort.STEP) {
+    if (!seen.add(effect) || effect.sort == Vertex.Sort.STEP || effect.isUsual) {
       return;
     }
     if (effect.sort == Vertex.Sort.SURGE) {
@@ -248,12 +252,14 @@ final class CauseGraph {
     }
     for (Vertex cause : effect.causes.keySet()) {
       if (effect.sort != Vertex.Sort.REPEAT) {
-        effect.followed.put(
-            cause,
-            effect.window.count(
-                effect.rows.stream()
-                    .filter(row -> cause.equals(deviations.of(row.cause())))
-                    .toList()));
+        List<Row> led =
+            effect.rows.stream().filter(row -> cause.equals(deviations.of(row.cause()))).toList();
+        effect.followed.put(cause, effect.window.count(led));
+        if (effect.sort == Vertex.Sort.EVENT
+            && cause.sort != Vertex.Sort.STEP
+            && effect.window.meanSeconds(led) > StateCauses.LINGERS.toSeconds()) {
+          effect.causes.put(cause, Evidence.STATE); // it may only have started a periodic timer
+        }
       }
     }
     double share =
@@ -305,15 +311,28 @@ final class CauseGraph {
     if (isCall && nodes.stream().anyMatch(node -> waits.at(effect, node, effect.name))) {
       return;
     }
-    Optional<Vertex> within = state.within(effect, places);
-    (effect.sort == Vertex.Sort.EVENT
+    Optional<Vertex> fault = isCall ? state.fault(effect, places) : Optional.empty();
+    Optional<Vertex> within = fault.isPresent() ? fault : state.within(effect, places);
+    Optional<Vertex> cpu =
+        effect.sort == Vertex.Sort.EVENT
             ? waits.lacked(effect, Occupancy.Kind.CPU)
-            : Optional.<Vertex>empty())
-        .filter(cpu -> within.isEmpty() || within.get().onset() < cpu.onset())
+            : Optional.empty();
+    cpu.filter(full -> full.isUsual).ifPresent(full -> effect.causedBy(full, Evidence.STATE));
+    cpu.filter(
+            full ->
+                !full.isUsual
+                    && within
+                        .filter(cause -> cause.sort != Vertex.Sort.FAILURE && follows(cause, full))
+                        .isEmpty())
         .or(() -> within)
         .or(() -> state.around(effect, places))
         .or(() -> state.step(effect, effect.places()))
         .ifPresent(cause -> effect.causedBy(cause, Evidence.STATE));
+  }
+
+  private boolean follows(Vertex effect, Vertex cause) {
+    explain(effect);
+    return effect.ancestors().contains(cause);
   }
 
   /** Finds where the work came from that filled a limited thing, unless it waited for another. */
@@ -342,10 +361,18 @@ final class CauseGraph {
     if (limit.causes.isEmpty() && !waits.isMemory(limit)) {
       state
           .within(limit, places)
+          .or(() -> state.reached(limit, places))
           .filter(cause -> cause.sort != Vertex.Sort.FAILURE && !cause.ancestors().contains(limit))
+          .filter(
+              cause ->
+                  !waits.isHeldByRequests(limit)
+                      || limit.onset() - cause.onset() < StateCauses.LINGERS.toNanos())
           .ifPresent(cause -> limit.causedBy(cause, Evidence.STATE));
     }
-    state.step(limit, places).ifPresent(step -> limit.causedBy(step, Evidence.STATE));
+    state
+        .step(limit, places)
+        .filter(step -> limit.causes.isEmpty() || state.isFault(step))
+        .ifPresent(step -> limit.causedBy(step, Evidence.STATE));
   }
 
   /**

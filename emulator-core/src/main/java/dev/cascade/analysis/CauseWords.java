@@ -2,21 +2,18 @@ package dev.cascade.analysis;
 
 import dev.cascade.node.Occupancy;
 import dev.cascade.node.Reference;
-import dev.cascade.run.JournalEntry;
 import dev.cascade.run.result.ChainLink;
 import dev.cascade.run.result.Episode;
 import dev.cascade.run.result.Episode.End;
 import dev.cascade.run.result.Episode.Trial;
 import dev.cascade.run.result.FailingCall;
 import dev.cascade.run.result.Resource;
-import dev.cascade.scenario.graph.SystemGraph;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -83,7 +80,7 @@ final class CauseWords {
     }
     if (episode.kind() != Episode.Kind.VIOLATION) {
       sentences.add(end());
-      refusal().ifPresent(sentences::add);
+      EndLines.refusal(run, episode).ifPresent(sentences::add);
       sustainers().ifPresent(sentences::add);
     }
     return sentences;
@@ -248,30 +245,6 @@ final class CauseWords {
             until == null ? "" : " then; the load was back at about " + Words.time(until));
   }
 
-  /** Tells the last event on the path if it is a refusal, and the harm lasts to the end. */
-  private Optional<String> refusal() {
-    Set<String> path = run.pathOf(episode.origins());
-    String sentence = null;
-    for (JournalEntry entry : run.result().recording().journal()) {
-      Duration at = Duration.ofNanos(entry.timeNanos());
-      if (episode.lastsToEnd()
-          && entry.kind() == JournalEntry.Kind.EVENT
-          && at.compareTo(episode.from()) >= 0) {
-        String host = entry.fields().getOrDefault("process", "").replaceFirst("/.*", "");
-        SystemGraph.Node node = run.subjectOf(entry);
-        String reason = entry.fields().get("reason");
-        if (node != null && path.contains(node.name())) {
-          sentence =
-              reason != null && entry.name().endsWith("-refused")
-                  ? "At %s, %s recorded `%s` (reason: %s)."
-                      .formatted(Words.time(at), host, entry.name(), reason)
-                  : null;
-        }
-      }
-    }
-    return Optional.ofNullable(sentence);
-  }
-
   private String when(End end) {
     Duration at = end.at();
     if (at == null) {
@@ -298,17 +271,7 @@ final class CauseWords {
   }
 
   private Optional<String> sustainers() {
-    List<String> signs =
-        episode.sustainedBy().stream()
-            .map(
-                sustainer ->
-                    switch (sustainer) {
-                      case RETRIES -> "retries";
-                      case COLD_CACHE -> "misses of a cold cache";
-                      case OPEN_BREAKER -> "an open circuit breaker";
-                      case BACKLOG -> "a backlog";
-                    })
-            .toList();
+    List<String> signs = episode.sustainedBy().stream().map(EndLines::words).toList();
     return signs.isEmpty() || lastCause == null
         ? Optional.empty()
         : Optional.of(

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ChainSearch {
   /** Share of an episode for which a thing must be full. */
-  private static final double FULL = 0.3;
+  static final double FULL = 0.3;
 
   /** Failures or refusals explain an episode from this many for each of its own. */
   private static final double EXPLAINED = 0.3;

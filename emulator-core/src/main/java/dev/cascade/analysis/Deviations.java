@@ -98,6 +98,11 @@ final class Deviations {
     return bySign.get(sign);
   }
 
+  /** Whether the run had a healthy period at all. */
+  boolean hasBaseline() {
+    return healthy.toNanos() > healthy.fromNanos();
+  }
+
   /** Whether it never happened in health. */
   boolean isNovel(Vertex vertex) {
     return healthy.count(vertex.rows) == 0;
@@ -105,7 +110,7 @@ final class Deviations {
 
   /** The node for messages like these, if there were far more of them. */
   Optional<Vertex> surge(Sign sign) {
-    return healthy.toNanos() <= healthy.fromNanos()
+    return !hasBaseline()
         ? Optional.empty()
         : surges.computeIfAbsent(
             List.of(Flows.Route.of(sign), sign.what()),
@@ -120,7 +125,8 @@ final class Deviations {
   /** Gives a node of the census its words and its figure. */
   void describe(Vertex vertex) {
     Sign sign = vertex.sign();
-    Window time = vertex.window;
+    long width = flows.census().binNanos();
+    Window time = new Window(vertex.onset() / width * width, vertex.window.toNanos());
     String from = flows.name(sign.at());
     List<Place> servers = flows.servers(sign, time);
     List<Place> workloads =

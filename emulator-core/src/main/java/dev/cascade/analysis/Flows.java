@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 final class Flows {
   private final RunSeries run;
   private final Census census;
+  private final List<Route> relays = new ArrayList<>();
   private final Map<Place, String> nodes = new LinkedHashMap<>();
   private final Map<Route, List<Row>> byRoute = new LinkedHashMap<>();
   private final Map<Place, List<Row>> inbound = new LinkedHashMap<>();
@@ -40,6 +41,9 @@ final class Flows {
       node(sign.at());
       node(sign.other());
       byRoute.computeIfAbsent(Route.of(sign), any -> new ArrayList<>()).add(row);
+      if (sign.what() == What.RELAYED) {
+        relays.add(Route.of(sign));
+      }
       if (List.of(What.SENT, What.ASKED, What.FORWARDED).contains(sign.what())) {
         inbound.computeIfAbsent(sign.other(), any -> new ArrayList<>()).add(row);
         outbound.computeIfAbsent(sign.at(), any -> new ArrayList<>()).add(row);
@@ -127,12 +131,24 @@ final class Flows {
 
   /** The place that requests were sent to, and then those that they were passed on to. */
   List<Place> servers(Sign request, Window window) {
+    String subject = Route.of(request).subject();
+    List<Place> behind = new ArrayList<>(List.of(request.other()));
+    for (int i = 0; i < behind.size(); i++) {
+      for (Route relay : relays) {
+        if (relay.from().equals(behind.get(i))
+            && relay.subject().equals(subject)
+            && !behind.contains(relay.to())) {
+          behind.add(relay.to());
+        }
+      }
+    }
     return Stream.concat(
             Stream.of(request.other()),
             from(request.at()).stream()
                 .filter(
                     row ->
                         row.sign().what() == What.FORWARDED
+                            && behind.contains(row.sign().other())
                             && row.sign().subject().equals(request.subject())
                             && window.count(List.of(row)) > 0)
                 .map(row -> row.sign().other()))

@@ -9,15 +9,18 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Puts the graph behind a harm in order, from cause to effect, and finds its loop. */
 final class Mechanism {
   /** Facts that a short account has room for. */
-  private static final int TOLD = 11;
+  private static final int TOLD = 12;
 
   /** Occurrences from which something can be part of a loop. */
   private static final int ROUNDS = 3;
@@ -44,9 +47,12 @@ final class Mechanism {
 
   /** The facts; without a cycle, a loop that is known otherwise follows the causes. */
   List<Fact> facts(@Nullable Vertex knownLoop) {
-    for (Vertex one : whole.ancestors()) {
+    for (Vertex one : behind) {
       List<Vertex> cycle = shortestCycle(one);
-      loop = shown(cycle).size() > 1 && weight(cycle) > weight(loop) ? cycle : loop;
+      loop =
+          shown(cycle).size() > 1 && inferredLinks(cycle) <= 1 && weight(cycle) > weight(loop)
+              ? cycle
+              : loop;
     }
     if (!loop.isEmpty()) {
       Collections.rotate(
@@ -95,19 +101,25 @@ final class Mechanism {
     return facts;
   }
 
-  /** Whether it leads neither to the harm nor to the loop. */
+  /** Whether no link leads from it to the harm. */
   private boolean isFurther(Vertex one) {
-    return !behind.contains(one)
-        && !loop.contains(one)
-        && (loop.isEmpty() || !loop.get(0).ancestors().contains(one));
+    return !behind.contains(one) && !loop.contains(one);
   }
 
-  /** Of several cycles, that with most rounds is told; one behind the harm comes first. */
-  private double weight(List<Vertex> cycle) {
+  /** That a program which has ended refuses its calls is no guess. */
+  private static long inferredLinks(List<Vertex> cycle) {
+    return IntStream.range(0, cycle.size())
+        .filter(at -> cycle.get(at).sort != Vertex.Sort.EXIT)
+        .filter(
+            at -> cycle.get((at + 1) % cycle.size()).causes.get(cycle.get(at)) == Evidence.STATE)
+        .count();
+  }
+
+  /** Of several cycles, that with most rounds is told, and then that with most occurrences. */
+  private static double weight(List<Vertex> cycle) {
     LongSummaryStatistics counts =
         cycle.stream().mapToLong(one -> one.count).filter(count -> count > 0).summaryStatistics();
-    double weight = counts.getCount() == 0 ? 0 : counts.getMin() - 1.0 / counts.getSum();
-    return behind.containsAll(cycle) ? weight : weight / (1 + weight);
+    return counts.getCount() == 0 ? 0 : counts.getMin() - 1.0 / counts.getSum();
   }
 
   private static List<Vertex> shown(List<Vertex> all) {
@@ -142,7 +154,10 @@ final class Mechanism {
           (cause, evidence) -> {
             // An inferred link never leads back in time, so an observed one closes each loop.
             boolean recurs =
-                (cause.rows.isEmpty() || effect.followed.getOrDefault(cause, cause.count) >= ROUNDS)
+                (cause.rows.isEmpty()
+                        || Math.min(
+                                cause.bins.size(), effect.followed.getOrDefault(cause, cause.count))
+                            >= ROUNDS)
                     && (evidence != Evidence.STATE
                         || (cause.onset() <= effect.onset() && !effect.rows.isEmpty()));
             if (recurs && effects.putIfAbsent(cause, effect) == null) {
@@ -221,7 +236,10 @@ final class Mechanism {
     Set<String> phrases = new TreeSet<>();
     for (Vertex one : told) {
       boolean isEcho = one.sort == Vertex.Sort.EVENT && !phrases.add(one.sign().detail());
-      if ((isEcho && !loop.contains(one)) || (isFurther(one) && !whole.causes.containsKey(one))) {
+      boolean isLate =
+          one.sort == Vertex.Sort.LIMIT && one.causes.isEmpty() && one.onset() > harm.reached(0.5);
+      if (((isEcho || isLate) && !loop.contains(one))
+          || (isFurther(one) && !whole.causes.containsKey(one))) {
         minor.add(one);
       }
     }
@@ -242,17 +260,37 @@ final class Mechanism {
     aside.removeAll(longest);
     aside.removeAll(loop);
     aside.sort(Comparator.comparingLong(one -> one.count));
-    aside.addAll(
-        0,
+    List<Vertex> further =
         told.stream()
             .filter(this::isFurther)
             .sorted(Comparator.comparingLong(one -> -one.onset()))
-            .toList());
-    for (Vertex one : Stream.concat(calls.stream(), aside.stream()).toList()) {
+            .toList();
+    for (Vertex one :
+        Stream.of(calls, further, sequels(told), aside).flatMap(List::stream).toList()) {
       if (told.size() - minor.size() > TOLD) {
         minor.add(one);
       }
     }
     return minor;
+  }
+
+  /** Of two events of one node that follow each other directly, the one that is not the harm. */
+  private List<Vertex> sequels(List<Vertex> told) {
+    Set<Vertex> harming = shownCauses(harm).keySet();
+    List<Vertex> found = new ArrayList<>();
+    for (Vertex one : told) {
+      one.causes.forEach(
+          (cause, evidence) -> {
+            if (one.causes.size() == 1
+                && evidence == Evidence.MESSAGE
+                && one.sort == Vertex.Sort.EVENT
+                && cause.sort == one.sort
+                && cause.sign().at().equals(one.sign().at())) {
+              found.add(harming.contains(one) ? cause : one);
+            }
+          });
+    }
+    found.removeAll(loop);
+    return found;
   }
 }

@@ -5,7 +5,10 @@ import dev.cascade.engine.census.Census.Row;
 import dev.cascade.engine.census.Sign.Place;
 import dev.cascade.engine.census.Tallies;
 import dev.cascade.node.Reference;
+import java.time.Duration;
+import java.util.BitSet;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -25,9 +28,16 @@ final class StateCauses {
   /** Share of failures that may precede their cause, and so have another; of events, its square. */
   private static final double EARLY = 0.1;
 
+  /** Time after its end for which a fault can explain something new: a long time-out. */
+  static final Duration LINGERS = Duration.ofMinutes(1);
+
+  /** Coincidence from which two changes count as recurring together. */
+  private static final double IN_STEP = 0.2;
+
   private final RunSeries run;
   private final Flows flows;
   private final Deviations deviations;
+  private final Map<String, Boolean> isNumbered = new LinkedHashMap<>();
 
   StateCauses(RunSeries run, Flows flows, Deviations deviations) {
     this.run = run;
@@ -37,6 +47,7 @@ final class StateCauses {
 
   /** A change of the programs at which the effect arose, or of the thing that it is about. */
   Optional<Vertex> within(Vertex effect, List<Place> places) {
+    List<Place> peers = peers(places);
     return latest(
             effect,
             cause ->
@@ -59,7 +70,7 @@ final class StateCauses {
                     cause ->
                         isAt(cause, places)
                             || (effect.sort == Vertex.Sort.EVENT
-                                && isAt(cause, peers(places))
+                                && isAt(cause, peers)
                                 && sharesSubject(effect, cause))));
   }
 
@@ -80,7 +91,12 @@ final class StateCauses {
     return isAt(change, places) || names(change, places);
   }
 
-  private boolean isFault(Vertex step) {
+  private static boolean isRecent(DoneStep step, Vertex effect) {
+    Duration over = step.over();
+    return over == null || over.plus(LINGERS).toNanos() >= effect.onset();
+  }
+
+  boolean isFault(Vertex step) {
     return Objects.requireNonNull(deviations.steps().get(step)).isFault();
   }
 
@@ -97,8 +113,24 @@ final class StateCauses {
             : effect.reached(EARLY * EARLY);
   }
 
-  /** A change whose messages reached these programs; else one on their host, or in their peers. */
-  Optional<Vertex> around(Vertex effect, List<Place> places) {
+  /** A fault at either end of calls that time out, if they began to soon after it. */
+  Optional<Vertex> fault(Vertex failure, List<Place> servers) {
+    return step(failure, servers)
+        .or(() -> step(failure, failure.places()))
+        .filter(
+            step ->
+                isFault(step)
+                    && failure.sign().detail().equals("timed-out")
+                    && failure.onset() - step.onset() < LINGERS.toNanos());
+  }
+
+  /** An event whose messages reached some programs. */
+  Optional<Vertex> reached(Vertex effect, List<Place> places) {
+    Set<Vertex> arrived = arrived(effect, places);
+    return latest(effect, cause -> cause.sort == Vertex.Sort.EVENT && arrived.contains(cause));
+  }
+
+  private Set<Vertex> arrived(Vertex effect, List<Place> places) {
     Set<Vertex> arrived = new LinkedHashSet<>();
     Window before = new Window(0, deadline(effect) + 1);
     for (Place place : places) {
@@ -109,6 +141,12 @@ final class StateCauses {
         }
       }
     }
+    return arrived;
+  }
+
+  /** A change whose messages reached these programs; else one on their host, or in their peers. */
+  Optional<Vertex> around(Vertex effect, List<Place> places) {
+    Set<Vertex> arrived = arrived(effect, places);
     List<Place> peers = peers(places);
     boolean isEvent = effect.sort == Vertex.Sort.EVENT;
     return latest(
@@ -141,11 +179,15 @@ final class StateCauses {
     long until = deadline(effect);
     return deviations.steps().entrySet().stream()
         .filter(one -> one.getKey().onset() <= until && one.getValue().touches(nodes, run.graph()))
+        .filter(one -> isRecent(one.getValue(), effect))
         .map(Map.Entry::getKey)
         .reduce((earlier, later) -> later);
   }
 
-  /** Of the close changes that began in time, those that never happen in health come first. */
+  /**
+   * Of the close changes that began in time, one that recurs with the effect comes first, then
+   * those that never happen in health.
+   */
   private Optional<Vertex> latest(Vertex effect, Predicate<Vertex> isClose) {
     long until = deadline(effect);
     List<Vertex> close =
@@ -159,6 +201,13 @@ final class StateCauses {
                         || (cause.sort == Vertex.Sort.EXIT && effect.sort == Vertex.Sort.FAILURE)
                         || !cause.ancestors().contains(effect))
             .toList();
+    Optional<Vertex> inStep =
+        close.stream()
+            .filter(cause -> coincidence(cause, effect) >= IN_STEP)
+            .max(Comparator.comparingDouble(cause -> coincidence(cause, effect)));
+    if (inStep.isPresent()) {
+      return inStep;
+    }
     List<Vertex> novel = close.stream().filter(deviations::isNovel).toList();
     return (novel.isEmpty() ? close : novel)
         .stream()
@@ -170,10 +219,32 @@ final class StateCauses {
                         : later);
   }
 
+  /**
+   * The share of an effect's bins that the cause occurs in or right before, less that of all bins.
+   */
+  private double coincidence(Vertex cause, Vertex effect) {
+    long width = flows.census().binNanos();
+    BitSet near = new BitSet();
+    cause.bins.forEach(
+        bin -> near.set((int) (bin.firstNanos() / width), (int) (bin.firstNanos() / width) + 2));
+    BitSet own = new BitSet();
+    effect.bins.forEach(bin -> own.set((int) (bin.firstNanos() / width)));
+    int bins = own.cardinality();
+    if (bins < Vertex.SAMPLES) {
+      return 0;
+    }
+    double usual =
+        (double) near.get(own.nextSetBit(0), own.length()).cardinality()
+            / (own.length() - own.nextSetBit(0));
+    own.and(near);
+    return (double) own.cardinality() / bins - usual;
+  }
+
   /** A failed call leaves no state, so it must go on until the effect begins. */
   private static boolean mayCause(Vertex cause, Vertex effect) {
     return switch (cause.sort) {
-      case EVENT, EXIT -> true;
+      case EVENT -> !cause.name.equals(effect.name); // two of a kind have a common cause
+      case EXIT -> true;
       case FAILURE -> cause.window.toNanos() >= effect.onset();
       default -> false;
     };
@@ -200,10 +271,11 @@ final class StateCauses {
   }
 
   /** The hosts and pods that the fields of an occurrence name. */
-  Stream<String> subjects(Bin bin) {
+  private Stream<String> subjects(Bin bin) {
     return bin.about().stream()
-        .map(value -> value.split("/", -1)[0])
-        .filter(value -> !Tallies.unnumbered(value).equals(value));
+        .filter(
+            value ->
+                isNumbered.computeIfAbsent(value, any -> !Tallies.unnumbered(value).equals(value)));
   }
 
   private boolean sharesSubject(Vertex effect, Vertex cause) {
@@ -225,6 +297,9 @@ final class StateCauses {
   }
 
   private static boolean mostlyFollows(Vertex effect, Vertex cause, BiPredicate<Bin, Bin> belong) {
+    boolean isPartial =
+        cause.count > cause.bins.size()
+            && cause.count > Vertex.SAMPLES; // a bin keeps only its first occurrence
     long matched =
         effect.samples().stream()
             .filter(
@@ -232,7 +307,7 @@ final class StateCauses {
                     cause.bins.stream()
                         .anyMatch(
                             earlier ->
-                                earlier.firstNanos() <= later.firstNanos()
+                                (isPartial || earlier.firstNanos() <= later.firstNanos())
                                     && belong.test(later, earlier)))
             .count();
     return matched > 0 && 2 * matched >= effect.samples().size();

@@ -12,11 +12,12 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** A node of the causal graph while it is built. */
 final class Vertex {
   /** First occurrences whose hosts and fields are compared. */
-  private static final int SAMPLES = 12;
+  static final int SAMPLES = 12;
 
   /** The sorts of nodes. */
   enum Sort {
@@ -58,6 +59,11 @@ final class Vertex {
   String text = "";
 
   String figure = "";
+
+  /** Whether it is no change, but a condition without which the effect might not follow. */
+  boolean isUsual;
+
+  private @Nullable Sign sign;
 
   Vertex(Sort sort, String node, String name, Window window, List<Row> rows) {
     this.sort = sort;
@@ -101,9 +107,13 @@ final class Vertex {
 
   /** Its most frequent sign; it must have rows. */
   Sign sign() {
+    if (sign != null) {
+      return sign;
+    }
     Map<Sign, Long> counts = new LinkedHashMap<>();
     rows.forEach(row -> counts.merge(row.sign(), window.count(List.of(row)), Long::sum));
-    return Collections.max(counts.entrySet(), Map.Entry.comparingByValue()).getKey();
+    sign = Collections.max(counts.entrySet(), Map.Entry.comparingByValue()).getKey();
+    return sign;
   }
 
   List<Place> places() {

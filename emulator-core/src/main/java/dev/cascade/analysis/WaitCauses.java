@@ -3,8 +3,11 @@ package dev.cascade.analysis;
 import dev.cascade.engine.census.Census.Row;
 import dev.cascade.engine.census.Sign;
 import dev.cascade.engine.census.Sign.What;
+import dev.cascade.metrics.Series;
+import dev.cascade.node.Awaited;
 import dev.cascade.node.Holder;
 import dev.cascade.node.Occupancy;
+import dev.cascade.node.ResourceMetrics;
 import dev.cascade.run.result.ChainLink;
 import dev.cascade.run.result.Episode;
 import dev.cascade.run.result.EpisodeCopy;
@@ -17,6 +20,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +51,7 @@ final class WaitCauses {
   private final Window healthy;
   private final Map<List<String>, Vertex> known = new LinkedHashMap<>();
   private final Map<Vertex, ChainLink> links = new LinkedHashMap<>();
+  private final Map<String, List<Series>> saturation = new TreeMap<>();
   private @Nullable Vertex loop;
 
   WaitCauses(
@@ -101,7 +107,12 @@ final class WaitCauses {
   boolean at(Vertex effect, String node, String path) {
     ChainSearch search = during(effect.onset(), effect.window.toNanos());
     List<ChainLink> chain = search.at(node, path);
-    return isInTime(search, chain, effect.reached(0.5)) && attach(effect, search, chain);
+    if (isInTime(search, chain, effect.reached(0.5)) && attach(effect, search, chain)) {
+      return true;
+    }
+    Optional<Vertex> cpu = saturated(effect, node);
+    cpu.ifPresent(limit -> effect.causedBy(limit, Evidence.STATE));
+    return cpu.filter(limit -> !limit.isUsual).isPresent();
   }
 
   /** The memory or the CPU of an event's own node, if that had run out by then. */
@@ -111,7 +122,71 @@ final class WaitCauses {
     Vertex end = Vertex.end(event.window);
     return isInTime(search, chain, event.reached(0.1)) && attach(end, search, chain)
         ? end.causes.keySet().stream().findFirst()
-        : Optional.empty();
+        : kind == Occupancy.Kind.CPU ? saturated(event, event.node) : Optional.empty();
+  }
+
+  /**
+   * The CPU of an entry whose work names no holders, if it was full for much of an effect's time.
+   */
+  private Optional<Vertex> saturated(Vertex effect, String entry) {
+    List<Series> seconds =
+        saturation.computeIfAbsent(entry, any -> run.named(ResourceMetrics.CPU_SATURATED, entry));
+    IntPredicate isFull = tick -> RunSeries.increase(seconds, new Span(tick - 1, tick)) > 0;
+    Span span =
+        run.span(Duration.ofNanos(effect.onset()), Duration.ofNanos(effect.window.toNanos()));
+    double share = RunSeries.increase(seconds, span) / Math.max(1, run.seconds(span));
+    if (share < ChainSearch.FULL
+        || !(isFull.test(Math.max(0, span.after()))
+            || isFull.test(Math.min(span.last(), span.after() + 1)))) {
+      return Optional.empty();
+    }
+    boolean isUsual = RunSeries.share(calm, isFull) > ChainSearch.FULL;
+    int since = span.after();
+    while (!isUsual && since > calm.last() && isFull.test(since)) {
+      since--;
+    }
+    Window window = new Window(run.time(since).toNanos(), effect.window.toNanos());
+    ChainLink link =
+        new ChainLink(
+            ChainLink.Kind.LIMIT,
+            entry,
+            Occupancy.Kind.CPU,
+            null,
+            null,
+            List.of(new ChainLink.Held(entry, Holder.Kind.OTHER, "", 1)),
+            null,
+            null,
+            null,
+            "");
+    return Optional.of(
+        known.computeIfAbsent(
+            key(link),
+            any -> {
+              Vertex limit = new Vertex(Vertex.Sort.LIMIT, entry, "", window, List.of());
+              limit.text =
+                  occupancies
+                      .of(new Awaited.Limit(entry, Occupancy.Kind.CPU, ""), span)
+                      .map(use -> new LimitWords(occupancies, use, false, null).clause())
+                      .orElse(entry + " is out of CPU");
+              limit.isUsual = isUsual;
+              limit.figure =
+                  isUsual
+                      ? "also in health"
+                      : RunSeries.share(span, isFull) < 0.5 ? "at times" : "";
+              links.put(limit, link);
+              return limit;
+            }));
+  }
+
+  private static List<String> key(ChainLink link) {
+    return Stream.of(
+            link.kind(),
+            link.node(),
+            link.limit(),
+            link.name(),
+            link.kind() == ChainLink.Kind.CALL ? link.target() : link.reason())
+        .map(String::valueOf)
+        .toList();
   }
 
   private boolean isInTime(ChainSearch search, List<ChainLink> chain, long nanos) {
@@ -121,6 +196,14 @@ final class WaitCauses {
             .min()
             .orElse(0)
         <= nanos;
+  }
+
+  /** Whether its largest holder is requests, which fill it soon after their cause or never. */
+  boolean isHeldByRequests(Vertex limit) {
+    return Objects.requireNonNull(links.get(limit)).holders().stream()
+        .limit(1)
+        .anyMatch(
+            holder -> holder.kind() == Holder.Kind.ENDPOINT || holder.kind() == Holder.Kind.QUERY);
   }
 
   boolean isMemory(Vertex limit) {
@@ -159,17 +242,7 @@ final class WaitCauses {
       if (!isTold) {
         continue;
       }
-      Vertex cause =
-          known.computeIfAbsent(
-              Stream.of(
-                      link.kind(),
-                      link.node(),
-                      link.limit(),
-                      link.name(),
-                      link.kind() == ChainLink.Kind.CALL ? link.target() : link.reason())
-                  .map(String::valueOf)
-                  .toList(),
-              any -> vertex(link, search, first.window));
+      Vertex cause = known.computeIfAbsent(key(link), any -> vertex(link, search, first.window));
       links.putIfAbsent(cause, link);
       if (cause.sort == Vertex.Sort.BYSTANDER) {
         cause.causedBy(effect, Evidence.WAIT);

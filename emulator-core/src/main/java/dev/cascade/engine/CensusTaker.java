@@ -75,6 +75,7 @@ final class CensusTaker {
       happened(
           host,
           tallies.ofEvent(host.tallies, Sign.What.EVENT, process, name, words),
+          1,
           fields.values());
     }
   }
@@ -83,13 +84,14 @@ final class CensusTaker {
     if (lineage != null) {
       tallies
           .ofEvent(host.tallies, Sign.What.EXIT, process.description(), "", "")
-          .happened(lineage, shard.nowNanos(), host.name(), List.of());
+          .happened(lineage, shard.nowNanos(), 1, host.name(), List.of());
     }
   }
 
-  private void happened(HostRuntime host, Tally tally, Collection<String> about) {
+  private void happened(HostRuntime host, Tally tally, long amount, Collection<String> about) {
     boolean isOwn = host.equals(shard.currentHost());
-    Lineage next = tally.happened(isOwn ? lineage : null, shard.nowNanos(), host.name(), about);
+    Lineage next =
+        tally.happened(isOwn ? lineage : null, shard.nowNanos(), amount, host.name(), about);
     if (isOwn) {
       lineage = next;
       Bill bill = shard.bill();
@@ -125,7 +127,7 @@ final class CensusTaker {
     return amount -> {
       counter.add(amount);
       if (amount > 0 && shard.currentHost() != null) { // a replay leaves out the samplers of ticks
-        happened(host, tally, fields.values());
+        happened(host, tally, amount, fields.values());
       }
     };
   }

@@ -377,6 +377,11 @@ public final class Engine implements AutoCloseable {
     }
   }
 
+  /** Attributes the method's subsequent actions to the end of the named step. */
+  public void beginUndo(String name) {
+    team.perform(new Order.BeginStep(name));
+  }
+
   /** Notes that a series changed in the current turn, if causes are being recorded. */
   public void noteChange(String series, Changes into) {
     Shard shard = shard();

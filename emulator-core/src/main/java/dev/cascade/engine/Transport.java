@@ -147,6 +147,10 @@ final class Transport {
 
   /** Sends a request on behalf of the client that opened the connection. */
   void forward(HostRuntime host, Address from, Address to, WireRequest request, Bill bill) {
+    shard
+        .census
+        .tally(host, Sign.What.RELAYED, from, to, request, Purpose.REQUEST)
+        .sent(null, shard.nowNanos(), host.name(), to);
     request(
         host,
         from,

@@ -179,7 +179,7 @@ class OutageMechanismsScenarioTest {
     assertThat(worst(three).chain()).isNotEmpty().isEqualTo(worst(one).chain());
   }
 
-  private static Scenario read(String name) throws IOException {
+  static Scenario read(String name) throws IOException {
     ModelCatalog models =
         ModelCatalog.load().withBuiltIns(MetricVocabulary.ENGINE_METRICS, List.of());
     try (InputStream file = Scenarios.class.getResourceAsStream("/" + name + ".yaml")) {

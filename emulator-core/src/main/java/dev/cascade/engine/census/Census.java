@@ -37,7 +37,8 @@ public record Census(long binNanos, List<Row> rows) {
    * @param micros the sum of the requests' durations for an outcome; otherwise, of the times since
    *     the cause
    * @param host where the first one happened
-   * @param about the values of the first event's fields, or the host that the first message went to
+   * @param about the values of the first event's fields, or the server of the first failure or
+   *     message between replicas
    */
   public record Bin(long firstNanos, long count, long micros, String host, List<String> about) {
     Bin plus(Bin other) {

@@ -25,6 +25,8 @@ public record Sign(
     ASKED,
     /** A proxy passed a request on. */
     FORWARDED,
+    /** The same, with the proxy as its sender. */
+    RELAYED,
     ANSWERED,
     FAILED
   }

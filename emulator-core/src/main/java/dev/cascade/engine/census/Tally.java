@@ -6,12 +6,16 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** One shard's counts of a sign, by cause and time. */
 public final class Tally {
   /** Further words for the failures of a request are counted as one. */
   private static final int FAILURES_MAX = 64;
+
+  /** A status or a word; a text with other numbers would be a new one each time. */
+  private static final Pattern WORD = Pattern.compile("[0-9]{1,3}|[^0-9]{1,40}");
 
   private final Sign sign;
   private final long id;
@@ -30,9 +34,9 @@ public final class Tally {
 
   /** Counts an event, and returns the lineage of what follows it. */
   public Lineage happened(
-      @Nullable Lineage cause, long nowNanos, String host, Collection<String> about) {
+      @Nullable Lineage cause, long nowNanos, long amount, String host, Collection<String> about) {
     Bins bins = bins(cause);
-    if (bins.add(nowNanos, age(cause, nowNanos), host)) {
+    if (bins.add(nowNanos, amount, age(cause, nowNanos), host)) {
       bins.about = about.stream().map(String::valueOf).toList();
     }
     return Lineage.of(id, nowNanos);
@@ -63,7 +67,10 @@ public final class Tally {
     if (outcome == null) {
       outcome =
           outcomes.computeIfAbsent(
-              failure.isEmpty() || outcomes.size() < FAILURES_MAX ? failure : "error",
+              failure.isEmpty()
+                      || (WORD.matcher(failure).matches() && outcomes.size() < FAILURES_MAX)
+                  ? failure
+                  : "error",
               word ->
                   new Tally(
                       sign.as(word.isEmpty() ? Sign.What.ANSWERED : Sign.What.FAILED, word),
@@ -75,7 +82,8 @@ public final class Tally {
 
   private void add(@Nullable Lineage cause, long nowNanos, long nanos, String host, Address to) {
     Bins bins = bins(cause);
-    if (bins.add(nowNanos, nanos, host)) {
+    if (bins.add(nowNanos, 1, nanos, host)
+        && (sign.what() == Sign.What.FAILED || sign.at().equals(sign.other()))) {
       bins.about = List.of(to.host());
     }
   }
@@ -105,7 +113,7 @@ public final class Tally {
     private List<String> about = List.of();
 
     /** Returns whether this occurrence is now the first of its bin. */
-    boolean add(long nowNanos, long nanos, String host) {
+    boolean add(long nowNanos, long amount, long nanos, String host) {
       if (nowNanos >= endNanos) {
         addOpenTo(closed);
         endNanos = (nowNanos / binNanos + 1) * binNanos;
@@ -113,8 +121,9 @@ public final class Tally {
         count = 0;
         micros = 0;
       }
-      micros += nanos / 1_000;
-      boolean isFirst = count++ == 0 || (nowNanos == firstNanos && host.compareTo(firstHost) < 0);
+      micros += amount * (nanos / 1_000);
+      boolean isFirst = count == 0 || (nowNanos == firstNanos && host.compareTo(firstHost) < 0);
+      count += amount;
       if (isFirst) {
         firstHost = host;
       }

@@ -361,6 +361,7 @@ public final class Method {
           () -> {
             misses.ended(injection.footprint());
             watches.ended(injection.footprint());
+            engine.beginUndo(step.name());
             injection.undo();
             journal.note(over, JournalEntry.Kind.UNDO, step.name(), "action", fault.action());
           });

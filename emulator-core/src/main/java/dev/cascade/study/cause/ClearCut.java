@@ -47,12 +47,13 @@ final class ClearCut {
         && firstSign.compareTo(step.at()) >= 0
         && delay / (Math.E * calm) < Trials.SIGNIFICANCE
         && episode.to().plus(tick).compareTo(over) >= 0
-        && episode.to().minus(over).compareTo(over.minus(step.at())) <= 0;
+        && episode.to().minus(over).compareTo(over.minus(step.at()).dividedBy(10)) <= 0;
   }
 
   private static boolean isOutageOfHealthyLoads(Episode episode) {
     return (episode.kind() == Episode.Kind.ERRORS || episode.kind() == Episode.Kind.TIMEOUTS)
         && !episode.lastsToEnd()
+        && episode.loadCut() == null
         && episode.failed() >= MOST * episode.requests()
         && episode.byLoad().stream().allMatch(load -> load.usualFailedShare() == 0);
   }

@@ -2,6 +2,7 @@ package dev.cascade.models.consul;
 
 import dev.cascade.node.Cost;
 import dev.cascade.node.Env;
+import dev.cascade.node.Holder;
 import dev.cascade.node.ProcessSpec;
 import dev.cascade.node.ReplyTo;
 import dev.cascade.node.WireMessage;
@@ -67,7 +68,12 @@ final class ListThreads {
     ActorRef<WireMessage> queue = server.context().getSelf();
     return server.spawn(
         "list-" + ++threads,
-        ProcessSpec.<Job>of(env -> Behaviors.receiveMessage(job -> afterSlice(env, job, queue)))
+        ProcessSpec.<Job>of(
+                env -> {
+                  env.worksFor(
+                      new Holder(env.host().entry(), Holder.Kind.OTHER, "lists of the catalog"));
+                  return Behaviors.receiveMessage(job -> afterSlice(env, job, queue));
+                })
             .cost(job -> new Cost(Math.min(job.workNanos(), sliceNanos), 0)));
   }
 

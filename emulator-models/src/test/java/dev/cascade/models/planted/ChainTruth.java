@@ -65,6 +65,26 @@ final class ChainTruth {
     return untrue;
   }
 
+  /** The facts of a causal graph that are false, as JSON. */
+  List<String> falseFacts(JsonNode episode) {
+    List<String> untrue = new ArrayList<>();
+    for (JsonNode fact : episode.path("mechanism")) {
+      String node = text(fact, "node");
+      boolean isTrue =
+          switch (text(fact, "kind")) {
+            case "step" ->
+                !episode.path("proved").asBoolean()
+                    || truth.causes().names().contains(text(fact, "name"));
+            case "limit" -> route.contains(node) && isTrueReason("slow");
+            default -> route.contains(node);
+          };
+      if (!isTrue || (text(fact, "part").equals("loop") && truth.end().sustainers().isEmpty())) {
+        untrue.add(fact.toString());
+      }
+    }
+    return untrue;
+  }
+
   /** Whether a chain has the planted resource or, without one, leads to the faulty entry. */
   boolean isReachedBy(JsonNode chain) {
     for (JsonNode link : chain) {

@@ -63,6 +63,9 @@ public record Score(
           markResource(name, truth, parts.get(0).path("resource"));
           markEnd(name, truth.end(), parts.get(0));
           markChain(name, truth, parts.get(0).path("chain"));
+          new ChainTruth(planted, truth)
+              .falseFacts(parts.get(0))
+              .forEach(fact -> untrue.add(name + ": false fact " + fact));
         }
         full &= once && markCauses(name, truth, parts.get(0));
       }

@@ -1,0 +1,54 @@
+package dev.cascade.engine.census;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.cascade.mesh.InBytes;
+import dev.cascade.mesh.OutBytes;
+import dev.cascade.node.Address;
+import dev.cascade.node.Purpose;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/** Lineages and the limits of a census. */
+class TalliesTest {
+  private final Tallies tallies = new Tallies(CensusPlan.BARE);
+  private final Tallies.OfHost host = new Tallies.OfHost();
+
+  private @Nullable Lineage ask(String subject, @Nullable Lineage cause) {
+    Address to = Address.of("db-1", "server");
+    return tallies
+        .ofMessage(
+            host, Sign.What.ASKED, Address.of("web-1", "server"), to, subject, Purpose.REQUEST)
+        .sent(cause, 5, "web-1", to);
+  }
+
+  @Test
+  void lineageEndsWithTheNextRoundAlsoInAnotherJvm() {
+    OutBytes out = new OutBytes();
+    Lineage.write(ask("/work", ask("/take", Lineage.of(7, 3))), out);
+    Lineage read = Lineage.read(new InBytes(out.take()));
+
+    assertThat(ask("/done", read)).extracting("sign", "sinceNanos").containsExactly(7L, 3L);
+    assertThat(ask("/take", read)).isNull();
+  }
+
+  @Test
+  void numberedKeysAreOneKind() {
+    IntStream.range(0, 5_000).forEach(key -> ask("lease/" + key, null));
+
+    assertThat(tallies.census().rows())
+        .extracting(row -> row.sign().subject())
+        .containsExactly("lease/*");
+  }
+
+  @Test
+  void kindsBeyondTheLimitAreCountedTogether() {
+    IntStream.range(0, 5_000).forEach(key -> ask("k" + key, null));
+
+    List<Census.Row> rows = tallies.census().rows();
+    assertThat(rows).hasSize(1_024 + 1);
+    assertThat(rows.stream().mapToLong(row -> row.bins().get(0).count()).sum()).isEqualTo(5_000);
+  }
+}

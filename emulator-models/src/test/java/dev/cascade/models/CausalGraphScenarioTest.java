@@ -1,0 +1,185 @@
+package dev.cascade.models;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.cascade.analysis.AnswerSearch;
+import dev.cascade.engine.census.Census;
+import dev.cascade.models.world.Slow;
+import dev.cascade.node.Address;
+import dev.cascade.node.Env;
+import dev.cascade.node.EventInfo;
+import dev.cascade.node.HostSpec;
+import dev.cascade.node.Model;
+import dev.cascade.node.Outcome;
+import dev.cascade.node.Placement;
+import dev.cascade.node.ProcessSpec;
+import dev.cascade.node.ReplyTo;
+import dev.cascade.node.WireMessage;
+import dev.cascade.node.WireRequest;
+import dev.cascade.run.Emulation;
+import dev.cascade.run.RunOptions;
+import dev.cascade.run.RunResult;
+import dev.cascade.run.result.Fact;
+import dev.cascade.scenario.ModelCatalog;
+import dev.cascade.scenario.Overrides;
+import dev.cascade.scenario.Scenario;
+import dev.cascade.scenario.ScenarioReader;
+import dev.cascade.scenario.ScenarioSource;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The causal graph tells decisions and loops, and no loop where there is none (issue 66). */
+class CausalGraphScenarioTest {
+  @Slow
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      mechanisms/build-queue       | calls from site to db /page time out | db is out of CPU; /plan time out; delivers messages again
+      mechanisms/client-retries    | popcount | popcount is out of CPU; time out; desktop retries
+      mechanisms/xds-herd          | lose their connections | reconnect to istiod; out of memory; is killed
+      mechanisms/large-job         | /batch | out of memory; is killed; delivers messages again
+      mechanisms/lease-demotion    | (Heartbeat) time out; cannot renew its lease; read-only |
+      mechanisms/health-checks     | to db /ping time out; health checks; unhealthy; no healthy host |
+      outages/08-slow-ingester     | calls to ingester; is killed |
+      outages/09-leaked-connection | time out; leaks a connection; runs out |
+      outages/kafka-heap           | the level producers; runs out of heap; is fenced |
+      outages/redis-resync         | copies all state; out of CPU; time out |
+      """)
+  void tellsTheMechanismFromCauseToEffect(String name, String inOrder, @Nullable String loop)
+      throws IOException {
+    List<Fact> facts = mechanism(Emulation.of(OutageMechanismsScenarioTest.read(name)).run());
+    List<Fact> cycle = facts.stream().filter(fact -> fact.part() == Fact.Part.LOOP).toList();
+
+    assertThat(words(facts)).containsSubsequence(inOrder.split("; ", -1));
+    if (loop == null) {
+      assertThat(cycle).isEmpty();
+    } else {
+      assertThat(words(cycle)).contains(loop.split("; ", -1));
+    }
+    for (int i = 0; i < cycle.size(); i++) {
+      assertThat(cycle.get((i + 1) % cycle.size()).causes())
+          .extracting(Fact.Cause::fact)
+          .contains(facts.indexOf(cycle.get(i)));
+    }
+  }
+
+  @Slow
+  @ParameterizedTest
+  @ValueSource(strings = {"mechanisms/readiness", "mechanisms/large-job", "outages/gossip-flaps"})
+  void censusDoesNotDependOnShards(String name) throws IOException {
+    Emulation emulation = Emulation.of(OutageMechanismsScenarioTest.read(name));
+    List<Census.Row> one = emulation.run().recording().census().rows();
+
+    List<Census.Row> three =
+        emulation
+            .withSeed(emulation.scenario().timing().seed())
+            .options(RunOptions.DEFAULT.shards(2).checked(true))
+            .run()
+            .recording()
+            .census()
+            .rows();
+
+    assertThat(three).isNotEmpty().isEqualTo(one);
+  }
+
+  @Test
+  void tellsAnUnknownModelThatGivesNoWords() {
+    String text =
+        """
+        apiVersion: cascade/v1alpha1
+        kind: Scenario
+        metadata: {name: pair, title: A pair}
+        spec:
+          duration: 60s
+          topology: [{name: pair, model: standby, replicas: 2}]
+          method: [{name: freeze, at: 30s, action: pause, target: pair-1}]
+          properties: [{name: one-leader, never: "event('took-over')"}]
+        """;
+    Scenario scenario =
+        new ScenarioReader(ModelCatalog.of(List.of(new Standby())))
+            .read(new ScenarioSource("pair.yaml", text), Overrides.NONE)
+            .scenario();
+
+    assertThat(words(mechanism(Emulation.of(scenario).run())))
+        .containsSubsequence("paused pair-1", "(Beat) time out", "pair reports took-over");
+  }
+
+  private static List<Fact> mechanism(RunResult run) {
+    return AnswerSearch.of(run).episodes().get(0).mechanism();
+  }
+
+  private static String words(List<Fact> facts) {
+    return facts.stream().map(Fact::text).collect(Collectors.joining("\n"));
+  }
+
+  /** Takes over when the first replica does not answer. */
+  static final class Standby implements Model<Standby.Config> {
+    record Config() {}
+
+    record Beat(ReplyTo replyTo) implements WireRequest {}
+
+    record Tick() implements WireMessage {}
+
+    @Override
+    public String name() {
+      return "standby";
+    }
+
+    @Override
+    public String summary() {
+      return "A standby.";
+    }
+
+    @Override
+    public Class<Config> configType() {
+      return Config.class;
+    }
+
+    @Override
+    public List<EventInfo> events() {
+      return List.of(new EventInfo("took-over", List.of(), "It leads."));
+    }
+
+    @Override
+    public void place(Placement<Config> placement) {
+      placement.template(
+          "host",
+          HostSpec.cores(1),
+          boot -> boot.start("server", ProcessSpec.<Object>of(Standby::server)));
+      placement.replicas("host");
+    }
+
+    private static Behavior<Object> server(Env<Object> env) {
+      return Behaviors.withTimers(
+          timers -> {
+            timers.startTimerAtFixedRate(new Tick(), Duration.ofSeconds(1));
+            return Behaviors.receiveMessage(
+                message -> {
+                  if (message instanceof Tick && env.host().name().equals("pair-2")) {
+                    env.request(
+                        Address.of("pair-1", "server"),
+                        Beat::new,
+                        Duration.ofSeconds(2),
+                        outcome -> outcome);
+                  } else if (message instanceof Beat beat) {
+                    env.reply(beat.replyTo(), new Tick());
+                  } else if (message instanceof Outcome.TimedOut) {
+                    env.event("took-over");
+                  }
+                  return Behaviors.same();
+                });
+          });
+    }
+  }
+}
