@@ -124,7 +124,7 @@ class ReadmeTest {
   void limitsQuoteTheFiguresOfTheValidation() throws IOException {
     List<String> figures =
         Pattern.compile("\\d+ of \\d+")
-            .matcher(readme())
+            .matcher(readme().replaceAll("(?s)```.*?```", ""))
             .results()
             .map(one -> one.group())
             .toList();

@@ -47,7 +47,8 @@ class TutorialIT {
       prose = prose.replace(claim, "");
     }
     assertThat(prose).as("figures that claims() does not check").doesNotContainPattern("\\d");
-    assertThat(printed).doesNotContain("is no recovery", "was no recovery", "not judged", "not to a step");
+    assertThat(printed)
+        .doesNotContain("is no recovery", "was no recovery", "not judged", "not to a step");
   }
 
   /** Returns the tutorial's phrases that have figures, with the figures that were printed. */

@@ -9,6 +9,7 @@ import dev.cascade.run.result.Episode;
 import dev.cascade.run.result.Line;
 import dev.cascade.run.result.Line.Label;
 import dev.cascade.run.result.Line.Rank;
+import dev.cascade.run.result.Resource;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +22,10 @@ import org.jspecify.annotations.Nullable;
 final class AnswerLines {
   /** Incidents that are told in full. */
   private static final int INCIDENTS_TOLD = 3;
+
+  /** The bottlenecks that have no holders, and so are not in the causal graph. */
+  private static final List<Resource.Kind> UNSAMPLED =
+      List.of(Resource.Kind.DISK, Resource.Kind.BANDWIDTH, Resource.Kind.REPLICATION);
 
   private final RunSeries run;
   private final StepReach reach;
@@ -78,6 +83,10 @@ final class AnswerLines {
     TriggerLines triggers = new TriggerLines(reach, incident.worst());
     lines.addAll(triggers.lines());
     List<Line> graph = MechanismLines.ofGraph(incident.worst().mechanism(), triggers::covers);
+    Resource resource = incident.worst().resource();
+    if (resource != null && !graph.isEmpty() && UNSAMPLED.contains(resource.kind())) {
+      lines.add(Line.of(Label.CHAIN, Rank.MAJOR, HarmWords.resource(resource)));
+    }
     lines.addAll(graph.isEmpty() ? withoutGraph(incident.worst()) : graph);
     Episode last = incident.last();
     if (last.kind() != Episode.Kind.VIOLATION) {

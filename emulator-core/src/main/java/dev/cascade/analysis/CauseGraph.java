@@ -143,13 +143,12 @@ final class CauseGraph {
           waits.at(violation, node, "");
         }
       }
-      if (violation.causes.isEmpty()) {
-        state
-            .within(
-                violation,
-                reading.nodes().stream().flatMap(node -> flows.places(node).stream()).toList())
-            .ifPresent(cause -> violation.causedBy(cause, Evidence.STATE));
-      }
+      state
+          .within(
+              violation,
+              reading.nodes().stream().flatMap(node -> flows.places(node).stream()).toList())
+          .filter(cause -> violation.causes.isEmpty() || cause.sort == Vertex.Sort.EVENT)
+          .ifPresent(cause -> violation.causedBy(cause, Evidence.STATE));
     }
   }
 
@@ -202,7 +201,7 @@ final class CauseGraph {
   }
 
   private void explain(Vertex effect) {
-    if (!seen.add(effect) || effect.sort == Vertex.Sort.STEP || effect.isUsual) {
+    if (!seen.add(effect) || effect.sort == Vertex.Sort.STEP) {
       return;
     }
     if (effect.sort == Vertex.Sort.SURGE) {
@@ -358,7 +357,7 @@ final class CauseGraph {
       sources.keySet().forEach(source -> limit.causedBy(source, Evidence.MESSAGE));
     }
     List<Place> places = places(limit);
-    if (limit.causes.isEmpty() && !waits.isMemory(limit)) {
+    if (limit.causes.isEmpty() && !limit.isUsual && !waits.isMemory(limit)) {
       state
           .within(limit, places)
           .or(() -> state.reached(limit, places))

@@ -40,7 +40,12 @@ final class Deviations {
               time,
               List.of());
       vertex.text = step.deed();
-      if (bySign.putIfAbsent(Sign.ofStep(step.name()).id(), vertex) == null) {
+      boolean isOfEarlierEpisode =
+          time.fromNanos() < window.fromNanos()
+              && time.fromNanos() >= healthy.toNanos()
+              && (step.over() != null || !step.isFault());
+      if (!isOfEarlierEpisode
+          && bySign.putIfAbsent(Sign.ofStep(step.name()).id(), vertex) == null) {
         steps.put(vertex, step);
       }
     }

@@ -53,7 +53,7 @@ public record DoneStep(
     }
     String planes = fields.get("controlPlanesHit");
     if (planes != null && targets.stream().noneMatch(target -> planes.equals(target.name()))) {
-      details.add("including the control plane " + planes);
+      details.add("including " + planes);
     }
     return DeedWords.of(step) + (details.isEmpty() ? "" : " (" + String.join("; ", details) + ")");
   }

@@ -47,7 +47,9 @@ record Incident(List<Episode> episodes) {
     boolean overlap =
         worst.from().compareTo(other.to()) <= 0 && other.from().compareTo(worst.to()) <= 0;
     return other.resource() == null
-        && (resource == null || overlap || other.kind() == Episode.Kind.VIOLATION);
+        && ((resource == null && worst.origins().equals(other.origins()))
+            || overlap
+            || other.kind() == Episode.Kind.VIOLATION);
   }
 
   Episode worst() {

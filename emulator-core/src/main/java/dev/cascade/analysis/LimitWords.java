@@ -50,6 +50,11 @@ final class LimitWords {
     return tick;
   }
 
+  /** Whether it was full throughout some other time. */
+  boolean isFullIn(Span other) {
+    return use.in(other).fullShare() >= THROUGHOUT;
+  }
+
   private boolean isFullAt(int tick) {
     return use.in(new Span(tick - 1, tick)).fullShare() > 0;
   }
@@ -79,6 +84,7 @@ final class LimitWords {
             .filter(
                 one ->
                     use.shareOf(one) >= NAMED
+                        && !isOfHost()
                         && (awaited != null
                             || !one.equals(Holder.endpoint(use.limit().node(), "/"))))
             .map(
@@ -115,7 +121,13 @@ final class LimitWords {
 
   private String container() {
     String container = use.limit().name();
-    return container.startsWith(Reference.service(use.node()) + ".") ? container : use.node();
+    return (isOfHost() ? "a host of " : "")
+        + (container.startsWith(Reference.service(use.node()) + ".") ? container : use.node());
+  }
+
+  /** The holders of a container's memory say nothing about its host's. */
+  private boolean isOfHost() {
+    return use.kind() == Occupancy.Kind.MEMORY && occupancies.lackedHostMemory(use.limit().name());
   }
 
   private boolean isCounted() {
@@ -158,7 +170,9 @@ final class LimitWords {
         call == null || call.hasTimeout() ? null : "no-timeout",
         use.fullShare(),
         state()
-            + (parts.isEmpty() ? "" : ": " + String.join(awaited == null ? ", " : "; ", parts))
+            + (parts.isEmpty() || isOfHost()
+                ? ""
+                : ": " + String.join(awaited == null ? ", " : "; ", parts))
             + ".");
   }
 

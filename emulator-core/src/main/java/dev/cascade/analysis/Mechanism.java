@@ -77,7 +77,13 @@ final class Mechanism {
       Fact.Part part =
           loop.contains(one)
               ? Fact.Part.LOOP
-              : facts.size() > loopStart || one.sort == Vertex.Sort.BYSTANDER || isFurther(one)
+              : facts.size() > loopStart
+                      || one.sort == Vertex.Sort.BYSTANDER
+                      || one.causes.keySet().stream()
+                          .anyMatch(
+                              cause ->
+                                  cause.sort == Vertex.Sort.BYSTANDER && loads.contains(one.node))
+                      || isFurther(one)
                   ? Fact.Part.SPREAD
                   : Fact.Part.CHAIN;
       List<Fact.Cause> causes =

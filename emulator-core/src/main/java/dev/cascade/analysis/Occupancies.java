@@ -9,6 +9,7 @@ import dev.cascade.node.OccupancyMeter.Measure;
 import dev.cascade.node.OccupancyMeter.SampleKey;
 import dev.cascade.node.PathPattern;
 import dev.cascade.node.Reference;
+import dev.cascade.node.ResourceMetrics;
 import dev.cascade.scenario.graph.SystemGraph;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -50,6 +51,19 @@ final class Occupancies {
       }
     }
     return node(limit.node());
+  }
+
+  /** Whether a container was killed only as its host lacked memory, and never at its own limit. */
+  boolean lackedHostMemory(String container) {
+    return run.result().recording().journal().stream()
+        .filter(
+            entry ->
+                entry.name().equals(ResourceMetrics.OOM_KILLED_EVENT)
+                    && container.equals(entry.fields().get("container")))
+        .map(entry -> entry.fields().get("limit"))
+        .distinct()
+        .toList()
+        .equals(List.of("host"));
   }
 
   /** The node that a label means. */

@@ -185,8 +185,8 @@ final class StateCauses {
   }
 
   /**
-   * Of the close changes that began in time, one that recurs with the effect comes first, then
-   * those that never happen in health.
+   * Of the close changes that began in time, it prefers those that never happen in health, and then
+   * one that recurs with the effect.
    */
   private Optional<Vertex> latest(Vertex effect, Predicate<Vertex> isClose) {
     long until = deadline(effect);
@@ -201,22 +201,22 @@ final class StateCauses {
                         || (cause.sort == Vertex.Sort.EXIT && effect.sort == Vertex.Sort.FAILURE)
                         || !cause.ancestors().contains(effect))
             .toList();
+    List<Vertex> novel = close.stream().filter(deviations::isNovel).toList();
+    List<Vertex> likely = novel.isEmpty() ? close : novel;
     Optional<Vertex> inStep =
-        close.stream()
+        likely.stream()
             .filter(cause -> coincidence(cause, effect) >= IN_STEP)
             .max(Comparator.comparingDouble(cause -> coincidence(cause, effect)));
     if (inStep.isPresent()) {
       return inStep;
     }
-    List<Vertex> novel = close.stream().filter(deviations::isNovel).toList();
-    return (novel.isEmpty() ? close : novel)
-        .stream()
-            .reduce(
-                (one, later) ->
-                    (effect.sort == Vertex.Sort.EVENT && later.onset() > effect.onset())
-                            || (one.onset() == later.onset() && one.ancestors().contains(later))
-                        ? one
-                        : later);
+    return likely.stream()
+        .reduce(
+            (one, later) ->
+                (effect.sort == Vertex.Sort.EVENT && later.onset() > effect.onset())
+                        || (one.onset() == later.onset() && one.ancestors().contains(later))
+                    ? one
+                    : later);
   }
 
   /**

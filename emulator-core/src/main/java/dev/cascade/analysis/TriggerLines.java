@@ -72,7 +72,7 @@ final class TriggerLines {
       lines.add(
           episode.proved()
               ? Line.of(Label.TRIGGER, Rank.ESSENTIAL, "and " + names)
-              : Line.of(Label.TRIGGER, Rank.MINOR, "not ruled out: " + names));
+              : Line.of(Label.TRIGGER, Rank.MAJOR, "not ruled out: " + names));
     }
     if (episode.proved() && episode.causes().size() > 1) {
       lines.add(
@@ -99,7 +99,7 @@ final class TriggerLines {
 
   private Line step(String name, Rank rank) {
     List<DoneStep> runs = reach.steps().stream().filter(one -> one.name().equals(name)).toList();
-    DoneStep step = runs.get(0);
+    DoneStep step = reach.step(name, episode.from());
     String text =
         runs.size() == 1
             ? step.deed()

@@ -41,6 +41,8 @@ final class WaitCauses {
           "unconfigured",
           "stale-endpoints");
 
+  private static final String USUAL = "also before";
+
   private final RunSeries run;
   private final Flows flows;
   private final Occupancies occupancies;
@@ -170,9 +172,7 @@ final class WaitCauses {
                       .orElse(entry + " is out of CPU");
               limit.isUsual = isUsual;
               limit.figure =
-                  isUsual
-                      ? "also in health"
-                      : RunSeries.share(span, isFull) < 0.5 ? "at times" : "";
+                  isUsual ? USUAL : RunSeries.share(span, isFull) < 0.5 ? "at times" : "";
               links.put(limit, link);
               return limit;
             }));
@@ -272,9 +272,16 @@ final class WaitCauses {
           new Window(
               Math.min(window.toNanos(), run.time(words.fullSince(calm.last())).toNanos()),
               window.toNanos());
-      Vertex limit = new Vertex(Vertex.Sort.LIMIT, link.node(), name, full, List.of());
+      Vertex limit =
+          new Vertex(
+              Vertex.Sort.LIMIT,
+              link.node(),
+              name,
+              words.isFullIn(calm) ? window : full,
+              List.of());
+      limit.isUsual = words.isFullIn(calm);
       limit.text = link.sentence().isEmpty() ? "" : words.clause();
-      limit.figure = words.figure();
+      limit.figure = limit.isUsual ? USUAL : words.figure();
       return limit;
     }
     if (link.kind() == ChainLink.Kind.CALL) {

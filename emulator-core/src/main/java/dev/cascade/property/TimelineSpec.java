@@ -2,6 +2,7 @@ package dev.cascade.property;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /**
@@ -30,7 +31,11 @@ public record TimelineSpec(List<TimelineEntry> entries) {
     for (TimelineEntry entry : entries) {
       Duration since = entry.clock().after(entries.get(0).clock(), before);
       times.add(times.isEmpty() ? Duration.ZERO : since);
-      before = entry.clock().isBound() ? before : since; // the next entry may lie within the bounds
+      // The next entry may lie within the bounds.
+      before =
+          entry.clock().isBound()
+              ? Collections.max(List.of(before, entry.clock().earliest(since)))
+              : since;
     }
     return List.copyOf(times);
   }

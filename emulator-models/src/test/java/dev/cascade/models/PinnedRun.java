@@ -105,7 +105,8 @@ public record PinnedRun(
         toString(),
         () -> checkOutcome(result),
         () -> assertThat(result.recording().traceHash()).as("trace hash").isEqualTo(hash),
-        () -> checkAccounting(result.recording()));
+        () -> checkAccounting(result.recording()),
+        () -> IncidentChains.check(this, result));
   }
 
   /**

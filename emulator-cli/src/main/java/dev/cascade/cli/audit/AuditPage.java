@@ -194,11 +194,10 @@ final class AuditPage {
     if (finding.accepted() != null) {
       paragraph(AuditWords.accepted(finding.accepted()), "notice");
     }
-    if (finding.lines().isEmpty()) {
-      paragraph(String.join(" ", finding.sentences()), "description");
-    } else {
+    if (!finding.lines().isEmpty()) {
       LineList.write(html, finding.lines(), finding.mechanism());
     }
+    paragraph(String.join(" ", finding.sentences()), "description");
     AuditMap.write(html, report, finding);
     if (!GraphDrawing.isWorthDrawing(finding.mechanism())) {
       ChainDrawing.write(html, List.of(), finding.chain());

@@ -39,11 +39,11 @@ final class RankingSentence {
       return "unknown, as each mitigation changes the length of the run.";
     }
     List<Row> named = ranking.helpful().stream().limit(NAMED_MAX).toList();
-    List<String> apart = names(others.stream().filter(row -> !row.isComparable()));
-    String uncompared =
-        apart.isEmpty() ? "" : " Not compared, as the run's length differs: " + list(apart) + ".";
+    String uncompared = uncompared();
     if (named.isEmpty()) {
-      return (apart.isEmpty() ? "none of the scenario's mitigations." : "none of those compared.")
+      return (uncompared.isEmpty()
+              ? "none of the scenario's mitigations."
+              : "none of those compared.")
           + uncompared;
     }
     List<String> sentences = new ArrayList<>();
@@ -56,6 +56,14 @@ final class RankingSentence {
     named.forEach(row -> sentences.addAll(costs(row)));
     sentences.addAll(doubts(named));
     return String.join(" ", sentences) + uncompared;
+  }
+
+  private String uncompared() {
+    List<String> apart =
+        names(ranking.rows().stream().filter(row -> !row.equals(base) && !row.isComparable()));
+    return apart.isEmpty()
+        ? ""
+        : " Not compared, as the run's length differs: " + list(apart) + ".";
   }
 
   private boolean isHealthy() {
@@ -89,8 +97,11 @@ final class RankingSentence {
       Rank rank =
           lines.isEmpty()
               ? Rank.ESSENTIAL
-              : Lead.of(named.get(0), row).isEmpty() ? Rank.MAJOR : Rank.MINOR;
+              : Lead.of(named.get(0), row).isEmpty() ? Rank.CAVEAT : Rank.MINOR;
       lines.add(Line.of(Label.FIX, rank, text).withFigure(Figures.count(row.runs(), "seed")));
+    }
+    if (!uncompared().isEmpty()) {
+      lines.add(Line.of(Label.FIX, Rank.CAVEAT, uncompared().strip()));
     }
     return lines;
   }

@@ -67,7 +67,12 @@ final class RunAction implements Action<MachineConfig, RunAction.Parameters> {
             .formatted(
                 parameters.commands().get(0),
                 more == 0 ? "" : " and %d more".formatted(more),
-                parameters.hosts().isEmpty() ? target : String.join(", ", parameters.hosts())));
+                parameters.hosts().isEmpty()
+                    ? target
+                        + (parameters.except().isEmpty()
+                            ? ""
+                            : " but for %d of its hosts".formatted(parameters.except().size()))
+                    : String.join(", ", parameters.hosts())));
   }
 
   @Override

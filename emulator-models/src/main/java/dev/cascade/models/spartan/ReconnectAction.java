@@ -9,6 +9,7 @@ import dev.cascade.node.Operation;
 import dev.cascade.random.RandomStream;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Operator action that only ends sessions, so that their clients open new ones. */
@@ -43,6 +44,14 @@ final class ReconnectAction implements Action<SpartanConfig, ReconnectAction.Par
   @Override
   public String summary() {
     return "Ends sessions, so that their clients open others.";
+  }
+
+  @Override
+  public Optional<String> describe(String target, Parameters parameters) {
+    int hosts = parameters.hosts().size();
+    return parameters.from() != null
+        ? Optional.empty()
+        : Optional.of("made %s%s reconnect".formatted(hosts == 0 ? "" : hosts + " of ", target));
   }
 
   @Override

@@ -1,0 +1,40 @@
+package dev.cascade.models;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.cascade.analysis.AnswerSearch;
+import dev.cascade.run.RunResult;
+import dev.cascade.run.result.Fact;
+import dev.cascade.scenario.Scenario;
+import java.util.List;
+import java.util.Map;
+
+/** The chains of the five post-mortems, which the mechanisms of their pinned runs must tell. */
+final class IncidentChains {
+  private static final Map<String, String> CHAINS =
+      Map.of(
+          "healthcheck-storm",
+              "for more nodes; a new target to check; more health checks; threads of cluster/cart",
+          "version-rollback",
+              "commits from a stale copy; goes back to an older version; leaves the ring; drops requests",
+          "journald-restart",
+              "stops systemd-journald; dies of SIGPIPE; holds the name; no settings from Consul; cannot pull an image",
+          "torn-classifier",
+              "while it is being rewritten; decides to move; drops the traffic; page is lost",
+          "gossip-poisoning",
+              "read their backlog; daemon lags; is not ready; evicts; steps down; seals itself; a deployment of deployer fails");
+
+  private IncidentChains() {}
+
+  static void check(PinnedRun pinned, RunResult result) {
+    String chain = CHAINS.get(pinned.name());
+    if (chain != null && pinned.variant().equals(Scenario.BASE)) {
+      List<String> facts =
+          AnswerSearch.of(result).episodes().get(0).mechanism().stream()
+              .filter(fact -> !fact.minor())
+              .map(Fact::text)
+              .toList();
+      assertThat(String.join("\n", facts)).containsSubsequence(chain.split("; ", -1));
+    }
+  }
+}
