@@ -249,7 +249,7 @@ final class CauseGraph {
     if (shares.keySet().stream().allMatch(cause -> cause.onset() >= effect.onset())) {
       first.keySet().forEach(cause -> effect.causedBy(cause, Evidence.MESSAGE));
     }
-    for (Vertex cause : effect.causes.keySet()) {
+    for (Vertex cause : List.copyOf(effect.causes.keySet())) {
       if (effect.sort != Vertex.Sort.REPEAT) {
         List<Row> led =
             effect.rows.stream().filter(row -> cause.equals(deviations.of(row.cause()))).toList();

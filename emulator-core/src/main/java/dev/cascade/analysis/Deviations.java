@@ -155,7 +155,9 @@ final class Deviations {
     String way =
         from.equals(to) ? "between replicas of " + target : "from " + from + " to " + target;
     String times = vertex.count == 1 ? "" : Words.count(vertex.count) + " times";
-    String rates = rate(healthy.perSecond(vertex.rows)) + " → " + rate(time.perSecond(vertex.rows));
+    // A proxy also passes on what the client's kernel sends again.
+    List<Row> counted = sign.what() == What.FORWARDED ? flows.askedFor(sign, time) : vertex.rows;
+    String rates = rate(healthy.perSecond(counted)) + " → " + rate(time.perSecond(counted));
     switch (vertex.sort) {
       case EVENT -> {
         vertex.text = words(sign);

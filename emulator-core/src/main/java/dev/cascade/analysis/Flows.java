@@ -156,6 +156,18 @@ final class Flows {
         .toList();
   }
 
+  /** The first attempts that a proxy passed on as these. */
+  List<Row> askedFor(Sign forwarded, Window window) {
+    return from(forwarded.at()).stream()
+        .filter(
+            row ->
+                row.sign().what() == What.ASKED
+                    && !row.sign().repeats()
+                    && row.sign().subject().equals(forwarded.subject())
+                    && servers(row.sign(), window).contains(forwarded.other()))
+        .toList();
+  }
+
   /** The places that a place asks, or gets messages from. */
   List<Place> peers(Place place) {
     return Stream.concat(

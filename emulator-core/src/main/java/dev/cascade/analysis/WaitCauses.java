@@ -142,7 +142,8 @@ final class WaitCauses {
             || isFull.test(Math.min(span.last(), span.after() + 1)))) {
       return Optional.empty();
     }
-    boolean isUsual = RunSeries.share(calm, isFull) > ChainSearch.FULL;
+    boolean isUsual =
+        calm.ticks() > 0 && 2 * RunSeries.increase(seconds, calm) / run.seconds(calm) > share;
     int since = span.after();
     while (!isUsual && since > calm.last() && isFull.test(since)) {
       since--;

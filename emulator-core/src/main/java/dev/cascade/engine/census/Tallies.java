@@ -49,6 +49,7 @@ public final class Tallies {
   }
 
   /** The tally of a kind of message. */
+  @SuppressWarnings("EnumOrdinal") // only in the key of a cache
   public Tally ofMessage(
       OfHost host, Sign.What what, Address from, Address to, String subject, Purpose purpose) {
     Known sender = known(from);

@@ -115,7 +115,8 @@ class AuditClaimsScenarioTest {
     GuessCheck check = new GuessCheck(spot, new Variants(subject), lab(subject));
     check.test();
     return new FindingWords(spot, subject.outline.flows(), subject.outline, FindingWords.Size.FULL)
-        .sentences(check.assumptions(), check, true);
+        .text(check.assumptions(), check, true)
+        .sentences();
   }
 
   @Test
