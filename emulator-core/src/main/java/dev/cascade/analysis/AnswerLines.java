@@ -88,6 +88,7 @@ final class AnswerLines {
       lines.add(Line.of(Label.CHAIN, Rank.MAJOR, HarmWords.resource(resource)));
     }
     lines.addAll(graph.isEmpty() ? withoutGraph(incident.worst()) : graph);
+    MechanismLines.doubt(incident.worst().mechanism()).ifPresent(lines::add);
     Episode last = incident.last();
     if (last.kind() != Episode.Kind.VIOLATION) {
       String subject =

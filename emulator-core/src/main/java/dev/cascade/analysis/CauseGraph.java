@@ -216,7 +216,11 @@ final class CauseGraph {
             ? waits.lacked(effect, Occupancy.Kind.MEMORY)
             : Optional.empty();
     if (!down.isEmpty()) {
-      effect.causes.keySet().removeIf(cause -> cause.sort == Vertex.Sort.LIMIT);
+      // Memory acts through the kill. Any other limit may refuse calls after the restart.
+      effect
+          .causes
+          .keySet()
+          .removeIf(cause -> cause.sort == Vertex.Sort.LIMIT && waits.isMemory(cause));
       down.forEach(cause -> effect.causedBy(cause, Evidence.STATE));
     } else if (effect.sort == Vertex.Sort.LIMIT) {
       ofLimit(effect);

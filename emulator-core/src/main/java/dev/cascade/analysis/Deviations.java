@@ -141,8 +141,15 @@ final class Deviations {
             workloads.size() == 1 && sign.what() != What.FORWARDED
                 ? workloads.get(0)
                 : sign.other());
+    boolean isOneOfSeveral =
+        flows.from(sign.at()).stream()
+            .anyMatch(
+                row ->
+                    row.sign().other().equals(sign.other())
+                        && row.sign().subject().startsWith("/")
+                        && !row.sign().subject().equals(sign.subject()));
     String subject =
-        sign.subject().length() > 1
+        (sign.subject().length() > 1 || isOneOfSeveral)
                 && sign.purpose() != Purpose.CONNECTION
                 && flows.along(sign, What.values()).stream()
                     .allMatch(row -> row.sign().subject().equals(sign.subject()))

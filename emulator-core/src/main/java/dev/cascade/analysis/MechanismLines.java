@@ -8,6 +8,7 @@ import dev.cascade.run.result.Line.Rank;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /** A mechanism as labelled lines, from cause to effect. */
@@ -35,6 +36,30 @@ public final class MechanismLines {
     return fact.kind() == Fact.Kind.STEP
         ? "`%s` %s".formatted(fact.name(), fact.text())
         : fact.text();
+  }
+
+  /** Warns of a mechanism in which several decisions or limits have only an inferred cause. */
+  static Optional<Line> doubt(List<Fact> facts) {
+    long inferred =
+        facts.stream()
+            .filter(
+                fact -> !fact.minor() && fact.kind() != Fact.Kind.CALL && !fact.causes().isEmpty())
+            .filter(
+                fact ->
+                    fact.causes().stream()
+                        .allMatch(
+                            cause ->
+                                cause.evidence() == Fact.Evidence.STATE
+                                    && facts.get(cause.fact()).kind() != Fact.Kind.STEP))
+            .count();
+    return inferred < 2
+        ? Optional.empty()
+        : Optional.of(
+            Line.of(
+                Label.NOTE,
+                Rank.CAVEAT,
+                "%d links are inferred from time and place, and may be wrong."
+                    .formatted(inferred)));
   }
 
   private static Line line(Fact fact) {
