@@ -101,7 +101,7 @@ final class LimitWords {
             .orElse("");
   }
 
-  /** Where or when it ran out, if not nearly everywhere and always. */
+  /** The figure of its line: the full replicas if they were few, or "at times"; else empty. */
   String figure() {
     if (use.kind() == Occupancy.Kind.MEMORY) {
       return "";

@@ -121,7 +121,7 @@ final class Mechanism {
         .count();
   }
 
-  /** Of several cycles, that with most rounds is told, and then that with most occurrences. */
+  /** The rank of a cycle: its number of rounds, with ties broken by its occurrences. */
   private static double weight(List<Vertex> cycle) {
     LongSummaryStatistics counts =
         cycle.stream().mapToLong(one -> one.count).filter(count -> count > 0).summaryStatistics();
@@ -280,7 +280,7 @@ final class Mechanism {
     return minor;
   }
 
-  /** Of two events of one node that follow each other directly, the one that is not the harm. */
+  /** The events that can be left out, as a neighbouring event of the same program is told. */
   private List<Vertex> sequels(List<Vertex> told) {
     Set<Vertex> harming = shownCauses(harm).keySet();
     List<Vertex> found = new ArrayList<>();

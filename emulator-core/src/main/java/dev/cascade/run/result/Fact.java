@@ -42,7 +42,7 @@ public record Fact(
     LIMIT,
     /** Calls failed or were slow. */
     CALL,
-    /** There was more of some work. */
+    /** Retries, reconnects, or a rise in the rate of messages. */
     LOAD
   }
 
@@ -51,7 +51,7 @@ public record Fact(
     /** Before the loop, or in a mechanism without one. */
     CHAIN,
     LOOP,
-    /** After a loop, or work that only shares a limited thing with the cause. */
+    /** An effect of the loop, a bystander, or a further event of the same programs. */
     SPREAD
   }
 
