@@ -4,7 +4,7 @@
 #
 #     CASCADE_JAVA_OPTS=-Xmx7g ./cascade run gossip-poisoning --no-metric-files \
 #         --values config/values/gossip-poisoning-full.yaml --values config/values/gossip-poisoning-given.yaml
-duration: 35m
+duration: 38m
 configuration:
   flapping: false
   longFlapping: false
@@ -15,6 +15,8 @@ topology.consul.givenFailed:  # in the proportion of the workloads
   - {service: chatty, count: 5550}
 topology.development.deployments.quiet.rollingUpdate.maxUnavailable: 100%
 topology.development.deployments.chatty.rollingUpdate.maxUnavailable: 100%
+method.given-churn.at: 8m     # all watchers have started
+method.given-churn-chatty.at: 8m
 method.given-churn.enabled: true
 method.given-churn-chatty.enabled: true
 method.unseal.after: 5m

@@ -89,7 +89,7 @@ public final class ConsulModel implements Model<ConsulModelConfig> {
       others.warning(
           entry,
           "givenFailed",
-          "The run starts with %d failed members that are given, not emulated."
+          "The run starts with %d failed members that are given, not emulated. Watchers of a service then start late, so early faults look milder (docs/models/consul.md)."
               .formatted(config.givenFailedCount()));
     }
   }
