@@ -571,6 +571,17 @@ class ImportMetricsTest {
   }
 
   @Test
+  void warnsOfOneSeriesUnderTwoJobs() throws IOException {
+    for (String labels : List.of("job=a instance=web:80", "job=b instance=web:81")) {
+      server.timer(SERVER, "service_name=web " + labels, any -> 1, any -> 0.05);
+    }
+
+    imported();
+
+    assertThat(printed.get("notes").toString()).containsPattern("of web [^.]*under several jobs");
+  }
+
+  @Test
   void warnsThatASteadyLoadProvesNoCapacity() throws IOException {
     server.timer(SERVER, "job=web http_route=/cart", any -> 10, any -> 0.05);
 

@@ -360,6 +360,7 @@ class MetricAccountingTest {
   @CsvSource({
     "job=x, job=y instance=b, 7, true",
     "job=x, job=x instance=b, 8, false",
+    "job=x, job=y instance=b, 8, false",
     "job=x, job=y instance=a, 7, false",
     "pod=p, pod=q instance=b, 7, false",
     "pod=p, pod=p instance=b, 7, true",
@@ -371,6 +372,26 @@ class MetricAccountingTest {
             gaps(plan(process(first + " instance=a", 7) + process(second, start)))
                 .contains("news have the same start time"))
         .isEqualTo(warns);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "job=x, job=y instance=b, 10, true",
+    "job=x pod=p, job=y instance=b, 10, true",
+    "job=x pod=p, job=y pod=q instance=b, 10, false",
+    "job=x, job=x instance=b, 10, false",
+    "job=x, job=y instance=a, 5, false",
+    "job=x namespace=shop, job=y namespace=test instance=b, 5, false"
+  })
+  void warnsOfOneSeriesUnderTwoJobs(String first, String second, double load, boolean warns)
+      throws IOException {
+    String series = "application=news uri=/a ";
+
+    Importer.Plan plan =
+        plan(served(series + first + " instance=a", 5) + served(series + second, 5));
+
+    assertThat(loads(plan)).containsEntry("news/a", load);
+    assertThat(gaps(plan).contains("under several jobs")).isEqualTo(warns);
   }
 
   private static String process(String labels, int start) {
@@ -454,6 +475,29 @@ class MetricAccountingTest {
     Importer.Plan plan = plan(traces("news"), file("saved.json", saved.replace("REST", rest)));
 
     assertThat(plan.text().with(List.of())).contains("name: idle, every: 100ms, cpu: 30ms");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0.3, true", "0.005, false"})
+  void notesIdleCpuOfAWorker(String least, boolean isNoted) throws IOException {
+    gatewayAndWorker();
+    String saved =
+        """
+        {"cascadeMetrics":2,"stepSeconds":60,"steps":4,"hasRates":true,"quiet":{"to":2},"busiest":{"from":3,"to":4},"warnings":[],"series":[
+         {"source":{"metric":"m","means":"SERVED","stack":""},"values":[10,20,30,40],"seconds":[1,2,3,4],"subject":{"service":"orders",REST},
+         {"source":{"metric":"c","means":"CPU","stack":""},"values":[0,0.5,LEAST,0.9],"seconds":[],"subject":{"service":"mailer",REST}]}
+        """;
+    String rest =
+        """
+        "namespace":"","target":"","store":"","path":"","method":"","scope":""},"failed":[]
+        """;
+    Path file = file("saved.json", saved.replace("REST", rest).replace("LEAST", least));
+
+    for (Importer.Plan plan : List.of(plan(file), plan(traces("orders"), file))) {
+      assertThat(gaps(plan).lines().filter(line -> line.contains("idle CPU")))
+          .hasSize(isNoted ? 1 : 0)
+          .allMatch(line -> line.contains("mailer, up to 0.30 cores"));
+    }
   }
 
   @Test

@@ -15,6 +15,7 @@ import dev.cascade.scenario.config.Metric;
 import dev.cascade.scenario.config.Metric.Meaning;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -26,6 +27,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The series of one metric, added up by their subjects. */
@@ -105,12 +107,24 @@ final class Collected {
   }
 
   /** One subject's numbers as one scrape has them. */
-  private record Scrape(String namespace, Set<String> processes, Sums sums) {
+  private record Scrape(String namespace, Set<String> processes, Set<String> ids, Sums sums) {
+    /** Whether both count at the same time, and only addresses tell their processes apart. */
+    boolean mayDouble(Scrape other) {
+      return sharesNamespace(other)
+          && !repeats(other)
+          && !other.repeats(this)
+          && Collections.disjoint(ids, other.ids)
+          && IntStream.range(0, sums.values.length)
+              .anyMatch(step -> sums.values[step] > 0 && other.sums.values[step] > 0);
+    }
+
+    private boolean sharesNamespace(Scrape other) {
+      return namespace.equals(other.namespace) || namespace.isEmpty() || other.namespace.isEmpty();
+    }
+
     /** A few addresses can pass from one pod to another, so half of them must be the same. */
     boolean repeats(Scrape larger) {
-      return (namespace.equals(larger.namespace)
-              || namespace.isEmpty()
-              || larger.namespace.isEmpty())
+      return sharesNamespace(larger)
           && 2 * processes.stream().filter(larger.processes::contains).count() >= processes.size();
     }
   }
@@ -126,6 +140,9 @@ final class Collected {
 
   private final Map<Reporter, Map<Subject, Sums>> read = new LinkedHashMap<>();
   private final Map<Reporter, Set<String>> processes = new LinkedHashMap<>();
+
+  /** The labels and metrics that identify a reporter's processes under any address. */
+  private final Map<Reporter, Set<String>> ids = new LinkedHashMap<>();
 
   /** The reporters that label their requests with routes; the others may take whole URLs. */
   private final Set<Reporter> withRoutes = new LinkedHashSet<>();
@@ -187,8 +204,9 @@ final class Collected {
 
   /** Takes the start time of a process, if it reports this timer. */
   void addStart(Map<String, String> labels, String file, double seconds) {
-    if (row.means().isTimer() && read.containsKey(reporter(labels, file))) {
+    if (seconds > 0 && row.means().isTimer() && read.containsKey(reporter(labels, file))) {
       reporters.addStart(reporter(labels, file), labels, seconds);
+      ids(reporter(labels, file)).add(Pages.START);
     }
   }
 
@@ -199,7 +217,14 @@ final class Collected {
         .filter(labels::containsKey)
         .map(labels::get)
         .forEach(processes(reporter)::add);
+    if (!labels.getOrDefault("pod", "").isEmpty()) {
+      ids(reporter).add("pod");
+    }
     return reporter;
+  }
+
+  private Set<String> ids(Reporter reporter) {
+    return ids.computeIfAbsent(reporter, any -> new TreeSet<>());
   }
 
   private Set<String> processes(Reporter reporter) {
@@ -245,8 +270,11 @@ final class Collected {
                     all.computeIfAbsent(subject.at(name.service(), ""), any -> new TreeMap<>())
                         .computeIfAbsent(
                             namespace + reporter.scrape(),
-                            any -> new Scrape(namespace, new TreeSet<>(), new Sums()));
+                            any ->
+                                new Scrape(
+                                    namespace, new TreeSet<>(), new TreeSet<>(), new Sums()));
                 scrape.processes().addAll(processes(reporter));
+                scrape.ids().addAll(ids(reporter));
                 scrape.sums().plus(sums);
               });
         });
@@ -260,6 +288,17 @@ final class Collected {
             own ->
                 own.values().stream()
                     .anyMatch(one -> own.values().stream().filter(one::repeats).count() > 1));
+  }
+
+  /** Reports the services whose requests may count twice; the start times must be added first. */
+  void findTwins() {
+    for (var subject : scrapes().entrySet()) {
+      var own = subject.getValue().values();
+      if (!subject.getKey().service().isEmpty()
+          && own.stream().anyMatch(one -> own.stream().anyMatch(one::mayDouble))) {
+        reporters.twins.add(subject.getKey().service());
+      }
+    }
   }
 
   /** Adds up the scrapes of different processes, and counts those of the same ones once. */

@@ -32,6 +32,12 @@ final class Cpu {
 
   /** That of a service or group; null if no metric has it. */
   static @Nullable Cpu of(Traffic traffic, String name, int[] steps) {
+    double[] cores = cores(traffic, name);
+    return Regression.mean(cores, steps) > 0 ? new Cpu(cores, traffic.of(name), steps) : null;
+  }
+
+  /** The cores that a service or group used in each step; 0 where no metric has them. */
+  static double[] cores(Traffic traffic, String name) {
     List<Series> series = traffic.subjects.of(name, Meaning.CPU);
     if (series.isEmpty()) {
       series =
@@ -39,9 +45,7 @@ final class Cpu {
               .flatMap(member -> traffic.subjects.of(member.name, Meaning.CPU).stream())
               .toList();
     }
-    double[] cores =
-        Timer.sum(traffic.recording.steps(), series.stream().map(Timer::of).toList()).rate;
-    return Regression.mean(cores, steps) > 0 ? new Cpu(cores, traffic.of(name), steps) : null;
+    return Timer.sum(traffic.recording.steps(), series.stream().map(Timer::of).toList()).rate;
   }
 
   /** The CPU time of a request of each operation, as far as possible within its own time. */

@@ -83,6 +83,7 @@ public final class Measured {
       traffic.endpoints.keySet().forEach(this::observe);
     }
     addNotes(steps);
+    traffic.subjects.known.services.values().forEach(this::noteWorkerCpu);
   }
 
   private void addEntry(Endpoint endpoint, double perSecond) {
@@ -257,15 +258,35 @@ public final class Measured {
     }
   }
 
+  /** No rate of jobs separates a worker's idle CPU from its work, so its least use is a bound. */
+  private void noteWorkerCpu(Service service) {
+    double cores =
+        Arrays.stream(Cpu.cores(traffic, service.name)).filter(one -> one > 0).min().orElse(0);
+    if (cores >= MIN_IDLE_CORES * Math.max(1, service.replicas())
+        && work.cpu(service.name) == null
+        && (service.role().isBackground() || getsMessages(traffic.subjects.known, service))) {
+      traffic.subjects.others.note(
+          Draft.Note.Kind.GAP,
+          "",
+          "Left out: the idle CPU of %s, up to %.2f cores in all replicas together (its lowest measured use), so it may have more headroom here.",
+          Shown.name(service.name),
+          cores);
+    }
+  }
+
   /** A server without operations, or one that gets messages, may yet become a worker. */
   private static boolean staysServer(Draft system, Service service) {
     return service.role() == Role.SERVER
         && !service.operations.isEmpty()
-        && system.services.values().stream()
-            .filter(one -> one.role() == Role.BROKER)
-            .flatMap(one -> one.operations.stream())
-            .flatMap(topic -> topic.calls().stream())
-            .noneMatch(call -> call.target().equals(service.name));
+        && !getsMessages(system, service);
+  }
+
+  private static boolean getsMessages(Draft system, Service service) {
+    return system.services.values().stream()
+        .filter(one -> one.role() == Role.BROKER)
+        .flatMap(one -> one.operations.stream())
+        .flatMap(topic -> topic.calls().stream())
+        .anyMatch(call -> call.target().equals(service.name));
   }
 
   private void use(List<String> key, double seconds, Endpoint timed) {
@@ -351,7 +372,7 @@ public final class Measured {
         List.copyOf(traffic.sampled));
     note(
         traffic.subjects.others,
-        "Two targets or pages of %s have the same start time. If they are one process, its load counts twice. Maybe leave out a page, or a target with --selector?",
+        "Two targets or pages of %s have the same start time, or the same series under several jobs. If they are one process, its load counts twice. Maybe leave out a page, or a job or target with --selector?",
         traffic.subjects.twins());
     note(
         draft,

@@ -173,6 +173,7 @@ public final class Pages {
           "The page has no known metric of requests. Maybe name yours with --stacks (docs/import-metrics.md)?");
     }
 
+    metrics.forEach(Collected::findTwins);
     List<String> twins = List.copyOf(reporters.twins);
     return new Recording(
         Recording.VERSION, 0, 1, 1, hasRates, all, all, List.of(), series, dropped, twins);

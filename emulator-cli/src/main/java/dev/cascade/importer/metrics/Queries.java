@@ -131,6 +131,7 @@ public final class Queries {
     if (names.contains(Pages.START)) {
       findStarts(timers, busiest);
     }
+    timers.forEach(Collected::findTwins);
     return recording(quiet, busiest);
   }
 

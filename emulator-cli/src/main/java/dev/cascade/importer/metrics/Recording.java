@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param hasRates false if only the proportions of the rates are known
  * @param series by the order of their rows in the table
  * @param dropped the requests that no series has; absent in version 1
- * @param twins the services with two targets of one start time; absent in version 1
+ * @param twins the services of which a process may count twice; absent in version 1
  */
 public record Recording(
     int cascadeMetrics,

@@ -59,7 +59,7 @@ public final class Reporters {
         new Target(
             reporter.scrape(), labels.getOrDefault("instance", ""), labels.getOrDefault("pod", ""));
     Target first = started.putIfAbsent(service + " " + seconds, one);
-    if (seconds > 0 && !service.isEmpty() && first != null && one.mayDouble(first)) {
+    if (!service.isEmpty() && first != null && one.mayDouble(first)) {
       twins.add(service);
     }
   }
