@@ -70,6 +70,7 @@ record CheckRun(
     List<Draft.Note> warnings = new ArrayList<>(plan.facts().warnings());
     warnings.addAll(
         ValueEffects.movedGuesses(ValuesFile.text(scenarioFile()), unchecked, corrections));
+    warnings.addAll(ValueEffects.ambiguousGuesses(unchecked, corrections));
     Path values = out.resolve(ValuesFile.NAME);
     WholeFiles files = new WholeFiles(WholeFiles.OTHER_OUT).makingFolders();
     if (!Files.exists(values)) {

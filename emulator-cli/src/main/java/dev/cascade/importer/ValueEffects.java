@@ -4,12 +4,14 @@ import dev.cascade.importer.draft.Draft;
 import dev.cascade.importer.draft.Shown;
 import dev.cascade.importer.facts.FactsFile;
 import dev.cascade.node.Rate;
+import dev.cascade.scenario.GuessedValue;
 import dev.cascade.scenario.ScenarioException;
 import dev.cascade.scenario.Section;
 import dev.cascade.scenario.config.Problems;
 import dev.cascade.scenario.config.Substitution;
 import dev.cascade.scenario.config.Tree;
 import dev.cascade.scenario.patch.ScenarioDocument;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -17,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
@@ -28,6 +31,8 @@ import org.jspecify.annotations.Nullable;
 public final class ValueEffects {
   private static final Pattern CALL = Pattern.compile("(.*?\\.calls)\\..*\\.target");
   private static final Pattern PROBE = Pattern.compile("(.*\\.endpoints\\.probe)(-[0-9]+)?\\..*");
+  private static final Pattern GUESS =
+      Pattern.compile("\\$\\((?<name>(?<kind>" + GuessedValue.PREFIX + ".*?)(-of-.*|-[0-9]+)?)\\)");
   private static final Pattern DRAWN =
       Pattern.compile("(topology|load)\\..*\\.(target|model|fallback)");
 
@@ -118,6 +123,47 @@ public final class ValueEffects {
     } catch (ScenarioException edited) {
       return List.of();
     }
+  }
+
+  /**
+   * Says what a corrected guess stands for, if the system has several of its kind. Other files or
+   * another version can then swap their names, and an audit has no earlier import to compare with.
+   */
+  static List<Draft.Note> ambiguousGuesses(String scenario, ValuesFile values) {
+    if (values.configuration().isEmpty()) {
+      return List.of();
+    }
+    Map<String, Map<String, List<String>>> kinds = new TreeMap<>();
+    leaves(ScenarioDocument.parse("", scenario), tree -> tree)
+        .forEach(
+            (path, value) -> {
+              Matcher guess = GUESS.matcher(value.text());
+              if (guess.matches()) {
+                kinds
+                    .computeIfAbsent(guess.group("kind"), any -> new TreeMap<>())
+                    .computeIfAbsent(guess.group("name"), any -> new ArrayList<>())
+                    .add(path);
+              }
+            });
+    List<Draft.Note> notes = new ArrayList<>();
+    for (Map<String, List<String>> kind : kinds.values()) {
+      kind.forEach(
+          (name, paths) -> {
+            if (kind.size() > 1 && values.configuration().containsKey(name)) {
+              notes.add(
+                  Draft.Note.of(
+                      Draft.Note.Kind.GAP,
+                      ValuesFile.NAME,
+                      "%s now sets %s%s. A setting can move between it and %s. Maybe correct each by its path?",
+                      Shown.name(name),
+                      Shown.name(paths.get(0)),
+                      paths.size() == 1 ? Shown.of("") : Shown.of(" and %d more", paths.size() - 1),
+                      Shown.names(
+                          kind.keySet().stream().filter(other -> !other.equals(name)).toList())));
+            }
+          });
+    }
+    return notes;
   }
 
   /** Whether the values change something that the diagram shows. */

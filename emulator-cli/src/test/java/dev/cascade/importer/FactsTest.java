@@ -348,6 +348,24 @@ class FactsTest {
   }
 
   @Test
+  void firstImportSaysWhatAnAmbiguousGuessSets() throws IOException {
+    Path source =
+        write(
+            "web.yaml",
+            PROBED
+                .formatted("/a", "/a")
+                .replace("PAY_DEADLINE, value: '750'", "STOCK_URL, value: 'http://stock:80'"));
+    write(FactsFile.COMMITTED, "{add: [bank: {outside: true}], services: {web: {calls: [bank]}}}");
+    write("out/values.yaml", "configuration.guessed-hold: 9ms");
+    Importer importer = new Importer(folder.resolve("out"), READER, stage -> {});
+
+    assertThat(importer.run(List.of(source), InputStream.nullInputStream()).warnings())
+        .singleElement()
+        .asString()
+        .contains("guessed-hold now sets topology.", "guessed-hold-2");
+  }
+
+  @Test
   void valueForOneOfTwoProbesIsWarnedOf() throws IOException {
     write(
         "out/values.yaml",
