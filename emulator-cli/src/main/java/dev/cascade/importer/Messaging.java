@@ -46,6 +46,7 @@ final class Messaging {
   private final Service queue;
   private final List<Service> workers;
   private final List<Service> callers;
+  private final Set<String> assumedProducers = new TreeSet<>();
 
   private Messaging(Draft draft, StackTable table, Service queue) {
     this.draft = draft;
@@ -127,7 +128,22 @@ final class Messaging {
                         new Operation(
                             one.path(), one.keys(), messaging.settled(caller, one.calls()))));
         messaging.workers.forEach(messaging::passOn);
+        messaging.noteProducers();
       }
+    }
+  }
+
+  /** A queue that import added has its own note. The screen may cut the names, so they are last. */
+  private void noteProducers() {
+    if (!assumedProducers.isEmpty()
+        && Stream.of(Product.Kind.QUEUE, Product.Kind.STREAM, Product.Kind.CACHE)
+            .anyMatch(kind -> kind == queue.kind())) {
+      draft.note(
+          Draft.Note.Kind.GAP,
+          "",
+          "Taken for producers of %s, until you state `consumes` or `calls` for them in .cascade/system.yaml: %s.",
+          Shown.name(queue.name),
+          Shown.names(assumedProducers));
     }
   }
 
@@ -206,6 +222,9 @@ final class Messaging {
       }
       if (isOpen) {
         guessShare(caller, call);
+        if (!isSilent(call)) {
+          assumedProducers.add(caller.name);
+        }
       }
       List<String> paths =
           (runsWorkersCode(caller)

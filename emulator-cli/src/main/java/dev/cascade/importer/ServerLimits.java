@@ -175,6 +175,23 @@ final class ServerLimits {
     }
   }
 
+  /** Whether it has default workers or threads that its unknown start command may change. */
+  boolean assumesDefaultSlots(ValuesFile values) {
+    if (program == null
+        || config.get("preset") == null
+        || !service.statedSlots.all().isEmpty()
+        || program.factors().stream().anyMatch(key -> values.of(service, key) != null)) {
+      return false;
+    }
+    Keys.Setting slots = config.get(program.slotsKey());
+    List<String> keys =
+        program.isAsync() ? List.of("workers") : List.of("workers", program.slotsKey());
+    return (slots == null || slots.origin().kind() == Origin.Kind.READ)
+        && program.stack().overrides().stream()
+            .anyMatch(place -> keys.contains(place.key()) && config.get(place.key()) == null)
+        && !reader.hasStartCommand(reader.program().orElse(program).stack());
+  }
+
   /**
    * Pods that are in use do start, so a usual start time that their probes forbid is not theirs.
    */

@@ -65,6 +65,23 @@ final class StackLimits {
     limits.keep("threads", limits.servers.values().stream().map(server -> server::guessSlots));
     limits.keep("queue", limits.servers.values().stream().map(server -> server::guessQueue));
     limits.keep("timeout", limits.clients.stream().map(client -> client::guessTimeout));
+    limits.noteDefaultSlots();
+  }
+
+  /** The names come last, as the screen cuts a long note. */
+  private void noteDefaultSlots() {
+    List<String> names =
+        servers.values().stream()
+            .filter(server -> server.assumesDefaultSlots(values))
+            .map(server -> server.service.name)
+            .toList();
+    if (!names.isEmpty()) {
+      draft.note(
+          Draft.Note.Kind.GAP,
+          "",
+          "No start command was found, so defaults are assumed: in .cascade/system.yaml, state `threads` and a server's `processes` for %s.",
+          Shown.names(names));
+    }
   }
 
   /**

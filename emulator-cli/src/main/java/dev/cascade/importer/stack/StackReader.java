@@ -66,6 +66,16 @@ public final class StackReader {
         .anyMatch(sign -> sign.strength() == Strength.COMMAND);
   }
 
+  /** Whether a command starts the stack; for one without commands, its runtime, such as java. */
+  public boolean hasStartCommand(Stack stack) {
+    Stack.Evidence signs = stack.recognise();
+    return (signs.commands().isEmpty() ? signs.runtimes() : signs.commands())
+        .stream()
+            .map(pattern -> pattern.strip().split("\\s", 2)[0])
+            .anyMatch(
+                name -> sources.commands.stream().anyMatch(one -> one.from(name).isPresent()));
+  }
+
   /** The arguments, variables and keys of mounted files whose names fit a pattern. */
   public List<Clue> properties(String pattern) {
     String relaxed = Sources.relaxed(pattern);
