@@ -8,7 +8,10 @@ import dev.cascade.importer.draft.Strength;
 import dev.cascade.importer.facts.FactsFile;
 import dev.cascade.scenario.config.Product;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -24,19 +27,35 @@ final class Coverage {
   private final Draft draft;
   private final List<Service> services;
   private final List<String> unreached;
+  private final Map<Service, Set<String>> askedPaths = new LinkedHashMap<>();
 
   Coverage(Draft draft, List<Load> loads) {
     this.draft = draft;
     this.services = draft.services.values().stream().filter(Coverage::isForRequests).toList();
-    Stream<Service> asked = loads.stream().flatMap(load -> draft.behind(load.target()).stream());
-    Stream<Service> workers = services.stream().filter(one -> one.role().isBackground());
-    Set<Service> reached = Calls.reachedFrom(draft, Stream.concat(asked, workers).toList());
+    loads.forEach(load -> ask(load.target(), load.path()));
+    services.stream().filter(one -> one.role().isBackground()).forEach(one -> ask(one.name, ""));
     this.unreached =
         services.stream()
-            .filter(one -> !reached.contains(one))
+            .filter(one -> !askedPaths.containsKey(one))
             .map(one -> one.name)
             .filter(name -> loads.stream().noneMatch(load -> load.proxies().contains(name)))
             .toList();
+  }
+
+  /** Follows a path (all, if it is unknown or traced), health checks, and other dependencies. */
+  private void ask(String target, String path) {
+    for (Service service : draft.behind(target)) {
+      if (askedPaths.computeIfAbsent(service, any -> new LinkedHashSet<>()).add(path)) {
+        var own = service.operations.stream().filter(one -> one.path().equals(path)).toList();
+        var asked = own.isEmpty() || service.hasSpans ? service.operations : own;
+        Stream.concat(asked.stream(), service.healthChecks.stream())
+            .flatMap(one -> Calls.flat(one.calls()))
+            .forEach(call -> ask(call.target(), call.path()));
+        service.dependencies().keySet().stream()
+            .filter(name -> Calls.of(service).noneMatch(call -> call.target().equals(name)))
+            .forEach(name -> ask(name, path));
+      }
+    }
   }
 
   /**

@@ -3,6 +3,7 @@ package dev.cascade.importer;
 import dev.cascade.importer.draft.Call;
 import dev.cascade.importer.draft.Draft;
 import dev.cascade.importer.draft.Keys;
+import dev.cascade.importer.draft.Operation;
 import dev.cascade.importer.draft.Origin;
 import dev.cascade.importer.draft.Proxy;
 import dev.cascade.importer.draft.Service;
@@ -31,16 +32,16 @@ final class Guards {
     List<String> tied = new ArrayList<>();
     List<String> untied = new ArrayList<>();
     for (Service service : draft.services.values()) {
-      List<Call> calls = Calls.ofRequests(service).toList();
+      List<Call> calls = tieRoutes(draft, service);
       List<Keys> users =
           Stream.concat(
-                  calls.stream().map(Call::keys),
+                  Calls.ofRequests(service).map(Call::keys),
                   Proxies.routes(service).stream().map(Proxy.Route::keys))
               .toList();
       users.forEach(keys -> adopt(service, keys));
-      Map<String, String> byTarget = new TreeMap<>(service.routeGuards);
+      Map<String, String> byTarget = new TreeMap<>();
       for (String name : service.guards.keySet()) {
-        if (service.routeGuards.containsValue(name)
+        if (service.serverRoutes.stream().anyMatch(route -> name.equals(nameIn(route.keys())))
             || users.stream().map(Guards::nameIn).anyMatch(name::equals)) {
           continue;
         }
@@ -70,6 +71,52 @@ final class Guards {
         draft,
         "Resilience4j's instances are left out where no file shows their calls: %s.",
         untied);
+  }
+
+  /** Guards the calls that stand for the routes of a server, and returns its other calls. */
+  private static List<Call> tieRoutes(Draft draft, Service service) {
+    // Spans may be named after something else than the requests' paths.
+    boolean showsPaths =
+        service.operations.stream()
+            .anyMatch(one -> service.serverRoutes.stream().anyMatch(route -> mayTake(route, one)));
+    List<Call> rest = new ArrayList<>();
+    List<String> unrouted = new ArrayList<>();
+    for (Operation operation : service.operations) {
+      for (Call call : Calls.flat(operation.calls()).toList()) {
+        List<Proxy.Route> routes =
+            service.serverRoutes.stream()
+                .filter(one -> call.target().equals(one.target()))
+                .toList();
+        List<Proxy.Route> guarded =
+            routes.stream().filter(one -> nameIn(one.keys()) != null).toList();
+        boolean isRouted = service.serverRoutes.stream().anyMatch(one -> mayTake(one, operation));
+        routes.stream()
+            .filter(one -> one.takes(one.host(), operation.path()))
+            .findFirst()
+            .or(() -> guarded.stream().filter(one -> isRouted || !showsPaths).findFirst())
+            .map(one -> nameIn(one.keys()))
+            .ifPresentOrElse(
+                name -> call.keys().put(Proxy.GUARD, name, Origin.STRUCTURE), () -> rest.add(call));
+        if (!isRouted && !guarded.isEmpty()) {
+          unrouted.add(service.name + operation.path());
+        }
+      }
+    }
+    note(
+        draft,
+        showsPaths
+            ? "Assumed to be a gateway's own endpoints, without the routes' breakers: %s."
+            : "No route fits these endpoints; they are assumed to have the routes' breakers: %s.",
+        unrouted);
+    return rest;
+  }
+
+  private static boolean mayTake(Proxy.Route route, Operation operation) {
+    String path = operation.path();
+    return path.endsWith(Gaps.REQUEST)
+        || path.equals("/other")
+        || route.match() == Proxy.Match.UNKNOWN
+        || route.takes(route.host(), path);
   }
 
   /** A breaker that the owner states under the name of a guard is that guard's, and corrects it. */

@@ -161,8 +161,8 @@ final class Merge {
     service.slots = given.slots;
     service.omitsReplicas = given.omitsReplicas;
     given.guards.forEach((name, keys) -> service.guard(name).merge(keys));
-    given.routeGuards.forEach(
-        (target, name) -> service.routeGuards.put(deployedName(target), name));
+    given.serverRoutes.forEach(
+        one -> service.serverRoutes.add(one.withTarget(deployedName(Proxies.target(one)))));
     service.aliases.addAll(given.aliases);
     service.mayBeAbsent = given.mayBeAbsent;
     service.isDoubtfulWorker = given.isDoubtfulWorker;

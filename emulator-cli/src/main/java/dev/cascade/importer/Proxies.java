@@ -40,12 +40,9 @@ final class Proxies {
     ProxyCalls.bypass(draft);
   }
 
-  /** Takes a service's routes away; its calls to their targets will keep their guards. */
+  /** Takes a service's routes away; the calls that stand for them will keep their guards. */
   static void makeServer(Service service) {
-    for (Route route : passing(service)) {
-      Optional.ofNullable(Guards.nameIn(route.keys()))
-          .ifPresent(name -> service.routeGuards.putIfAbsent(target(route), name));
-    }
+    service.serverRoutes.addAll(passing(service));
     service.proxy = null;
   }
 

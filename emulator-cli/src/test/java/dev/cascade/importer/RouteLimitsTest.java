@@ -260,12 +260,10 @@ class RouteLimitsTest {
         .containsOnlyOnce("totalTimeout");
   }
 
-  @Test
-  void ingressControllerHasTheRoutesOfItsMountedFiles() throws IOException {
-    Path manifest =
-        Files.writeString(
-            folder.resolve("in.yaml"),
-            """
+  private Path controller() throws IOException {
+    return Files.writeString(
+        folder.resolve("in.yaml"),
+        """
     {apiVersion: v1, kind: ConfigMap, metadata: {name: own}, data: {a.conf: 'server { location / { proxy_pass http://web; proxy_read_timeout 900s; } }'}}
     ---
     {apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {app: web}, ports: [{port: 80}]}}
@@ -281,15 +279,72 @@ class RouteLimitsTest {
           containers: [{name: a, image: registry.k8s.io/ingress-nginx/controller, volumeMounts: [{name: own, mountPath: /etc/nginx/own}]}]
           volumes: [{name: own, configMap: {name: own}}]
     """);
+  }
 
-    assertThat(importing(List.of(manifest))).contains("preset: nginx", "timeout: 900s");
+  @Test
+  void ingressControllerHasTheRoutesOfItsMountedFiles() throws IOException {
+    assertThat(importing(List.of(controller()))).contains("preset: nginx", "timeout: 900s");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"/", "/shop"})
+  void mountedRoutesJoinThoseOfIngresses(String path) throws IOException {
+    Path shop =
+        Files.writeString(
+            folder.resolve("shop.yaml"),
+            """
+    {apiVersion: v1, kind: Service, metadata: {name: shop}, spec: {selector: {app: shop}, ports: [{port: 80}]}}
+    ---
+    {apiVersion: apps/v1, kind: Deployment, metadata: {name: shop}, spec: {template: {metadata: {labels: {app: shop}}, spec: {containers: [{name: a, image: acme/shop}]}}}}
+    ---
+    {apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {name: shop}, spec: {ingressClassName: nginx, rules: [{host: shop.example, http: {paths: [{path: %s, backend: {service: {name: shop}}}]}}]}}
+    """
+                .formatted(path));
+
+    assertThat(importing(List.of(controller(), shop)))
+        .contains(
+            "preset: ingress-nginx",
+            "target: web timeout: 900s",
+            "target: shop",
+            "web-users",
+            "shop-users")
+        .containsOnlyOnce("900s")
+        .doesNotContain("No request reaches");
+  }
+
+  private void state(String facts) throws IOException {
+    Files.writeString(Files.createDirectory(folder.resolve("out")).resolve("system.yaml"), facts);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"/pay/now, true", "/summary, false"})
+  void routeGuardsOnlyThePathsThatItTakes(String path, boolean isGuarded) throws IOException {
+    state(
+        "services: {edge: {kind: server, paths: {%s: {rate: 5/s, calls: {payments: {}}}}}}"
+            .formatted(path));
+
+    String text = importing(SPRING, SHARED);
+
+    String endpoint = text.substring(text.indexOf("path: " + path));
+    assertThat(endpoint.contains("$(edge-all-breaker)")).as(text).isEqualTo(isGuarded);
+    assertThat(text.contains("without the routes' breakers: edge" + path)).isEqualTo(!isGuarded);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'', true", "'rate: 1/s,', false"})
+  void endpointWithoutLoadReachesNothing(String rest, boolean isUnreached) throws IOException {
+    state(
+        "services: {edge: {kind: server, %s paths: {/pay: {rate: 5/s, neverCalls: [news]}}}}"
+            .formatted(rest));
+
+    String text = importing(SPRING, SHARED);
+
+    assertThat(text.contains("No request reaches news,")).as(text).isEqualTo(isUnreached);
   }
 
   @Test
   void gatewayThatIsStatedAsAServerKeepsItsBreaker() throws IOException {
-    Files.writeString(
-        Files.createDirectory(folder.resolve("out")).resolve("system.yaml"),
-        "services: {edge: {kind: server}}");
+    state("services: {edge: {kind: server}}");
 
     assertThat(importing(SPRING, SHARED))
         .contains("circuitBreaker: $(edge-all-breaker)")

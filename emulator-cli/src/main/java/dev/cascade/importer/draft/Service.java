@@ -126,8 +126,8 @@ public final class Service {
   /** Its breakers, bulkheads and time limiters by name, as keys of a call; takes is one mapping. */
   public final Map<String, Keys> guards = new LinkedHashMap<>();
 
-  /** The guards of its routes by their targets, for a gateway that is emulated as a server. */
-  public final Map<String, String> routeGuards = new LinkedHashMap<>();
+  /** The routes that lead to a target, for a gateway that is emulated as a server. */
+  public final List<Proxy.Route> serverRoutes = new ArrayList<>();
 
   /** The sizes that it reports of its pools, by their targets. */
   public final Map<String, Keys.Setting> measuredPools = new LinkedHashMap<>();
