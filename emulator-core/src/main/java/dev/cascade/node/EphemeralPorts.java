@@ -6,7 +6,8 @@ import java.time.Duration;
 
 /** The local ports from which outgoing connections are opened. */
 public record EphemeralPorts(
-    @JsonProperty(defaultValue = "28232")
+    @Scales(Scaling.KEYS)
+        @JsonProperty(defaultValue = "28232")
         @JsonPropertyDescription(
             "Number of ports for each destination; without a free one, a connection is refused at"
                 + " once. The default is Linux's ip_local_port_range, 32768 to 60999.")

@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The settings that {@link MemoryUse} gained after its release. */
 record MemoryExtras(
-    @JsonPropertyDescription(
+    @Scales(Scaling.UNFIT)
+        @JsonPropertyDescription(
             "Heap with a garbage collector, whose pauses grow as it fills (docs/levels.md); none if absent.")
         @Nullable Heap heap) {}

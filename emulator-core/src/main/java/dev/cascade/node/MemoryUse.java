@@ -10,11 +10,13 @@ public record MemoryUse(
     @JsonProperty(defaultValue = "0B")
         @JsonPropertyDescription("Memory of the idle program, from its start.")
         Size base,
-    @JsonProperty(defaultValue = "0B")
+    @Scales(Scaling.BYTES)
+        @JsonProperty(defaultValue = "0B")
         @JsonPropertyDescription(
             "Memory of each request or message while it is queued or in progress.")
         Size perRequest,
-    @JsonProperty(defaultValue = "0B")
+    @Scales(Scaling.BYTES)
+        @JsonProperty(defaultValue = "0B")
         @JsonPropertyDescription(
             "Memory that each request or message leaks until the program ends.")
         Size leakPerRequest,

@@ -10,7 +10,9 @@ import org.jspecify.annotations.Nullable;
 /** Settings of the queue in front of a {@link WorkerPool}. */
 @RecordBuilder
 public record QueueSpec(
-    @JsonPropertyDescription(
+    @Means(Meaning.QUEUE)
+        @Scales(Scaling.BUFFER)
+        @JsonPropertyDescription(
             "Number of requests that may wait, not including those in service. If 0, none may wait.")
         int capacity,
     @JsonProperty(defaultValue = "fifo")

@@ -5,11 +5,13 @@ import org.jspecify.annotations.Nullable;
 
 /** The CPU and memory of a container, as in a Kubernetes manifest. */
 public record Resources(
-    @JsonPropertyDescription(
+    @Means(Meaning.RESOURCES)
+        @JsonPropertyDescription(
             "Guaranteed CPU and memory; an absent request equals its limit. Containers that"
                 + " compete for cores share them in proportion to their CPU requests.")
         @Nullable Amounts requests,
-    @JsonPropertyDescription(
+    @Means(Meaning.LIMITS)
+        @JsonPropertyDescription(
             "Maximum CPU and memory. A container that has used its CPU quota of a 100 ms period"
                 + " waits for the next; one above its memory limit is killed.")
         @Nullable Amounts limits) {
@@ -18,7 +20,8 @@ public record Resources(
 
   /** An amount of CPU and an amount of memory; 0 counts as absent, as in Kubernetes. */
   public record Amounts(
-      @JsonPropertyDescription("CPU in cores or millicores, such as 2, 0.5 or 500m.")
+      @Means(Meaning.CORES)
+          @JsonPropertyDescription("CPU in cores or millicores, such as 2, 0.5 or 500m.")
           @Nullable Quantity cpu,
       @JsonPropertyDescription("Memory, such as 256Mi or 1G.") @Nullable Quantity memory) {
     /** No program starts with less memory, so less is a mistake in the unit. */

@@ -10,10 +10,12 @@ import org.jspecify.annotations.Nullable;
 public record WarmUp(
     @JsonPropertyDescription("Time from when the server listens until it has its usual speed.")
         @Nullable Duration duration,
-    @JsonPropertyDescription(
+    @Scales(Scaling.BUFFER)
+        @JsonPropertyDescription(
             "Served requests after which it has its usual speed, as when they fill a cache. With a duration, both warm it.")
         @Nullable Integer requests,
-    @JsonPropertyDescription(
+    @Scales(Scaling.SAME)
+        @JsonPropertyDescription(
             "Factor, 1 to 1000, on the cpu and hold time of the first requests; it falls linearly to 1.")
         double slowdown) {
   public WarmUp {

@@ -33,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param note the basis of the guess
  * @param others its realistic alternatives; if there are none, half and twice the value are tried
  * @param samePaths further paths that have this value, and change with it
+ * @param declared whether the file marks it as a guess, as import does; a default has a source
  */
 public record GuessedValue(
     String path,
@@ -42,7 +43,8 @@ public record GuessedValue(
     @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
         List<String> others,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
-        List<String> samePaths) {
+        List<String> samePaths,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean declared) {
   /** The start of the names under {@code configuration} that declare their values as guesses. */
   public static final String PREFIX = "guessed-";
 
@@ -66,6 +68,17 @@ public record GuessedValue(
   public GuessedValue {
     others = List.copyOf(others);
     samePaths = List.copyOf(samePaths);
+  }
+
+  /** A guessed default. */
+  public GuessedValue(
+      String path,
+      String value,
+      String unit,
+      String note,
+      List<String> others,
+      List<String> samePaths) {
+    this(path, value, unit, note, others, samePaths, false);
   }
 
   /** A guess in one place, without alternatives of its own. */

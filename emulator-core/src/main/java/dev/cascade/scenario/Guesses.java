@@ -150,7 +150,8 @@ final class Guesses {
                   .filter(other -> !other.equals(value))
                   .toList()
               : List.of();
-      found.putIfAbsent(path, new GuessedValue(path, value, unit, place.path(), others, List.of()));
+      found.putIfAbsent(
+          path, new GuessedValue(path, value, unit, place.path(), others, List.of(), true));
     }
   }
 

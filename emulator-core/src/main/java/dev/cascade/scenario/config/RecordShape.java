@@ -7,8 +7,12 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import dev.cascade.node.Guess;
+import dev.cascade.node.Meaning;
+import dev.cascade.node.Means;
 import dev.cascade.node.Presets;
 import dev.cascade.node.SameAs;
+import dev.cascade.node.Scales;
+import dev.cascade.node.Scaling;
 import dev.cascade.node.WorkloadConfig;
 import dev.cascade.scenario.ScenarioSource;
 import java.lang.reflect.AnnotatedElement;
@@ -84,6 +88,7 @@ public record RecordShape(
    * @param description for the schema, or null
    * @param guess the basis of a guessed default; null if the default is not a guess
    * @param sameAs the key whose value is the default, or null
+   * @param scaling null if it has no rule
    */
   public record RecordKey(
       String name,
@@ -92,7 +97,9 @@ public record RecordShape(
       @Nullable String defaultText,
       @Nullable String description,
       @Nullable String guess,
-      @Nullable String sameAs) {
+      @Nullable String sameAs,
+      Meaning meaning,
+      @Nullable Scaling scaling) {
     public boolean required() {
       return !nullable && defaultText == null && sameAs == null && !type.isContainerType();
     }
@@ -196,6 +203,8 @@ public record RecordShape(
             own
                 + " whose defaults the omitted keys get, required ones too; explain presets lists them.",
             null,
+            null,
+            Meaning.SHAPE,
             null);
     return Stream.concat(
             Stream.of(preset), keys.stream().filter(key -> !key.name().equals(Preset.KEY)))
@@ -236,6 +245,7 @@ public record RecordShape(
     JsonPropertyDescription description = annotations.getAnnotation(JsonPropertyDescription.class);
     Guess guess = annotations.getAnnotation(Guess.class);
     SameAs sameAs = annotations.getAnnotation(SameAs.class);
+    Scales scales = annotations.getAnnotation(Scales.class);
     String given = property == null ? "" : property.value();
     String defaultText = property == null ? "" : property.defaultValue();
     return new RecordKey(
@@ -245,7 +255,24 @@ public record RecordShape(
         defaultText.isEmpty() ? null : defaultText,
         about(description, guess, sameAs),
         guess == null ? null : guess.value(),
-        sameAs == null ? null : sameAs.value());
+        sameAs == null ? null : sameAs.value(),
+        meaning(given.isEmpty() ? name : given, annotations),
+        scales == null ? null : scales.value());
+  }
+
+  private static Meaning meaning(String name, AnnotatedElement annotations) {
+    Means means = annotations.getAnnotation(Means.class);
+    if (means != null) {
+      return means.value();
+    }
+    boolean othersDeclare =
+        annotations instanceof Field field
+            && Arrays.stream(field.getDeclaringClass().getDeclaredFields())
+                .anyMatch(
+                    one ->
+                        one.isAnnotationPresent(Means.class)
+                            || one.isAnnotationPresent(Scales.class));
+    return othersDeclare ? Meaning.OTHER : Meaning.ofKey(name);
   }
 
   /** A description, which also says what is special about the default. */

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param caller the name of a part or a load
  * @param isLoad whether the caller stands for users
- * @param endpoint null for a load, a proxy or a worker
+ * @param handler null for a load or a proxy
  * @param target the name that is called, with its cluster
  * @param path null where it passes on the paths that it is asked for
  * @param way the route that it stands for; null unless the caller is a {@link Router}
@@ -19,13 +19,22 @@ import org.jspecify.annotations.Nullable;
 record CallSite(
     String caller,
     boolean isLoad,
-    @Nullable Setting endpoint,
+    @Nullable Handler handler,
     Setting call,
     String target,
     @Nullable String path,
     Router.@Nullable Way way) {
   /** The limit of a whole call without a totalTimeout, and of a proxy without a timeout. */
   private static final double ENVOY_SECONDS = 15;
+
+  /** The endpoint whose requests wait for it; null for a load, a proxy, a worker or a job. */
+  @Nullable Setting endpoint() {
+    return handler != null && handler.role() == Handler.Role.ENDPOINT ? handler.setting() : null;
+  }
+
+  boolean isOfJob() {
+    return handler != null && handler.role() == Handler.Role.JOB;
+  }
 
   /** The setting that applies under a key: a route's own comes before that of its proxy. */
   Setting get(Key key) {

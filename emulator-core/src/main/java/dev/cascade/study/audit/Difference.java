@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 record Difference(
     Part part, String key, @Nullable String callee, Setting setting, String before, String after) {
   SettingKind kind() {
-    return SettingKind.of(key);
+    return SettingKind.of(setting);
   }
 
   String name() {

@@ -1,6 +1,8 @@
 package dev.cascade.study.audit;
 
+import dev.cascade.node.Meaning;
 import dev.cascade.node.PathPattern;
+import dev.cascade.node.Profile;
 import dev.cascade.scenario.GuessedValue;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -18,15 +20,9 @@ import org.jspecify.annotations.Nullable;
 final class Differences {
   static final List<Key> PROBES = List.of(Key.STARTUP_PROBE, Key.LIVENESS, Key.READINESS);
 
-  /** Keys of a part that hold its program or other parts, or that import numbers by itself. */
-  private static final List<String> SKIPPED =
-      List.of("name", "config", "server", "ingress", "deployments", "nodePorts");
-
   /** Groups whose keys are compared one by one, also if one side lacks the group. */
-  private static final String OPENED = "(.*\\.)?(resources|limits|requests|connectionPool|retries)";
-
-  /** Keys that say what a part is and whom it asks, and no limit. */
-  private static final String SHAPE = "model|preset|target|call\\.(preset|path|name)|queries\\..*";
+  private static final List<Meaning> OPENED =
+      List.of(Meaning.RESOURCES, Meaning.LIMITS, Meaning.POOL, Meaning.RETRIES);
 
   final List<Difference> settings = new ArrayList<>();
 
@@ -112,8 +108,7 @@ final class Differences {
     return part.operations().stream()
         .filter(endpoint -> path.isGiven() && endpoint.get(Key.PATH).text().equals(path.text()))
         .filter(endpoint -> PathPattern.matches(endpoint.route(), path.text()))
-        .flatMap(endpoint -> endpoint.get(Key.CALLS).items().stream())
-        .filter(call -> call.get(Key.SHARE).number(1) > 0)
+        .flatMap(endpoint -> new Handler(Handler.Role.ENDPOINT, endpoint).madeCalls().stream())
         .map(call -> calleeOf(call.get(Key.TARGET).text()))
         .collect(Collectors.toCollection(TreeSet::new));
   }
@@ -135,7 +130,8 @@ final class Differences {
 
     void keys(String prefix, @Nullable String callee, Setting before, Setting after) {
       for (String name : after.keyNames()) {
-        if (!prefix.isEmpty() || !SKIPPED.contains(name)) {
+        Meaning meaning = after.named(name).meaning();
+        if (!prefix.isEmpty() || (meaning != Meaning.PROGRAM && meaning != Meaning.LABEL)) {
           setting(prefix + name, callee, before.named(name), after.named(name));
         }
       }
@@ -149,18 +145,24 @@ final class Differences {
       if (Stream.concat(before.items().stream(), after.items().stream())
           .anyMatch(item -> !item.keyNames().isEmpty())) {
         items(key, before, after);
-      } else if (!after.keyNames().isEmpty() && (areBoth || key.matches(OPENED))) {
+      } else if (!after.keyNames().isEmpty() && (areBoth || OPENED.contains(after.meaning()))) {
         keys(key + ".", callee, before, after);
-      } else if (!isSame(key, before, after) && (isStated(before) || isStated(after))) {
+      } else if (!isSame(before, after) && (isStated(before) || isStated(after))) {
         add(new Difference(now, key, callee, after, before.written(), after.written()));
       }
     }
 
     private void add(Difference one) {
-      if (one.key().matches(SHAPE) && !one.key().endsWith("Timeout")) {
+      // A database's queries are derived from its callers.
+      boolean isShape =
+          one.setting().meaning() == Meaning.SHAPE
+              || (now.kind() == Profile.Kind.DATABASE
+                  && one.setting().isIn(Meaning.HANDLERS)
+                  && one.kind() != SettingKind.TIMEOUT);
+      if (isShape) {
         shape.add(one.words() + ".");
       }
-      boolean isLimit = !one.key().matches(SHAPE) || one.key().matches("preset|.*Timeout");
+      boolean isLimit = !isShape || one.key().equals(Key.PRESET.text);
       if (isLimit && settings.stream().noneMatch(other -> other.words().equals(one.words()))) {
         settings.add(one);
       }
@@ -168,7 +170,7 @@ final class Differences {
 
     private void items(String key, Setting before, Setting after) {
       String last = key.substring(key.lastIndexOf('.') + 1);
-      boolean areCalls = last.matches("calls|then");
+      boolean areCalls = after.meaning() == Meaning.CALLS;
       Map<String, Setting> earlier = byName(before);
       Map<String, Setting> later = byName(after);
       later.forEach(
@@ -214,10 +216,10 @@ final class Differences {
     return setting.isGiven() && !setting.isGuess();
   }
 
-  private static boolean isSame(String key, Setting before, Setting after) {
+  private static boolean isSame(Setting before, Setting after) {
     return before.written().equals(after.written())
         || (before.written() + after.written()).equals("[]")
         || before.seconds(-1) == after.seconds(-2)
-        || (key.matches("(.*\\.)?resources\\..*cpu") && before.cores() == after.cores());
+        || (after.meaning() == Meaning.CORES && before.cores() == after.cores());
   }
 }

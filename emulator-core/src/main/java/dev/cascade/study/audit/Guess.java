@@ -1,20 +1,21 @@
 package dev.cascade.study.audit;
 
+import dev.cascade.node.Meaning;
 import dev.cascade.node.Profile;
 import dev.cascade.random.DurationText;
 import dev.cascade.scenario.GuessedValue;
-import dev.cascade.scenario.Section;
 import dev.cascade.scenario.config.YamlWriter;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,78 +73,59 @@ record Guess(GuessedValue value, Topic topic, String owner, @Nullable Part calle
   /** Those of a system's parts and loads that an audit varies, in the order of their topics. */
   static List<Guess> of(Subject subject) {
     Outline outline = subject.outline;
-    Map<String, String> owners = new LinkedHashMap<>();
-    Map<String, Part> callees = new LinkedHashMap<>();
+    Map<String, GuessedValue> open = new LinkedHashMap<>();
+    subject.scenario().guesses().stream()
+        .filter(value -> !value.alternatives().isEmpty())
+        .forEach(value -> open.put(value.path(), value));
+    Map<String, Guess> found = new TreeMap<>();
+    BiConsumer<String, Setting> search =
+        (owner, root) ->
+            root.descendants()
+                .flatMap(
+                    setting ->
+                        Stream.ofNullable(open.get(setting.path))
+                            .flatMap(value -> of(value, setting, owner, outline).stream()))
+                .forEach(guess -> found.putIfAbsent(guess.value.path(), guess));
     for (Part part : outline.parts.values()) {
-      for (Setting call : calls(part)) {
-        for (Setting take : call.get(Key.TAKES).items()) { // it may stand in the configuration
-          owners.putIfAbsent(take.get(Key.NAME).path.replaceFirst("name$", ""), part.name());
-        }
-        Part callee = outline.part(call.get(Key.TARGET).text());
-        for (String path :
-            List.of(
-                call.path,
-                call.get(Key.CONNECTION_POOL).get(Key.NAME).path.replaceFirst("\\.name$", ""))) {
-          if (callee != null) {
-            owners.putIfAbsent(path + ".", part.name());
-            callees.putIfAbsent(path + ".", callee);
-          }
-        }
-      }
-      owners.put(part.outer().path + ".", part.name());
+      search.accept(part.name(), part.outer());
+      search.accept(part.name(), part.config());
     }
-    outline.loads().forEach(load -> owners.put(load.call().path + ".", load.caller()));
-    List<Guess> all = new ArrayList<>();
-    for (GuessedValue value : subject.scenario().guesses()) {
-      Topic topic = Topic.of(value.path());
-      String place =
-          owners.keySet().stream()
-              .filter(value.path()::startsWith)
-              .max(Comparator.comparing(String::length))
-              .orElse(null);
-      if (topic != null && place != null && !value.alternatives().isEmpty()) {
-        Part callee = callees.get(place);
-        // These topics are about a call; the patience of users is nobody's setting.
-        if (topic == Topic.RETRY
-            ? callee == null
-            : callee != null || topic.compareTo(Topic.POOL) >= 0) {
-          String owner = Objects.requireNonNull(owners.get(place));
-          boolean isProbe = topic == Topic.CALL && isOfProbe(value, owner, outline);
-          all.add(new Guess(value, isProbe ? Topic.PROBE : topic, owner, callee));
-        }
-      }
-    }
-    all.sort(Comparator.comparing(Guess::topic));
-    return all;
+    outline.loads().forEach(load -> search.accept(load.caller(), load.call()));
+    return open.keySet().stream()
+        .flatMap(path -> Stream.ofNullable(found.get(path)))
+        .sorted(Comparator.comparing(Guess::topic))
+        .toList();
   }
 
-  private static boolean isOfProbe(GuessedValue value, String owner, Outline outline) {
-    Part part = Objects.requireNonNull(outline.parts.get(owner));
-    return part.kind() == Profile.Kind.SERVER
-        && part.config().get(Key.ENDPOINTS).items().stream()
-            .anyMatch(
-                endpoint ->
-                    value.path().startsWith(endpoint.path + ".")
-                        && !outline.isAsked(part, endpoint));
+  private static Optional<Guess> of(
+      GuessedValue value, Setting setting, String owner, Outline outline) {
+    Topic topic = Topic.of(setting.meaning());
+    Part part = outline.parts.get(owner);
+    Part callee =
+        setting.groups().stream()
+            .filter(group -> group.meaning() == Meaning.CALLS || group.meaning() == Meaning.ROUTES)
+            .findFirst()
+            .map(call -> outline.partCalled(part, call.get(Key.TARGET).text()))
+            .orElse(null);
+    // The first topics are about a call; the patience of users is nobody's setting.
+    if (topic == null
+        || (callee == null ? topic.compareTo(Topic.POOL) < 0 : topic == Topic.RETRY)) {
+      return Optional.empty();
+    }
+    boolean isProbe =
+        topic == Topic.CALL
+            && part != null
+            && part.kind() == Profile.Kind.SERVER
+            && setting.groups().stream()
+                .filter(group -> group.meaning() == Meaning.HANDLERS)
+                .limit(1)
+                .anyMatch(endpoint -> !outline.isAsked(part, endpoint));
+    return Optional.of(new Guess(value, isProbe ? Topic.PROBE : topic, owner, callee));
   }
 
   /** Whether the file declares a value as a guess, as import does; a default has a source. */
   static boolean isDeclared(GuessedValue value) {
-    return value.note().startsWith(Section.CONFIGURATION.key + "." + GuessedValue.PREFIX);
-  }
-
-  /** All calls and routes of a part, also those that no request makes with the guessed share. */
-  private static List<Setting> calls(Part part) {
-    List<Setting> calls = new ArrayList<>(part.config().get(Key.CALLS).items());
-    part.config()
-        .get(Key.ENDPOINTS)
-        .items()
-        .forEach(endpoint -> calls.addAll(endpoint.get(Key.CALLS).items()));
-    calls.addAll(part.config().get(Key.ROUTES).items());
-    for (int i = 0; i < calls.size(); i++) {
-      calls.addAll(calls.get(i).get(Key.THEN).items());
-    }
-    return calls;
+    return value.declared();
   }
 
   /** Its alternatives. */

@@ -2,6 +2,7 @@ package dev.cascade.study.audit;
 
 import dev.cascade.node.Address;
 import dev.cascade.node.Demand;
+import dev.cascade.node.Meaning;
 import dev.cascade.node.NumberedNames;
 import dev.cascade.node.PathPattern;
 import dev.cascade.node.Profile;
@@ -156,41 +157,31 @@ final class Outline {
     parts.put(part.name(), part);
     byLabel.putIfAbsent(part.label(), part);
     addSender(part.name(), part.kind(), part.config());
-    addCalls(part, null, part.config().get(Key.CALLS).items());
-    if (part.config().get(Key.ORIGIN).isGiven()) {
-      addCalls(part, null, List.of(part.config().get(Key.ORIGIN).get(Key.CALL)));
+    for (Handler handler : part.handlers()) {
+      for (Setting call : handler.madeCalls()) {
+        String target = resolve(part.name(), call.get(Key.TARGET).text());
+        calls.add(
+            new CallSite(
+                part.name(), false, handler, call, target, call.get(Key.PATH).text(), null));
+      }
     }
-    part.config()
-        .get(Key.ENDPOINTS)
-        .items()
-        .forEach(endpoint -> addCalls(part, endpoint, endpoint.get(Key.CALLS).items()));
   }
 
   /** The name of a call in metrics, where unnamed calls to one target are numbered. */
   String callName(CallSite site) {
-    Part part = parts.get(site.caller());
-    if (part != null && site.endpoint() != null) {
-      List<Setting> endpoints = part.config().get(Key.ENDPOINTS).items();
-      List<Setting> all = new ArrayList<>();
-      endpoints.forEach(one -> collect(one.get(Key.CALLS), all));
-      part.config().get(Key.JOBS).items().forEach(job -> collect(job.get(Key.CALLS), all));
-      endpoints.forEach(one -> collect(one.get(Key.LEAKED_JOB).get(Key.CALLS), all));
-      NumberedNames names = new NumberedNames(all.stream().map(CallSite::nameOf).toList());
-      for (Setting call : all) {
-        String name = names.next(CallSite.nameOf(call));
-        if (call.path.equals(site.call().path)) {
-          return name;
-        }
+    List<Setting> all =
+        Stream.ofNullable(parts.get(site.caller()))
+            .flatMap(part -> part.handlers().stream())
+            .flatMap(handler -> handler.calls().stream())
+            .toList();
+    NumberedNames names = new NumberedNames(all.stream().map(CallSite::nameOf).toList());
+    for (Setting call : all) {
+      String name = names.next(CallSite.nameOf(call));
+      if (call.path.equals(site.call().path)) {
+        return name;
       }
     }
     return CallSite.nameOf(site.call());
-  }
-
-  private static void collect(Setting list, List<Setting> all) {
-    for (Setting call : list.items()) {
-      all.add(call);
-      collect(call.get(Key.THEN), all);
-    }
   }
 
   private void addSender(String name, Profile.Kind kind, Setting config) {
@@ -215,24 +206,6 @@ final class Outline {
 
   private @Nullable String hostOf(CallSite load) {
     return scenario.entry(load.caller()).map(Traffic::hostOf).orElse(null);
-  }
-
-  private void addCalls(Part part, @Nullable Setting endpoint, List<Setting> list) {
-    for (Setting call : list) {
-      if (call.get(Key.SHARE).number(1) == 0) {
-        continue;
-      }
-      calls.add(
-          new CallSite(
-              part.name(),
-              false,
-              endpoint,
-              call,
-              resolve(part.name(), call.get(Key.TARGET).text()),
-              call.get(Key.PATH).text(),
-              null));
-      addCalls(part, endpoint, call.get(Key.THEN).items());
-    }
   }
 
   /** In a pod, a name stands for a service of its cluster first. */
@@ -414,16 +387,19 @@ final class Outline {
     return calls.stream().anyMatch(site -> usedBy(site).contains(part.name()));
   }
 
-  /** Whether a load or a call asks for an endpoint of a part; probes are neither. */
+  /** Whether a load, a call or a job asks for an endpoint of a part; probes do not count. */
   boolean isAsked(Part part, Setting endpoint) {
-    return calls.stream()
-        .filter(site -> usedBy(site).contains(part.name()))
-        .flatMap(site -> asks(site).stream())
-        .flatMap(ask -> reach(ask).stream())
-        .anyMatch(
-            ask ->
-                PathPattern.matches(endpoint.route(), ask.path())
-                    && part.equals(part(ask.target())));
+    return part.config().all(Meaning.JOBS).stream()
+            .map(job -> job.get(Key.PATH))
+            .anyMatch(path -> path.isGiven() && PathPattern.matches(endpoint.route(), path.text()))
+        || calls.stream()
+            .filter(site -> usedBy(site).contains(part.name()))
+            .flatMap(site -> asks(site).stream())
+            .flatMap(ask -> reach(ask).stream())
+            .anyMatch(
+                ask ->
+                    PathPattern.matches(endpoint.route(), ask.path())
+                        && part.equals(part(ask.target())));
   }
 
   /** The peak rate of requests for a call's target and path; 1 if the loads do not tell. */
@@ -488,7 +464,7 @@ final class Outline {
 
   private boolean serves(CallSite site, Ask ask) {
     Setting endpoint = site.endpoint();
-    if (!site.caller().equals(ask.target())) {
+    if (!site.caller().equals(ask.target()) || site.isOfJob()) {
       return false;
     }
     Router router = site.way() == null ? null : router(site.caller());

@@ -1,5 +1,6 @@
 package dev.cascade.study.audit;
 
+import dev.cascade.node.Meaning;
 import dev.cascade.node.Profile;
 import dev.cascade.node.Reference;
 import java.util.List;
@@ -47,9 +48,12 @@ record Part(
 
   /** Its endpoints or queries. */
   List<Setting> operations() {
-    return Stream.concat(
-            config.get(Key.ENDPOINTS).items().stream(), config.get(Key.QUERIES).items().stream())
-        .toList();
+    return config.all(Meaning.HANDLERS);
+  }
+
+  /** Its endpoints, jobs and whatever else makes calls. */
+  List<Handler> handlers() {
+    return Handler.of(config);
   }
 
   boolean isCache() {

@@ -1,7 +1,10 @@
 package dev.cascade.study.audit;
 
+import dev.cascade.node.Meaning;
 import dev.cascade.node.PathPattern;
 import dev.cascade.node.Quantity;
+import dev.cascade.node.Scales;
+import dev.cascade.node.Scaling;
 import dev.cascade.node.Suggestion;
 import dev.cascade.random.DurationText;
 import dev.cascade.scenario.GuessedValue;
@@ -24,11 +27,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A place in a scenario's settings, given or not. The record behind it says which keys it accepts,
- * so an audit finds calls, queues and probes by their keys in any model (docs/adr/0017).
+ * and what they mean (docs/adr/0026).
  */
 final class Setting {
   private static final Pattern REFERENCE = Pattern.compile("\\$\\(([^()\\s]+)\\)");
@@ -52,6 +56,10 @@ final class Setting {
   /** The path that sets it as a whole. */
   final String path;
 
+  /** The mapping or list around it; null for an entry, and for its model's settings. */
+  private final @Nullable Setting parent;
+
+  private final @Nullable RecordKey key;
   private final Mapping configuration;
   private final PresetLookup presets;
   private final @Nullable Class<?> type;
@@ -67,6 +75,7 @@ final class Setting {
   private final String inside;
 
   private Setting(
+      @Nullable Setting parent,
       Mapping configuration,
       PresetLookup presets,
       String path,
@@ -74,6 +83,8 @@ final class Setting {
       @Nullable Tree ofPreset,
       @Nullable Class<?> type,
       @Nullable RecordKey key) {
+    this.parent = parent;
+    this.key = key;
     this.configuration = configuration;
     this.presets = presets;
     this.path = path;
@@ -111,7 +122,7 @@ final class Setting {
             ? values
             : Tree.emptyMapping(document.root().location());
     PresetLookup presets = new PresetLookup(configuration, document.get(Section.STACKS));
-    return new Setting(configuration, presets, path, item, null, type, null);
+    return new Setting(null, configuration, presets, path, item, null, type, null);
   }
 
   /** The setting under a key; one that is not accepted if its record has no such key. */
@@ -152,6 +163,7 @@ final class Setting {
   private Setting child(String name) {
     RecordKey key = type == null ? null : KEYS.get(type).get(name);
     return new Setting(
+        this,
         configuration,
         presets,
         inside + "." + name,
@@ -163,7 +175,7 @@ final class Setting {
 
   /** The setting under a key whose record depends on a model. */
   Setting get(Key key, String itsPath, Class<?> itsType) {
-    return new Setting(configuration, presets, itsPath, raw(key.text), null, itsType, null);
+    return new Setting(null, configuration, presets, itsPath, raw(key.text), null, itsType, null);
   }
 
   private @Nullable Tree raw(String name) {
@@ -184,6 +196,7 @@ final class Setting {
               && labels.indexOf(label) == labels.lastIndexOf(label);
       items.add(
           new Setting(
+              this,
               configuration,
               presets,
               inside + "." + (isUnique ? label : String.valueOf(i)),
@@ -193,6 +206,59 @@ final class Setting {
               null));
     }
     return items;
+  }
+
+  /** What it means; an item of a list means what the list does. */
+  Meaning meaning() {
+    return key != null
+        ? key.meaning()
+        : parent != null && isAccepted() ? parent.meaning() : Meaning.OTHER;
+  }
+
+  /** Its rule for a smaller load; null if it has none. */
+  @Nullable Scaling scaling() {
+    return key == null ? null : key.scaling();
+  }
+
+  /** Whether it is a model's configuration with a rule for each of its numbers. */
+  boolean isScalable() {
+    return type != null && type.isAnnotationPresent(Scales.Complete.class);
+  }
+
+  /** The settings around it in its program or workload, from the inside out. */
+  List<Setting> groups() {
+    return Stream.iterate(
+            parent,
+            one -> one != null && one.parent != null && one.meaning() != Meaning.PROGRAM,
+            one -> one.parent)
+        .toList();
+  }
+
+  /** Whether it or a setting around it has a meaning. */
+  boolean isIn(Meaning meaning) {
+    return meaning() == meaning || groups().stream().anyMatch(one -> one.meaning() == meaning);
+  }
+
+  /** Its items, or those of its keys that have a value. */
+  List<Setting> children() {
+    return value instanceof Sequence
+        ? items()
+        : keyNames().stream().map(this::child).filter(Setting::hasValue).toList();
+  }
+
+  /** It, and all below it that has a value. */
+  Stream<Setting> descendants() {
+    return Stream.concat(Stream.of(this), children().stream().flatMap(Setting::descendants));
+  }
+
+  /** The given mappings under its keys of a meaning, whether in lists or alone. */
+  List<Setting> all(Meaning meaning) {
+    return (type == null ? Stream.<RecordKey>empty() : KEYS.get(type).values().stream())
+        .filter(one -> one.meaning() == meaning)
+        .map(one -> child(one.name()))
+        .flatMap(one -> one.value instanceof Sequence ? one.items().stream() : Stream.of(one))
+        .filter(one -> one.isGiven && one.value instanceof Mapping)
+        .toList();
   }
 
   /** The keys that its record accepts. */

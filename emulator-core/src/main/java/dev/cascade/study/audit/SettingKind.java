@@ -1,39 +1,46 @@
 package dev.cascade.study.audit;
 
 import com.fasterxml.jackson.annotation.JsonValue;
-import java.util.Arrays;
+import dev.cascade.node.Meaning;
+import java.util.List;
 import java.util.Locale;
-import java.util.regex.Pattern;
 
-/** The kinds of setting that a comparison tells apart, by their keys within a part. */
+/** The kinds of setting that a comparison tells apart. */
 public enum SettingKind {
-  PROBE("(liveness|readiness|startupProbe)(\\..*)?"),
-  PRE_STOP("preStop|terminationGracePeriod"),
-  ROLLOUT("rollingUpdate\\..*|minReadySeconds"),
-  RETRIES("(call\\.)?retries\\.(max|retryOn|statuses)"),
-  TIMEOUT("(.*\\.)?(timeout|\\w+Timeout)"),
-  WORKERS("workers|threads|maxInFlight|style"),
-  POOL("call\\.connectionPool\\.maxConnections|maxConnections|poolSize|maxClientConn"),
-  CPU_LIMIT("resources\\.limits\\.cpu"),
-  REPLICAS("replicas"),
-  HPA("hpa(\\.(minReplicas|maxReplicas|averageUtilization))?"),
-  OTHER(".*");
-
-  private final Pattern keys;
-
-  SettingKind(String keys) {
-    this.keys = Pattern.compile(keys);
-  }
+  PROBE,
+  PRE_STOP,
+  ROLLOUT,
+  RETRIES,
+  TIMEOUT,
+  WORKERS,
+  POOL,
+  CPU_LIMIT,
+  REPLICAS,
+  HPA,
+  OTHER;
 
   @JsonValue
   String word() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  static SettingKind of(String key) {
-    return Arrays.stream(values())
-        .filter(kind -> kind.keys.matcher(key).matches())
-        .findFirst()
-        .orElse(OTHER);
+  /** A limit counts if it is the part's own or its call's, and not that of a sidecar or a job. */
+  static SettingKind of(Setting setting) {
+    if (setting.isIn(Meaning.PROBE) || setting.isIn(Meaning.ROLLOUT)) {
+      return setting.isIn(Meaning.PROBE) ? PROBE : ROLLOUT;
+    }
+    List<Meaning> groups = setting.groups().stream().map(Setting::meaning).toList();
+    return switch (setting.meaning()) {
+      case TIMEOUT, TIME_LIMIT -> TIMEOUT;
+      case SHUTDOWN -> PRE_STOP;
+      case AUTOSCALING -> HPA;
+      case RETRIES ->
+          groups.contains(Meaning.OTHER) && !groups.contains(Meaning.CALLS) ? OTHER : RETRIES;
+      case POOL -> groups.isEmpty() || groups.contains(Meaning.CALLS) ? POOL : OTHER;
+      case SLOTS -> groups.isEmpty() ? WORKERS : OTHER;
+      case REPLICAS -> groups.isEmpty() ? REPLICAS : OTHER;
+      case CORES -> groups.equals(List.of(Meaning.LIMITS, Meaning.RESOURCES)) ? CPU_LIMIT : OTHER;
+      default -> OTHER;
+    };
   }
 }

@@ -29,7 +29,8 @@ final class Slack {
     for (Part caller : outline.parts.values()) {
       List<CallSite> own =
           callers.stream().filter(site -> site.caller().equals(caller.name())).toList();
-      least = Math.min(least, slack.toFill(caller.slots(), own));
+      List<CallSite> ofRequests = own.stream().filter(site -> !site.isOfJob()).toList();
+      least = Math.min(least, slack.toFill(caller.slots(), ofRequests));
       for (List<CallSite> sharing : byPool(own).values()) {
         double size =
             pool(sharing.get(0)).get(Key.MAX_CONNECTIONS).number(Double.POSITIVE_INFINITY);

@@ -1,5 +1,6 @@
 package dev.cascade.study.audit;
 
+import dev.cascade.node.Meaning;
 import dev.cascade.node.Profile;
 import dev.cascade.node.Reference;
 import dev.cascade.node.Surroundings;
@@ -131,6 +132,9 @@ final class Slices {
     background.stream()
         .filter(part -> hit.contains(part.name()))
         .forEach(part -> met.addAll(outline.neededBy(part.name())));
+    outline.calls.stream() // a job can hold what the requests of its server need
+        .filter(site -> site.isOfJob() && !Collections.disjoint(outline.usedBy(site), hit))
+        .forEach(site -> met.add(site.caller()));
     Set<String> reached = new TreeSet<>(met);
     paths.stream().filter(used -> !Collections.disjoint(used, met)).forEach(reached::addAll);
     for (CallSite site : outline.calls) { // probes, too, ask on behalf of their callers
@@ -243,7 +247,7 @@ final class Slices {
       return callee != null && !reached.contains(callee.name());
     }
     return Collections.disjoint(outline.usedBy(site), reached)
-        && call.get(Key.THEN).items().stream().allMatch(next -> isBeyond(caller, next, reached));
+        && call.all(Meaning.CALLS).stream().allMatch(next -> isBeyond(caller, next, reached));
   }
 
   /** An endpoint whose calls depend on each other loses all of them, or none. */
@@ -291,7 +295,7 @@ final class Slices {
     Setting share = call.get(Key.SHARE);
     double once =
         surroundings.secondsToAnswer(site.target(), call.get(Key.PATH).text())
-            + call.get(Key.THEN).items().stream().mapToDouble(one -> seconds(caller, one)).sum();
+            + call.all(Meaning.CALLS).stream().mapToDouble(one -> seconds(caller, one)).sum();
     return share.number(1)
         / (share.text().endsWith("%") ? 100 : 1)
         * Math.max(1, call.get(Key.REPEAT).number(1) / call.get(Key.CONCURRENCY).number(1))

@@ -1,7 +1,9 @@
 package dev.cascade.study.audit;
 
+import dev.cascade.node.Meaning;
 import dev.cascade.node.Profile;
 import dev.cascade.node.Rate;
+import dev.cascade.node.Scaling;
 import dev.cascade.node.Size;
 import dev.cascade.random.DurationText;
 import dev.cascade.scenario.Section;
@@ -12,45 +14,19 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Divides a system's load and its limits by one factor. By Little's law the same delay then fills
  * the same threads, pools and queues in the same time. Time-outs, probes and replicas stay.
  */
 final class Thinning {
-  /** The rule by which a setting is scaled. */
-  private enum Rule {
-    /** Units that requests hold. They are divided, and bound the factor. */
-    LIMIT,
-    /** A number of keys: the same, but chance decides how few of them fill a cache. */
-    KEYS,
-    /** Room for waiting, or spare units: divided, down to one. */
-    BUFFER,
-    /** A number of calls that is looked back on: divided, down to a few. */
-    WINDOW,
-    RATE,
-    /** Bytes for all requests: divided. */
-    ROOM,
-    /** Bytes for one request: multiplied. */
-    BYTES,
-    /** CPU time for one request: multiplied, as far as the cores cannot be divided. */
-    COST,
-    /** It does not depend on the load. */
-    SAME,
-    /** It depends on the load in a way that no factor keeps. */
-    UNFIT
-  }
-
   /** Round factors, which divide round limits. */
   private static final List<Integer> FACTORS =
       List.of(200, 100, 64, 50, 40, 32, 25, 20, 16, 12, 10, 8, 6, 5, 4, 3, 2);
@@ -65,18 +41,11 @@ final class Thinning {
 
   private static final int MIN_KEYS = 100;
 
-  /** The models that the rules were made for; servers and ingresses in pods name none. */
-  private static final List<String> MODELS =
-      List.of("", "service", "balancer", "database", "pooler", "cache", "queue", "worker");
-
   /** Functions and thresholds whose value grows with the load. */
   private static final Pattern AMOUNT =
       Pattern.compile("\\b(gauge|rate|increase|total|count)\\s*\\(|\\b(count|value)\\s*[<>=!]");
 
   private static final Pattern TIME = Pattern.compile("(?<![\\w.])(?:[0-9.]+(?:[nmu]?s|m|h))+\\b");
-
-  /** The rule of each key. A given whole number without a rule turns thinning off. */
-  private static final Map<String, Rule> RULES = rules();
 
   private final List<IntPredicate> bounds = new ArrayList<>();
   private final Map<String, IntFunction<String>> values = new LinkedHashMap<>();
@@ -89,47 +58,23 @@ final class Thinning {
             .flatMap(section -> Stream.<Tree>ofNullable(subject.document().get(section)))
             .anyMatch(tree -> AMOUNT.matcher(YamlWriter.line(tree)).find());
     for (CallSite load : subject.outline.loads()) {
-      isUnfit |= !load.call().get(Key.EXECUTOR).text().endsWith("arrival-rate");
-      addAll(load.call(), 1);
+      isUnfit |=
+          !load.call().isScalable()
+              || !load.call().get(Key.EXECUTOR).text().endsWith("arrival-rate");
+      add(load.call(), 1);
     }
     isUnfit |= subject.document().items(Section.LOAD).size() != subject.outline.loads().size();
     isUnfit |=
         subject.outline.clusters.stream()
-            .anyMatch(one -> one.config().get(Key.API_SERVER).isGiven());
+            .anyMatch(one -> one.config().children().stream().anyMatch(Thinning::isUnfit));
     subject.outline.parts.values().forEach(this::add);
   }
 
-  private static Map<String, Rule> rules() {
-    Map<String, Rule> rules = new TreeMap<>();
-    put(rules, Rule.LIMIT, Key.MAX_CONCURRENCY, Key.MAX_CONNECTIONS, Key.MAX_CONNECTIONS_PER_HOST);
-    put(rules, Rule.LIMIT, Key.POOL_SIZE, Key.MAX_CLIENT_CONN, Key.MAX_IN_FLIGHT, Key.SIZE);
-    put(rules, Rule.LIMIT, Key.INITIAL_LIMIT, Key.MAX_LIMIT, Key.KEYS, Key.THREADS);
-    put(rules, Rule.KEYS, Key.COUNT);
-    put(rules, Rule.BUFFER, Key.CAPACITY, Key.MAX_PENDING_REQUESTS, Key.MIN_IDLE, Key.MAX_IDLE);
-    put(rules, Rule.BUFFER, Key.LISTEN_BACKLOG, Key.BURST, Key.MAX_UNAWAITED, Key.MAX_WAITING);
-    put(rules, Rule.BUFFER, Key.MAX_FETCHING, Key.RESERVED_CONNECTIONS, Key.MIN_LIMIT);
-    put(rules, Rule.BUFFER, Key.MAX_CONCURRENT, Key.MAX_VUS, Key.QUEUE_SIZE, Key.PREFETCH);
-    put(rules, Rule.BUFFER, Key.MAX_LENGTH);
-    put(rules, Rule.WINDOW, Key.SLIDING_WINDOW_SIZE, Key.MINIMUM_NUMBER_OF_CALLS, Key.LONG_WINDOW);
-    put(rules, Rule.WINDOW, Key.PERMITTED_NUMBER_OF_CALLS_IN_HALF_OPEN_STATE, Key.ERROR_LIMIT);
-    put(rules, Rule.WINDOW, Key.CONSECUTIVE5XX, Key.SUCCESS_RATE_REQUEST_VOLUME, Key.MAX_FAILS);
-    put(rules, Rule.RATE, Key.RATE, Key.START_RATE, Key.REFILL);
-    put(rules, Rule.ROOM, Key.MAX_MEMORY);
-    put(rules, Rule.BYTES, Key.PER_REQUEST, Key.LEAK_PER_REQUEST, Key.EXTRA_MEMORY);
-    put(rules, Rule.COST, Key.CPU, Key.GET_CPU, Key.SET_CPU, Key.REJECT_CPU);
-    put(rules, Rule.SAME, Key.RESOURCES, Key.CORES, Key.WORKERS, Key.CORES_PER_WORKER, Key.MAX);
-    put(rules, Rule.SAME, Key.CONCURRENCY, Key.REPLICAS, Key.NEED, Key.CHOICE_COUNT, Key.STATUS);
-    put(rules, Rule.SAME, Key.UNHEALTHY_THRESHOLD, Key.HEALTHY_THRESHOLD, Key.MAX_ATTEMPTS);
-    put(rules, Rule.SAME, Key.SUCCESS_RATE_MINIMUM_HOSTS, Key.MAX_BUCKETS, Key.MAX_RECONNECTS);
-    put(rules, Rule.SAME, Key.PERMITS, Key.MAX_RECEIVES, Key.PREFETCH_PER_THREAD, Key.REPLICATION);
-    put(rules, Rule.SAME, Key.TCP_KEEPALIVE, Key.SERVER_FAILURE_LIMIT, Key.HOLD, Key.THINK_TIME);
-    put(rules, Rule.UNFIT, Key.LOGS, Key.DISK_USE, Key.DISK_SPACE, Key.STREAM, Key.TIMERS);
-    put(rules, Rule.UNFIT, Key.APPLY, Key.LEVELS, Key.HEAP);
-    return Collections.unmodifiableMap(rules);
-  }
-
-  private static void put(Map<String, Rule> rules, Rule rule, Key... keys) {
-    Stream.of(keys).forEach(key -> rules.put(key.text, rule));
+  /** Whether a setting is in use that no factor keeps. */
+  private static boolean isUnfit(Setting setting) {
+    return setting.scaling() == Scaling.UNFIT
+        && setting.isGiven()
+        && !setting.text().equals("false");
   }
 
   /** The largest factor up to this one that leaves each limit enough units; 1 if there is none. */
@@ -153,23 +98,19 @@ final class Thinning {
   private void add(Part part) {
     Setting config = part.config();
     isUnfit |=
-        !MODELS.contains(part.outer().get(Key.MODEL).text())
-            || part.outer().get(Key.LOGS).isGiven()
-            || config.get(Key.REPLICATION).get(Key.STATE).isGiven()
-            || part.outer().get(Key.SIDECARS).items().stream()
-                .anyMatch(one -> one.get(Key.PROXY).isGiven())
-            || config.get(Key.JOBS).items().stream()
-                .anyMatch(job -> job.get(Key.CALLS).isGiven() || job.get(Key.PATH).isGiven());
+        !config.isScalable()
+            || Stream.of(part.outer(), config)
+                .flatMap(Setting::descendants)
+                .anyMatch(Thinning::isUnfit);
     // These threads only compute, so they are cores and no places for requests.
     boolean hasLoops = part.isCache() || config.get(Key.STYLE).text().equals("async");
     boolean isFixed =
         hasLoops || part.processes() > 1 || config.get(Key.CORES_PER_WORKER).isGiven();
     int cores = isFixed ? 1 : divideCores(part);
-    for (String name : config.keyNames()) {
-      if (!name.equals(Key.JOBS.text) && !(hasLoops && name.equals(Key.THREADS.text))) {
-        add(name, config.named(name), cores);
-      }
-    }
+    String loops = hasLoops ? config.get(Key.THREADS).path : "";
+    config.children().stream()
+        .filter(one -> !one.path.equals(loops))
+        .forEach(one -> add(one, cores));
     for (Profile.Limit limit : part.limits()) {
       Setting setting = limit.key() == null ? null : config.declared(limit.key());
       if (setting != null && limit.boundsRequests() && setting.text().isEmpty()) {
@@ -188,7 +129,7 @@ final class Thinning {
     int cores = (int) own.number(1);
     if (part.isPod()
         || part.config().get(Key.RESOURCES).isGiven()
-        || !part.config().get(Key.JOBS).items().isEmpty()
+        || !part.config().all(Meaning.JOBS).isEmpty()
         || cores < 2
         || part.slots() < (double) cores * part.replicas()) {
       return 1;
@@ -206,19 +147,10 @@ final class Thinning {
     return divisor;
   }
 
-  private void addAll(Setting group, int cores) {
-    group.keyNames().forEach(name -> add(name, group.named(name), cores));
-  }
-
-  private void add(String name, Setting setting, int cores) {
-    if (!setting.hasValue()) {
-      return;
-    }
-    Rule rule = ruleOf(name, setting);
+  private void add(Setting setting, int cores) {
+    Scaling rule = setting.scaling();
     if (rule == null) {
-      isUnfit |= setting.isGiven() && setting.isOf(int.class, Integer.class);
-      addAll(setting, cores);
-      setting.items().forEach(item -> addAll(item, cores));
+      setting.children().forEach(inner -> add(inner, cores));
       return;
     }
     long count = (long) setting.number(0);
@@ -231,7 +163,10 @@ final class Thinning {
       }
       case BUFFER -> values.put(setting.path, factor -> divided(count, factor, 1));
       case WINDOW -> values.put(setting.path, factor -> divided(count, factor, MIN_WINDOW));
-      case RATE -> values.put(setting.path, factor -> rate(Rate.parse(text), factor));
+      case RATE -> {
+        isUnfit |= !text.matches(Rate.PATTERN);
+        values.put(setting.path, factor -> rate(Rate.parse(text), factor));
+      }
       case ROOM -> values.put(setting.path, factor -> Size.parse(text).bytes() / factor + "B");
       case BYTES -> values.put(setting.path, factor -> Size.parse(text).bytes() * factor + "B");
       case COST -> {
@@ -241,18 +176,9 @@ final class Thinning {
               factor -> longer(setting.written(), (double) factor / divisor(cores, factor)));
         }
       }
-      case UNFIT -> isUnfit |= setting.isGiven();
+      case UNFIT -> isUnfit |= isUnfit(setting);
       case SAME -> {}
     }
-  }
-
-  private static @Nullable Rule ruleOf(String name, Setting setting) {
-    if (setting.text().matches(Rate.PATTERN)) { // also a stage's target
-      return Rule.RATE;
-    }
-    Rule rule = RULES.get(name);
-    boolean isGroup = !setting.writtenKeys().isEmpty();
-    return rule == Rule.LIMIT && isGroup ? null : rule == Rule.RATE ? Rule.UNFIT : rule;
   }
 
   private void addLimit(Setting setting, long units) {

@@ -1,45 +1,41 @@
 package dev.cascade.study.audit;
 
+import dev.cascade.node.Meaning;
 import java.util.Arrays;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The kinds of assumption that an audit varies, the likeliest to decide first. */
 enum Topic {
-  CALL(List.of("share"), "Does %1$s call %2$s for its requests?"),
-  NEED(List.of("fallback"), "Can %1$s respond without %2$s?"),
+  CALL(Meaning.SHARE, "Does %1$s call %2$s for its requests?"),
+  NEED(Meaning.FALLBACK, "Can %1$s respond without %2$s?"),
   /** A {@link #CALL} of an endpoint that no request reaches. */
-  PROBE(List.of(), "Does the health check of %1$s ask %2$s?"),
-  TIMEOUT(List.of("timeout", "totalTimeout"), "Does the call from %1$s to %2$s have a timeout?"),
-  CRASH(List.of("exitOnBrokenConnection"), "Does %1$s survive a broken connection to %2$s?"),
-  POOL(List.of("maxConnections"), "How many connections may %1$s have%3$s?"),
-  SLOTS(
-      List.of("threads", "workers", "maxInFlight", "size"),
-      "How many requests can %1$s serve at once?"),
-  REPLICAS(List.of("replicas"), "How many replicas does %1$s have?"),
-  RETRY(List.of("retries"), "Does %1$s try another pod after a refused connection?"),
-  START(List.of("startTime"), "How long does %1$s need to start?"),
-  QUEUE(List.of("queue", "capacity"), "How many requests can wait in %1$s?"),
-  RATE(List.of("rate"), "How many requests a second does %1$s send?"),
-  WORK(List.of("cpu", "hold"), "How long does %1$s work on a request?"),
-  CORES(List.of("cores"), "How many cores does %1$s have?");
+  PROBE(Meaning.SHARE, "Does the health check of %1$s ask %2$s?"),
+  TIMEOUT(Meaning.TIMEOUT, "Does the call from %1$s to %2$s have a timeout?"),
+  CRASH(Meaning.EXIT_ON_BREAK, "Does %1$s survive a broken connection to %2$s?"),
+  POOL(Meaning.POOL, "How many connections may %1$s have%3$s?"),
+  SLOTS(Meaning.SLOTS, "How many requests can %1$s serve at once?"),
+  REPLICAS(Meaning.REPLICAS, "How many replicas does %1$s have?"),
+  RETRY(Meaning.RETRIES, "Does %1$s try another pod after a refused connection?"),
+  START(Meaning.START_TIME, "How long does %1$s need to start?"),
+  QUEUE(Meaning.QUEUE, "How many requests can wait in %1$s?"),
+  RATE(Meaning.RATE, "How many requests a second does %1$s send?"),
+  WORK(Meaning.WORK, "How long does %1$s work on a request?"),
+  CORES(Meaning.CORES, "How many cores does %1$s have?");
 
-  @SuppressWarnings("ImmutableEnumChecker") // made by List.of
-  private final List<String> keys;
+  private final Meaning meaning;
 
   /** Takes the owner, the target, and " to" with the target if there is one. */
   private final String question;
 
-  Topic(List<String> keys, String question) {
-    this.keys = keys;
+  Topic(Meaning meaning, String question) {
+    this.meaning = meaning;
     this.question = question;
   }
 
   /** The topic of a setting; null if an audit does not vary it. */
-  static @Nullable Topic of(String path) {
-    String key = path.substring(path.lastIndexOf('.') + 1);
+  static @Nullable Topic of(Meaning meaning) {
     return Arrays.stream(values())
-        .filter(topic -> topic.keys.contains(key))
+        .filter(topic -> topic.meaning == meaning)
         .findFirst()
         .orElse(null);
   }

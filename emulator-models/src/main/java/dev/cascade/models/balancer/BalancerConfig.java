@@ -11,9 +11,13 @@ import dev.cascade.models.http.RateLimit;
 import dev.cascade.node.Durations;
 import dev.cascade.node.EphemeralPorts;
 import dev.cascade.node.Guess;
+import dev.cascade.node.Meaning;
+import dev.cascade.node.Means;
 import dev.cascade.node.Presets;
 import dev.cascade.node.Ratio;
 import dev.cascade.node.Router;
+import dev.cascade.node.Scales;
+import dev.cascade.node.Scaling;
 import dev.cascade.node.Timeout;
 import dev.cascade.random.DurationDistribution;
 import dev.cascade.scenario.Settings;
@@ -31,12 +35,15 @@ import org.jspecify.annotations.Nullable;
  */
 @Presets(Presets.Role.PROXY)
 @RecordBuilder
+@Scales.Complete
 public record BalancerConfig(
-    @JsonPropertyDescription(
+    @Means(Meaning.SHAPE)
+        @JsonPropertyDescription(
             "Name of the topology entry behind the proxy. With routes it gets the requests that"
                 + " match none; if absent, they are answered with 404.")
         @Nullable String target,
-    @JsonPropertyDescription(
+    @Means(Meaning.SHAPE)
+        @JsonPropertyDescription(
             "Product whose rules apply, and whose defaults omitted keys get. nginx: timeouts of"
                 + " 60s, retries at each other host, maxFails 1, abortOnClose. haproxy: timeout 50s,"
                 + " connectTimeout 5s, 3 retries of a failed connection at the same host, a queue."
@@ -48,7 +55,8 @@ public record BalancerConfig(
             "Load-balancing policy, which selects the host for each request: round-robin,"
                 + " least-request (least_conn, leastconn) or random.")
         LbPolicy lbPolicy,
-    @JsonProperty(defaultValue = "2")
+    @Scales(Scaling.SAME)
+        @JsonProperty(defaultValue = "2")
         @JsonPropertyDescription(
             "Number of hosts that least-request draws at random; it uses the one with the fewest"
                 + " requests open from this proxy. The default is Envoy's.")
@@ -65,11 +73,13 @@ public record BalancerConfig(
             "Outlier detection, which ejects hosts because of their responses, with the rules and"
                 + " defaults of Envoy 1.31; none if absent.")
         @Nullable OutlierDetection outlierDetection,
-    @JsonPropertyDescription(
+    @Scales(Scaling.WINDOW)
+        @JsonPropertyDescription(
             "Number of failed tries, none more than the failTimeout after the one before, that"
                 + " eject a host; 0 for no counting. If absent, 1 with nginx, otherwise 0.")
         @Nullable Integer maxFails,
-    @JsonPropertyDescription(
+    @Means(Meaning.TIME_LIMIT)
+        @JsonPropertyDescription(
             "Time for which maxFails ejects a host, in whole seconds; then one request tests it."
                 + " If absent, nginx's 10s.")
         @Nullable Duration failTimeout,
@@ -78,29 +88,36 @@ public record BalancerConfig(
             "Share of healthy hosts below which the proxy uses all hosts, healthy or not. With 0%"
                 + " it never does. If absent, 0% with nginx and haproxy, otherwise Envoy's 50%.")
         @Nullable Ratio givenPanicThreshold,
-    @JsonProperty("maxConnections")
+    @Means(Meaning.POOL)
+        @Scales(Scaling.LIMIT)
+        @JsonProperty("maxConnections")
         @JsonPropertyDescription(
             "Maximum number of requests that one proxy has open at all hosts of a target; with nginx"
                 + " and haproxy at all targets together, and also those that wait. If absent, 384 with nginx, 262144 with"
                 + " haproxy, otherwise 1024, as in Envoy's circuit_breakers.")
         @Nullable Integer givenMaxConnections,
-    @JsonPropertyDescription(
+    @Scales(Scaling.LIMIT)
+        @JsonPropertyDescription(
             "Maximum number of requests that one proxy has open at one host; no limit if absent.")
         @Nullable Integer maxConnectionsPerHost,
-    @JsonPropertyDescription(
+    @Means(Meaning.QUEUE)
+        @JsonPropertyDescription(
             "Queue of the requests that find no free connection. If absent, the preset's with"
                 + " haproxy and envoy; otherwise such requests are turned away.")
         @Nullable ProxyQueue queue,
-    @JsonProperty("timeout")
+    @Means(Meaning.TIMEOUT)
+        @JsonProperty("timeout")
         @JsonPropertyDescription(
             "Time after which the proxy answers 504, or none: for each try with nginx (60s if"
                 + " absent) and haproxy (50s), otherwise for the whole request (15s).")
         @Nullable Timeout givenTimeout,
-    @JsonPropertyDescription(
+    @Means(Meaning.TIME_LIMIT)
+        @JsonPropertyDescription(
             "Timeout of connecting to a host, or none. If absent, 60s with nginx, 5s with haproxy"
                 + " and envoy, and none without a preset.")
         @Nullable Timeout connectTimeout,
-    @JsonPropertyDescription(
+    @Means(Meaning.RETRIES)
+        @JsonPropertyDescription(
             "Retries of failed requests. If absent, the preset's with nginx and haproxy, otherwise"
                 + " none.")
         @Nullable ProxyRetries retries,
@@ -108,17 +125,22 @@ public record BalancerConfig(
             "Ends a request when its client gives up: it leaves the queue, frees its connection and"
                 + " is not retried. If absent, true with nginx and envoy.")
         @Nullable Boolean abortOnClose,
-    @Guess("a small HTTP/1.1 request")
+    @Means(Meaning.WORK)
+        @Scales(Scaling.COST)
+        @Guess("a small HTTP/1.1 request")
         @JsonProperty(defaultValue = "50us")
         @JsonPropertyDescription(
             "CPU time of a request in the proxy's only thread (a distribution).")
         DurationDistribution cpu,
-    @JsonProperty(defaultValue = "1")
+    @Means(Meaning.CORES)
+        @Scales(Scaling.SAME)
+        @JsonProperty(defaultValue = "1")
         @JsonPropertyDescription(
             "Number of CPU cores of the proxy's host. The proxy uses one; others serve other"
                 + " programs, or faults that take CPU.")
         int cores,
-    @JsonPropertyDescription(
+    @Means(Meaning.TIME_LIMIT)
+        @JsonPropertyDescription(
             "Time after which the proxy closes an idle connection to a host; each request has its"
                 + " own connection if absent. Envoy has 1h, nginx and AWS's load balancers 60s.")
         @Nullable Duration upstreamIdleTimeout,

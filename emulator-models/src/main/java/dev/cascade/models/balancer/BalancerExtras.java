@@ -5,6 +5,10 @@ import dev.cascade.models.breaker.BreakerConfig;
 import dev.cascade.models.limit.Take;
 import dev.cascade.models.logs.LogConfig;
 import dev.cascade.models.workload.ProgramLog;
+import dev.cascade.node.Meaning;
+import dev.cascade.node.Means;
+import dev.cascade.node.Scales;
+import dev.cascade.node.Scaling;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.stream.Stream;
@@ -13,11 +17,13 @@ import org.jspecify.annotations.Nullable;
 /** Further settings of a {@link BalancerConfig}. */
 @RecordBuilder
 record BalancerExtras(
-    @JsonPropertyDescription(
+    @Means(Meaning.ROUTES)
+        @JsonPropertyDescription(
             "Routes by path and host. The first that matches takes a request, and the target takes"
                 + " the rest.")
         List<Route> routes,
-    @JsonPropertyDescription(ProgramLog.DESCRIPTION) @Nullable LogConfig logs) {
+    @Scales(Scaling.UNFIT) @JsonPropertyDescription(ProgramLog.DESCRIPTION)
+        @Nullable LogConfig logs) {
   BalancerExtras {
     routes = List.copyOf(routes);
     Take.requireEqualLimits(takes(routes));

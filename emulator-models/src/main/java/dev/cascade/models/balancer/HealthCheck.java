@@ -6,6 +6,10 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.node.Durations;
 import dev.cascade.node.Guess;
+import dev.cascade.node.Meaning;
+import dev.cascade.node.Means;
+import dev.cascade.node.Scales;
+import dev.cascade.node.Scaling;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -28,17 +32,20 @@ public record HealthCheck(
                 + " haproxy.")
         @Nullable Duration givenInterval,
     @Guess("Envoy's examples, as it has no defaults")
+        @Means(Meaning.TIMEOUT)
         @JsonProperty(value = "timeout", defaultValue = "1s")
         @JsonPropertyDescription(
             "Timeout of a check, after which it has failed; the interval with haproxy.")
         @Nullable Duration givenTimeout,
-    @Guess("Envoy's examples, as it has no defaults")
+    @Scales(Scaling.SAME)
+        @Guess("Envoy's examples, as it has no defaults")
         @JsonProperty(defaultValue = "3")
         @JsonPropertyDescription(
             "Number of consecutive failures that make a healthy host unhealthy, HAProxy's fall;"
                 + " except with haproxy, one response other than 2xx is enough by itself.")
         int unhealthyThreshold,
-    @Guess("Envoy's examples, as it has no defaults")
+    @Scales(Scaling.SAME)
+        @Guess("Envoy's examples, as it has no defaults")
         @JsonProperty(defaultValue = "2")
         @JsonPropertyDescription(
             "Number of consecutive successes that make an unhealthy host healthy, HAProxy's rise;"
@@ -49,7 +56,8 @@ public record HealthCheck(
                 + " (layer4), or also timeouts, broken connections and 5xx (layer7); none if"
                 + " absent.")
         @Nullable Layer observe,
-    @JsonPropertyDescription(
+    @Scales(Scaling.WINDOW)
+        @JsonPropertyDescription(
             "Number of consecutive observed errors that trigger onError; HAProxy's 10 if absent.")
         @Nullable Integer errorLimit,
     @JsonPropertyDescription(

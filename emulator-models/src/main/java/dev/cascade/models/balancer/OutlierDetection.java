@@ -6,13 +6,16 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.node.Durations;
 import dev.cascade.node.Ratio;
+import dev.cascade.node.Scales;
+import dev.cascade.node.Scaling;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 
 /** Settings for ejecting hosts whose requests fail. Names, defaults and rules follow Envoy 1.31. */
 @RecordBuilder
 public record OutlierDetection(
-    @JsonProperty(defaultValue = "5")
+    @Scales(Scaling.WINDOW)
+        @JsonProperty(defaultValue = "5")
         @JsonPropertyDescription(
             "Number of consecutive failures that eject a host: responses 500 to 599, timeouts and"
                 + " broken connections. The default is Envoy's.")
@@ -46,18 +49,21 @@ public record OutlierDetection(
             "Ends a host's ejection when a health check succeeds. The default is Envoy's, since"
                 + " 1.26.")
         boolean successfulActiveHealthCheckUnejectHost,
-    @JsonProperty(defaultValue = "5")
+    @Scales(Scaling.SAME)
+        @JsonProperty(defaultValue = "5")
         @JsonPropertyDescription(
             "Number of hosts with enough requests in an interval before success rates are"
                 + " compared; a number above that of all hosts disables this. The default is"
                 + " Envoy's.")
         int successRateMinimumHosts,
-    @JsonProperty(defaultValue = "100")
+    @Scales(Scaling.WINDOW)
+        @JsonProperty(defaultValue = "100")
         @JsonPropertyDescription(
             "Number of requests that a host needs in an interval before its success rate counts."
                 + " The default is Envoy's.")
         int successRateRequestVolume,
-    @JsonProperty(defaultValue = "1.9")
+    @Scales(Scaling.SAME)
+        @JsonProperty(defaultValue = "1.9")
         @JsonPropertyDescription(
             "Number of standard deviations below the mean success rate at which a host is ejected."
                 + " The default is Envoy's, which writes 1900 for 1.9.")

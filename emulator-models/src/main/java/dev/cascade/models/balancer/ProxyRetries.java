@@ -4,23 +4,32 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.models.http.Backoff;
 import dev.cascade.models.http.RetryOn;
 import dev.cascade.node.Durations;
+import dev.cascade.node.Meaning;
+import dev.cascade.node.Means;
 import dev.cascade.node.Ratio;
+import dev.cascade.node.Scales;
+import dev.cascade.node.Scaling;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Settings of a proxy's retries; {@link RetryRules} fills in the preset's for omitted ones. */
 public record ProxyRetries(
-    @JsonPropertyDescription(
+    @Means(Meaning.RETRIES)
+        @Scales(Scaling.SAME)
+        @JsonPropertyDescription(
             "Maximum number of retries of a request, the first try not counted; 0 for none. If"
                 + " absent, one for each other host with nginx, 3 with haproxy, otherwise 1.")
         @Nullable Integer max,
-    @JsonPropertyDescription(
+    @Means(Meaning.RETRIES)
+        @JsonPropertyDescription(
             "Failures after which a request is repeated: connect-failure, disconnect, timeout,"
                 + " reset (these three), 5xx-answer, 5xx (all four) or 429. If absent, reset with"
                 + " nginx, connect-failure with haproxy, otherwise 5xx.")
         @Nullable List<RetryOn> retryOn,
-    @JsonPropertyDescription("Statuses after which a request is repeated, in addition to retryOn.")
+    @Means(Meaning.RETRIES)
+        @JsonPropertyDescription(
+            "Statuses after which a request is repeated, in addition to retryOn.")
         List<Integer> statuses,
     @JsonPropertyDescription(
             "Makes a retry avoid the host that failed, as nginx always does. Otherwise haproxy"
@@ -33,14 +42,16 @@ public record ProxyRetries(
     @JsonPropertyDescription(
             "Time from a request's arrival after which no retry starts; unlimited if absent.")
         @Nullable Duration within,
-    @JsonPropertyDescription(
+    @Means(Meaning.TIME_LIMIT)
+        @JsonPropertyDescription(
             "Timeout of one try, where the timeout covers all tries: not with nginx and haproxy.")
         @Nullable Duration perTryTimeout,
     @JsonPropertyDescription(
             "Wait before each retry. If absent, none with nginx, up to 1s after a refused"
                 + " connection with haproxy, otherwise Envoy's base of 25ms and max of 250ms.")
         @Nullable Backoff backoff,
-    @JsonPropertyDescription(
+    @Scales(Scaling.BUFFER)
+        @JsonPropertyDescription(
             "Maximum number of requests that one proxy retries at once. If absent, unlimited with"
                 + " nginx and haproxy, otherwise 3, as Envoy's max_retries.")
         @Nullable Integer maxConcurrent,

@@ -3,6 +3,8 @@ package dev.cascade.models.balancer;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.cascade.node.Durations;
+import dev.cascade.node.Meaning;
+import dev.cascade.node.Means;
 import dev.cascade.node.PathPattern;
 import dev.cascade.node.Timeout;
 import java.util.Locale;
@@ -25,8 +27,11 @@ public record Route(
             "Host header of the requests, compared without case and port; *.example.org takes all"
                 + " its subdomains. If absent, all hosts match.")
         @Nullable String host,
-    @JsonPropertyDescription("Name of the topology entry that gets these requests.") String target,
-    @JsonPropertyDescription("Timeout of these requests, or none; the balancer's if absent.")
+    @Means(Meaning.SHAPE)
+        @JsonPropertyDescription("Name of the topology entry that gets these requests.")
+        String target,
+    @Means(Meaning.TIMEOUT)
+        @JsonPropertyDescription("Timeout of these requests, or none; the balancer's if absent.")
         @Nullable Timeout timeout,
     @JsonUnwrapped RouteExtras extras) {
   private static final String SUBDOMAINS = "*.";

@@ -5,6 +5,8 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.models.breaker.BreakerConfig;
 import dev.cascade.models.limit.Take;
 import dev.cascade.node.Durations;
+import dev.cascade.node.Meaning;
+import dev.cascade.node.Means;
 import dev.cascade.node.Timeout;
 import java.time.Duration;
 import java.util.List;
@@ -12,13 +14,16 @@ import org.jspecify.annotations.Nullable;
 
 /** The keys that a {@link Route} has in common with a call. */
 record RouteExtras(
-    @JsonPropertyDescription(
+    @Means(Meaning.TIMEOUT)
+        @JsonPropertyDescription(
             "Timeout of a whole request, retries and waits included, also with nginx and haproxy; only the timeout limits it if absent.")
         @Nullable Duration totalTimeout,
-    @JsonPropertyDescription(
+    @Means(Meaning.TIME_LIMIT)
+        @JsonPropertyDescription(
             "Timeout of connecting for these requests, or none; the balancer's if absent.")
         @Nullable Timeout connectTimeout,
-    @JsonPropertyDescription("Retries of these requests, in place of the balancer's.")
+    @Means(Meaning.RETRIES)
+        @JsonPropertyDescription("Retries of these requests, in place of the balancer's.")
         @Nullable ProxyRetries retries,
     @JsonPropertyDescription(
             "Circuit breaker, for which a request with all its retries is one attempt; none if absent.")
@@ -26,7 +31,8 @@ record RouteExtras(
     @JsonPropertyDescription(
             "Named limits from which each request takes until it is answered, such as a bulkhead that routes share.")
         List<Take> takes,
-    @JsonProperty(defaultValue = "false")
+    @Means(Meaning.FALLBACK)
+        @JsonProperty(defaultValue = "false")
         @JsonPropertyDescription(
             "Answers 200 in place of a failure. An answer that the circuitBreaker counts as a success is passed on.")
         boolean fallback) {

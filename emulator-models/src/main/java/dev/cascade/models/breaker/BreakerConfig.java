@@ -6,6 +6,8 @@ import dev.cascade.models.http.Ending;
 import dev.cascade.models.http.HttpResponse;
 import dev.cascade.node.Outcome;
 import dev.cascade.node.Ratio;
+import dev.cascade.node.Scales;
+import dev.cascade.node.Scaling;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -17,13 +19,19 @@ import org.jspecify.annotations.Nullable;
 public record BreakerConfig(
     @JsonProperty(defaultValue = "50%") @JsonPropertyDescription(BreakerConfig.THRESHOLD)
         Ratio failureRateThreshold,
-    @JsonProperty(defaultValue = "100") @JsonPropertyDescription(BreakerConfig.WINDOW)
+    @Scales(Scaling.WINDOW)
+        @JsonProperty(defaultValue = "100")
+        @JsonPropertyDescription(BreakerConfig.WINDOW)
         int slidingWindowSize,
-    @JsonProperty(defaultValue = "100") @JsonPropertyDescription(BreakerConfig.MINIMUM)
+    @Scales(Scaling.WINDOW)
+        @JsonProperty(defaultValue = "100")
+        @JsonPropertyDescription(BreakerConfig.MINIMUM)
         int minimumNumberOfCalls,
     @JsonProperty(defaultValue = "60s") @JsonPropertyDescription(BreakerConfig.WAIT)
         Duration waitDurationInOpenState,
-    @JsonProperty(defaultValue = "10") @JsonPropertyDescription(BreakerConfig.PERMITTED)
+    @Scales(Scaling.WINDOW)
+        @JsonProperty(defaultValue = "10")
+        @JsonPropertyDescription(BreakerConfig.PERMITTED)
         int permittedNumberOfCallsInHalfOpenState,
     @JsonPropertyDescription(BreakerConfig.NAME) @Nullable String name,
     @JsonPropertyDescription(BreakerConfig.STATUSES) @Nullable List<Integer> failureStatuses,

@@ -7,9 +7,13 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.cascade.models.workload.OnHost;
+import dev.cascade.node.Meaning;
+import dev.cascade.node.Means;
 import dev.cascade.node.MemoryUse;
 import dev.cascade.node.QueueSpec;
 import dev.cascade.node.Resources;
+import dev.cascade.node.Scales;
+import dev.cascade.node.Scaling;
 import dev.cascade.node.Size;
 import dev.cascade.random.DurationDistribution;
 import dev.cascade.scenario.Settings;
@@ -19,8 +23,10 @@ import org.jspecify.annotations.Nullable;
 
 /** A cache. Each replica is a server with a memory of its own, which a restart loses. */
 @RecordBuilder
+@Scales.Complete
 public record CacheConfig(
-    @JsonProperty(defaultValue = "64Mi")
+    @Scales(Scaling.ROOM)
+        @JsonProperty(defaultValue = "64Mi")
         @JsonPropertyDescription(
             "Memory for items on each server. The default is that of memcached's option -m.")
         Size maxMemory,
@@ -35,27 +41,34 @@ public record CacheConfig(
             "Memory that an item needs besides its value. The default is memcached's: a header of"
                 + " 48 bytes, 8 for its check-and-set, and a short key.")
         Size itemOverhead,
-    @JsonProperty(defaultValue = "10us")
+    @Scales(Scaling.COST)
+        @JsonProperty(defaultValue = "10us")
         @JsonPropertyDescription(
             "CPU time to read an item (a distribution). The default corresponds to the 100,000"
                 + " requests per second of a Redis thread without pipelining, by Redis's"
                 + " documentation on benchmarks.")
         DurationDistribution getCpu,
-    @JsonProperty(defaultValue = "10us")
+    @Scales(Scaling.COST)
+        @JsonProperty(defaultValue = "10us")
         @JsonPropertyDescription(
             "CPU time to store an item (a distribution). The default is that of getCpu.")
         DurationDistribution setCpu,
-    @JsonProperty(defaultValue = "4")
+    @Means(Meaning.SLOTS)
+        @Scales(Scaling.SAME)
+        @JsonProperty(defaultValue = "4")
         @JsonPropertyDescription(
             "Number of threads of each server. The default is that of memcached's option -t; Redis"
                 + " has one.")
         int threads,
-    @JsonProperty(defaultValue = "{capacity: 1024}")
+    @Means(Meaning.QUEUE)
+        @JsonProperty(defaultValue = "{capacity: 1024}")
         @JsonPropertyDescription(
             "Queue of the requests that wait for a thread. The default capacity is that of"
                 + " memcached's backlog (option -b).")
         QueueSpec queue,
-    @JsonProperty(defaultValue = "4")
+    @Means(Meaning.CORES)
+        @Scales(Scaling.SAME)
+        @JsonProperty(defaultValue = "4")
         @JsonPropertyDescription(
             "Number of CPU cores of each host. The default is an assumption: a small instance.")
         int cores,
@@ -65,7 +78,8 @@ public record CacheConfig(
         @Nullable Origin origin,
     @JsonPropertyDescription("Memory that a server uses besides its items; none if absent.")
         @Nullable MemoryUse memory,
-    @JsonPropertyDescription(OnHost.RESOURCES) @Nullable Resources resources,
+    @Means(Meaning.RESOURCES) @Scales(Scaling.SAME) @JsonPropertyDescription(OnHost.RESOURCES)
+        @Nullable Resources resources,
     @JsonProperty(defaultValue = "monotonic")
         @JsonPropertyDescription(
             "Clock by which items expire: monotonic, as in memcached, or wall, as in Redis, where"

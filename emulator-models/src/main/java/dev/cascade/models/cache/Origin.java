@@ -9,7 +9,11 @@ import dev.cascade.models.call.Call;
 import dev.cascade.models.call.Flow;
 import dev.cascade.models.limit.Take;
 import dev.cascade.node.Durations;
+import dev.cascade.node.Meaning;
+import dev.cascade.node.Means;
 import dev.cascade.node.Ratio;
+import dev.cascade.node.Scales;
+import dev.cascade.node.Scaling;
 import dev.cascade.node.Size;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
@@ -18,7 +22,8 @@ import org.jspecify.annotations.Nullable;
 /** The origin of a read-through cache, as in nginx and Varnish. */
 @RecordBuilder
 public record Origin(
-    @JsonPropertyDescription("Call by which the cache asks the origin.") Call call,
+    @Means(Meaning.CALLS) @JsonPropertyDescription("Call by which the cache asks the origin.")
+        Call call,
     @JsonPropertyDescription("Time to live of items; they never expire if absent.")
         @Nullable Duration ttl,
     @JsonProperty(defaultValue = "0%")
@@ -34,7 +39,8 @@ public record Origin(
             "Makes requests that miss an item wait for the one that already fetches it. nginx's"
                 + " proxy_cache_lock is off by default; Varnish does this.")
         boolean cacheLock,
-    @JsonProperty(defaultValue = "5s")
+    @Means(Meaning.TIME_LIMIT)
+        @JsonProperty(defaultValue = "5s")
         @JsonPropertyDescription(
             "Time after which waiting requests ask the origin themselves; their responses are not"
                 + " cached. The default is that of nginx's proxy_cache_lock_timeout; Varnish has no"
@@ -48,7 +54,8 @@ public record Origin(
     @JsonProperty(defaultValue = "1kB")
         @JsonPropertyDescription("Size of a value. The default is an assumption.")
         Size itemSize,
-    @JsonProperty(defaultValue = "512")
+    @Scales(Scaling.BUFFER)
+        @JsonProperty(defaultValue = "512")
         @JsonPropertyDescription(
             "Maximum number of requests that wait for the origin at once; further requests are"
                 + " answered with 503. The default is that of nginx's worker_connections.")

@@ -7,7 +7,11 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.models.memcache.CacheSet;
 import dev.cascade.models.memcache.ServerRing;
 import dev.cascade.node.Durations;
+import dev.cascade.node.Meaning;
+import dev.cascade.node.Means;
 import dev.cascade.node.Ratio;
+import dev.cascade.node.Scales;
+import dev.cascade.node.Scaling;
 import dev.cascade.node.Size;
 import dev.cascade.random.RandomStream;
 import io.soabase.recordbuilder.core.RecordBuilder;
@@ -50,7 +54,8 @@ public record Caching(
             "Wait after which clients without the lease ask the cache again. The default is an"
                 + " assumption.")
         Duration leaseWait,
-    @JsonProperty(defaultValue = "1s")
+    @Means(Meaning.TIMEOUT)
+        @JsonProperty(defaultValue = "1s")
         @JsonPropertyDescription(
             "Timeout of a request to the cache, which then counts as a miss. The default is that of"
                 + " mcrouter's server_timeout_ms.")
@@ -65,12 +70,14 @@ public record Caching(
             "Leaves out cache servers that fail, so that other servers get their keys, but not"
                 + " their items. The default is twemproxy's.")
         boolean autoEjectHosts,
-    @JsonProperty(defaultValue = "2")
+    @Scales(Scaling.SAME)
+        @JsonProperty(defaultValue = "2")
         @JsonPropertyDescription(
             "Number of consecutive failures after which a cache server is left out, with"
                 + " autoEjectHosts. The default is twemproxy's.")
         int serverFailureLimit,
-    @JsonProperty(defaultValue = "30s")
+    @Means(Meaning.TIME_LIMIT)
+        @JsonProperty(defaultValue = "30s")
         @JsonPropertyDescription(
             "Time after which a cache server that was left out is tried again. The default is"
                 + " twemproxy's.")

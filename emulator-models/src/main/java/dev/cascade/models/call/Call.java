@@ -17,6 +17,8 @@ import dev.cascade.models.http.Retries;
 import dev.cascade.models.limit.Take;
 import dev.cascade.node.Demand;
 import dev.cascade.node.Facility;
+import dev.cascade.node.Meaning;
+import dev.cascade.node.Means;
 import dev.cascade.node.Presets;
 import dev.cascade.node.Ratio;
 import dev.cascade.node.Reference;
@@ -40,33 +42,43 @@ import org.jspecify.annotations.Nullable;
 @Presets(Presets.Role.CLIENT)
 @RecordBuilder
 public record Call(
-    @JsonPropertyDescription(
+    @Means(Meaning.SHAPE)
+        @JsonPropertyDescription(
             "Name of the call in metrics and in the paths of overlays, unique in its server.")
         @SameAs("target")
         String name,
-    @JsonPropertyDescription("Name of the topology entry that receives the call.") String target,
-    @JsonProperty(defaultValue = "/")
+    @Means(Meaning.SHAPE)
+        @JsonPropertyDescription("Name of the topology entry that receives the call.")
+        String target,
+    @Means(Meaning.SHAPE)
+        @JsonProperty(defaultValue = "/")
         @JsonPropertyDescription(
             "HTTP path that the call requests, which may begin with a method: POST /orders.")
         String path,
-    @JsonProperty(defaultValue = "100%")
+    @Means(Meaning.SHARE)
+        @JsonProperty(defaultValue = "100%")
         @JsonPropertyDescription("Share of requests that make this call.")
         Ratio share,
     @JsonProperty(defaultValue = "false")
         @JsonPropertyDescription("Starts the call together with the previous call, not after it.")
         boolean parallel,
-    @JsonProperty(value = "timeout", defaultValue = "15s")
+    @Means(Meaning.TIMEOUT)
+        @JsonProperty(value = "timeout", defaultValue = "15s")
         @JsonPropertyDescription(
             "Timeout of each attempt, its wait for a connection included; Envoy's per_try_timeout."
                 + " The default is that of Envoy's routes; none waits for ever, as gRPC and Go's http.Client do.")
         Timeout attemptTimeout,
-    @JsonPropertyDescription(
+    @Means(Meaning.TIMEOUT)
+        @JsonPropertyDescription(
             "Timeout of the whole call, retries and waits included; timeout of Envoy's routes. If"
                 + " absent, Envoy's 15s, or the time that one attempt may take if that is longer.")
         @Nullable Duration totalTimeout,
-    @JsonPropertyDescription("Retry policy for failed attempts; they are never repeated if absent.")
+    @Means(Meaning.RETRIES)
+        @JsonPropertyDescription(
+            "Retry policy for failed attempts; they are never repeated if absent.")
         @Nullable Retries retries,
-    @JsonPropertyDescription(
+    @Means(Meaning.POOL)
+        @JsonPropertyDescription(
             "Limits of the call's connections; only the server's threads limit them if absent.")
         @Nullable ConnectionPool connectionPool,
     @JsonPropertyDescription(
@@ -76,7 +88,8 @@ public record Call(
             "Hedging policy, which starts further attempts before the first is answered; none if"
                 + " absent.")
         @Nullable Hedging hedging,
-    @JsonProperty(defaultValue = "false")
+    @Means(Meaning.FALLBACK)
+        @JsonProperty(defaultValue = "false")
         @JsonPropertyDescription("Lets the request succeed even if this call fails.")
         boolean fallback,
     @JsonPropertyDescription(

@@ -3,6 +3,10 @@ package dev.cascade.models.call;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.models.limit.Take;
 import dev.cascade.node.Durations;
+import dev.cascade.node.Meaning;
+import dev.cascade.node.Means;
+import dev.cascade.node.Scales;
+import dev.cascade.node.Scaling;
 import dev.cascade.node.Surroundings;
 import java.time.Duration;
 import java.util.Collections;
@@ -13,16 +17,19 @@ import org.jspecify.annotations.Nullable;
 
 /** Further keys of a {@link Call}. */
 record CallExtras(
-    @JsonPropertyDescription(
+    @Means(Meaning.TIME_LIMIT)
+        @JsonPropertyDescription(
             "Time after which the client gives up a connection that is not yet made, as to a dead machine or a full listen queue; retryOn counts it as a connect-failure. Only the timeout limits it if absent. Linux itself gives up after 131s.")
         @Nullable Duration connectTimeout,
     @JsonPropertyDescription(
             "Reactions by the outcome of an attempt, as in {read-only: close-connection, timeout: leak-connection, 429: wait}. Outcomes: success, failure, timeout, refused, reset, read-only, 4xx, 5xx or a status; the most specific one counts.")
         Map<String, Reaction> reactions,
-    @JsonPropertyDescription(
+    @Scales(Scaling.SAME)
+        @JsonPropertyDescription(
             "Number of different replicas or pods of the target that get the call at once, or all if it has fewer; the request's key selects them. One if absent.")
         @Nullable Integer replicas,
-    @JsonPropertyDescription(
+    @Scales(Scaling.SAME)
+        @JsonPropertyDescription(
             "Number of the replicas whose success suffices, as in a quorum. The calls to the others go on, and keep the memory of a request. If absent, the value of replicas, so the call fails while the target has fewer.")
         @Nullable Integer need,
     @JsonPropertyDescription(

@@ -5,6 +5,8 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.cascade.models.breaker.BreakerConfig;
 import dev.cascade.node.Ratio;
+import dev.cascade.node.Scales;
+import dev.cascade.node.Scaling;
 import dev.cascade.scenario.Settings;
 import java.time.Duration;
 
@@ -12,13 +14,19 @@ import java.time.Duration;
 public record CircuitBreaker(
     @JsonProperty(defaultValue = "50%") @JsonPropertyDescription(BreakerConfig.THRESHOLD)
         Ratio failureRateThreshold,
-    @JsonProperty(defaultValue = "100") @JsonPropertyDescription(BreakerConfig.WINDOW)
+    @Scales(Scaling.WINDOW)
+        @JsonProperty(defaultValue = "100")
+        @JsonPropertyDescription(BreakerConfig.WINDOW)
         int slidingWindowSize,
-    @JsonProperty(defaultValue = "100") @JsonPropertyDescription(BreakerConfig.MINIMUM)
+    @Scales(Scaling.WINDOW)
+        @JsonProperty(defaultValue = "100")
+        @JsonPropertyDescription(BreakerConfig.MINIMUM)
         int minimumNumberOfCalls,
     @JsonProperty(defaultValue = "60s") @JsonPropertyDescription(BreakerConfig.WAIT)
         Duration waitDurationInOpenState,
-    @JsonProperty(defaultValue = "10") @JsonPropertyDescription(BreakerConfig.PERMITTED)
+    @Scales(Scaling.WINDOW)
+        @JsonProperty(defaultValue = "10")
+        @JsonPropertyDescription(BreakerConfig.PERMITTED)
         int permittedNumberOfCallsInHalfOpenState,
     @JsonUnwrapped BreakerExtras extras) {
 

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.models.balancer.LbPolicy;
 import dev.cascade.models.balancer.OutlierDetection;
 import dev.cascade.models.limit.Take;
+import dev.cascade.node.Meaning;
+import dev.cascade.node.Means;
 import dev.cascade.node.Timeout;
 import java.time.Duration;
 import java.util.Collections;
@@ -15,13 +17,16 @@ import org.jspecify.annotations.Nullable;
 
 /** The keys of a {@link Call} that a load takes too; each of its hosts is one client. */
 public record ClientPolicy(
-    @JsonPropertyDescription(
+    @Means(Meaning.TIMEOUT)
+        @JsonPropertyDescription(
             "Timeout of a whole request, retries and waits included; none if absent.")
         @Nullable Duration totalTimeout,
-    @JsonPropertyDescription(
+    @Means(Meaning.TIME_LIMIT)
+        @JsonPropertyDescription(
             "Time after which a connection that is not yet made is given up; only the timeout limits it if absent.")
         @Nullable Duration connectTimeout,
-    @JsonPropertyDescription(
+    @Means(Meaning.POOL)
+        @JsonPropertyDescription(
             "Limits and reuse of each host's connections, in place of connections; no limit if absent.")
         @Nullable ConnectionPool connectionPool,
     @JsonPropertyDescription(

@@ -5,9 +5,13 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.cascade.models.http.ConnectionReuse;
 import dev.cascade.node.IdleKey;
+import dev.cascade.node.Meaning;
+import dev.cascade.node.Means;
 import dev.cascade.node.Offer;
 import dev.cascade.node.PoolClaim;
 import dev.cascade.node.Reference;
+import dev.cascade.node.Scales;
+import dev.cascade.node.Scaling;
 import dev.cascade.node.SessionLimit;
 import dev.cascade.node.Surroundings;
 import io.soabase.recordbuilder.core.RecordBuilder;
@@ -21,18 +25,22 @@ import org.jspecify.annotations.Nullable;
  */
 @RecordBuilder
 public record ConnectionPool(
-    @JsonProperty(defaultValue = "1024")
+    @Means(Meaning.POOL)
+        @Scales(Scaling.LIMIT)
+        @JsonProperty(defaultValue = "1024")
         @JsonPropertyDescription(
             "Maximum number of requests open at once. The default is that of Envoy's"
                 + " circuit_breakers.")
         int maxConnections,
-    @JsonProperty(defaultValue = "1024")
+    @Scales(Scaling.BUFFER)
+        @JsonProperty(defaultValue = "1024")
         @JsonPropertyDescription(
             "Maximum number of requests that wait for a connection, the oldest served first;"
                 + " further requests fail at once. The default is that of Envoy's"
                 + " circuit_breakers.")
         int maxPendingRequests,
-    @JsonPropertyDescription(
+    @Means(Meaning.TIME_LIMIT)
+        @JsonPropertyDescription(
             "Maximum time that a request waits for a connection; only the call's timeout limits it if absent. If it is longer than that timeout, the timeout starts after the wait, as a driver's does.")
         @Nullable Duration pendingTimeout,
     @JsonPropertyDescription(
@@ -40,14 +48,16 @@ public record ConnectionPool(
                 + " call has its own pool if absent.")
         @Nullable String name,
     @JsonUnwrapped ConnectionReuse reuse,
-    @JsonPropertyDescription(
+    @Scales(Scaling.BUFFER)
+        @JsonPropertyDescription(
             "Idle connections to a database that the pool keeps open from its start: HikariCP's minimumIdle, whose default is the maximum. Such a pool connects in the background, and requests wait while the database refuses. If absent, a request opens a connection itself, and fails if that is refused.")
         @Nullable Integer minIdle,
     @JsonProperty(defaultValue = "false")
         @JsonPropertyDescription(
             "Whether the process exits if the pool's first connection fails, as with HikariCP's default initializationFailTimeout. It requires minIdle.")
         boolean requiredAtStart,
-    @JsonProperty(defaultValue = "false")
+    @Means(Meaning.TIME_LIMIT)
+        @JsonProperty(defaultValue = "false")
         @JsonPropertyDescription(
             "Whether a timeout also cancels the query at the database, as a driver's query timeout does. If not, it only closes the socket, and the query runs on.")
         boolean cancelOnTimeout,

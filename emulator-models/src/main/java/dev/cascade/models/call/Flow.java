@@ -2,19 +2,25 @@ package dev.cascade.models.call;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import dev.cascade.node.Meaning;
+import dev.cascade.node.Means;
+import dev.cascade.node.Scales;
+import dev.cascade.node.Scaling;
 import dev.cascade.scenario.Settings;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The keys of a call that say how often it is made, who waits for it, and what follows it. */
 public record Flow(
-    @JsonProperty(defaultValue = "1")
+    @Scales(Scaling.SAME)
+        @JsonProperty(defaultValue = "1")
         @JsonPropertyDescription(
             "Number of times that a request makes the call, or the mean: 2.3 is 3 times for 30% of"
                 + " the requests and 2 for the others. A failure without a fallback ends the"
                 + " repetitions.")
         double repeat,
-    @JsonProperty(defaultValue = "1")
+    @Scales(Scaling.SAME)
+        @JsonProperty(defaultValue = "1")
         @JsonPropertyDescription(
             "Number of a request's repetitions that run at once; 1 makes them in sequence.")
         int concurrency,
@@ -23,13 +29,15 @@ public record Flow(
             "Makes the request wait for the call. If false, the request goes on at once, and"
                 + " neither its deadline nor the call's failure affects the other.")
         boolean await,
-    @JsonPropertyDescription(
+    @Scales(Scaling.BUFFER)
+        @JsonPropertyDescription(
             "Maximum number of requests whose call is in progress in one process, with await:"
                 + " false; further calls are dropped. If absent 1000, an assumption.")
         @Nullable Integer maxUnawaited,
     @JsonPropertyDescription("Work of the caller after each successful answer; none if absent.")
         @Nullable Work work,
-    @JsonPropertyDescription(
+    @Means(Meaning.CALLS)
+        @JsonPropertyDescription(
             "Calls that follow this one as part of it: its share, parallel, repeat and await apply"
                 + " to the whole sequence.")
         List<Call> then) {

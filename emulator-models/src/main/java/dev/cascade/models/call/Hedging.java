@@ -2,6 +2,8 @@ package dev.cascade.models.call;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import dev.cascade.node.Scales;
+import dev.cascade.node.Scaling;
 import java.time.Duration;
 
 /**
@@ -9,7 +11,8 @@ import java.time.Duration;
  * Names follow gRPC, as does the rule that a failure starts the next attempt at once.
  */
 public record Hedging(
-    @JsonProperty(defaultValue = "2")
+    @Scales(Scaling.SAME)
+        @JsonProperty(defaultValue = "2")
         @JsonPropertyDescription(
             "Maximum number of attempts of one call, the first included; at most 5, as in gRPC.")
         int maxAttempts,

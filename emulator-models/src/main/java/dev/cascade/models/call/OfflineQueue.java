@@ -2,6 +2,10 @@ package dev.cascade.models.call;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.models.http.Backoff;
+import dev.cascade.node.Meaning;
+import dev.cascade.node.Means;
+import dev.cascade.node.Scales;
+import dev.cascade.node.Scaling;
 import org.jspecify.annotations.Nullable;
 
 /** Settings of a client whose commands wait while it is disconnected. */
@@ -9,10 +13,13 @@ record OfflineQueue(
     @JsonPropertyDescription(
             "Wait before each attempt to connect again, whether or not commands wait.")
         Backoff reconnect,
-    @JsonPropertyDescription(
+    @Scales(Scaling.SAME)
+        @JsonPropertyDescription(
             "Failed reconnects after which all waiting commands fail, and the count starts anew: maxRetriesPerRequest of ioredis, 20. If absent, commands wait until their timeout.")
         @Nullable Integer maxReconnects,
-    @JsonPropertyDescription(
+    @Means(Meaning.QUEUE)
+        @Scales(Scaling.BUFFER)
+        @JsonPropertyDescription(
             "Maximum number of commands that wait; further ones fail at once. They also count toward the pool's maxConnections, the only limit if this is absent.")
         @Nullable Integer capacity) {
   OfflineQueue {

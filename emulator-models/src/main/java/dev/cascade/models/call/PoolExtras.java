@@ -2,14 +2,20 @@ package dev.cascade.models.call;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import dev.cascade.node.Meaning;
+import dev.cascade.node.Means;
+import dev.cascade.node.Scales;
+import dev.cascade.node.Scaling;
 import org.jspecify.annotations.Nullable;
 
 /** Further keys of a {@link ConnectionPool}. Each makes it keep connections open. */
 record PoolExtras(
-    @JsonPropertyDescription(
+    @Scales(Scaling.BUFFER)
+        @JsonPropertyDescription(
             "Maximum number of idle connections that the pool keeps open; it closes further ones at once. Go keeps 2, SQLAlchemy 5, Django 0. No limit if absent.")
         @Nullable Integer maxIdle,
-    @JsonProperty(defaultValue = "false")
+    @Means(Meaning.EXIT_ON_BREAK)
+        @JsonProperty(defaultValue = "false")
         @JsonPropertyDescription(
             "Whether the process exits when an idle connection is reset, or closed by a database, as Node.js does if nothing handles the errors of node-postgres' pool.")
         boolean exitOnBrokenConnection,

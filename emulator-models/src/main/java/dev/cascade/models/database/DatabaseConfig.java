@@ -9,10 +9,14 @@ import dev.cascade.node.DiskSpace;
 import dev.cascade.node.Guess;
 import dev.cascade.node.HostSpec.CpuDiscipline;
 import dev.cascade.node.LevelSpec;
+import dev.cascade.node.Meaning;
+import dev.cascade.node.Means;
 import dev.cascade.node.MemoryUse;
 import dev.cascade.node.Presets;
 import dev.cascade.node.QueueSpec;
 import dev.cascade.node.Resources;
+import dev.cascade.node.Scales;
+import dev.cascade.node.Scaling;
 import dev.cascade.random.DurationDistribution;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
@@ -26,50 +30,66 @@ import org.jspecify.annotations.Nullable;
  */
 @RecordBuilder
 @Presets(Presets.Role.DATABASE)
+@Scales.Complete
 public record DatabaseConfig(
-    @JsonProperty("maxConnections")
+    @Means(Meaning.POOL)
+        @Scales(Scaling.LIMIT)
+        @JsonProperty("maxConnections")
         @JsonPropertyDescription(
             "Number of connections that each host has at once: those with a query, and the idle ones of pools. The default is max_connections: PostgreSQL's 100, or MySQL's 151 with the preset innodb.")
         @Nullable Integer givenMaxConnections,
-    @JsonProperty(defaultValue = "{capacity: 0, overflow: refuse}")
+    @Means(Meaning.QUEUE)
+        @JsonProperty(defaultValue = "{capacity: 0, overflow: refuse}")
         @JsonPropertyDescription(
             "Queue in which queries wait for a connection. The default is PostgreSQL's behaviour: no query waits, and excess queries are refused. With a preset, a queue stands for PgBouncer in front, whose pool size is then maxConnections; the model pooler says that more exactly.")
         QueueSpec queue,
-    @JsonPropertyDescription(
+    @Means(Meaning.HANDLERS)
+        @JsonPropertyDescription(
             "Queries that the database answers. Requests for any other path get a 404.")
         List<Query> queries,
-    @Guess("a small instance")
+    @Means(Meaning.CORES)
+        @Scales(Scaling.SAME)
+        @Guess("a small instance")
         @JsonProperty(defaultValue = "4")
         @JsonPropertyDescription("Number of CPU cores of each host.")
         int cores,
     @JsonProperty(defaultValue = "processor-sharing")
         @JsonPropertyDescription("Scheduling discipline by which connections share the cores.")
         CpuDiscipline cpuDiscipline,
-    @Guess("a commit on an SSD")
+    @Scales(Scaling.UNFIT)
+        @Guess("a commit on an SSD")
         @JsonProperty(defaultValue = "1ms")
         @JsonPropertyDescription(
             "Time that a replica needs to apply one change; it applies them one after the other.")
         DurationDistribution apply,
-    @JsonPropertyDescription(
+    @Scales(Scaling.SAME)
+        @JsonPropertyDescription(
             "Replication by a log, which answers and failover depend on. If absent, each change is a datagram that affects no answer, and replicas only measure their lag.")
         @Nullable ReplicationConfig replication,
     @JsonPropertyDescription("Memory that each server uses; none if absent.")
         @Nullable MemoryUse memory,
-    @JsonPropertyDescription(OnHost.RESOURCES) @Nullable Resources resources,
-    @JsonPropertyDescription(
+    @Means(Meaning.RESOURCES) @Scales(Scaling.SAME) @JsonPropertyDescription(OnHost.RESOURCES)
+        @Nullable Resources resources,
+    @Means(Meaning.SHAPE)
+        @JsonPropertyDescription(
             "Real database whose rules for locks and timeouts apply: postgresql or innodb (MySQL, MariaDB). If absent, each lock has one queue, and each query one timeout in it.")
         @Nullable Preset preset,
-    @JsonPropertyDescription(
+    @Means(Meaning.TIME_LIMIT)
+        @JsonPropertyDescription(
             "Timeout of a wait for a lock, for queries without a lock.timeout. With postgresql it is lock_timeout, none by default, and starts again whenever a row changes hands. With innodb it is innodb_lock_wait_timeout, 50 s by default, for rows only. Without a preset the default is 50 s.")
         @Nullable Duration lockTimeout,
-    @JsonPropertyDescription(
+    @Means(Meaning.TIME_LIMIT)
+        @JsonPropertyDescription(
             "Timeout of a wait for a table's lock with the preset innodb: lock_wait_timeout. If absent, there is none; MySQL's default is a year.")
         @Nullable Duration metadataLockTimeout,
-    @JsonPropertyDescription(
+    @Means(Meaning.TIME_LIMIT)
+        @JsonPropertyDescription(
             "Timeout of a whole query, for queries without one of their own: statement_timeout, or with innodb max_execution_time, which spares writes. If absent, there is none.")
         @Nullable Duration statementTimeout,
-    @JsonPropertyDescription(DiskSpace.DESCRIPTION) @Nullable DiskSpace diskSpace,
-    @JsonPropertyDescription(
+    @Scales(Scaling.UNFIT) @JsonPropertyDescription(DiskSpace.DESCRIPTION)
+        @Nullable DiskSpace diskSpace,
+    @Scales(Scaling.UNFIT)
+        @JsonPropertyDescription(
             "Disk space that writes take, if there is a diskSpace; the defaults if absent.")
         @Nullable DiskUse diskUse,
     @JsonUnwrapped SessionConfig sessions,

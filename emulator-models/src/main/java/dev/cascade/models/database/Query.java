@@ -4,7 +4,11 @@ import static dev.cascade.scenario.Settings.defaultOf;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import dev.cascade.node.Meaning;
+import dev.cascade.node.Means;
 import dev.cascade.node.SameAs;
+import dev.cascade.node.Scales;
+import dev.cascade.node.Scaling;
 import dev.cascade.random.DurationDistribution;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
@@ -19,11 +23,14 @@ public record Query(
         String name,
     @JsonPropertyDescription("Path of the requests that run the query. It begins with a slash.")
         String path,
-    @JsonProperty(defaultValue = "0s")
+    @Means(Meaning.WORK)
+        @Scales(Scaling.COST)
+        @JsonProperty(defaultValue = "0s")
         @JsonPropertyDescription(
             "CPU time of the query; it takes longer while others use the cores.")
         DurationDistribution cpu,
-    @JsonProperty(defaultValue = "0s")
+    @Means(Meaning.WORK)
+        @JsonProperty(defaultValue = "0s")
         @JsonPropertyDescription(
             "Additional time that the query takes for disk access and the round trips of its transaction. A query with a lock holds the lock for this time.")
         DurationDistribution hold,
@@ -41,7 +48,8 @@ public record Query(
         @JsonPropertyDescription(
             "Whether a read fails with 404 if no write has created its row on that host yet. It requires a table and replication.")
         boolean mustExist,
-    @JsonPropertyDescription(
+    @Means(Meaning.TIME_LIMIT)
+        @JsonPropertyDescription(
             "Timeout of the query's CPU time, waits and hold time. The default is the database's statementTimeout.")
         @Nullable Duration statementTimeout,
     @JsonProperty(defaultValue = "false")

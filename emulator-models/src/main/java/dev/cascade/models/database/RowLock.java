@@ -5,7 +5,11 @@ import static dev.cascade.scenario.Settings.withDefaults;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.models.keys.KeyDistribution;
+import dev.cascade.node.Meaning;
+import dev.cascade.node.Means;
 import dev.cascade.node.Ratio;
+import dev.cascade.node.Scales;
+import dev.cascade.node.Scaling;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +25,8 @@ public record RowLock(
             "Name of the table that the query locks, or a row of it. Queries that name the same"
                 + " table compete for it.")
         String table,
-    @JsonPropertyDescription(
+    @Scales(Scaling.LIMIT)
+        @JsonPropertyDescription(
             "Number of rows in the table, 1 to 1000000; each query locks one at random. If"
                 + " absent, the request's key selects the row, and a request without a key gets"
                 + " a 400.")
@@ -30,11 +35,13 @@ public record RowLock(
         @JsonPropertyDescription(
             "Popularity distribution of the rows, uniform or zipf. The law hotspot is only for the keys of requests.")
         KeyDistribution.Law distribution,
-    @JsonProperty(defaultValue = "1")
+    @Scales(Scaling.SAME)
+        @JsonProperty(defaultValue = "1")
         @JsonPropertyDescription(
             "Exponent of Zipf's law, 0 to 10: the k-th row is locked in proportion to 1 / k^exponent.")
         double exponent,
-    @JsonProperty("timeout")
+    @Means(Meaning.TIMEOUT)
+        @JsonProperty("timeout")
         @JsonPropertyDescription(
             "Timeout of a wait for the lock. The default is the database's lockTimeout, or for a"
                 + " table with the preset innodb its metadataLockTimeout.")

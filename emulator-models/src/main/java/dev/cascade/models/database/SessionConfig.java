@@ -5,22 +5,29 @@ import dev.cascade.models.http.HttpRequest;
 import dev.cascade.models.http.Sessions;
 import dev.cascade.models.http.TcpKeepalive;
 import dev.cascade.node.Durations;
+import dev.cascade.node.Meaning;
+import dev.cascade.node.Means;
 import dev.cascade.node.QueueSpec;
+import dev.cascade.node.Scales;
+import dev.cascade.node.Scaling;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /** Settings of a database's sessions. */
 public record SessionConfig(
-    @JsonPropertyDescription(
+    @Scales(Scaling.BUFFER)
+        @JsonPropertyDescription(
             "Connections of maxConnections that clients cannot have: superuser_reserved_connections. If absent, 3 with the preset postgresql, and else 0.")
         @Nullable Integer reservedConnections,
-    @JsonPropertyDescription(
+    @Means(Meaning.TIME_LIMIT)
+        @JsonPropertyDescription(
             "Time after which the server closes an idle connection: idle_session_timeout, or MySQL's wait_timeout. If absent, it never does.")
         @Nullable Duration idleSessionTimeout,
     @JsonPropertyDescription(
             "Interval at which a running or waiting query checks that its client has not timed out, and else ends: client_connection_check_interval. If absent, the query runs on, as in PostgreSQL.")
         @Nullable Duration clientConnectionCheckInterval,
-    @JsonPropertyDescription(
+    @Scales(Scaling.SAME)
+        @JsonPropertyDescription(
             "Probes that end the sessions of a client whose machine is gone. If absent, Linux's, which take 2h11m15s.")
         @Nullable TcpKeepalive tcpKeepalive) {
   /** No setting is given. */

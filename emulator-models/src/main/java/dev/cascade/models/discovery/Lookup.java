@@ -3,7 +3,11 @@ package dev.cascade.models.discovery;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.node.Durations;
+import dev.cascade.node.Meaning;
+import dev.cascade.node.Means;
 import dev.cascade.node.Reference;
+import dev.cascade.node.Scales;
+import dev.cascade.node.Scaling;
 import dev.cascade.random.DurationText;
 import java.time.Duration;
 
@@ -14,14 +18,17 @@ public record Lookup(
     @JsonProperty(defaultValue = "/")
         @JsonPropertyDescription("Path of the server's endpoint that answers a query.")
         String path,
-    @JsonProperty(defaultValue = "5s")
+    @Means(Meaning.TIMEOUT)
+        @JsonProperty(defaultValue = "5s")
         @JsonPropertyDescription("Timeout of a query. The default is that of resolv.conf.")
         Duration timeout,
-    @JsonProperty(defaultValue = "2")
+    @Scales(Scaling.SAME)
+        @JsonProperty(defaultValue = "2")
         @JsonPropertyDescription(
             "Attempts of a query before the lookup fails. The default is that of resolv.conf.")
         int attempts,
-    @JsonProperty(defaultValue = "1")
+    @Scales(Scaling.SAME)
+        @JsonProperty(defaultValue = "1")
         @JsonPropertyDescription(
             "Queries of one lookup, made in turn: 2 for A and AAAA, and 10 for an external name with ndots:5 and four search domains.")
         int queries,

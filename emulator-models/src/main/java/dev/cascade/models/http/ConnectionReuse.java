@@ -4,6 +4,8 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.node.Durations;
 import dev.cascade.node.IdleKey;
+import dev.cascade.node.Meaning;
+import dev.cascade.node.Means;
 import dev.cascade.node.Offer;
 import dev.cascade.node.Reference;
 import dev.cascade.node.Surroundings;
@@ -17,13 +19,15 @@ public record ConnectionReuse(
         @JsonPropertyDescription(
             "Protocol of the connections: with http1 each carries one request at a time; with http2 or grpc one stays open and carries all requests of a process to the target.")
         Protocol protocol,
-    @JsonPropertyDescription(
+    @Means(Meaning.TIME_LIMIT)
+        @JsonPropertyDescription(
             "Time after which the client closes an idle connection. With http1 and no maxConnectionAge, each request opens its own connection if this is absent, except for a pool to a pooler or to a database with a preset. Go's http.Transport has 90s, Envoy 1h.")
         @Nullable Duration idleTimeout,
     @JsonPropertyDescription(
             "Age from which the client starts no request on a connection, and closes it once it is idle; Envoy's max_connection_duration. If absent, nginx's 1h with http1, and no limit with http2 or grpc.")
         @Nullable Duration maxConnectionAge,
-    @JsonPropertyDescription(
+    @Means(Meaning.TIME_LIMIT)
+        @JsonPropertyDescription(
             "Time without any answer after which a request's timeout also closes an http2 or grpc connection, as gRPC's keepalive pings would. If absent, 925s, after which Linux gives up (tcp_retries2).")
         @Nullable Duration silenceTimeout) {
 

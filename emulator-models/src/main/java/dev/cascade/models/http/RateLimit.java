@@ -3,14 +3,22 @@ package dev.cascade.models.http;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.node.Durations;
+import dev.cascade.node.Meaning;
+import dev.cascade.node.Means;
 import dev.cascade.node.Rate;
+import dev.cascade.node.Scales;
+import dev.cascade.node.Scaling;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /** A token bucket in each replica; a request that finds it empty is answered with 429. */
 public record RateLimit(
-    @JsonPropertyDescription("Rate at which a bucket refills, in each replica.") Rate rate,
-    @JsonPropertyDescription(
+    @Means(Meaning.RATE)
+        @Scales(Scaling.RATE)
+        @JsonPropertyDescription("Rate at which a bucket refills, in each replica.")
+        Rate rate,
+    @Scales(Scaling.BUFFER)
+        @JsonPropertyDescription(
             "Size of a bucket: requests admitted at once after a pause. If absent, those of one"
                 + " second, and at least 1.")
         @Nullable Integer burst,
@@ -20,7 +28,8 @@ public record RateLimit(
                 + " also behind proxies), from one address (a replica or pod, or the last proxy), or"
                 + " with one key.")
         By by,
-    @JsonPropertyDescription(
+    @Scales(Scaling.SAME)
+        @JsonPropertyDescription(
             "Maximum number of buckets; the least recently used is forgotten, and starts full"
                 + " again. If absent 8000, as in an nginx zone of 1 MB.")
         @Nullable Integer maxBuckets,

@@ -1,6 +1,10 @@
 package dev.cascade.models.http;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import dev.cascade.node.Meaning;
+import dev.cascade.node.Means;
+import dev.cascade.node.Scales;
+import dev.cascade.node.Scaling;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -8,7 +12,9 @@ import org.jspecify.annotations.Nullable;
 /** A client's retry policy. */
 @RecordBuilder
 public record Retries(
-    @JsonPropertyDescription(
+    @Means(Meaning.RETRIES)
+        @Scales(Scaling.SAME)
+        @JsonPropertyDescription(
             "Maximum number of retries of a request, the first attempt not counted.")
         int max,
     @JsonPropertyDescription("Wait before each retry; requests are repeated at once if absent.")
@@ -16,7 +22,8 @@ public record Retries(
     @JsonPropertyDescription(
             "Limit of all retries of a client in proportion to its requests; none if absent.")
         @Nullable RetryBudget budget,
-    @JsonPropertyDescription(
+    @Means(Meaning.RETRIES)
+        @JsonPropertyDescription(
             "Failures after which a request is repeated: timeout, connect-failure, reset, 5xx,"
                 + " disconnect, 5xx-answer, circuit-open or 429; all but 429 if absent. A retry after 429 waits at least for the response's Retry-After.")
         List<RetryOn> retryOn) {

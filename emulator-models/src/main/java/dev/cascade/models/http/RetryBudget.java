@@ -5,6 +5,8 @@ import static dev.cascade.scenario.Settings.defaultOf;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.node.Ratio;
+import dev.cascade.node.Scales;
+import dev.cascade.node.Scaling;
 
 /**
  * Bounds a client's retries by its requests, as a token bucket: each request puts in a part of a
@@ -15,7 +17,8 @@ public record RetryBudget(
         @JsonPropertyDescription(
             "Ratio of retries to requests in the long run. The default is Finagle's.")
         Ratio ratio,
-    @JsonProperty(defaultValue = "10")
+    @Scales(Scaling.BUFFER)
+        @JsonProperty(defaultValue = "10")
         @JsonPropertyDescription(
             "Maximum number of retries that can be saved up; the client starts with as many. The"
                 + " default is from gRPC's documentation.")

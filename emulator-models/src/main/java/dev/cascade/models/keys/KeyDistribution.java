@@ -5,18 +5,23 @@ import static dev.cascade.scenario.Settings.withDefaults;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.node.Ratio;
+import dev.cascade.node.Scales;
+import dev.cascade.node.Scaling;
 import io.soabase.recordbuilder.core.RecordBuilder;
 
 /** The popularity distribution of keys; distributions and hotspot setting names follow YCSB. */
 @RecordBuilder
 public record KeyDistribution(
-    @JsonPropertyDescription("Number of keys, 1 to 10000000. The most popular one is 0.") int count,
+    @Scales(Scaling.KEYS)
+        @JsonPropertyDescription("Number of keys, 1 to 10000000. The most popular one is 0.")
+        int count,
     @JsonProperty(defaultValue = "uniform")
         @JsonPropertyDescription(
             "Distribution of the requests over the keys, as in YCSB: equal for all (uniform), by"
                 + " Zipf's law (zipf), or with some hot keys (hotspot).")
         Law distribution,
-    @JsonProperty(defaultValue = "1")
+    @Scales(Scaling.SAME)
+        @JsonProperty(defaultValue = "1")
         @JsonPropertyDescription(
             "Exponent of Zipf's law: the k-th key gets requests in proportion to 1 / k^exponent.")
         double exponent,

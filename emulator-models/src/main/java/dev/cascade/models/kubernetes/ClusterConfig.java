@@ -12,6 +12,8 @@ import dev.cascade.models.service.ServiceConfig;
 import dev.cascade.node.Durations;
 import dev.cascade.node.Facility;
 import dev.cascade.node.Guess;
+import dev.cascade.node.Meaning;
+import dev.cascade.node.Means;
 import dev.cascade.node.Reference;
 import dev.cascade.node.Suggestion;
 import dev.cascade.node.Surroundings;
@@ -29,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 /** A cluster: its control plane, and what runs on it. */
 @RecordBuilder
 public record ClusterConfig(
-    @JsonPropertyDescription("Deployments that run on the cluster.")
+    @Means(Meaning.PROGRAM) @JsonPropertyDescription("Deployments that run on the cluster.")
         List<DeploymentConfig> deployments,
     @JsonProperty(defaultValue = "{}")
         @JsonPropertyDescription("Intervals and limits of the control plane.")

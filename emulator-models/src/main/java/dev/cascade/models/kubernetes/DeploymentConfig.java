@@ -12,8 +12,12 @@ import dev.cascade.models.service.ServiceConfig;
 import dev.cascade.models.service.ServiceModel;
 import dev.cascade.models.workload.ProgramLog;
 import dev.cascade.models.workload.Stateful;
+import dev.cascade.node.Meaning;
+import dev.cascade.node.Means;
 import dev.cascade.node.Reference;
 import dev.cascade.node.Resources;
+import dev.cascade.node.Scales;
+import dev.cascade.node.Scaling;
 import dev.cascade.node.WorkloadConfig;
 import dev.cascade.scenario.Settings;
 import io.soabase.recordbuilder.core.RecordBuilder;
@@ -29,37 +33,45 @@ import org.jspecify.annotations.Nullable;
 /** A deployment of identical pods, and the service of the same name that routes to them. */
 @RecordBuilder
 public record DeploymentConfig(
-    @JsonPropertyDescription(
+    @Means(Meaning.LABEL)
+        @JsonPropertyDescription(
             "Name of the deployment and of its service. It may contain a-z, 0-9 and, inside, '-'.")
         String name,
-    @JsonPropertyDescription("Number of pods at the start.") int replicas,
-    @JsonProperty(defaultValue = "0")
+    @Means(Meaning.REPLICAS) @JsonPropertyDescription("Number of pods at the start.") int replicas,
+    @Means(Meaning.CORES)
+        @JsonProperty(defaultValue = "0")
         @JsonPropertyDescription(
             "Number of cores that the scheduler reserves for the program of each pod: short for a CPU request in its resources. 0 for none.")
         double cores,
-    @JsonPropertyDescription("Ports at which every node accepts connections for the service.")
+    @Means(Meaning.LABEL)
+        @JsonPropertyDescription("Ports at which every node accepts connections for the service.")
         List<Integer> nodePorts,
     @JsonProperty(defaultValue = "cluster")
         @JsonPropertyDescription(
             "Pods to which a node sends connections from its nodePorts: all of the service, or only"
                 + " its own. The default is Kubernetes'.")
         TrafficPolicy externalTrafficPolicy,
-    @JsonPropertyDescription("Server that runs in each pod; omit it for an ingress or a model.")
+    @Means(Meaning.PROGRAM)
+        @JsonPropertyDescription("Server that runs in each pod; omit it for an ingress or a model.")
         @Nullable ServerConfig server,
-    @JsonPropertyDescription(
+    @Means(Meaning.PROGRAM)
+        @JsonPropertyDescription(
             "Reverse proxy that runs in each pod; omit it for a server or a model.")
         @Nullable IngressConfig ingress,
-    @JsonPropertyDescription(
+    @Means(Meaning.PROBE)
+        @JsonPropertyDescription(
             "Probe that decides whether a pod receives requests. Without it, a pod receives them"
                 + " as soon as its containers run and its startupProbe has passed, even if the program does not listen yet.")
         @Nullable ProbeConfig readiness,
-    @JsonPropertyDescription("Probe whose failure restarts the container; omit it for none.")
+    @Means(Meaning.PROBE)
+        @JsonPropertyDescription("Probe whose failure restarts the container; omit it for none.")
         @Nullable ProbeConfig liveness,
     @JsonProperty(defaultValue = "exit")
         @JsonPropertyDescription(
             "Reaction of the program to the SIGTERM after its pod's deletion or a failed probe. The default is the signal's default action.")
         Sigterm onSigterm,
-    @JsonProperty(defaultValue = "0s")
+    @Means(Meaning.SHUTDOWN)
+        @JsonProperty(defaultValue = "0s")
         @JsonPropertyDescription(
             "Time from a pod's deletion or a failed probe to the SIGTERM, as with a preStop hook that sleeps. The"
                 + " grace period limits it.")
@@ -71,21 +83,26 @@ public record DeploymentConfig(
     @JsonPropertyDescription(
             "Work of the program before it listens. Without it, the program listens at once.")
         @Nullable StartupConfig startup,
-    @JsonPropertyDescription(
+    @Scales(Scaling.UNFIT)
+        @JsonPropertyDescription(
             "Logging of the program, through an agent on each node; omit it for no logs.")
         @Nullable LogConfig logs,
-    @JsonPropertyDescription(
+    @Means(Meaning.PROBE)
+        @JsonPropertyDescription(
             "Probe that decides whether the program has started. The other probes wait for its"
                 + " success, and its failure restarts the container; omit it for none.")
         @Nullable ProbeConfig startupProbe,
-    @JsonPropertyDescription(
+    @Means(Meaning.SHUTDOWN)
+        @JsonPropertyDescription(
             "Time from a pod's deletion or a failed probe to the kill, preStop included, but at least 2 s after the SIGTERM. Without it, the node's"
                 + " podStop applies.")
         @Nullable Duration terminationGracePeriod,
-    @JsonProperty(defaultValue = "{}")
+    @Means(Meaning.ROLLOUT)
+        @JsonProperty(defaultValue = "{}")
         @JsonPropertyDescription("Limits on the number of pods that are replaced at once.")
         RollingUpdate rollingUpdate,
-    @JsonPropertyDescription(
+    @Means(Meaning.AUTOSCALING)
+        @JsonPropertyDescription(
             "HorizontalPodAutoscaler of the deployment. Without it, only operators scale the"
                 + " deployment.")
         @Nullable HorizontalAutoscalerConfig hpa,
@@ -93,20 +110,24 @@ public record DeploymentConfig(
         @JsonPropertyDescription(
             "Controller of the pods. Those of a StatefulSet have stable names from 0, and start and are updated one at a time.")
         WorkloadKind kind,
-    @JsonProperty(defaultValue = "0")
+    @Means(Meaning.ROLLOUT)
+        @JsonProperty(defaultValue = "0")
         @JsonPropertyDescription(
             "Seconds for which a new pod must stay ready before a rolling update goes on. The default is Kubernetes'.")
         int minReadySeconds,
     @JsonPropertyDescription(
             "PodDisruptionBudget that drains and the cluster autoscaler respect; omit it for none.")
         @Nullable DisruptionBudget disruptionBudget,
-    @JsonPropertyDescription(
+    @Means(Meaning.RESOURCES)
+        @JsonPropertyDescription(
             "CPU and memory requests and limits of the program's container; omit them for none.")
         @Nullable Resources resources,
-    @JsonPropertyDescription(
+    @Means(Meaning.SHAPE)
+        @JsonPropertyDescription(
             "Model of the program in each pod, as in a topology entry: service, worker, consumer, cache, database, pooler, balancer, broker, work-queue or a workload of your own.")
         @Nullable String model,
-    @JsonPropertyDescription(
+    @Means(Meaning.PROGRAM)
+        @JsonPropertyDescription(
             "Settings of that model, as in a topology entry, without those that describe a host.")
         @Nullable WorkloadConfig<?> config,
     @JsonPropertyDescription(

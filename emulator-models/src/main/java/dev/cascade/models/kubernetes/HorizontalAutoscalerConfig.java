@@ -4,16 +4,20 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.node.Durations;
 import dev.cascade.node.IntOrPercent;
+import dev.cascade.node.Meaning;
+import dev.cascade.node.Means;
 import dev.cascade.node.Ratio;
 import java.time.Duration;
 
 /** A HorizontalPodAutoscaler of a deployment; defaults are those of Kubernetes. */
 public record HorizontalAutoscalerConfig(
-    @JsonProperty(defaultValue = "1")
+    @Means(Meaning.AUTOSCALING)
+        @JsonProperty(defaultValue = "1")
         @JsonPropertyDescription("Minimum number of pods, at least 1. The default is Kubernetes'.")
         int minReplicas,
-    @JsonPropertyDescription("Maximum number of pods.") int maxReplicas,
-    @JsonProperty("averageUtilization")
+    @Means(Meaning.AUTOSCALING) @JsonPropertyDescription("Maximum number of pods.") int maxReplicas,
+    @Means(Meaning.AUTOSCALING)
+        @JsonProperty("averageUtilization")
         @JsonPropertyDescription(
             "Target for the average CPU use of the pods, relative to the cores that they request:"
                 + " 70, 70% or 0.7. It may exceed 100%.")

@@ -4,12 +4,17 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.models.http.RateLimit;
 import dev.cascade.node.Guess;
+import dev.cascade.node.Meaning;
+import dev.cascade.node.Means;
 import dev.cascade.node.PathPattern;
+import dev.cascade.node.Scales;
+import dev.cascade.node.Scaling;
 import dev.cascade.random.DurationDistribution;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** A reverse proxy in pods of its own, as nginx is. */
+@Scales.Complete
 public record IngressConfig(
     @JsonProperty(defaultValue = "/health")
         @JsonPropertyDescription("Path that the proxy answers itself.")
@@ -17,7 +22,9 @@ public record IngressConfig(
     @JsonPropertyDescription(
             "Service that receives the requests for each prefix of a path: /api takes /api and /api/cart, but not /apis. The longest prefix applies, as with an Ingress of pathType Prefix.")
         Map<String, String> routes,
-    @Guess("10,000 requests a second and core of nginx")
+    @Means(Meaning.WORK)
+        @Scales(Scaling.COST)
+        @Guess("10,000 requests a second and core of nginx")
         @JsonProperty(defaultValue = "100us")
         @JsonPropertyDescription("CPU time of a request.")
         DurationDistribution cpu,

@@ -4,9 +4,13 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.node.Awaited;
 import dev.cascade.node.Durations;
+import dev.cascade.node.Meaning;
+import dev.cascade.node.Means;
 import dev.cascade.node.Occupancy;
 import dev.cascade.node.Rate;
 import dev.cascade.node.Reference;
+import dev.cascade.node.Scales;
+import dev.cascade.node.Scaling;
 import dev.cascade.node.Surroundings;
 import dev.cascade.node.Timeout;
 import java.time.Duration;
@@ -24,20 +28,25 @@ public record Take(
         @JsonPropertyDescription(
             "Extent of the limit: process; callee, for one in each process for each replica that it calls; or shared, for the topology entry of this name, with model: limit, which all replicas and services ask.")
         Scope scope,
-    @JsonPropertyDescription(
+    @Means(Meaning.SLOTS)
+        @Scales(Scaling.LIMIT)
+        @JsonPropertyDescription(
             "Number of permits; with a refill, the burst. If absent 1, which makes a lock.")
         @Nullable Integer size,
-    @JsonPropertyDescription(
+    @Scales(Scaling.RATE)
+        @JsonPropertyDescription(
             "Rate of new permits, which makes a token bucket. If absent, holders give their permits back.")
         @Nullable Rate refill,
     @JsonProperty(defaultValue = "false")
         @JsonPropertyDescription(
             "Gives each request key, such as a tenant or a row, permits of its own.")
         boolean perKey,
-    @JsonPropertyDescription(
+    @Scales(Scaling.BUFFER)
+        @JsonPropertyDescription(
             "Maximum number of waiters; further ones fail at once. If absent 100000.")
         @Nullable Integer maxWaiting,
-    @JsonProperty(defaultValue = "1")
+    @Scales(Scaling.SAME)
+        @JsonProperty(defaultValue = "1")
         @JsonPropertyDescription(
             "Number of permits taken. The writer of a read-write lock takes all.")
         int permits,

@@ -15,7 +15,11 @@ import dev.cascade.models.http.Retries;
 import dev.cascade.models.keys.KeyDistribution;
 import dev.cascade.node.Durations;
 import dev.cascade.node.Guess;
+import dev.cascade.node.Meaning;
+import dev.cascade.node.Means;
 import dev.cascade.node.Rate;
+import dev.cascade.node.Scales;
+import dev.cascade.node.Scaling;
 import dev.cascade.random.DurationDistribution;
 import dev.cascade.scenario.Settings;
 import io.soabase.recordbuilder.core.RecordBuilder;
@@ -27,11 +31,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Load on an entry of the topology. Terms and executors follow k6. */
 @RecordBuilder
+@Scales.Complete
 public record LoadConfig(
     @JsonPropertyDescription(
             "Executor that starts the requests: at a rate, by virtual users, by timers, or by real clients of a port (--expose).")
         Executor executor,
-    @JsonPropertyDescription(
+    @Means(Meaning.SHAPE)
+        @JsonPropertyDescription(
             "Entry of the topology that receives the requests, or a service of a cluster, such as"
                 + " cluster/web.")
         String target,
@@ -39,11 +45,14 @@ public record LoadConfig(
             "Path of all requests, which may begin with a method: POST /orders. Omit it for a mix of paths.")
         @Nullable String path,
     @JsonPropertyDescription("Mix of paths, in place of a single path.") List<PathWeight> paths,
-    @JsonPropertyDescription(
+    @Means(Meaning.RATE)
+        @Scales(Scaling.RATE)
+        @JsonPropertyDescription(
             "Number of requests per second of all hosts together, without retries; for"
                 + " constant-arrival-rate.")
         @Nullable Rate rate,
-    @JsonPropertyDescription("Rate before the first stage; for ramping-arrival-rate.")
+    @Scales(Scaling.RATE)
+        @JsonPropertyDescription("Rate before the first stage; for ramping-arrival-rate.")
         @Nullable Rate startRate,
     @JsonPropertyDescription(
             "Linear changes of the rate or of the number of users; for ramping-arrival-rate and"
@@ -55,7 +64,8 @@ public record LoadConfig(
                 + " users (poisson), or evenly, as in k6 (constant). With constant, each host has"
                 + " its own phase.")
         Arrivals arrivals,
-    @JsonPropertyDescription(
+    @Scales(Scaling.SAME)
+        @JsonPropertyDescription(
             "Number of virtual users on all hosts together, each with one request at a time; for"
                 + " constant-vus.")
         @Nullable Integer vus,
@@ -65,15 +75,18 @@ public record LoadConfig(
                 + " constant-vus and ramping-vus.")
         DurationDistribution thinkTime,
     @Guess("a limit too high to be reached")
+        @Scales(Scaling.BUFFER)
         @JsonProperty(value = "maxVUs", defaultValue = "" + LoadConfig.DEFAULT_MAX_VUS)
         @JsonPropertyDescription(
             "Maximum number of open requests on a host. Further requests at a rate or by timers are"
                 + " counted, but not sent.")
         int maxVus,
-    @JsonProperty(defaultValue = "60s")
+    @Means(Meaning.TIMEOUT)
+        @JsonProperty(defaultValue = "60s")
         @JsonPropertyDescription("Timeout after which an attempt is given up. The default is k6's.")
         Duration timeout,
-    @JsonPropertyDescription(
+    @Means(Meaning.RETRIES)
+        @JsonPropertyDescription(
             "Rules by which failed attempts are repeated; omit them for no retries.")
         @Nullable Retries retries,
     @JsonProperty(defaultValue = "random")
@@ -81,7 +94,8 @@ public record LoadConfig(
             "Rule that chooses one of the target's addresses for each attempt: random or"
                 + " round-robin.")
         Pick pick,
-    @JsonProperty("startVUs")
+    @Scales(Scaling.SAME)
+        @JsonProperty("startVUs")
         @JsonPropertyDescription("Number of virtual users before the first stage; for ramping-vus.")
         @Nullable Integer startVus,
     @JsonPropertyDescription(
@@ -92,7 +106,8 @@ public record LoadConfig(
             "Settings by which each host looks up the name of a target whose addresses change."
                 + " Without them, each change reaches the host at once.")
         @Nullable Dns dns,
-    @JsonPropertyDescription(
+    @Scales(Scaling.UNFIT)
+        @JsonPropertyDescription(
             "Cron jobs or polling agents that send the requests; for the executor timers.")
         @Nullable Timers timers,
     @JsonPropertyDescription(

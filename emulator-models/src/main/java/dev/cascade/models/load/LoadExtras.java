@@ -4,11 +4,14 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.cascade.models.call.ClientPolicy;
 import dev.cascade.models.http.ConnectionReuse;
+import dev.cascade.node.Scales;
+import dev.cascade.node.Scaling;
 import org.jspecify.annotations.Nullable;
 
 /** Further keys of a {@link LoadConfig}. */
 record LoadExtras(
-    @JsonPropertyDescription(
+    @Scales(Scaling.UNFIT)
+        @JsonPropertyDescription(
             "Makes each virtual user keep a long-lived connection, such as a WebSocket or a gRPC stream; its request is the handshake. For constant-vus and ramping-vus.")
         @Nullable Streaming stream,
     @JsonUnwrapped ClientPolicy policy) {

@@ -2,13 +2,17 @@ package dev.cascade.models.load;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.node.Rate;
+import dev.cascade.node.Scales;
+import dev.cascade.node.Scaling;
 import java.time.Duration;
 
 /**
  * One stage of a ramp: the rate or user count changes linearly from the previous stage's target.
  */
 public record Stage(
-    @JsonPropertyDescription("Rate, or number of users, at the end of the stage.") Target target,
+    @Scales(Scaling.RATE)
+        @JsonPropertyDescription("Rate, or number of users, at the end of the stage.")
+        Target target,
     @JsonPropertyDescription("Time that the change takes; 0s is a step.") Duration duration) {
   public Stage {
     if (duration.isNegative()) {

@@ -6,7 +6,11 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.cascade.node.Durations;
+import dev.cascade.node.Meaning;
+import dev.cascade.node.Means;
 import dev.cascade.node.Presets;
+import dev.cascade.node.Scales;
+import dev.cascade.node.Scaling;
 import dev.cascade.node.Timeout;
 import dev.cascade.scenario.Settings;
 import io.soabase.recordbuilder.core.RecordBuilder;
@@ -16,17 +20,25 @@ import org.jspecify.annotations.Nullable;
 /** A connection pooler. Names and defaults are those of PgBouncer 1.18, but for the poolMode. */
 @Presets(Presets.Role.POOLER)
 @RecordBuilder
+@Scales.Complete
 public record PoolerConfig(
-    @JsonPropertyDescription("Name of the database, or of its writer or reader.") String target,
-    @JsonProperty(defaultValue = "20")
+    @Means(Meaning.SHAPE)
+        @JsonPropertyDescription("Name of the database, or of its writer or reader.")
+        String target,
+    @Means(Meaning.POOL)
+        @Scales(Scaling.LIMIT)
+        @JsonProperty(defaultValue = "20")
         @JsonPropertyDescription(
             "Connections that each replica may open to the database: default_pool_size.")
         int poolSize,
-    @JsonProperty(defaultValue = "100")
+    @Means(Meaning.POOL)
+        @Scales(Scaling.LIMIT)
+        @JsonProperty(defaultValue = "100")
         @JsonPropertyDescription(
             "Connections that each replica takes from clients, idle ones included: max_client_conn.")
         int maxClientConn,
-    @JsonProperty(defaultValue = "120s")
+    @Means(Meaning.TIME_LIMIT)
+        @JsonProperty(defaultValue = "120s")
         @JsonPropertyDescription(
             "Time after which a query that waits for a connection fails, or none: query_wait_timeout.")
         Timeout queryWaitTimeout,
@@ -34,7 +46,8 @@ public record PoolerConfig(
         @JsonPropertyDescription(
             "Time after a failed login at the database in which no other is tried: server_login_retry.")
         Duration serverLoginRetry,
-    @JsonProperty(defaultValue = "10m")
+    @Means(Meaning.TIME_LIMIT)
+        @JsonProperty(defaultValue = "10m")
         @JsonPropertyDescription(
             "Time after which an idle connection to the database is closed: server_idle_timeout.")
         Duration serverIdleTimeout,

@@ -8,6 +8,10 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.cascade.node.DiskSpace;
 import dev.cascade.node.Durations;
 import dev.cascade.node.Guess;
+import dev.cascade.node.Meaning;
+import dev.cascade.node.Means;
+import dev.cascade.node.Scales;
+import dev.cascade.node.Scaling;
 import dev.cascade.random.DurationText;
 import dev.cascade.scenario.Settings;
 import io.soabase.recordbuilder.core.RecordBuilder;
@@ -17,17 +21,20 @@ import org.jspecify.annotations.Nullable;
 
 /** A work queue. Where a key is null, the protocol has its default. */
 @RecordBuilder
+@Scales.Complete
 public record QueueConfig(
     @JsonProperty(defaultValue = "sqs")
         @JsonPropertyDescription(
             "Protocol of acknowledgement, which also gives the defaults of other keys.")
         Protocol protocol,
-    @JsonPropertyDescription(
+    @Means(Meaning.TIME_LIMIT)
+        @JsonPropertyDescription(
             "Time limit for an acknowledgement, after which the message is delivered again. If"
                 + " absent, the protocol's: 30s in sqs, 1h in celery-redis (visibility_timeout"
                 + " of kombu's Redis transport), 30m in rabbitmq (consumer_timeout).")
         @Nullable Duration visibilityTimeout,
-    @JsonPropertyDescription(
+    @Scales(Scaling.SAME)
+        @JsonPropertyDescription(
             "Maximum number of deliveries of a message, which is then moved or deleted. If"
                 + " absent, the protocol's: 21 in rabbitmq (quorum queues redeliver 20 times"
                 + " since 4.0), else no limit.")
@@ -40,18 +47,23 @@ public record QueueConfig(
             "Age, counted from when they were first sent, at which messages are deleted. If"
                 + " absent, the protocol's: 4d in sqs, else never.")
         @Nullable Duration retention,
-    @JsonPropertyDescription(
+    @Means(Meaning.SLOTS)
+        @Scales(Scaling.LIMIT)
+        @JsonPropertyDescription(
             "Maximum number of messages that workers hold at once; more are not delivered. If"
                 + " absent, the protocol's: 120000 in sqs (standard queues), else no limit.")
         @Nullable Integer maxInFlight,
-    @Guess("a bound for the emulator's memory")
+    @Scales(Scaling.BUFFER)
+        @Guess("a bound for the emulator's memory")
         @JsonProperty(defaultValue = "1000000")
         @JsonPropertyDescription(
             "Maximum number of messages in the queue, those in flight included; whenFull decides on further messages.")
         int maxLength,
-    @JsonPropertyDescription("The disk of a rabbitmq; it never fills up if absent.")
+    @Scales(Scaling.UNFIT)
+        @JsonPropertyDescription("The disk of a rabbitmq; it never fills up if absent.")
         @Nullable DiskSpace diskSpace,
-    @JsonPropertyDescription(
+    @Scales(Scaling.UNFIT)
+        @JsonPropertyDescription(
             "Space of messages and the disk alarm, if there is a diskSpace; the defaults if absent.")
         @Nullable DiskUse diskUse,
     @JsonUnwrapped QueueExtras extras) {

@@ -5,6 +5,8 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.models.logs.LogConfig;
 import dev.cascade.models.workload.ProgramLog;
 import dev.cascade.node.PathPattern;
+import dev.cascade.node.Scales;
+import dev.cascade.node.Scaling;
 import org.jspecify.annotations.Nullable;
 
 /** The settings that {@link QueueConfig} gained after its release. */
@@ -13,8 +15,10 @@ record QueueExtras(
         @JsonPropertyDescription(
             "Reaction to a publisher while the queue holds maxLength messages: answer with 503 (reject), or give no answer until workers have made room (block), as RabbitMQ does above its memory watermark.")
         WhenFull whenFull,
-    @JsonPropertyDescription(ProgramLog.DESCRIPTION) @Nullable LogConfig logs,
-    @JsonPropertyDescription(
+    @Scales(Scaling.UNFIT) @JsonPropertyDescription(ProgramLog.DESCRIPTION)
+        @Nullable LogConfig logs,
+    @Scales(Scaling.UNFIT)
+        @JsonPropertyDescription(
             "CPU time, memory and limits of the RabbitMQ or Redis that holds the queue; it costs nothing if absent.")
         @Nullable QueueHostConfig server,
     @JsonPropertyDescription(

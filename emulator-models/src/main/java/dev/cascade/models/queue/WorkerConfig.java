@@ -16,10 +16,14 @@ import dev.cascade.models.workload.OnHost;
 import dev.cascade.models.workload.OnPoison;
 import dev.cascade.node.Durations;
 import dev.cascade.node.Guess;
+import dev.cascade.node.Meaning;
+import dev.cascade.node.Means;
 import dev.cascade.node.MemoryUse;
 import dev.cascade.node.Presets;
 import dev.cascade.node.QueueSpec;
 import dev.cascade.node.Resources;
+import dev.cascade.node.Scales;
+import dev.cascade.node.Scaling;
 import dev.cascade.random.DurationDistribution;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
@@ -29,11 +33,16 @@ import org.jspecify.annotations.Nullable;
 /** Workers that do the jobs of a queue, one program on each host or in each pod. */
 @Presets(Presets.Role.WORKER)
 @RecordBuilder
+@Scales.Complete
 public record WorkerConfig(
     @JsonPropertyDescription("Name of the work queue from which the workers receive messages.")
         String queue,
-    @JsonPropertyDescription("Number of jobs that a worker runs at once.") int threads,
-    @JsonPropertyDescription(
+    @Means(Meaning.SLOTS)
+        @Scales(Scaling.LIMIT)
+        @JsonPropertyDescription("Number of jobs that a worker runs at once.")
+        int threads,
+    @Scales(Scaling.BUFFER)
+        @JsonPropertyDescription(
             "Maximum number of messages that a worker holds, running or waiting for a thread;"
                 + " if absent, what prefetchPerThread gives, or else the number of threads."
                 + " RabbitMQ's default is no limit.")
@@ -43,16 +52,23 @@ public record WorkerConfig(
                 + " holds, as with ChangeMessageVisibility of SQS; never if absent. It requires"
                 + " a queue with the protocol sqs.")
         @Nullable Duration heartbeatInterval,
-    @JsonProperty(defaultValue = "0s") @JsonPropertyDescription("CPU time of a job.")
+    @Means(Meaning.WORK)
+        @Scales(Scaling.COST)
+        @JsonProperty(defaultValue = "0s")
+        @JsonPropertyDescription("CPU time of a job.")
         DurationDistribution cpu,
-    @JsonProperty(defaultValue = "0s")
+    @Means(Meaning.WORK)
+        @JsonProperty(defaultValue = "0s")
         @JsonPropertyDescription("Additional time that a job occupies its thread, without CPU.")
         DurationDistribution hold,
-    @JsonPropertyDescription(
+    @Means(Meaning.CALLS)
+        @JsonPropertyDescription(
             "Calls that a job then makes in turn, like an endpoint of a service. The job fails if"
                 + " a call without a fallback fails.")
         List<Call> calls,
-    @Guess("a small instance")
+    @Means(Meaning.CORES)
+        @Scales(Scaling.SAME)
+        @Guess("a small instance")
         @JsonProperty(defaultValue = "4")
         @JsonPropertyDescription("Number of CPU cores of each host.")
         int cores,
@@ -63,7 +79,8 @@ public record WorkerConfig(
     @JsonPropertyDescription(
             "Memory that a worker uses, perRequest for each message that it holds; none if absent.")
         @Nullable MemoryUse memory,
-    @JsonPropertyDescription(OnHost.RESOURCES) @Nullable Resources resources,
+    @Means(Meaning.RESOURCES) @Scales(Scaling.SAME) @JsonPropertyDescription(OnHost.RESOURCES)
+        @Nullable Resources resources,
     @JsonUnwrapped WorkerExtras extras) {
   /** Sanity limit, as each prefetched message needs an actor. */
   private static final int MAX_PREFETCH = 100_000;

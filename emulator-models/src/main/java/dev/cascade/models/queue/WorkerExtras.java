@@ -8,12 +8,17 @@ import dev.cascade.models.logs.LogConfig;
 import dev.cascade.models.service.Endpoint;
 import dev.cascade.models.service.Handler;
 import dev.cascade.models.workload.ProgramLog;
+import dev.cascade.node.Meaning;
+import dev.cascade.node.Means;
+import dev.cascade.node.Scales;
+import dev.cascade.node.Scaling;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Further keys of a {@link WorkerConfig}. */
 record WorkerExtras(
-    @JsonPropertyDescription(
+    @Means(Meaning.HANDLERS)
+        @JsonPropertyDescription(
             "Kinds of jobs, in place of cpu, hold, calls and takes. The path at which a message was sent selects one; a job that matches none fails.")
         List<Endpoint> endpoints,
     @JsonPropertyDescription(Handler.TAKES) List<Take> takes,
@@ -24,14 +29,17 @@ record WorkerExtras(
     @JsonPropertyDescription(
             "Policy by which a worker sends a failed job to the queue again, as a new message that is visible after the backoff. If absent, and after the last retry, the queue's protocol decides.")
         @Nullable Retries jobRetries,
-    @JsonPropertyDescription(
+    @Scales(Scaling.SAME)
+        @JsonPropertyDescription(
             "Unacknowledged messages that a worker holds for each thread, unless it has a prefetch: Celery's worker_prefetch_multiplier, 4. Jobs that were acknowledged early come on top.")
         @Nullable Integer prefetchPerThread,
-    @JsonProperty(defaultValue = "false")
+    @Scales(Scaling.UNFIT)
+        @JsonProperty(defaultValue = "false")
         @JsonPropertyDescription(
             "Makes each of the threads a process with its own pools, connections and breakers, as in Celery's prefork pool.")
         boolean prefork,
-    @JsonPropertyDescription(ProgramLog.DESCRIPTION) @Nullable LogConfig logs,
+    @Scales(Scaling.UNFIT) @JsonPropertyDescription(ProgramLog.DESCRIPTION)
+        @Nullable LogConfig logs,
     @JsonPropertyDescription(
             "Path or pattern, such as /mail/**, of the messages that the workers receive; all if absent. Paths then stand for the queues of one server.")
         @Nullable String consumes) {

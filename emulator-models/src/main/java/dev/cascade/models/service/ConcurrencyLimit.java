@@ -6,7 +6,11 @@ import static dev.cascade.scenario.Settings.withDefaults;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.node.Durations;
+import dev.cascade.node.Meaning;
+import dev.cascade.node.Means;
 import dev.cascade.node.Ratio;
+import dev.cascade.node.Scales;
+import dev.cascade.node.Scaling;
 import dev.cascade.random.DurationDistribution;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
@@ -23,14 +27,17 @@ public record ConcurrencyLimit(
                 + " removes a share, gradient2 follows the ratio of the usual duration to the"
                 + " latest one, and fixed never changes it.")
         Algorithm algorithm,
-    @JsonProperty(defaultValue = "20")
+    @Scales(Scaling.LIMIT)
+        @JsonProperty(defaultValue = "20")
         @JsonPropertyDescription(
             "Initial limit, which the algorithm fixed keeps. The default is Netflix's.")
         int initialLimit,
-    @JsonProperty(defaultValue = "20")
+    @Scales(Scaling.BUFFER)
+        @JsonProperty(defaultValue = "20")
         @JsonPropertyDescription("Lower bound of the limit. The default is Netflix's.")
         int minLimit,
-    @JsonProperty(defaultValue = "200")
+    @Scales(Scaling.LIMIT)
+        @JsonProperty(defaultValue = "200")
         @JsonPropertyDescription("Upper bound of the limit. The default is Netflix's.")
         int maxLimit,
     @JsonProperty(defaultValue = "90%")
@@ -38,11 +45,13 @@ public record ConcurrencyLimit(
             "Share of the limit that aimd keeps after a slow request or one answered with 503 or"
                 + " 504. The default is Netflix's.")
         Ratio backoffRatio,
-    @JsonProperty(defaultValue = "5s")
+    @Means(Meaning.TIMEOUT)
+        @JsonProperty(defaultValue = "5s")
         @JsonPropertyDescription(
             "Duration above which aimd treats a request as slow. The default is Netflix's.")
         Duration timeout,
-    @JsonProperty(defaultValue = "1.5")
+    @Scales(Scaling.SAME)
+        @JsonProperty(defaultValue = "1.5")
         @JsonPropertyDescription(
             "Multiple of the usual duration up to which gradient2 does not lower the limit. The"
                 + " default is Netflix's.")
@@ -52,17 +61,20 @@ public record ConcurrencyLimit(
             "Share of the difference to a new limit that gradient2 applies at once. The default is"
                 + " Netflix's.")
         Ratio smoothing,
-    @JsonProperty(defaultValue = "4")
+    @Scales(Scaling.BUFFER)
+        @JsonProperty(defaultValue = "4")
         @JsonPropertyDescription(
             "Number of requests that gradient2 admits beyond its estimate, so that the limit can"
                 + " rise. The default is Netflix's.")
         int queueSize,
-    @JsonProperty(defaultValue = "600")
+    @Scales(Scaling.WINDOW)
+        @JsonProperty(defaultValue = "600")
         @JsonPropertyDescription(
             "Number of requests over which gradient2 averages the usual duration. The default is"
                 + " Netflix's.")
         int longWindow,
-    @JsonProperty(defaultValue = "50us")
+    @Scales(Scaling.COST)
+        @JsonProperty(defaultValue = "50us")
         @JsonPropertyDescription(
             "CPU time to reject a request. The default is an assumption: less than parsing a request and"
                 + " its headers takes.")

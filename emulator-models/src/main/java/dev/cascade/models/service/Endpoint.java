@@ -12,10 +12,14 @@ import dev.cascade.models.http.HttpResponse;
 import dev.cascade.models.http.RateLimit;
 import dev.cascade.models.limit.Take;
 import dev.cascade.node.Guess;
+import dev.cascade.node.Meaning;
+import dev.cascade.node.Means;
 import dev.cascade.node.MemoryUse;
 import dev.cascade.node.PathPattern;
 import dev.cascade.node.Ratio;
 import dev.cascade.node.SameAs;
+import dev.cascade.node.Scales;
+import dev.cascade.node.Scaling;
 import dev.cascade.node.Size;
 import dev.cascade.random.DurationDistribution;
 import io.soabase.recordbuilder.core.RecordBuilder;
@@ -33,21 +37,26 @@ public record Endpoint(
     @JsonPropertyDescription(
             "HTTP path of the requests that the endpoint answers, such as /health. In a pattern, {id} stands for one segment and a last ** for the rest; an exact path comes before patterns, and these are tried in order.")
         String path,
-    @JsonProperty(defaultValue = "0s")
+    @Means(Meaning.WORK)
+        @Scales(Scaling.COST)
+        @JsonProperty(defaultValue = "0s")
         @JsonPropertyDescription(
             "CPU time of a request; it takes longer while others use the cores.")
         DurationDistribution cpu,
-    @JsonProperty(defaultValue = "0s")
+    @Means(Meaning.WORK)
+        @JsonProperty(defaultValue = "0s")
         @JsonPropertyDescription(
             "Additional time of a request without CPU, for I/O and remote calls. It keeps its"
                 + " thread meanwhile, except with style: async.")
         DurationDistribution hold,
-    @JsonPropertyDescription(
+    @Scales(Scaling.LIMIT)
+        @JsonPropertyDescription(
             "Maximum number of requests that the endpoint serves at once (a bulkhead); further ones"
                 + " wait, and requests for other endpoints pass them. Only the server limits them"
                 + " if absent.")
         @Nullable Integer maxConcurrency,
-    @JsonPropertyDescription(
+    @Means(Meaning.CALLS)
+        @JsonPropertyDescription(
             "Calls that a request makes in turn after its cpu and hold time. It keeps its thread"
                 + " meanwhile, except with style: async.")
         List<Call> calls,
@@ -67,7 +76,8 @@ public record Endpoint(
         Ratio errorRate,
     @JsonPropertyDescription("Rate limit of this endpoint, beside the server's; none if absent.")
         @Nullable RateLimit rateLimit,
-    @JsonProperty(defaultValue = "0B")
+    @Scales(Scaling.BYTES)
+        @JsonProperty(defaultValue = "0B")
         @JsonPropertyDescription(
             "Memory that a request uses while it is served, on top of the server's"
                 + " memory.perRequest.")
@@ -76,7 +86,8 @@ public record Endpoint(
         @JsonPropertyDescription(
             "Keeps the request's event loop during its hold time and calls, as synchronous code does; for style: async.")
         boolean blocking,
-    @JsonPropertyDescription(
+    @Means(Meaning.JOBS)
+        @JsonPropertyDescription(
             "Job of which each served request leaves one more copy running until the program ends, like a timer or a watch that is never stopped; none if absent.")
         @Nullable Job leakedJob,
     @JsonPropertyDescription(

@@ -7,7 +7,11 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.cascade.node.Durations;
+import dev.cascade.node.Meaning;
+import dev.cascade.node.Means;
 import dev.cascade.node.MemoryUse;
+import dev.cascade.node.Scales;
+import dev.cascade.node.Scaling;
 import dev.cascade.node.Size;
 import dev.cascade.random.DurationDistribution;
 import dev.cascade.scenario.Settings;
@@ -23,13 +27,17 @@ public record Job(
     @JsonPropertyDescription("Name of the job in metrics and in the paths of overlays.")
         String name,
     @JsonPropertyDescription("Interval between the starts of two runs.") Duration every,
-    @JsonProperty(defaultValue = "0s")
+    @Means(Meaning.WORK)
+        @Scales(Scaling.COST)
+        @JsonProperty(defaultValue = "0s")
         @JsonPropertyDescription("CPU time of a run; it takes longer while others use the cores.")
         DurationDistribution cpu,
-    @JsonProperty(defaultValue = "0s")
+    @Means(Meaning.WORK)
+        @JsonProperty(defaultValue = "0s")
         @JsonPropertyDescription("Additional time of a run, without CPU.")
         DurationDistribution hold,
-    @JsonProperty(defaultValue = "1")
+    @Scales(Scaling.LIMIT)
+        @JsonProperty(defaultValue = "1")
         @JsonPropertyDescription("Maximum number of runs at once; further runs are skipped.")
         int maxConcurrency,
     @JsonProperty(defaultValue = "false")
@@ -37,7 +45,8 @@ public record Job(
             "Starts runs at whole multiples of the interval on the host's clock, like cron, and"
                 + " not at a random phase.")
         boolean inStep,
-    @JsonProperty(defaultValue = "0B")
+    @Scales(Scaling.BYTES)
+        @JsonProperty(defaultValue = "0B")
         @JsonPropertyDescription("Memory that a run uses while it lasts.")
         Size extraMemory,
     @JsonUnwrapped JobExtras extras) {

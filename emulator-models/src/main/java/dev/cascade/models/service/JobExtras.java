@@ -5,6 +5,10 @@ import dev.cascade.models.call.Call;
 import dev.cascade.models.call.CallList;
 import dev.cascade.models.limit.Take;
 import dev.cascade.node.Durations;
+import dev.cascade.node.Meaning;
+import dev.cascade.node.Means;
+import dev.cascade.node.Scales;
+import dev.cascade.node.Scaling;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.List;
@@ -13,10 +17,13 @@ import org.jspecify.annotations.Nullable;
 /** Further settings of a job. */
 @RecordBuilder
 record JobExtras(
-    @JsonPropertyDescription(
+    @Scales(Scaling.UNFIT)
+        @JsonPropertyDescription(
             "Path that each run then asks of its own server, so that it has the costs and calls of that endpoint; none if absent.")
         @Nullable String path,
-    @JsonPropertyDescription(
+    @Means(Meaning.CALLS)
+        @Scales(Scaling.UNFIT)
+        @JsonPropertyDescription(
             "Calls that a run makes in turn after its cpu and hold time. They share named connection pools with the endpoints.")
         List<Call> calls,
     @JsonPropertyDescription(Handler.TAKES) List<Take> takes,

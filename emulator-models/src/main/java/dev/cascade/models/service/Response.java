@@ -6,6 +6,8 @@ import dev.cascade.models.http.Content;
 import dev.cascade.models.http.Headers;
 import dev.cascade.models.http.HttpResponse;
 import dev.cascade.node.HeaderRules;
+import dev.cascade.node.Scales;
+import dev.cascade.node.Scaling;
 import dev.cascade.node.Size;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /** An endpoint's answer to the requests that it has served. */
 public record Response(
-    @JsonProperty(defaultValue = "200")
+    @Scales(Scaling.SAME)
+        @JsonProperty(defaultValue = "200")
         @JsonPropertyDescription("Status, from 200 to 599; callers count 400 and above as failed.")
         int status,
     @JsonPropertyDescription(

@@ -14,11 +14,15 @@ import dev.cascade.node.Durations;
 import dev.cascade.node.EphemeralPorts;
 import dev.cascade.node.Facility;
 import dev.cascade.node.LevelSpec;
+import dev.cascade.node.Meaning;
+import dev.cascade.node.Means;
 import dev.cascade.node.MemoryUse;
 import dev.cascade.node.PathPattern;
 import dev.cascade.node.Presets;
 import dev.cascade.node.QueueSpec;
 import dev.cascade.node.Reference;
+import dev.cascade.node.Scales;
+import dev.cascade.node.Scaling;
 import dev.cascade.node.Utilization;
 import dev.cascade.scenario.Settings;
 import io.soabase.recordbuilder.core.RecordBuilder;
@@ -35,13 +39,18 @@ import org.jspecify.annotations.Nullable;
 /** One server program, wherever it runs: on a host of its own, or in a pod. */
 @Presets(Presets.Role.SERVER)
 @RecordBuilder
+@Scales.Complete
 public record ServerConfig(
-    @JsonPropertyDescription(
+    @Means(Meaning.SLOTS)
+        @Scales(Scaling.LIMIT)
+        @JsonPropertyDescription(
             "Number of threads of one server, or of each of its workers. Each"
                 + " serves one request at a time, or is an event loop with style: async.")
         int threads,
-    @JsonPropertyDescription("Queue of the requests that wait for a thread.") QueueSpec queue,
-    @JsonPropertyDescription(
+    @Means(Meaning.QUEUE) @JsonPropertyDescription("Queue of the requests that wait for a thread.")
+        QueueSpec queue,
+    @Means(Meaning.HANDLERS)
+        @JsonPropertyDescription(
             "Endpoints of each server, one for each path; requests for other paths are answered"
                 + " with 404 at no cost.")
         List<Endpoint> endpoints,
@@ -50,12 +59,15 @@ public record ServerConfig(
             "Rejects requests whose clients have stopped waiting, and limits the server's own"
                 + " calls to the time that the request has left.")
         boolean deadlines,
-    @JsonProperty(defaultValue = "threads")
+    @Means(Meaning.SLOTS)
+        @JsonProperty(defaultValue = "threads")
         @JsonPropertyDescription(
             "Threading model: a request keeps its thread until it is answered (threads), or only"
                 + " while it uses CPU, as in event loops (async).")
         Style style,
-    @JsonPropertyDescription(
+    @Means(Meaning.SLOTS)
+        @Scales(Scaling.LIMIT)
+        @JsonPropertyDescription(
             "Maximum number of requests in progress in one server, or in each of its workers, with"
                 + " style: async. If absent 1024, an assumption far beyond most uses, or the number of threads if larger.")
         @Nullable Integer maxInFlight,
@@ -63,9 +75,12 @@ public record ServerConfig(
             "Limit of the requests that a server admits at once; only the queue limits them if"
                 + " absent.")
         @Nullable ConcurrencyLimit concurrencyLimit,
-    @JsonPropertyDescription("Jobs that each server starts by itself, at intervals.")
+    @Means(Meaning.JOBS)
+        @Scales(Scaling.SAME)
+        @JsonPropertyDescription("Jobs that each server starts by itself, at intervals.")
         List<Job> jobs,
-    @JsonPropertyDescription(
+    @Means(Meaning.TIME_LIMIT)
+        @JsonPropertyDescription(
             "Time after which a server closes an idle connection; each request has its own"
                 + " connection if absent. Node.js has 5s (65s since 26), gunicorn 2s, Apache 5s,"
                 + " nginx 75s.")

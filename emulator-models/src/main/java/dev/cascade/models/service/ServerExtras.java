@@ -4,6 +4,10 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.node.Durations;
 import dev.cascade.node.LevelSpec;
+import dev.cascade.node.Meaning;
+import dev.cascade.node.Means;
+import dev.cascade.node.Scales;
+import dev.cascade.node.Scaling;
 import dev.cascade.node.WarmUp;
 import dev.cascade.random.DurationText;
 import io.soabase.recordbuilder.core.RecordBuilder;
@@ -14,16 +18,20 @@ import org.jspecify.annotations.Nullable;
 /** The group of further settings of a {@link ServerConfig}. */
 @RecordBuilder
 record ServerExtras(
-    @JsonProperty(defaultValue = "1")
+    @Means(Meaning.SLOTS)
+        @Scales(Scaling.SAME)
+        @JsonProperty(defaultValue = "1")
         @JsonPropertyDescription(
             "Number of worker processes behind the one queue. Each has its own threads, maxInFlight"
                 + " and clients of calls, with their pools, connections and breakers.")
         int workers,
-    @JsonPropertyDescription(
+    @Scales(Scaling.SAME)
+        @JsonPropertyDescription(
             "Cores that the threads of one worker can use together: 1 under the global lock of"
                 + " Python and Ruby. Only the host limits them if absent.")
         @Nullable Integer coresPerWorker,
-    @JsonPropertyDescription(
+    @Means(Meaning.TIME_LIMIT)
+        @JsonPropertyDescription(
             "Time for which a request may occupy a thread before its worker process is killed and"
                 + " replaced, as by gunicorn's --timeout for sync workers or uWSGI's harakiri. No"
                 + " limit if absent.")
@@ -39,7 +47,8 @@ record ServerExtras(
             "Does not serve a request whose client has closed the connection before a thread takes"
                 + " it, as Puma does.")
         boolean skipAbandoned,
-    @JsonProperty(defaultValue = "0s")
+    @Means(Meaning.START_TIME)
+        @JsonProperty(defaultValue = "0s")
         @JsonPropertyDescription(
             "Time for which a server refuses connections after its start, and that a killed worker's"
                 + " replacement needs. Servers that the run begins with have started already.")
@@ -48,7 +57,8 @@ record ServerExtras(
             "Slowness of a server after its start; none if absent. Servers that the run begins with"
                 + " are warm.")
         @Nullable WarmUp warmUp,
-    @JsonPropertyDescription(
+    @Scales(Scaling.BUFFER)
+        @JsonPropertyDescription(
             "Backlog of listen(2): the new connections that the kernel makes while the server is"
                 + " frozen. Further SYNs are lost, and come again. If absent, a frozen server takes"
                 + " as many requests as its threads and queue hold.")
@@ -56,7 +66,7 @@ record ServerExtras(
     @JsonPropertyDescription(
             "Memory and limit of the long-lived connections that a load with stream opens; they are free and unlimited if absent.")
         @Nullable StreamLimits streams,
-    @JsonPropertyDescription(LevelSpec.DESCRIPTION) List<LevelSpec> levels) {
+    @Scales(Scaling.UNFIT) @JsonPropertyDescription(LevelSpec.DESCRIPTION) List<LevelSpec> levels) {
   ServerExtras {
     levels = List.copyOf(levels);
     if (workers < 1 || workers > ServerConfig.MAX_WORKERS) {

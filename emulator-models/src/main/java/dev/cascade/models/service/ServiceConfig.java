@@ -10,8 +10,12 @@ import dev.cascade.models.logs.LogConfig;
 import dev.cascade.node.DiskSpace;
 import dev.cascade.node.Guess;
 import dev.cascade.node.HostSpec.CpuDiscipline;
+import dev.cascade.node.Meaning;
+import dev.cascade.node.Means;
 import dev.cascade.node.QueueSpec;
 import dev.cascade.node.Resources;
+import dev.cascade.node.Scales;
+import dev.cascade.node.Scaling;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.List;
@@ -19,26 +23,34 @@ import org.jspecify.annotations.Nullable;
 
 /** A service: as many equal servers as the entry has replicas, each on a host of its own. */
 @RecordBuilder
+@Scales.Complete
 public record ServiceConfig(
     @JsonUnwrapped ServerConfig server,
-    @Guess("a small instance")
+    @Means(Meaning.CORES)
+        @Scales(Scaling.SAME)
+        @Guess("a small instance")
         @JsonProperty(defaultValue = "" + ServiceConfig.DEFAULT_CORES)
         @JsonPropertyDescription("Number of CPU cores of each host.")
         int cores,
     @JsonProperty(defaultValue = "processor-sharing")
         @JsonPropertyDescription("Scheduling discipline by which threads share the cores.")
         CpuDiscipline cpuDiscipline,
-    @JsonPropertyDescription(
+    @Scales(Scaling.UNFIT)
+        @JsonPropertyDescription(
             "Logging of the servers: an error (request_failed) for each request that ends with 5xx,"
                 + " a warning (request_rejected) for each one rejected with 503 or 429. They write no logs"
                 + " if absent.")
         @Nullable LogConfig logs,
-    @JsonPropertyDescription(
+    @Means(Meaning.RESOURCES)
+        @Scales(Scaling.SAME)
+        @JsonPropertyDescription(
             "Requests and limits of each server, as if it ran in a container; only its host limits"
                 + " it if absent.")
         @Nullable Resources resources,
-    @JsonPropertyDescription(DiskSpace.DESCRIPTION) @Nullable DiskSpace diskSpace,
-    @JsonPropertyDescription(
+    @Scales(Scaling.UNFIT) @JsonPropertyDescription(DiskSpace.DESCRIPTION)
+        @Nullable DiskSpace diskSpace,
+    @Scales(Scaling.UNFIT)
+        @JsonPropertyDescription(
             "Log files of each server, if there is a diskSpace; the defaults if absent. The lines of logs go there too.")
         @Nullable LogUse diskUse) {
   /** Default number of cores per host: a guess at a small instance. */

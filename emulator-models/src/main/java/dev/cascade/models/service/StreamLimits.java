@@ -3,6 +3,8 @@ package dev.cascade.models.service;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.node.MemoryUse;
+import dev.cascade.node.Scales;
+import dev.cascade.node.Scaling;
 import dev.cascade.node.Size;
 import org.jspecify.annotations.Nullable;
 
@@ -10,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 record StreamLimits(
     @JsonProperty(defaultValue = "0B") @JsonPropertyDescription("Memory of each open stream.")
         Size memory,
-    @JsonPropertyDescription(
+    @Scales(Scaling.SAME)
+        @JsonPropertyDescription(
             "Maximum number of open streams of a server; further handshakes are served, and answered with 503. No limit if absent.")
         @Nullable Integer max) {
   StreamLimits {
