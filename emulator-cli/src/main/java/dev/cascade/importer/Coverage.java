@@ -123,6 +123,23 @@ final class Coverage {
     return doubts;
   }
 
+  /** The services in which each request or job makes each call, for lack of traces and facts. */
+  List<String> assumedCalls(Statements stated) {
+    List<Service> withPaths =
+        stated.services().stream()
+            .filter(
+                one ->
+                    one.paths().stream().anyMatch(path -> !Statements.isCheck(one.service(), path)))
+            .map(Statements.About::service)
+            .toList();
+    return services.stream()
+        .filter(one -> !one.hasSpans && one.proxy == null && one.keptIn == null)
+        .filter(one -> !one.role().isStore() && Calls.ofRequests(one).findAny().isPresent())
+        .filter(one -> one.role().isBackground() ? !areCallsKnown(one) : !withPaths.contains(one))
+        .map(one -> one.name)
+        .toList();
+  }
+
   static boolean areCallsKnown(Service service) {
     return service.hasSpans
         || service.evidence().stream().anyMatch(one -> one.claim() instanceof Claim.CallsNoOthers);

@@ -1,5 +1,6 @@
 package dev.cascade.importer;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import dev.cascade.importer.draft.Call;
 import dev.cascade.importer.draft.Draft;
 import dev.cascade.importer.draft.Origin;
@@ -19,13 +20,19 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The calls of a system in a few lines: a row for each caller, from the users down. */
-public record Diagram(List<Row> rows) {
+public record Diagram(List<Row> rows, @JsonIgnore Set<Mark> marks) {
   private static final int WIDTH = 80;
   private static final int WIDEST_CALLERS = 34;
   private static final String ARROW = " → ";
 
   /** Callers of one kind that have the same callees. */
   public record Row(List<String> callers, String kind, List<String> callees) {}
+
+  /** A sign beside a callee that the legend explains. */
+  public enum Mark {
+    STORE,
+    OPTIONAL
+  }
 
   static Diagram of(Draft draft, List<Load> loads) {
     List<Service> entries =
@@ -39,6 +46,7 @@ public record Diagram(List<Row> rows) {
       rows.put(
           List.of(), new Row(List.of("users"), "", entries.stream().map(one -> one.name).toList()));
     }
+    Set<Mark> marks = new TreeSet<>();
     Set<Service> ordered = Calls.reachedFrom(draft, entries);
     ordered.addAll(draft.services.values());
     for (Service caller : ordered) {
@@ -55,7 +63,7 @@ public record Diagram(List<Row> rows) {
                       Calls.ofRequests(caller)
                           .noneMatch(
                               call -> call.target().equals(name) && Messaging.isSilent(call)))
-              .map(name -> label(draft, caller, draft.service(name)))
+              .map(name -> label(draft, caller, draft.service(name), marks))
               .toList();
       String kind =
           caller.role().isBackground()
@@ -69,15 +77,21 @@ public record Diagram(List<Row> rows) {
             .add(caller.name);
       }
     }
-    return new Diagram(List.copyOf(rows.values()));
+    return new Diagram(List.copyOf(rows.values()), marks);
   }
 
-  private static String label(Draft draft, Service caller, Service callee) {
+  private static String label(Draft draft, Service caller, Service callee, Set<Mark> marks) {
     List<Call> calls =
         Calls.ofRequests(caller)
             .filter(call -> Calls.behind(draft, call.target()).contains(callee))
             .toList();
     boolean isOptional = !calls.isEmpty() && calls.stream().allMatch(Assumptions::hasFallback);
+    if (isOptional) {
+      marks.add(Mark.OPTIONAL);
+    }
+    if (callee.role().isStore()) {
+      marks.add(Mark.STORE);
+    }
     return (callee.role().isStore() ? "[" + callee.name + "]" : callee.name)
         + (Calls.assumed(draft, caller, callee).isPresent() ? "*" : "")
         + (isOptional ? "?" : "");

@@ -263,7 +263,7 @@ public final class Importer {
             placement,
             loads,
             demand,
-            new ScenarioText.Context(commonFolder(manifests), corrections, table));
+            new ScenarioText.Context(commonFolder(manifests), corrections, table, stated));
     return new Plan(facts, merge, fit, demand, loads, placement, text, manifests, busiest);
   }
 }

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -39,7 +40,7 @@ final class ScenarioText {
    *
    * @param folder the one that all sources lie in
    */
-  record Context(String folder, ValuesFile values, StackTable table) {}
+  record Context(String folder, ValuesFile values, StackTable table, Statements stated) {}
 
   ScenarioText(
       String name,
@@ -93,7 +94,7 @@ final class ScenarioText {
             ValuesFile.NAME,
             draft.measuredBy,
             Lines.flow(name),
-            workloads() + doubts(predictions),
+            workloads() + doubts(predictions) + provenance(),
             properties.isEmpty()
                 ? ""
                 : ScenarioReader.VALUES_FILE + ": " + context.values().names() + "\n",
@@ -182,6 +183,28 @@ final class ScenarioText {
         ? ""
         : "  doubts:  # where the busiest period was predicted badly; ./cascade audit repeats these\n"
             + lines.text();
+  }
+
+  private String provenance() {
+    Map<String, String> standIns = new TreeMap<>();
+    placement.balancers().forEach((target, balancer) -> standIns.put(balancer, target));
+    loads.forEach(load -> standIns.put(load.name(), load.target()));
+    for (Service service : draft.services.values()) {
+      if (service.keptIn != null) {
+        standIns.put(service.name, service.keptIn.name);
+      }
+    }
+    Coverage coverage = new Coverage(draft, loads);
+    return """
+          imported:  # what is made up or unknown, for ./cascade audit
+            standIns: %s
+            assumedCalls: %s
+            incomplete: %s
+        """
+        .formatted(
+            Lines.flow(standIns),
+            Lines.flow(coverage.assumedCalls(context.stated())),
+            Lines.flow(coverage.doubts()));
   }
 
   private String target(Service service) {

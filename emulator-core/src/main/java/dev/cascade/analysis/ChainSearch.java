@@ -526,7 +526,7 @@ final class ChainSearch {
                       node,
                       work.isEmpty() ? "the work" : "the work for " + work,
                       callee,
-                      call.hasTimeout() ? "" : " that has no timeout");
+                      occupancies.lackOfTimeout(node, call));
           links.add(
               before,
               new CallFacts(run, node, callee, call.path(), List.of())

@@ -351,7 +351,7 @@ final class LimitWords {
     if (awaited instanceof Awaited.Call call) {
       return "a call to "
           + occupancies.callee(use.node(), call.target())
-          + (call.hasTimeout() ? "" : " that has no timeout");
+          + occupancies.lackOfTimeout(use.node(), call);
     }
     Awaited.Limit limit = (Awaited.Limit) awaited;
     return thing(limit, occupancies.node(limit.node()));

@@ -19,6 +19,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -76,6 +78,31 @@ final class Occupancies {
   String callee(String caller, String target) {
     SystemGraph.Node node = run.graph().callee(caller, target);
     return node == null ? target : node.name();
+  }
+
+  /** The clause that follows a call without a timeout; empty if it has one. */
+  String lackOfTimeout(String caller, Awaited.Call call) {
+    return call.hasTimeout()
+        ? ""
+        : " that has no timeout" + ifAssumed(caller, callee(caller, call.target()));
+  }
+
+  /** A remark if the lack of a timeout may be a guess. An unnamed call has its target's name. */
+  String ifAssumed(String caller, @Nullable String callee) {
+    String owner = Objects.requireNonNullElse(Reference.service(caller), caller);
+    Pattern timeout =
+        Pattern.compile(
+            "(?:topology|.*\\.deployments)\\.%s\\..*?([^.]+)\\.timeout"
+                .formatted(Pattern.quote(owner)));
+    boolean isGuess =
+        run.result().scenario().guesses().stream()
+            .filter(guess -> guess.value().equals("none"))
+            .flatMap(guess -> guess.paths().stream())
+            .map(timeout::matcher)
+            .filter(Matcher::matches)
+            .map(path -> callee(caller, path.group(1)))
+            .anyMatch(named -> named.equals(callee) || !run.callees(caller).contains(named));
+    return isGuess ? " (assumed)" : "";
   }
 
   /** The things that a node has, and the CPUs and shared limits that it has used. */

@@ -264,7 +264,10 @@ final class SampledVertices {
       call.figure = Words.percent(share) + " fail";
       return call;
     }
-    call.text = calls + (reason.equals("no-timeout") ? "wait without a timeout" : "wait");
+    call.text = calls + "wait";
+    if (reason.equals("no-timeout")) {
+      call.text += " without a timeout" + occupancies.ifAssumed(link.node(), link.target());
+    }
     List<Row> ended =
         flows.census().rows().stream()
             .filter(

@@ -1,6 +1,7 @@
 package dev.cascade.scenario;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
@@ -20,7 +21,8 @@ public record Metadata(
         Map<String, RealWorkload> workloads,
     @JsonPropertyDescription(
             "Known errors of the model, each a sentence, by their targets. The command import writes them, and audit repeats them with the findings that they touch.")
-        Map<String, String> doubts) {
+        Map<String, String> doubts,
+    @JsonUnwrapped MetadataExtras extras) {
   public Metadata {
     if (!name.matches("[a-zA-Z0-9]([a-zA-Z0-9._-]{0,98}[a-zA-Z0-9])?")) {
       throw new IllegalArgumentException(
@@ -32,6 +34,17 @@ public record Metadata(
     labels = Collections.unmodifiableMap(new TreeMap<>(labels));
     workloads = Collections.unmodifiableMap(new TreeMap<>(workloads));
     doubts = Collections.unmodifiableMap(new TreeMap<>(doubts));
+  }
+
+  /** Creates the metadata of a scenario that was not imported. */
+  public Metadata(
+      String name,
+      @Nullable String title,
+      Map<String, String> labels,
+      @Nullable String description,
+      Map<String, RealWorkload> workloads,
+      Map<String, String> doubts) {
+    this(name, title, labels, description, workloads, doubts, new MetadataExtras(null));
   }
 
   /** Creates metadata without doubts. */
@@ -56,5 +69,10 @@ public record Metadata(
   /** Metadata with only a name. */
   static Metadata of(String name) {
     return new Metadata(name, null, new TreeMap<>(), null);
+  }
+
+  /** Returns null unless import wrote the scenario. */
+  public @Nullable Provenance imported() {
+    return extras.imported();
   }
 }

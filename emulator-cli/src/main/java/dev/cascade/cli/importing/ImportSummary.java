@@ -81,13 +81,13 @@ public final class ImportSummary {
   }
 
   private static String legend(Diagram diagram) {
-    List<String> callees = diagram.rows().stream().flatMap(row -> row.callees().stream()).toList();
+
     return (diagram.rows().size() < 2
             ? ""
-            : callees.stream().anyMatch(name -> name.endsWith("?"))
+            : diagram.marks().contains(Diagram.Mark.OPTIONAL)
                 ? ", taken as needed unless marked ?"
                 : ", taken as needed")
-        + (callees.stream().anyMatch(name -> name.startsWith("[")) ? "; [ ] is a store" : "");
+        + (diagram.marks().contains(Diagram.Mark.STORE) ? "; [ ] is a store" : "");
   }
 
   /** The deployment that was taken, then the command for each other one, which is never wrapped. */
