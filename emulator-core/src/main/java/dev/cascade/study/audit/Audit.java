@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Searches a system for outages, and for the changes that prevent them (docs/audit.md). */
@@ -130,6 +131,13 @@ public final class Audit {
   public Audit listener(Listener newListener) {
     listener = newListener;
     return this;
+  }
+
+  /** The settings and parts that differ from the baseline's, in words. It runs nothing. */
+  public List<String> differences() {
+    Differences found = new Differences(baseline == null ? subject : baseline, subject);
+    return Stream.concat(found.settings.stream().map(Difference::words), found.shape.stream())
+        .toList();
   }
 
   /**
