@@ -42,12 +42,12 @@ final class Coverage {
             .toList();
   }
 
-  /** Follows a path (all, if it is unknown or traced), health checks, and other dependencies. */
+  /** Follows a path (all, if it is unknown), health checks, and other dependencies. */
   private void ask(String target, String path) {
     for (Service service : draft.behind(target)) {
       if (askedPaths.computeIfAbsent(service, any -> new LinkedHashSet<>()).add(path)) {
         var own = service.operations.stream().filter(one -> one.path().equals(path)).toList();
-        var asked = own.isEmpty() || service.hasSpans ? service.operations : own;
+        var asked = own.isEmpty() ? service.operations : own;
         Stream.concat(asked.stream(), service.healthChecks.stream())
             .flatMap(one -> Calls.flat(one.calls()))
             .forEach(call -> ask(call.target(), call.path()));

@@ -81,6 +81,7 @@ final class Guards {
             .anyMatch(one -> service.serverRoutes.stream().anyMatch(route -> mayTake(route, one)));
     List<Call> rest = new ArrayList<>();
     List<String> unrouted = new ArrayList<>();
+    List<String> unsure = new ArrayList<>();
     for (Operation operation : service.operations) {
       for (Call call : Calls.flat(operation.calls()).toList()) {
         List<Proxy.Route> routes =
@@ -99,6 +100,10 @@ final class Guards {
                 name -> call.keys().put(Proxy.GUARD, name, Origin.STRUCTURE), () -> rest.add(call));
         if (!isRouted && !guarded.isEmpty()) {
           unrouted.add(service.name + operation.path());
+        } else if (!operation.path().endsWith(Gaps.REQUEST)
+            && guarded.stream()
+                .anyMatch(one -> one.match() == Proxy.Match.UNKNOWN || one.path().equals("/"))) {
+          unsure.add(service.name + operation.path());
         }
       }
     }
@@ -108,6 +113,10 @@ final class Guards {
             ? "Assumed to be a gateway's own endpoints, without the routes' breakers: %s."
             : "No route fits these endpoints; they are assumed to have the routes' breakers: %s.",
         unrouted);
+    note(
+        draft,
+        "Assumed to take a route with its breaker, but may be a gateway's own endpoints: %s.",
+        unsure);
     return rest;
   }
 

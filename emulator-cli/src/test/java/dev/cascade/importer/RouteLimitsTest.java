@@ -330,6 +330,14 @@ class RouteLimitsTest {
     assertThat(text.contains("without the routes' breakers: edge" + path)).isEqualTo(!isGuarded);
   }
 
+  @Test
+  void warnsThatARouteForAllPathsMayNotTakeAnEndpoint() throws IOException {
+    state("services: {edge: {kind: server, paths: {/summary: {rate: 5/s, calls: [news]}}}}");
+
+    assertThat(importing(SPRING, SHARED.replace("/news/**", "/**")))
+        .contains("may be a gateway's own endpoints: edge/summary");
+  }
+
   @ParameterizedTest
   @CsvSource({"'', true", "'rate: 1/s,', false"})
   void endpointWithoutLoadReachesNothing(String rest, boolean isUnreached) throws IOException {
