@@ -1,5 +1,6 @@
 package dev.cascade.cli.text;
 
+import dev.cascade.study.audit.Setting;
 import java.util.List;
 import java.util.Optional;
 
@@ -62,7 +63,7 @@ public final class CorrectionTable {
                   run.settings()
                       .at("retries.retryOn")
                       .where(list -> !oldRetryOn(list).equals(words(list)))
-                      .restoredBy(list -> List.of(list.setting(oldRetryOn(list))))),
+                      .restoredBy(list -> List.of(list.setTo(oldRetryOn(list))))),
           new Row(
               FIRST,
               "503 after a refused call",
@@ -89,7 +90,7 @@ public final class CorrectionTable {
               run ->
                   run.entries("balancer")
                       .onlyIf(run.dropped("overflow"))
-                      .where(config -> !config.get("maxConnectionsPerHost").isSet())
+                      .where(config -> !config.find("maxConnectionsPerHost").isGiven())
                       .restoredBy(CorrectionTable::limitPerHost)),
           new Row(
               FIRST,
@@ -145,7 +146,9 @@ public final class CorrectionTable {
               "A kinesis-consumer reads as the client library 2: with enhanced fan-out, or every 1.5s.",
               run ->
                   run.entries("kinesis-consumer")
-                      .where(one -> !one.get("fanOut").isSet() || !one.get("pollInterval").isSet())
+                      .where(
+                          one ->
+                              !one.find("fanOut").isGiven() || !one.find("pollInterval").isGiven())
                       .oldDefaults("library=kcl-1")),
           new Row(
               FIRST,
@@ -250,7 +253,7 @@ public final class CorrectionTable {
               "A container's first restart comes at once.",
               run ->
                   run.deployments()
-                      .where(one -> one.get("liveness").isSet() || run.steps("crash").exist())
+                      .where(one -> one.find("liveness").isGiven() || run.steps("crash").exist())
                       .noSetting()),
           new Row(
               FIRST,
@@ -356,7 +359,7 @@ public final class CorrectionTable {
               run ->
                   run.replicationWithFailover()
                       .having("synchronous")
-                      .where(one -> !one.find("synchronous.timeout").isSet())
+                      .where(one -> !one.find("synchronous.timeout").isGiven())
                       .oldDefaults("synchronous.strict=true", "synchronous.quorum=true")),
           new Row(
               SECOND,
@@ -392,7 +395,7 @@ public final class CorrectionTable {
               run ->
                   run.entries("broker")
                       .each("topics")
-                      .where(topic -> !topic.get("minInsyncReplicas").text().matches("1?"))
+                      .where(topic -> !topic.find("minInsyncReplicas").text().matches("1?"))
                       .restoredBy(CorrectionTable::withoutMinimum)),
           new Row(
               SECOND,
@@ -438,7 +441,7 @@ public final class CorrectionTable {
                       .at("rollingUpdate.maxSurge")
                       .and(run.deployments().at("rollingUpdate.maxUnavailable"))
                       .where(limit -> limit.text().equals("1"))
-                      .restoredBy(limit -> List.of(limit.setting("100%")))),
+                      .restoredBy(limit -> List.of(limit.setTo("100%")))),
           new Row(
               SECOND,
               "configure on a cluster",
@@ -481,7 +484,7 @@ public final class CorrectionTable {
               "A failed or left member in an exchanged table costs costs.status, not entryCpu.",
               run ->
                   run.gossip()
-                      .where(one -> !one.find("costs.status").isSet())
+                      .where(one -> !one.find("costs.status").isGiven())
                       .restoredBy(CorrectionTable::statusAsEntry)),
           new Row(
               SECOND,
@@ -526,8 +529,8 @@ public final class CorrectionTable {
               run ->
                   run.deployments()
                       .having("startup")
-                      .where(one -> !one.get("readiness").isSet())
-                      .where(one -> !one.get("startupProbe").isSet())
+                      .where(one -> !one.find("readiness").isGiven())
+                      .where(one -> !one.find("startupProbe").isGiven())
                       .restoredBy(CorrectionTable::readyWhenListening)),
           new Row(
               THIRD,
@@ -640,27 +643,27 @@ public final class CorrectionTable {
 
   private CorrectionTable() {}
 
-  private static String words(FileValue list) {
-    return "[" + String.join(",", list.items().stream().map(FileValue::text).toList()) + "]";
+  private static String words(Setting list) {
+    return "[" + String.join(",", list.items().stream().map(Setting::text).toList()) + "]";
   }
 
-  private static String oldRetryOn(FileValue list) {
+  private static String oldRetryOn(Setting list) {
     return words(list).replaceAll("5xx(?!-)", "5xx-answer").replace("reset", "disconnect");
   }
 
-  private static List<String> limitPerHost(FileValue balancer) {
-    FileValue limit = balancer.get("maxConnections");
+  private static List<String> limitPerHost(Setting balancer) {
+    Setting limit = balancer.find("maxConnections");
     return List.of(
-        balancer.get("maxConnectionsPerHost").setting(limit.isSet() ? limit.text() : "1024"),
-        limit.setting(NO_LIMIT));
+        balancer.find("maxConnectionsPerHost").setTo(limit.isGiven() ? limit.text() : "1024"),
+        limit.setTo(NO_LIMIT));
   }
 
   private static FileValues outlierDetection(RunFacts run) {
-    return run.entries("balancer").at("outlierDetection").where(FileValue::isSet);
+    return run.entries("balancer").at("outlierDetection").where(Setting::isGiven);
   }
 
   private static FileValues machineClusters(RunFacts run) {
-    return run.entries("machine").at("cluster").where(FileValue::isSet);
+    return run.entries("machine").at("cluster").where(Setting::isGiven);
   }
 
   /** A step that hit none of the first users had no effect, as if it were switched off. */
@@ -672,12 +675,12 @@ public final class CorrectionTable {
             step ->
                 run.mayHit(step, FIRST_DISK_USERS)
                     ? List.of()
-                    : List.of(step.get("enabled").setting("false")));
+                    : List.of(step.find("enabled").setTo("false")));
   }
 
   /** An exec probe also fits a program that accepts no connections. */
-  private static List<String> readyWhenListening(FileValue deployment) {
-    return List.of(deployment.get("readiness").setting("{type: exec, cpu: 0s, period: 1s}"));
+  private static List<String> readyWhenListening(Setting deployment) {
+    return List.of(deployment.find("readiness").setTo("{type: exec, cpu: 0s, period: 1s}"));
   }
 
   private static FileValues repeated(FileValues steps) {
@@ -708,21 +711,21 @@ public final class CorrectionTable {
     return run.spec()
         .each("topology")
         .where("model", "cache")
-        .where(entry -> !entry.config().get("origin").isSet())
-        .where(entry -> callers.where("target", entry.get("name").text()).exist())
+        .where(entry -> !entry.config().find("origin").isGiven())
+        .where(entry -> callers.where("target", entry.find("name").text()).exist())
         .noSetting();
   }
 
   /** With {@code acks: all}, the default, the minimum also refuses writes, and has to stay. */
-  private static List<String> withoutMinimum(FileValue topic) {
-    return topic.get("acks").text().matches("[01]")
-        ? List.of(topic.get("minInsyncReplicas").setting("1"))
+  private static List<String> withoutMinimum(Setting topic) {
+    return topic.find("acks").text().matches("[01]")
+        ? List.of(topic.find("minInsyncReplicas").setTo("1"))
         : List.of();
   }
 
-  private static List<String> statusAsEntry(FileValue gossip) {
-    FileValue entryCpu = gossip.get("entryCpu");
+  private static List<String> statusAsEntry(Setting gossip) {
+    Setting entryCpu = gossip.find("entryCpu");
     return List.of(
-        gossip.find("costs.status").setting(entryCpu.isSet() ? entryCpu.text() : "10us"));
+        gossip.find("costs.status").setTo(entryCpu.isGiven() ? entryCpu.text() : "10us"));
   }
 }

@@ -1,5 +1,6 @@
 package dev.cascade.cli.text;
 
+import dev.cascade.study.audit.Setting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -11,8 +12,8 @@ import java.util.stream.Stream;
  * A selection of values in a scenario's file. Paths are keys joined by dots. The methods that
  * return an {@link Optional} end a {@link CorrectionTable.Rule}.
  */
-record FileValues(List<FileValue> values) {
-  static FileValues of(Stream<FileValue> values) {
+record FileValues(List<Setting> values) {
+  static FileValues of(Stream<Setting> values) {
     return new FileValues(values.toList());
   }
 
@@ -26,7 +27,7 @@ record FileValues(List<FileValue> values) {
     return of(values.stream().flatMap(value -> value.find(path).items().stream()));
   }
 
-  FileValues where(Predicate<FileValue> condition) {
+  FileValues where(Predicate<Setting> condition) {
     return of(values.stream().filter(condition));
   }
 
@@ -37,7 +38,7 @@ record FileValues(List<FileValue> values) {
 
   /** Those that set at least one of these paths. */
   FileValues having(String... paths) {
-    return where(value -> Stream.of(paths).anyMatch(path -> value.find(path).isSet()));
+    return where(value -> Stream.of(paths).anyMatch(path -> value.find(path).isGiven()));
   }
 
   /** All of these if the condition holds, else none. */
@@ -59,7 +60,7 @@ record FileValues(List<FileValue> values) {
   }
 
   /** A correction that touches these values, with the settings that undo it for each. */
-  Optional<List<String>> restoredBy(Function<FileValue, List<String>> settings) {
+  Optional<List<String>> restoredBy(Function<Setting, List<String>> settings) {
     return exist()
         ? Optional.of(values.stream().map(settings).flatMap(List::stream).distinct().toList())
         : Optional.empty();
@@ -71,17 +72,17 @@ record FileValues(List<FileValue> values) {
    * @param oldDefaults each as {@code path=value}
    */
   Optional<List<String>> oldDefaults(String... oldDefaults) {
-    Function<FileValue, List<String>> unset = value -> unset(value, oldDefaults);
+    Function<Setting, List<String>> unset = value -> unset(value, oldDefaults);
     return where(value -> !unset.apply(value).isEmpty()).restoredBy(unset);
   }
 
-  private static List<String> unset(FileValue parent, String... oldDefaults) {
+  private static List<String> unset(Setting parent, String... oldDefaults) {
     List<String> settings = new ArrayList<>();
     for (String old : oldDefaults) {
       int equals = old.indexOf('=');
-      FileValue value = parent.find(old.substring(0, equals));
-      if (!value.isSet()) {
-        settings.add(value.setting(old.substring(equals + 1)));
+      Setting value = parent.find(old.substring(0, equals));
+      if (!value.isGiven()) {
+        settings.add(value.setTo(old.substring(equals + 1)));
       }
     }
     return settings;

@@ -2,6 +2,7 @@ package dev.cascade.cli.text;
 
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.TopologyEntry;
+import dev.cascade.study.audit.Setting;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -9,20 +10,20 @@ import java.util.stream.Stream;
 /** The parts of a run's file, and the outcomes, by which a correction is known to touch it. */
 final class RunFacts {
   private final Scenario scenario;
-  private final FileValue spec;
+  private final Setting spec;
   private final List<String> dropReasons;
   private final List<String> missedSteps;
   private final FileValues settings;
 
   RunFacts(Scenario scenario, List<String> dropReasons, List<String> missedSteps) {
     this.scenario = scenario;
-    this.spec = FileValue.specOf(scenario);
+    this.spec = Setting.specOf(scenario);
     this.dropReasons = dropReasons;
     this.missedSteps = missedSteps;
     this.settings =
         FileValues.of(
-            Stream.concat(enabled("topology").map(FileValue::config), enabled("load"))
-                .flatMap(FileValue::descendants));
+            Stream.concat(enabled("topology").map(Setting::config), enabled("load"))
+                .flatMap(Setting::descendants));
   }
 
   FileValues spec() {
@@ -33,8 +34,8 @@ final class RunFacts {
   FileValues entries(String... models) {
     return FileValues.of(
         enabled("topology")
-            .filter(item -> has(scenario.entry(item.get("name").text()).orElseThrow(), models))
-            .map(FileValue::config));
+            .filter(item -> has(scenario.entry(item.find("name").text()).orElseThrow(), models))
+            .map(Setting::config));
   }
 
   FileValues loads() {
@@ -48,7 +49,7 @@ final class RunFacts {
 
   /** Every call, wherever a model has it. */
   FileValues calls() {
-    return settings.each("calls").and(settings.at("call").where(FileValue::isSet));
+    return settings.each("calls").and(settings.at("call").where(Setting::isGiven));
   }
 
   FileValues deployments() {
@@ -77,7 +78,7 @@ final class RunFacts {
     return spec()
         .each("method")
         .and(spec().each("rollbacks"))
-        .where(step -> !step.get("enabled").text().equals("false"));
+        .where(step -> !step.find("enabled").text().equals("false"));
   }
 
   FileValues steps(String action) {
@@ -91,13 +92,13 @@ final class RunFacts {
 
   /** The steps whose faults reached nothing, and had to. */
   FileValues missedSteps() {
-    return steps().where(step -> missedSteps.contains(step.get("name").text()));
+    return steps().where(step -> missedSteps.contains(step.find("name").text()));
   }
 
   /** Whether a step's target may include an entry of these models; one without a name may. */
-  boolean mayHit(FileValue step, String... models) {
-    FileValue target = step.get("target");
-    String name = (target.text() + target.get("name").text()).replaceFirst("/.*|^zone:.*", "");
+  boolean mayHit(Setting step, String... models) {
+    Setting target = step.find("target");
+    String name = (target.text() + target.find("name").text()).replaceFirst("/.*|^zone:.*", "");
     return scenario.topology().stream()
         .filter(entry -> has(entry, models))
         .anyMatch(entry -> name.isEmpty() || TopologyEntry.owns(entry.name(), name));
@@ -122,9 +123,9 @@ final class RunFacts {
     return Pattern.compile(regex).matcher(scenario.merged()).find();
   }
 
-  private Stream<FileValue> enabled(String section) {
-    return spec.get(section).items().stream()
-        .filter(item -> scenario.entry(item.get("name").text()).isPresent());
+  private Stream<Setting> enabled(String section) {
+    return spec.find(section).items().stream()
+        .filter(item -> scenario.entry(item.find("name").text()).isPresent());
   }
 
   private static boolean has(TopologyEntry<?> entry, String... models) {

@@ -9,6 +9,7 @@ import dev.cascade.node.Suggestion;
 import dev.cascade.random.DurationText;
 import dev.cascade.scenario.GuessedValue;
 import dev.cascade.scenario.PresetLookup;
+import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.Section;
 import dev.cascade.scenario.config.Preset;
 import dev.cascade.scenario.config.Problems;
@@ -34,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * A place in a scenario's settings, given or not. The record behind it says which keys it accepts,
  * and what they mean (docs/adr/0026).
  */
-final class Setting {
+public final class Setting {
   private static final Pattern REFERENCE = Pattern.compile("\\$\\(([^()\\s]+)\\)");
 
   private static final Pattern NUMBER = Pattern.compile("[0-9]+(\\.[0-9]+)?");
@@ -54,7 +55,7 @@ final class Setting {
       };
 
   /** The path that sets it as a whole. */
-  final String path;
+  public final String path;
 
   /** The mapping or list around it; null for an entry, and for its model's settings. */
   private final @Nullable Setting parent;
@@ -92,7 +93,7 @@ final class Setting {
     this.itemType =
         key != null && key.type().isCollectionLikeType()
             ? key.type().getContentType().getRawClass()
-            : null;
+            : isRaw() ? type : null;
     Tree tree = given;
     String place = path;
     boolean isDeclaredGuess = false;
@@ -105,7 +106,8 @@ final class Setting {
       tree = configuration.get(name);
     }
     this.inside = place;
-    Preset preset = type != null && tree instanceof Mapping keys ? presets.of(keys, type) : null;
+    Preset preset =
+        type != null && !isRaw() && tree instanceof Mapping keys ? presets.of(keys, type) : null;
     this.usual = preset == null ? ofPreset : preset.values();
     isDeclaredGuess |= tree == null && ofPreset != null; // code may override a stack's default
     tree = tree == null ? ofPreset : tree;
@@ -123,6 +125,37 @@ final class Setting {
             : Tree.emptyMapping(document.root().location());
     PresetLookup presets = new PresetLookup(configuration, document.get(Section.STACKS));
     return new Setting(null, configuration, presets, path, item, null, type, null);
+  }
+
+  /**
+   * A scenario's {@code spec} as its file has it: with any key, and without defaults or presets.
+   */
+  public static Setting specOf(Scenario scenario) {
+    ScenarioDocument document = ScenarioDocument.parse("the scenario", scenario.merged());
+    return of(document, "", document.spec(), Tree.class);
+  }
+
+  private boolean isRaw() {
+    return type == Tree.class;
+  }
+
+  /** An entry's settings as its file has them. Their paths leave out the key {@code config}. */
+  public Setting config() {
+    return get(Key.CONFIG, path, Tree.class);
+  }
+
+  /** The setting under keys that are joined by dots. */
+  public Setting find(String keys) {
+    Setting found = this;
+    for (String name : keys.split("\\.", -1)) {
+      found = found.child(name);
+    }
+    return found;
+  }
+
+  /** The argument of {@code --set} that puts another value here. */
+  public String setTo(String other) {
+    return path + "=" + other;
   }
 
   /** The setting under a key; one that is not accepted if its record has no such key. */
@@ -161,6 +194,10 @@ final class Setting {
   }
 
   private Setting child(String name) {
+    if (isRaw()) {
+      String below = inside.isEmpty() ? name : inside + "." + name;
+      return new Setting(this, configuration, presets, below, raw(name), null, type, null);
+    }
     RecordKey key = type == null ? null : KEYS.get(type).get(name);
     return new Setting(
         this,
@@ -182,7 +219,7 @@ final class Setting {
     return value instanceof Mapping mapping ? mapping.get(name) : null;
   }
 
-  List<Setting> items() {
+  public List<Setting> items() {
     if (!(value instanceof Sequence list)) {
       return List.of();
     }
@@ -193,6 +230,7 @@ final class Setting {
       boolean isUnique =
           label != null
               && !label.contains("$")
+              && !(isRaw() && label.matches(".*[.=].*"))
               && labels.indexOf(label) == labels.lastIndexOf(label);
       items.add(
           new Setting(
@@ -243,11 +281,12 @@ final class Setting {
   List<Setting> children() {
     return value instanceof Sequence
         ? items()
-        : keyNames().stream().map(this::child).filter(Setting::hasValue).toList();
+        : (isRaw() ? writtenKeys() : keyNames())
+            .stream().map(this::child).filter(Setting::hasValue).toList();
   }
 
   /** It, and all below it that has a value. */
-  Stream<Setting> descendants() {
+  public Stream<Setting> descendants() {
     return Stream.concat(Stream.of(this), children().stream().flatMap(Setting::descendants));
   }
 
@@ -293,7 +332,7 @@ final class Setting {
   }
 
   /** Whether the file or a preset gives it. */
-  boolean isGiven() {
+  public boolean isGiven() {
     return isGiven;
   }
 
@@ -302,7 +341,7 @@ final class Setting {
   }
 
   /** The value or its default; empty if it has neither, or is no scalar. */
-  String text() {
+  public String text() {
     if (value instanceof Scalar plain && !plain.text().contains("$")) {
       return plain.text();
     }
