@@ -9,9 +9,10 @@ import dev.cascade.run.result.Line;
 import dev.cascade.study.audit.AuditReport;
 import dev.cascade.study.audit.Comparison;
 import dev.cascade.study.audit.Finding;
+import dev.cascade.study.audit.Question;
 import dev.cascade.study.audit.Remedy;
 import dev.cascade.study.audit.RemedyPatch;
-import java.util.Collection;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -23,22 +24,17 @@ public final class AuditDigest {
 
   private final Digest digest = new Digest();
   private final AuditReport report;
-  private final Collection<String> doubts;
+
   private final Paint paint;
 
-  private AuditDigest(AuditReport report, Collection<String> doubts, Paint paint) {
+  private AuditDigest(AuditReport report, Paint paint) {
     this.report = report;
-    this.doubts = doubts;
+
     this.paint = paint;
   }
 
-  /**
-   * Returns the digest of an audit.
-   *
-   * @param doubts the known errors of the model, as the scenario states them
-   */
-  public static Digest of(AuditReport report, Collection<String> doubts, Paint paint) {
-    AuditDigest audit = new AuditDigest(report, doubts, paint);
+  public static Digest of(AuditReport report, Paint paint) {
+    AuditDigest audit = new AuditDigest(report, paint);
     audit.findings();
     audit.notes();
     Comparison comparison = report.comparison();
@@ -59,9 +55,28 @@ public final class AuditDigest {
     long accepted = report.findings().stream().filter(one -> one.accepted() != null).count();
     omit(accepted, "accepted finding");
     omit(report.findings().size() - accepted - open.size(), "other finding");
-    if (open.isEmpty()) {
-      return;
+    // Those that rank below a linter's are speculative, and only their questions get room.
+    List<Finding> first = open.stream().takeWhile(one -> !AuditWords.isFolded(one)).toList();
+    omit(
+        open.stream().skip(first.size()).filter(one -> !AuditWords.isFolded(one)).count(),
+        "possible finding");
+    if (!first.isEmpty()) {
+      list(first);
     }
+    Section folded = digest.section(2);
+    for (boolean isLint : List.of(false, true)) {
+      List<String> rows =
+          AuditText.folded(open.stream().filter(one -> (one.lint() != null) == isLint).toList());
+      if (!rows.isEmpty()) {
+        folded.lines(
+            isLint ? Priority.ANSWER : Priority.RESULT,
+            "list",
+            rows.stream().map(AuditDigest::printable).toList());
+      }
+    }
+  }
+
+  private void list(List<Finding> open) {
     worst(open.get(0));
     Section others = digest.section(2);
     others.attach();
@@ -83,10 +98,7 @@ public final class AuditDigest {
   }
 
   private List<String> title(Finding finding) {
-    boolean isInDoubt =
-        finding.sentences().stream().anyMatch(this::isDoubt)
-            || (finding.dependsOn().isEmpty() && !finding.guesses().isEmpty());
-    String title = AuditText.heading(rank(finding), finding) + (isInDoubt ? ", uncertain" : "");
+    String title = AuditText.heading(rank(finding), finding);
     return Digest.wrapped(printable(title), 5).stream().map(paint::bold).toList();
   }
 
@@ -94,31 +106,16 @@ public final class AuditDigest {
     return report.findings().indexOf(finding) + 1;
   }
 
-  private boolean isDoubt(String sentence) {
-    return doubts.stream().anyMatch(sentence::contains);
-  }
-
   private void worst(Finding finding) {
     Section section = digest.section(5);
     section.lines(Priority.ALWAYS, "finding", title(finding));
     if (finding.lines().isEmpty()) {
-      finding
-          .sentences()
-          .forEach(
-              one ->
-                  section.sentence(
-                      isDoubt(one) ? Priority.DOUBT : Priority.ANSWER, printable(one)));
+      finding.sentences().forEach(one -> section.sentence(Priority.ANSWER, printable(one)));
     }
     digest.section(5, finding.lines(), AuditDigest::priority, paint).attach();
     Section help = digest.section(5);
     help.attach();
-    String guesses = AuditWords.guesses(finding);
-    if (!guesses.isEmpty()) {
-      help.lines(
-          Priority.DOUBT,
-          "caveat",
-          paint.rows(List.of(Line.of(Line.Label.NOTE, Line.Rank.CAVEAT, guesses)), 5));
-    }
+
     for (Remedy remedy : finding.remedies()) {
       Line fix = Line.of(Line.Label.FIX, Line.Rank.ESSENTIAL, AuditWords.remedy(remedy));
       help.lines(Priority.ANSWER, "remedy", paint.rows(List.of(fix), 5));
@@ -162,25 +159,25 @@ public final class AuditDigest {
           .forEach(one -> note(notes, Priority.DETAIL, "passed change", "passed", one.words()));
     }
     for (int i = 0; i < report.questions().size(); i++) {
-      String question = report.questions().get(i).text();
-      note(notes, i == 0 ? Priority.RESULT : Priority.DETAIL, "question", "question", question);
+      Question question = report.questions().get(i);
+      List<String> rows = new ArrayList<>(Digest.labelled("question", printable(question.text())));
+      if (question.fact() != null) { // YAML in braces may be wrapped
+        rows.addAll(Digest.labelled("fact", printable(question.fact())));
+      }
+      notes.lines(i == 0 ? Priority.RESULT : Priority.DETAIL, "question", rows);
     }
     report
         .unconfirmed()
         .forEach(words -> note(notes, Priority.DETAIL, "unproved finding", "unproved", words));
     report
         .notTried()
-        .forEach(words -> note(notes, priorityOfGap(words), "coverage gap", "untried", words));
+        .forEach(words -> note(notes, Priority.DETAIL, "coverage gap", "untried", words));
     report
         .headroom()
         .forEach(room -> note(notes, Priority.DETAIL, "headroom figure", "headroom", room.words()));
     report
         .timeouts()
         .forEach(words -> note(notes, Priority.DETAIL, "short timeout", "timeout", words));
-  }
-
-  private static Priority priorityOfGap(String words) {
-    return words.startsWith(AuditReport.MOSTLY_UNREACHED) ? Priority.DOUBT : Priority.DETAIL;
   }
 
   private static void note(
@@ -191,5 +188,9 @@ public final class AuditDigest {
   /** Names come from files that others wrote, so not even a colour passes. */
   private static String printable(String words) {
     return words.replaceAll("\\p{C}", "?");
+  }
+
+  public static Digest of(AuditReport report, java.util.Collection<String> unused, Paint paint) {
+    return of(report, paint);
   }
 }

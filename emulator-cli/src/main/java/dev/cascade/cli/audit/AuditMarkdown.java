@@ -107,7 +107,7 @@ final class AuditMarkdown {
           .append(sentences)
           .append("</details>\n\n");
     }
-    block.append(paragraph(AuditWords.guesses(finding)));
+
     for (Remedy remedy : finding.remedies()) {
       block.append("**Remedy:** ").append(paragraph(AuditWords.remedy(remedy)));
       if (remedy.valuesText().length() <= TEXT_MAX) {

@@ -21,6 +21,7 @@ import dev.cascade.study.audit.Trigger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** {@code audit.html}: the verdict, the findings and questions, and the matrix of faults. */
 final class AuditPage {
@@ -126,23 +127,22 @@ final class AuditPage {
     html.section("findings", "Findings");
     charts.controls();
     List<Integer> accepted = ranks.stream().filter(rank -> at(rank).accepted() != null).toList();
-    List<Integer> plain =
+    List<Integer> folded =
         ranks.stream()
-            .filter(rank -> at(rank).isPlain() && at(rank).change() == null)
+            .filter(rank -> AuditWords.isFolded(at(rank)))
             .filter(rank -> !accepted.contains(rank))
             .toList();
     List<Integer> others =
-        ranks.stream().filter(rank -> !accepted.contains(rank) && !plain.contains(rank)).toList();
+        ranks.stream().filter(rank -> !accepted.contains(rank) && !folded.contains(rank)).toList();
     for (int i = 0; i < others.size(); i++) {
       finding(others.get(i), i < AuditWords.unfolded(report));
     }
-    if (!plain.isEmpty()) {
-      together("plain", AuditWords.plain(plain.stream().map(this::at).toList()), plain);
-    }
-    if (!accepted.isEmpty()) {
-      String ids = accepted.stream().map(rank -> at(rank).id()).collect(Collectors.joining(", "));
-      together("accepted", "Accepted: " + ids + ".", accepted);
-    }
+    List<Integer> plain = folded.stream().filter(rank -> at(rank).lint() == null).toList();
+    List<Integer> lint = folded.stream().filter(rank -> !plain.contains(rank)).toList();
+    together("plain", AuditWords.plain(plain.stream().map(this::at).toList()), plain);
+    together("lint", "Lint: " + AuditWords.lint(lint.stream().map(this::at).toList()) + ".", lint);
+    String ids = accepted.stream().map(rank -> at(rank).id()).collect(Collectors.joining(", "));
+    together("accepted", "Accepted: " + ids + ".", accepted);
     html.close("section");
   }
 
@@ -152,6 +152,9 @@ final class AuditPage {
 
   /** Writes findings behind one line. */
   private void together(String id, String line, List<Integer> ranks) {
+    if (ranks.isEmpty()) {
+      return;
+    }
     html.open("details", "id", id, "class", "fold together").element("summary", line);
     ranks.forEach(rank -> finding(rank, false));
     html.close("details");
@@ -162,16 +165,22 @@ final class AuditPage {
       return;
     }
     html.section("questions", "Questions");
-    paragraph("Each has a line for values.yaml that answers it otherwise.", "quiet");
+    paragraph("Each has a line that answers it otherwise. Merge it into its file.", "quiet");
     html.open("ol", "class", "questions");
     for (Question question : report.questions()) {
       html.open("li").open("p").text(question.text());
       for (int rank : question.findings()) {
         html.text(" ").element("a", "finding " + rank, "href", "#finding-" + rank);
       }
-      html.close("p").element("pre", question.values().strip()).close("li");
+      answer(question.fact(), question.values());
+      html.close("li");
     }
     html.close("ol").close("section");
+  }
+
+  private void answer(@Nullable String fact, String values) {
+    html.element("span", " For " + AuditWords.file(fact) + ":", "class", "quiet").close("p");
+    html.element("pre", fact == null ? values.strip() : fact);
   }
 
   private void finding(int rank, boolean isOpen) {
@@ -189,6 +198,9 @@ final class AuditPage {
     }
     if (!finding.dependsOn().isEmpty()) {
       badge("open", "a question");
+    }
+    if (finding.isUncertain()) {
+      badge("open", "uncertain");
     }
     String kind = finding.kind().label();
     html.element("span", kind, "class", "badge plain", "title", AuditWords.meaning(finding.kind()));
@@ -284,7 +296,7 @@ final class AuditPage {
           "Seen with %s, not with %s.".formatted(one.value(), one.otherwise()),
           "class",
           "quiet");
-      html.close("p").element("pre", one.values().strip());
+      answer(one.fact(), one.values());
     }
     html.close("dd");
   }

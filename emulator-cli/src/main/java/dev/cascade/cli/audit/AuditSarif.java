@@ -117,7 +117,9 @@ final class AuditSarif {
     if (finding.change() != null) {
       return "error";
     }
-    return finding.isPlain() || !finding.dependsOn().isEmpty() ? "note" : "warning";
+    return finding.isPlain() || finding.isUncertain() || !finding.dependsOn().isEmpty()
+        ? "note"
+        : "warning";
   }
 
   private static String message(Finding finding, int rank) {

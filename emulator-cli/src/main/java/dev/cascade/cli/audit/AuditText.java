@@ -1,5 +1,6 @@
 package dev.cascade.cli.audit;
 
+import dev.cascade.cli.text.Digest;
 import dev.cascade.cli.text.Paint;
 import dev.cascade.run.Shell;
 import dev.cascade.run.result.Line;
@@ -10,7 +11,9 @@ import dev.cascade.study.audit.Question;
 import dev.cascade.study.audit.RemedyPatch;
 import dev.cascade.text.Wrapping;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -67,39 +70,40 @@ public final class AuditText {
                         || all.get(rank - 1).change() != null)
             .boxed()
             .toList();
-    List<Integer> plain =
+    list(
         ranks.stream()
-            .filter(
-                rank ->
-                    !isVerbose && all.get(rank - 1).isPlain() && all.get(rank - 1).change() == null)
-            .toList();
-    list(ranks.stream().filter(rank -> !plain.contains(rank)).toList());
-    if (!plain.isEmpty()) {
+            .filter(rank -> isVerbose || !AuditWords.isFolded(all.get(rank - 1)))
+            .toList());
+    List<String> folded = folded(ranks.stream().map(rank -> all.get(rank - 1)).toList());
+    if (!isVerbose && !folded.isEmpty()) {
       text.append('\n');
-      paragraph(
-          "  %s. %s"
-              .formatted(
-                  plain.size() == 1
-                      ? plain.get(0)
-                      : plain.get(0) + "-" + plain.get(plain.size() - 1),
-                  AuditWords.plain(plain.stream().map(rank -> all.get(rank - 1)).toList())),
-          5);
+      folded.forEach(row -> paragraph(row, 0));
     }
+  }
+
+  /** The rows of the plain findings among these, then the one of a linter's findings. */
+  static List<String> folded(List<Finding> findings) {
+    List<Finding> folded = findings.stream().filter(AuditWords::isFolded).toList();
+    List<Finding> plain = folded.stream().filter(one -> one.lint() == null).toList();
+    List<String> rows = new ArrayList<>();
+    if (!plain.isEmpty()) {
+      rows.addAll(Digest.labelled("needed", AuditWords.plain(plain)));
+    }
+    if (plain.size() < folded.size()) {
+      rows.addAll(Digest.labelled("lint", AuditWords.lint(folded)));
+    }
+    return rows;
   }
 
   private void questions() {
     text.append(
         report.questions().isEmpty()
             ? ""
-            : "\n"
-                + paint.bold(
-                    "  Questions, each with a line for values.yaml that answers it otherwise")
-                + "\n");
+            : "\n" + paint.bold("  Questions, each with a line that answers it otherwise") + "\n");
     for (Question question : report.questions()) {
-      paragraph("  - " + question.text(), 4);
+      paragraph("  - " + question.text() + " For " + AuditWords.file(question.fact()) + ":", 4);
       // A line to copy is never broken.
-      question
-          .values()
+      Objects.requireNonNullElse(question.fact(), question.values())
           .lines()
           .limit(isVerbose ? Long.MAX_VALUE : 1)
           .forEach(line -> text.append("    ").append(line.replaceAll("\\p{C}", "?")).append('\n'));
@@ -135,17 +139,15 @@ public final class AuditText {
             (finding.change() == null ? "" : ", " + finding.change())
                 + (finding.accepted() != null
                     ? ", accepted"
-                    : finding.dependsOn().isEmpty() ? "" : ", a question"));
+                    : finding.dependsOn().isEmpty() ? "" : ", a question")
+                + (finding.isUncertain() ? ", uncertain" : ""));
   }
 
   private void details(Finding finding) {
     LineLayout.UNICODE
         .rows(Line.besides(finding.sentences(), finding.lines()), 5)
         .forEach(row -> text.append(row).append('\n'));
-    paragraph(
-        "     "
-            + (String.join(" ", finding.sentences()) + " " + AuditWords.guesses(finding)).strip(),
-        5);
+    paragraph("     " + String.join(" ", finding.sentences()), 5);
     finding.remedies().forEach(remedy -> paragraph("     Remedy: " + AuditWords.remedy(remedy), 5));
     finding.remedies().stream()
         .flatMap(remedy -> Stream.ofNullable(remedy.patch()))

@@ -1,19 +1,25 @@
 package dev.cascade.cli.audit;
 
+import dev.cascade.cli.text.Digest;
 import dev.cascade.cli.text.Figures;
 import dev.cascade.study.audit.Acceptance;
 import dev.cascade.study.audit.AuditReport;
 import dev.cascade.study.audit.Finding;
 import dev.cascade.study.audit.Harm;
 import dev.cascade.study.audit.Kind;
+import dev.cascade.study.audit.Lint;
 import dev.cascade.study.audit.MessageLoss;
+import dev.cascade.study.audit.Question;
 import dev.cascade.study.audit.Remedy;
 import dev.cascade.study.audit.RemedyPatch;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Sentences about an audit that the terminal, the page, the Markdown and the JUnit XML share. */
 public final class AuditWords {
@@ -57,32 +63,35 @@ public final class AuditWords {
 
   /** Findings that only say that a needed part is needed, in one sentence. */
   public static String plain(List<Finding> findings) {
-    List<String> names =
-        findings.stream()
-            .map(
-                finding ->
-                    finding.part() == null
-                        ? finding.id().replace("lost-", "a ").replace("drain", "drained nodes")
-                        : finding.id().replaceFirst("^[^/]*/", ""))
-            .toList();
-    long assumed = findings.stream().filter(finding -> !finding.dependsOn().isEmpty()).count();
+    long assumed =
+        findings.stream().filter(one -> one.isUncertain() || !one.dependsOn().isEmpty()).count();
     return "Requests suffer without %s%s."
         .formatted(
-            String.join(", ", names),
+            findings.stream().map(AuditWords::name).distinct().collect(Collectors.joining(", ")),
             assumed == 0 ? "" : "; for %d of these, that is an assumption".formatted(assumed));
+  }
+
+  private static String name(Finding finding) {
+    return finding.service() != null
+        ? finding.service()
+        : finding.part() == null
+            ? finding.id().replace("lost-", "a ").replace("drain", "drained nodes")
+            : finding.part();
   }
 
   private static long count(AuditReport report, Kind kind) {
     return report.findings().stream().filter(finding -> finding.kind() == kind).count();
   }
 
-  /** The reason why the audit is inconclusive, if the verdict does not give it; else empty. */
+  /** The limits of the whole audit that its verdict does not give; may be empty. */
   static String reservation(AuditReport report) {
     String gap =
         report.inconclusive() == null || report.regressions().isEmpty()
             ? ""
             : "The comparison is incomplete. " + report.inconclusive();
-    return (gap + " " + size(report)).strip();
+    return Stream.concat(Stream.of(gap, size(report)), report.caveats().stream())
+        .filter(one -> !one.isEmpty())
+        .collect(Collectors.joining(" "));
   }
 
   private static String size(AuditReport report) {
@@ -229,26 +238,34 @@ public final class AuditWords {
     return share > 0 && Math.round(100 * share) == 0 ? "under 1 %" : Math.round(100 * share) + " %";
   }
 
-  /** The further guesses that a finding rests on; empty if it has none. */
-  public static String guesses(Finding finding) {
-    String decisive =
-        finding.guesses().stream()
-            .skip(1) // the first is its question
-            .map(
-                guess ->
-                    guess.path().replaceFirst("^.*?([^.]+\\.[^.]+)$", "$1")
-                        + " ("
-                        + guess.value()
-                        + ")")
-            .collect(Collectors.joining(", "));
-    String untested =
-        finding.untestedGuesses().isEmpty()
-            ? ""
-            : Figures.count(finding.untestedGuesses().size(), "assumption")
-                + " on its path went untested.";
-    return ((decisive.isEmpty() ? "" : "It also depends on the assumed " + decisive + ". ")
-            + untested)
-        .strip();
+  /** The file that takes the answer to a question. */
+  static String file(@Nullable String fact) {
+    return fact == null ? "values.yaml" : Question.FACTS_FILE;
+  }
+
+  /** Whether a finding shares a line with its like: one for a linter's, one for plain ones. */
+  static boolean isFolded(Finding finding) {
+    return finding.change() == null && (finding.isPlain() || finding.lint() != null);
+  }
+
+  /** The findings that a linter would give too, in one row: with names if these fit. */
+  static String lint(List<Finding> findings) {
+    List<String> named = new ArrayList<>();
+    List<String> counted = new ArrayList<>();
+    for (Lint lint : Lint.values()) {
+      List<String> names =
+          findings.stream()
+              .filter(one -> one.lint() == lint && one.part() != null)
+              .map(AuditWords::name)
+              .distinct()
+              .toList();
+      if (findings.stream().anyMatch(one -> one.lint() == lint)) {
+        named.add(lint.words + (names.isEmpty() ? "" : " (" + String.join(", ", names) + ")"));
+        counted.add(lint.words + (names.isEmpty() ? "" : " (" + names.size() + ")"));
+      }
+    }
+    return String.join(
+        ", ", Digest.labelled("lint", String.join(", ", named)).size() == 1 ? named : counted);
   }
 
   /** The lines that stand for a patch, whose diff no report may quote. */

@@ -3,8 +3,9 @@ package dev.cascade.cli.audit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.cascade.cli.text.Paint;
-import dev.cascade.study.audit.AuditReport;
+import dev.cascade.run.result.Line;
 import dev.cascade.study.audit.FindingCopy;
+import dev.cascade.study.audit.Lint;
 import dev.cascade.study.audit.MessageLoss;
 import dev.cascade.study.audit.Remedy;
 import dev.cascade.study.audit.RemedyCopy;
@@ -17,7 +18,7 @@ class AuditDigestTest {
   private static final String DOUBT = "The model of db is too fast.";
 
   private static String words(SampleAudits audit) {
-    List<String> lines = AuditDigest.of(audit.report(), List.of(DOUBT), new Paint(false)).fit(21);
+    List<String> lines = AuditDigest.of(audit.report(), new Paint(false)).fit(21);
     assertThat(lines).hasSizeLessThanOrEqualTo(21).allMatch(line -> line.matches("\\P{C}{0,80}"));
     return String.join(" ", lines).replaceAll(" +", " ");
   }
@@ -62,10 +63,9 @@ class AuditDigestTest {
     SampleAudits audit = new SampleAudits();
     audit.findings =
         IntStream.range(0, 60).mapToObj(i -> SampleAudits.finding("part-" + i, null)).toList();
-    audit.notes =
-        List.of(AuditReport.MOSTLY_UNREACHED + ": no request reaches 61 of its 64 parts.");
+    audit.caveats = List.of("No request reaches 61 of 64 parts.");
 
-    assertThat(words(audit)).contains("untried " + audit.notes.get(0));
+    assertThat(words(audit)).contains(audit.caveats.get(0));
   }
 
   @Test
@@ -74,9 +74,30 @@ class AuditDigestTest {
     audit.findings =
         List.of(
             FindingCopy.of(SampleAudits.finding("db", null))
-                .sentences(List.of("If db is down, / fails.", "Threads wait ".repeat(120), DOUBT))
+                .lines(
+                    List.of(
+                        Line.of(Line.Label.OUTAGE, Line.Rank.ESSENTIAL, "/ fails"),
+                        Line.of(Line.Label.CHAIN, Line.Rank.MAJOR, "Threads wait ".repeat(120)),
+                        Line.of(Line.Label.NOTE, Line.Rank.CAVEAT, DOUBT)))
                 .build());
 
-    assertThat(words(audit)).contains("/ fails. " + DOUBT, "1 sentence").doesNotContain("Threads");
+    assertThat(words(audit)).contains("/ fails", DOUBT, "1 line").doesNotContain("Threads");
+  }
+
+  @Test
+  void findingsOfALinterShareOneRow() {
+    SampleAudits audit = new SampleAudits();
+    audit.findings =
+        IntStream.range(0, 31)
+            .mapToObj(
+                i ->
+                    FindingCopy.of(SampleAudits.finding("part-" + i, null))
+                        .lint(i == 0 ? null : Lint.values()[i % 3])
+                        .build())
+            .toList();
+
+    assertThat(AuditDigest.of(audit.report(), new Paint(false)).fit(21))
+        .contains("  lint     no preStop (10), no readiness probe (10), single replica (10)")
+        .noneMatch(row -> row.contains("part-1"));
   }
 }

@@ -47,6 +47,7 @@ final class SampleAudits {
   List<Question> questions = List.of();
   List<Call> calls = List.of();
   List<UnusedAcceptance> unusedAcceptances = List.of();
+  List<String> caveats = List.of();
   int skipped;
 
   AuditReport report() {
@@ -66,6 +67,7 @@ final class SampleAudits {
         notes.stream().limit(2).map(words -> new AuditReport.Room(null, 2, 2.5, words)).toList(),
         notes,
         notes,
+        caveats,
         50,
         80,
         false,
@@ -163,7 +165,14 @@ final class SampleAudits {
         .dependsOn(
             List.of(
                 new Assumption(
-                    part, "none", "1s", false, "Does " + part + " wait?", part + ".timeout: 1s")))
+                    part,
+                    "none",
+                    "1s",
+                    false,
+                    "Does " + part + " wait?",
+                    part + ".timeout: 1s",
+                    null,
+                    "If so")))
         .remedies(List.of(RemedyCopy.of(finding.remedies().get(0)).patch(patch).build()))
         .build();
   }
@@ -187,7 +196,8 @@ final class SampleAudits {
             plain("db"),
             plain("k8s/ads"),
             accepted(finding("cart", null), "It goes in May."));
-    audit.questions = List.of(new Question("Does web wait?", "web.timeout: 1s", List.of(1, 3)));
+    audit.questions =
+        List.of(new Question("Does web wait?", "web.timeout: 1s", null, List.of(1, 3)));
     return audit;
   }
 
@@ -204,7 +214,7 @@ final class SampleAudits {
             FindingCopy.of(waiting(HOSTILE, "db")).change("new").build(),
             accepted(finding(HOSTILE + 2, null), HOSTILE));
     audit.calls = List.of(new Call(HOSTILE, "db"));
-    audit.questions = List.of(new Question(HOSTILE, HOSTILE, List.of(1)));
+    audit.questions = List.of(new Question(HOSTILE, HOSTILE, HOSTILE, List.of(1)));
     audit.unusedAcceptances = List.of(new UnusedAcceptance(HOSTILE, true, HOSTILE));
     audit.experiments =
         List.of(

@@ -34,9 +34,11 @@ final class AlternativeSearch {
   private final Variants variants;
   private final Set<WeakSpots.Mechanism> known = new LinkedHashSet<>();
   private final List<Found> found = new ArrayList<>();
+  private final List<String> only;
   private int skipped;
 
-  AlternativeSearch(Lab lab, Variants variants, List<Effect> effects) {
+  AlternativeSearch(Lab lab, Variants variants, List<Effect> effects, List<String> only) {
+    this.only = only;
     this.lab = lab;
     this.variants = variants;
     WeakSpots own = new WeakSpots(lab, variants.original);
@@ -67,7 +69,7 @@ final class AlternativeSearch {
       return;
     }
     Topic topic = choices.get(0).guess().topic();
-    List<Disturbance> sized = harsher.disturbances().all;
+    List<Disturbance> sized = harsher.disturbances().only(only);
     List<Disturbance> all =
         variants.original.outline.parts.values().stream()
             .filter(part -> choices.stream().anyMatch(choice -> bearsOn(choice.guess(), part)))

@@ -1,8 +1,10 @@
 package dev.cascade.study.audit;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import org.jspecify.annotations.Nullable;
+
 /**
- * A value that nobody has stated, and without which a finding is gone. If the budget ended before
- * it was varied, it is also among the finding's {@code untestedGuesses}.
+ * A value that nobody has stated, and without which a run no longer showed a finding.
  *
  * @param path its place in the scenario
  * @param value the value with which the finding appears
@@ -10,6 +12,8 @@ package dev.cascade.study.audit;
  * @param isAlternative whether the scenario assumes {@code otherwise}, and so lacks the finding
  * @param question what to ask the owner
  * @param values the line of {@code values.yaml} that answers it, with the alternative as an example
+ * @param fact the same for the file of facts; null if that cannot state it
+ * @param condition the answer with which the finding appears, such as "If not"
  */
 public record Assumption(
     String path,
@@ -17,4 +21,11 @@ public record Assumption(
     String otherwise,
     boolean isAlternative,
     String question,
-    String values) {}
+    String values,
+    @Nullable String fact,
+    @JsonIgnore String condition) {
+  /** The question, and what follows from the answer that a finding needs. */
+  String asking(String consequence) {
+    return "%s %s, %s.".formatted(question, condition, consequence);
+  }
+}

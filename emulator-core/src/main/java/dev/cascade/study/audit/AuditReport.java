@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param headroom as it is, then with a zone lost
  * @param timeouts sentences about time-outs that are shorter than those nested in them
  * @param notTried sentences
+ * @param caveats sentences on gaps that put the whole audit in doubt, and on the facts that it
+ *     lacks
  * @param findingRuns the runs until findings and headroom were complete
  * @param isReduced whether experiments were run on smaller systems; each finding tells its own size
  * @param hasBaseline whether findings were compared with another system's
@@ -42,13 +44,12 @@ public record AuditReport(
     List<Room> headroom,
     List<String> timeouts,
     List<String> notTried,
+    List<String> caveats,
     int findingRuns,
     int runs,
     boolean isReduced,
     boolean hasBaseline,
     String systemText) {
-  /** Begins the entry of {@link #notTried} that puts the whole audit in doubt. */
-  public static final String MOSTLY_UNREACHED = "Most of the system";
 
   /** An edge of the system's graph, from a load or a part to a part. */
   public record Call(String from, String to) {}

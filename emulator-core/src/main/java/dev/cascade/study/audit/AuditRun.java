@@ -79,6 +79,8 @@ final class AuditRun {
   private final Lab lab;
   private final WeakSpots weakSpots;
 
+  private final Knowledge known;
+  private final List<String> caveats;
   private final List<String> notTried;
   private final List<Effect> effects = new ArrayList<>();
   private final Map<Spot, List<Effect>> members = new LinkedHashMap<>();
@@ -92,6 +94,7 @@ final class AuditRun {
   /** The first reason why an experiment has no result; null if all have one. */
   private @Nullable String gap;
 
+  private String advice = "";
   private List<Question> questions = List.of();
   private Focus focus = Focus.NONE;
 
@@ -108,6 +111,8 @@ final class AuditRun {
     this.budget = wishes.budget();
     this.listener = listener;
     this.notTried = new ArrayList<>(subject.disturbances().notTried);
+    this.known = new Knowledge(subject);
+    this.caveats = new ArrayList<>(known.incomplete());
     this.lab = lab;
     this.weakSpots = new WeakSpots(lab, subject);
   }
@@ -164,6 +169,7 @@ final class AuditRun {
             .filter(name -> !usual.violated().contains(name))
             .toList();
     noteBlindSpots(usual);
+    known.wantedFacts().filter(any -> old == null).ifPresent(caveats::add);
     if (lab.isLarge(subject)) {
       reductions = lab.reduce(subject);
     }
@@ -333,9 +339,11 @@ final class AuditRun {
     if (unreached > Math.max(FEW_PARTS, parts / 2)) {
       notTried.add(
           0,
-          AuditReport.MOSTLY_UNREACHED
-              + ": no request reaches %d of its %d parts. Maybe import traces or metrics, or add their calls?"
-                  .formatted(unreached, parts));
+          "Most of the system: no request reaches %d of its %d parts. Maybe import traces or metrics, or add their calls?"
+              .formatted(unreached, parts));
+      if (caveats.isEmpty()) {
+        caveats.add("No request reaches %d of %d parts.".formatted(unreached, parts));
+      }
     }
     List<String> rare =
         usual.flows().stream()
@@ -377,8 +385,12 @@ final class AuditRun {
     screen(singles, "experiments", told);
     List<Disturbance> harmless =
         effects.stream().filter(effect -> effect.kind() == null).map(Effect::disturbance).toList();
+    List<Disturbance> sized = harmless.stream().filter(known::allowsPairs).toList();
+    if (sized.size() < harmless.size()) {
+      notTried.add("Pairs of faults where the calls are assumed.");
+    }
     List<Disturbance> pairs =
-        focus.isAll() ? List.of() : Pairs.of(harmless, subject.outline, notTried);
+        focus.isAll() ? List.of() : Pairs.of(sized, subject.outline, notTried);
     if (!pairs.isEmpty()) {
       stage("pairs of faults that are harmless alone: " + pairs.size());
       screen(pairs, "two-fault experiments", told);
@@ -423,7 +435,10 @@ final class AuditRun {
   }
 
   private void undecided(String reason) {
-    gap = gap == null ? reason : gap;
+    if (gap == null) {
+      gap = reason;
+      advice = lab.isSpent() ? " " + lab.howToGoOn() : "";
+    }
   }
 
   private void confirm(@Nullable BaselineCheck check) {
@@ -487,7 +502,8 @@ final class AuditRun {
             new Findings.Wishes(
                 wishes.baseline() != null || wishes.baselineProblem() != null,
                 wishes.remedies(),
-                wishes.accepted()),
+                wishes.accepted(),
+                wishes.only()),
             new FullSize(lab, check),
             this::stage);
     List<Finding> findings = found.of(members, changes);
@@ -497,9 +513,7 @@ final class AuditRun {
     refuted.addAll(found.refuted);
     weakSpots.unconfirmed.addAll(0, refuted);
     if (inconclusive == null && gap != null && (wishes.baseline() != null || findings.isEmpty())) {
-      inconclusive =
-          "Not all experiments were decided: %s.%s"
-              .formatted(gap, gap.contains("budget") ? " Maybe raise it?" : "");
+      inconclusive = "Not all experiments were decided: %s.%s".formatted(gap, advice);
     }
     findingRuns = found.runsBeforeRemedies;
     return report(findings);
@@ -534,11 +548,14 @@ final class AuditRun {
             .toList(),
         null,
         List.of(),
-        List.copyOf(weakSpots.unconfirmed),
+        weakSpots.unconfirmed.stream().map(known::renamed).toList(),
         rows,
         List.copyOf(rooms),
-        focus.isAll() ? List.of() : NestedTimeouts.of(subject.outline),
-        focus.isAll() ? List.of() : List.copyOf(notTried),
+        focus.isAll()
+            ? List.of()
+            : NestedTimeouts.of(subject.outline).stream().map(known::renamed).toList(),
+        focus.isAll() ? List.of() : notTried.stream().map(known::renamed).toList(),
+        List.copyOf(caveats),
         findingRuns == 0 ? lab.runs() : findingRuns,
         lab.runs(),
         effects.stream().anyMatch(Effect::isReduced),

@@ -43,6 +43,10 @@ import org.jspecify.annotations.Nullable;
  * @param change beside a baseline, new or worse; null without one, or if it is known
  * @param mechanism the causal graph, as in an episode of a run; empty if none was seen
  * @param lines the sentences as labelled lines; empty for a finding without a trigger
+ * @param service the owner's name of its part; null without a part, or without lines
+ * @param lint null unless a linter would say the same
+ * @param isUncertain whether it may rest on an error of the model, or on a guess that is no
+ *     question
  */
 @RecordBuilder
 public record Finding(
@@ -74,7 +78,10 @@ public record Finding(
     String remedyNote,
     @Nullable String change,
     @JsonIgnore List<Fact> mechanism,
-    @JsonIgnore List<Line> lines) {
+    @JsonIgnore List<Line> lines,
+    @JsonIgnore @Nullable String service,
+    @JsonIgnore @Nullable Lint lint,
+    boolean isUncertain) {
   /** The time that each harmed share stands for; the first begins with the trigger. */
   public static final int SHARE_SECONDS = Timetable.BUCKET;
 
@@ -136,6 +143,9 @@ public record Finding(
         remedyNote,
         change,
         List.of(),
-        List.of());
+        List.of(),
+        null,
+        null,
+        false);
   }
 }

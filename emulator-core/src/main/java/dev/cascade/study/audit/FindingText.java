@@ -12,9 +12,20 @@ final class FindingText {
   private final List<String> sentences = new ArrayList<>();
   private final List<Line> lines = new ArrayList<>();
 
+  private final Knowledge known;
+
+  FindingText(Knowledge known) {
+    this.known = known;
+  }
+
   void add(List<String> prose, List<Line> labelled) {
-    sentences.addAll(prose);
-    lines.addAll(labelled);
+    prose.forEach(one -> sentences.add(known.renamed(one)));
+    for (Line one : labelled) {
+      String text = known.renamed(one.text());
+      lines.add(
+          new Line(
+              one.label(), one.at(), text, one.figure(), one.rank(), one.episodes(), one.branch()));
+    }
   }
 
   /** Adds a sentence that is its own line. */

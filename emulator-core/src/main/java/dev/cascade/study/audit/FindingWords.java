@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Tells a confirmed mechanism in words. */
 final class FindingWords {
@@ -33,15 +34,21 @@ final class FindingWords {
   private final Spot spot;
   private final List<Flow> flows;
   private final Outline outline;
+  private final Knowledge known;
 
-  FindingWords(Spot spot, List<Flow> flows, Outline outline, Size size) {
+  FindingWords(Spot spot, List<Flow> flows, Knowledge known, Size size) {
+    this.known = known;
     this.size = size;
-    this.outline = outline;
+    this.outline = known.outline;
     this.spot = spot;
     this.flows = flows;
   }
 
   String title() {
+    return known.renamed(claim());
+  }
+
+  private String claim() {
     Part part = spot.part();
     String name = part == null ? "the system" : part.label();
     if (spot.kind() == Kind.DIRECT
@@ -66,12 +73,7 @@ final class FindingWords {
                   part == null ? " to other requests" : " through " + name);
       case DIRECT ->
           switch (spot.family()) {
-            case WHOLE ->
-                !spot.needsPart() || (part != null && outline.isOptional(part))
-                    ? "Faults of " + name + " reach users"
-                    : part != null && part.replicas() > 1
-                        ? "Requests depend on " + name
-                        : name + " is a single point of failure";
+            case WHOLE -> need(part, name);
             case GRAY_REPLICA -> "One slow replica of " + name + " keeps getting traffic";
             case LOST_REPLICA -> "The loss of one replica of " + name + " affects users";
             case EMPTY_CACHE -> "A cold cache in " + name + " affects users";
@@ -113,6 +115,73 @@ final class FindingWords {
     };
   }
 
+  private String need(@Nullable Part part, String name) {
+    if (part == null || !spot.needsPart() || outline.isOptional(part)) {
+      return "Faults of " + name + " reach users";
+    }
+    boolean isAssumed = Knowledge.isNeedAssumed(part, outline);
+    return part.replicas() > 1
+            || part.outer().get(Key.REPLICAS).isGuess()
+            || (known.isImported && !part.outer().get(Key.REPLICAS).isGiven() && !part.isPod())
+        ? "Requests %sdepend on %s".formatted(isAssumed ? "may " : "", name)
+        : "%s %s a single point of failure".formatted(name, isAssumed ? "may be" : "is");
+  }
+
+  /**
+   * The guesses that runs showed to decide, if the owner has their parts; the nearest come first.
+   */
+  List<Assumption> assumptions(List<Guess.Choice> alternatives, GuessCheck check) {
+    return (alternatives.isEmpty() ? check.decisive : alternatives)
+        .stream()
+            .filter(
+                one ->
+                    !known.isMadeUp(outline.parts.get(one.guess().owner()))
+                        && !known.isMadeUp(one.guess().callee()))
+            .sorted(Comparator.comparing(one -> !isAtPart(one.guess())))
+            .map(one -> one.assumption(!alternatives.isEmpty(), known))
+            .toList();
+  }
+
+  private boolean isAtPart(Guess guess) {
+    Part part = spot.part();
+    return part != null && (part.name().equals(guess.owner()) || part.equals(guess.callee()));
+  }
+
+  /** Adds its question, the further guesses that decide it, and those that were not varied. */
+  private void addGuesses(FindingText text, List<Guess.Choice> alternatives, GuessCheck check) {
+    Optional<Assumption> asked = assumptions(alternatives, check).stream().findFirst();
+    boolean isTested = check.untested.isEmpty() || !alternatives.isEmpty();
+    asked.ifPresent(
+        one ->
+            text.add(
+                Label.NOTE,
+                Rank.ESSENTIAL,
+                one.asking(isTested ? "this finding applies" : "this finding may apply")));
+    List<String> further =
+        Stream.concat(
+                alternatives.stream(),
+                check.decisive.stream()
+                    .map(one -> new Guess.Choice(one.guess(), one.guess().value().value())))
+            .filter(
+                one ->
+                    asked.stream()
+                        .noneMatch(
+                            first ->
+                                first.question().equals(one.assumption(false, known).question())))
+            .map(Guess.Choice::words)
+            .distinct()
+            .toList();
+    if (!further.isEmpty()) {
+      text.add(Label.NOTE, Rank.CAVEAT, "It assumes " + list(further) + ".");
+    }
+    if (!isTested) {
+      text.add(
+          Label.NOTE,
+          Rank.CAVEAT,
+          "It is uncertain: no run varied %d of its assumptions.".formatted(check.untested.size()));
+    }
+  }
+
   /**
    * The model's known errors in its part, in those that its triggers hit, and on its victims'
    * paths.
@@ -145,23 +214,23 @@ final class FindingWords {
    * @param check the guesses that it may rest on
    * @param isImported whether the system itself is declared to be guessed in part
    */
-  FindingText text(List<Assumption> assumptions, GuessCheck check, boolean isImported) {
+  FindingText text(List<Guess.Choice> alternatives, GuessCheck check, boolean isImported) {
     Effect effect = spot.smallest();
     List<Harm> harms = effect.harmsAs(spot.kind());
-    FindingText text = new FindingText();
+    FindingText text = new FindingText(known);
     boolean isProved =
-        size == Size.FULL && check.relevant == 0 && assumptions.isEmpty() && !isImported;
+        size == Size.FULL && check.relevant == 0 && alternatives.isEmpty() && !isImported;
     Line trigger =
         Line.of(Label.TRIGGER, Rank.ESSENTIAL, effect.disturbance().words())
             .withFigure(isProved ? "proved" : spot.seeds().size() + " seeds");
-    assumptions.stream()
-        .findFirst()
-        .map(one -> question(one, "this finding applies"))
-        .ifPresent(one -> text.add(Label.NOTE, Rank.ESSENTIAL, one));
+    addGuesses(text, alternatives, check);
     if (spot.family() == Disturbance.Family.FULL_POOLS && spot.part() != null) {
       text.add(Label.NOTE, Rank.ESSENTIAL, new FullPools(outline, spot.part()).words());
     }
-    if (spot.isPlain() && outline.areCallsGuessed() && spot.family() == Disturbance.Family.WHOLE) {
+    if (spot.isPlain()
+        && !Ranking.defeatsFallback(spot, outline)
+        && spot.faulty().stream().anyMatch(known::isUseAssumed)
+        && spot.family() == Disturbance.Family.WHOLE) {
       // Import lets each request make each call, so the harmed paths and their shares are its own.
       text.add(
           List.of(
@@ -176,7 +245,7 @@ final class FindingWords {
       text.add(
           Label.NOTE,
           Rank.CAVEAT,
-          "Which requests use it is an assumption. Maybe import traces too?");
+          "Which requests use it is an assumption. Maybe state paths, or import traces?");
       if (size == Size.REDUCED) {
         text.add(Label.NOTE, Rank.CAVEAT, "It was not run at full size.");
       }
@@ -281,7 +350,7 @@ final class FindingWords {
               "It was not run at full size; %d seeds show it on a smaller system."
                   .formatted(spot.seeds().size());
         });
-    if (!check.withstood.isEmpty() && check.untested.isEmpty() && assumptions.isEmpty()) {
+    if (!check.withstood.isEmpty() && check.untested.isEmpty() && check.decisive.isEmpty()) {
       text.add(
           Label.NOTE,
           Rank.MINOR,
@@ -306,15 +375,6 @@ final class FindingWords {
         .max(Double::compare)
         .map(Label::ofFailures)
         .orElse(Label.SLOW);
-  }
-
-  /** The question of an assumption, and what follows from the answer that a finding needs. */
-  static String question(Assumption assumption, String consequence) {
-    return "%s %s, %s."
-        .formatted(
-            assumption.question(),
-            Objects.requireNonNull(Topic.of(assumption.path())).condition(assumption.value()),
-            consequence);
   }
 
   /** What follows from the trigger, as a clause. */
@@ -413,7 +473,9 @@ final class FindingWords {
     String whose =
         harms.size() > 1 && harms.size() == flows.stream().filter(one -> !one.hasMessages()).count()
             ? "requests"
-            : "requests for " + list(harms.stream().map(one -> one.flow().words(flows)).toList());
+            : "requests for "
+                + list(
+                    harms.stream().map(one -> known.words(one.flow(), flows)).distinct().toList());
     String how =
         harms.stream().allMatch(Harm::isFailure)
             ? "fail"

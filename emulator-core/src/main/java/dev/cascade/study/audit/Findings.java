@@ -3,6 +3,7 @@ package dev.cascade.study.audit;
 import dev.cascade.run.result.Line;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -33,7 +34,8 @@ final class Findings {
    *
    * @param hasBaseline whether only new and worse findings get further runs
    */
-  record Wishes(boolean hasBaseline, int remedies, Map<String, Acceptance> accepted) {}
+  record Wishes(
+      boolean hasBaseline, int remedies, Map<String, Acceptance> accepted, List<String> only) {}
 
   /**
    * A mechanism with what it rests on.
@@ -53,10 +55,8 @@ final class Findings {
       return new Entry(found, repeated, subject, alternatives, check);
     }
 
-    List<Assumption> assumptions() {
-      return alternatives.isEmpty()
-          ? check.assumptions()
-          : alternatives.stream().map(choice -> choice.assumption(true)).toList();
+    List<Guess> untested() {
+      return alternatives.isEmpty() ? check.untested : List.of();
     }
   }
 
@@ -76,6 +76,7 @@ final class Findings {
   private final Lab lab;
   private final Subject subject;
   private final List<Effect> effects;
+  private final Knowledge known;
   private final Wishes wishes;
   private final FullSize fullSize;
   private final Consumer<String> stage;
@@ -91,6 +92,7 @@ final class Findings {
     this.lab = lab;
     this.subject = subject;
     this.effects = effects;
+    this.known = new Knowledge(subject);
     this.wishes = wishes;
     this.stage = stage;
   }
@@ -256,7 +258,7 @@ final class Findings {
     lab.within(
         ALTERNATIVES,
         () ->
-            new AlternativeSearch(lab, variants, effects)
+            new AlternativeSearch(lab, variants, effects, wishes.only())
                 .run(notes)
                 .forEach(
                     found ->
@@ -271,11 +273,29 @@ final class Findings {
 
   private List<Entry> ranked(List<Entry> entries) {
     return Ranking.of(
-        entries,
-        entry ->
-            new Ranking.Traits(
-                entry.spot(), !entry.check().decisive.isEmpty(), !entry.alternatives().isEmpty()),
-        subject.outline);
+            entries,
+            entry ->
+                new Ranking.Traits(
+                    entry.spot(),
+                    !entry.check().decisive.isEmpty() || !entry.untested().isEmpty(),
+                    !entry.alternatives().isEmpty()),
+            subject.outline)
+        .stream()
+        .sorted(Comparator.comparing(this::isSpeculative))
+        .toList();
+  }
+
+  /** Whether it needs what the owner's files speak against, only hint at, or do not size. */
+  private boolean isSpeculative(Entry entry) {
+    return known.isImported
+        && (!entry.alternatives().isEmpty()
+            || entry.check().decisive.stream()
+                .anyMatch(
+                    one ->
+                        one.guess().topic() == Topic.CALL && known.lacksPaths(one.guess().owner()))
+            || (entry.spot().kind() == Kind.DIRECT
+                && entry.spot().family() == Disturbance.Family.BURST
+                && subject.outline.isLoadGuessed()));
   }
 
   private Finding finding(
@@ -293,19 +313,18 @@ final class Findings {
         new FindingWords(
             spot,
             flows,
-            entry.subject().outline,
+            new Knowledge(entry.subject()),
             !isFullSize
                 ? FindingWords.Size.REDUCED
                 : wasReduced ? FindingWords.Size.REPEATED : FindingWords.Size.FULL);
-    List<Guess> untested = entry.alternatives().isEmpty() ? entry.check().untested : List.of();
+    List<Assumption> assumptions = words.assumptions(entry.alternatives(), entry.check());
     FindingText text =
         words.text(
-            entry.assumptions(),
+            entry.alternatives(),
             entry.check(),
             subject.scenario().guesses().stream().anyMatch(Guess::isDeclared));
-    words
-        .doubts(subject.scenario().metadata().doubts())
-        .forEach(doubt -> text.add(Line.Label.NOTE, Line.Rank.CAVEAT, doubt));
+    List<String> doubts = words.doubts(subject.scenario().metadata().doubts());
+    doubts.forEach(doubt -> text.add(Line.Label.NOTE, Line.Rank.CAVEAT, doubt));
     return new Finding(
         id,
         spot.kind(),
@@ -313,8 +332,8 @@ final class Findings {
         part == null ? null : part.name(),
         spot.setting(),
         null,
-        spot.isPlain(),
-        entry.assumptions(),
+        spot.isPlain() && !Ranking.defeatsFallback(spot, subject.outline),
+        assumptions,
         effect.harmedShares(spot.victims()),
         wishes.accepted().get(id),
         effect.disturbance().triggers(),
@@ -330,11 +349,12 @@ final class Findings {
         spot.members().stream()
             .map(member -> member.disturbance().clauses())
             .filter(clauses -> !clauses.equals(effect.disturbance().clauses()))
+            .map(known::renamed)
             .toList(),
         Stream.concat(entry.alternatives().stream(), entry.check().decisive.stream())
             .map(choice -> choice.guess().value())
             .toList(),
-        untested.stream().map(Guess::value).toList(),
+        entry.untested().stream().map(Guess::value).toList(),
         FindingFile.of(
             spot,
             words.title(),
@@ -345,6 +365,12 @@ final class Findings {
         outcome.note(),
         change,
         spot.mechanism(),
-        text.lines());
+        text.lines(),
+        part == null ? null : known.service(part.name()),
+        Lint.of(spot, subject.outline),
+        !doubts.isEmpty()
+            || !entry.untested().isEmpty()
+            || (assumptions.isEmpty()
+                && !(entry.alternatives().isEmpty() && entry.check().decisive.isEmpty())));
   }
 }

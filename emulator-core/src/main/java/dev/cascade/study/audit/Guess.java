@@ -24,17 +24,17 @@ import org.jspecify.annotations.Nullable;
  * @param owner the name of the part or load that has it
  * @param callee the part that its call asks; null unless it belongs to a call
  */
-record Guess(GuessedValue value, Topic topic, String owner, @Nullable Part callee) {
+record Guess(
+    GuessedValue value, Setting setting, Topic topic, String owner, @Nullable Part callee) {
 
   /** A guess with one of its alternatives. */
   record Choice(Guess guess, String alternative) {
     /** Such as {@code timeout 2s from web to db}. */
     String words() {
-      String path = guess.value.path();
       String owner = CallSite.label(guess.owner);
       return "%s %s %s"
           .formatted(
-              path.substring(path.lastIndexOf('.') + 1),
+              guess.key(),
               alternative,
               guess.callee == null
                   ? "in " + owner
@@ -57,7 +57,7 @@ record Guess(GuessedValue value, Topic topic, String owner, @Nullable Part calle
      *
      * @param isAlternative whether the finding needs the alternative; otherwise that ends it
      */
-    Assumption assumption(boolean isAlternative) {
+    Assumption assumption(boolean isAlternative, Knowledge known) {
       String given = guess.value.value();
       return new Assumption(
           guess.value.path(),
@@ -65,8 +65,11 @@ record Guess(GuessedValue value, Topic topic, String owner, @Nullable Part calle
           isAlternative ? given : alternative,
           isAlternative,
           guess.topic.question(
-              CallSite.label(guess.owner), guess.callee == null ? null : guess.callee.label()),
-          values().strip());
+              known.renamed(CallSite.label(guess.owner)),
+              guess.callee == null ? null : guess.callee.label()),
+          values().strip(),
+          FactLine.of(this, known),
+          guess.topic.condition(isAlternative ? alternative : given));
     }
   }
 
@@ -120,12 +123,27 @@ record Guess(GuessedValue value, Topic topic, String owner, @Nullable Part calle
                 .filter(group -> group.meaning() == Meaning.HANDLERS)
                 .limit(1)
                 .anyMatch(endpoint -> !outline.isAsked(part, endpoint));
-    return Optional.of(new Guess(value, isProbe ? Topic.PROBE : topic, owner, callee));
+    return Optional.of(new Guess(value, setting, isProbe ? Topic.PROBE : topic, owner, callee));
   }
 
   /** Whether the file declares a value as a guess, as import does; a default has a source. */
   static boolean isDeclared(GuessedValue value) {
     return value.declared();
+  }
+
+  String key() {
+    return value.path().substring(value.path().lastIndexOf('.') + 1);
+  }
+
+  boolean has(Key wanted) {
+    return key().equals(wanted.text);
+  }
+
+  /** The endpoint or query that has it. */
+  Optional<Setting> endpoint() {
+    return setting.groups().stream()
+        .filter(group -> group.meaning() == Meaning.HANDLERS)
+        .findFirst();
   }
 
   /** Its alternatives. */
@@ -151,7 +169,7 @@ record Guess(GuessedValue value, Topic topic, String owner, @Nullable Part calle
   }
 
   /** The first duration of a text in nanoseconds, or else its first number; 0 if it has none. */
-  private static double amount(String text) {
+  static double amount(String text) {
     Matcher time =
         Pattern.compile("(?<![\\w.])(?:" + DurationText.PATTERN + ")(?=$|[,}])").matcher(text);
     if (time.find()) {

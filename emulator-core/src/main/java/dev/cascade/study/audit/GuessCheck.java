@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /**
  * Finds the assumptions without which a mechanism is gone. It tries the alternatives of a whole
@@ -59,12 +58,12 @@ final class GuessCheck {
               used.add(flow.load());
               used.addAll(outline.usedBy(flow));
             });
-    List<String> hit = spot.strongest().disturbance().parts();
+    List<String> hit = telling().disturbance().parts();
     Part callee = guess.callee();
     boolean leadsThere =
         callee != null
             && used.contains(guess.owner())
-            && (hit.isEmpty()
+            && ((hit.isEmpty() && (callee.isPod() || spot.family() != Disturbance.Family.DRAIN))
                 || hit.contains(callee.name())
                 || !Collections.disjoint(outline.calledBy(callee.name()), hit));
     // Amounts can decide only where something ran out.
@@ -107,7 +106,9 @@ final class GuessCheck {
       kinder.addAll(topic.isAmount() ? List.of() : some);
     }
     if (decisive.isEmpty()) { // as a fallback that helps only behind a timeout
-      tryToEnd(kinder);
+      if (!tryToEnd(kinder) && lab.isSpent()) {
+        kinder.forEach(choice -> untested.add(choice.guess()));
+      }
     }
   }
 
@@ -115,17 +116,35 @@ final class GuessCheck {
     if (choices.isEmpty() || !ends(choices)) {
       return false;
     }
-    decisive.addAll(Variants.fewest(choices, this::ends));
+    List<Guess.Choice> fewest = Variants.fewest(choices, this::ends);
+    if (fewest.size() > 1 && lab.isSpent()) { // no run has shown which of them decide
+      return false;
+    }
+    decisive.addAll(fewest);
+    fewest.forEach(choice -> untested.remove(choice.guess()));
     return true;
   }
 
-  /** Uses the strongest trigger, since the smallest is sized for the guessed values. */
+  /**
+   * The trigger that the finding tells; a cascade's at full strength, as the smallest fits the
+   * guesses.
+   */
+  private Effect telling() {
+    return spot.members().stream()
+        .filter(
+            one ->
+                spot.kind() == Kind.SPREADS
+                    && one.disturbance().parts().equals(spot.smallest().disturbance().parts()))
+        .findFirst()
+        .orElse(spot.smallest());
+  }
+
   private boolean ends(List<Guess.Choice> choices) {
     Subject variant = variants.with(choices).orElse(null);
     if (variant == null) {
       return false;
     }
-    Effect telling = spot.kind() == Kind.SPREADS ? spot.strongest() : spot.smallest();
+    Effect telling = telling();
     Lab.Trial trial = new Lab.Trial(variant, telling.disturbance(), lab.seed);
     Effect effect = lab.glances(List.of(trial)).get(trial);
     if (effect == null) {
@@ -166,34 +185,5 @@ final class GuessCheck {
             .allMatch(topic -> topic.isAmount() || topic == Topic.NEED || topic == Topic.CALL)
         && guesses.stream().anyMatch(guess -> guess.topic().isDemand())
         && guesses.stream().map(Guess::topic).filter(Topic::isAmount).distinct().count() > 1;
-  }
-
-  /**
-   * Without traces, that requests need a part or wait for it is assumed, whatever else is varied.
-   */
-  private Stream<Guess> ofGuessedCalls() {
-    Part part = spot.part();
-    return decisive.isEmpty()
-            && spot.isPlain()
-            && part != null
-            && variants.original.outline.areCallsGuessed()
-        ? variants.guesses.stream()
-            .filter(
-                guess ->
-                    part.equals(guess.callee())
-                        && (guess.topic() == Topic.NEED || guess.topic() == Topic.TIMEOUT))
-        : Stream.of();
-  }
-
-  /** Those that end it, those of its guessed calls, and those that the budget did not reach. */
-  List<Assumption> assumptions() {
-    return Stream.concat(
-            decisive.stream().map(choice -> choice.assumption(false)),
-            Stream.concat(untested.stream(), ofGuessedCalls())
-                .distinct()
-                .filter(guess -> !guess.topic().isAmount())
-                .flatMap(guess -> guess.furthest(true).stream())
-                .map(choice -> choice.assumption(false)))
-        .toList();
   }
 }

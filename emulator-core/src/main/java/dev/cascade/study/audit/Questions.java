@@ -1,10 +1,11 @@
 package dev.cascade.study.audit;
 
-import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /** Chooses the questions whose answers decide the most. */
 final class Questions {
@@ -12,47 +13,34 @@ final class Questions {
 
   private Questions() {}
 
-  /** A title inside a sentence; a name at its start keeps its case. */
+  /** A title inside a sentence; the names of parts have no capitals. */
   private static String clause(Finding finding) {
     String title = finding.title();
-    return finding.part() != null && title.startsWith(CallSite.label(finding.part()) + " ")
-        ? title
-        : title.substring(0, 1).toLowerCase(Locale.ROOT) + title.substring(1);
+    return title.substring(0, 1).toLowerCase(Locale.ROOT) + title.substring(1);
   }
 
-  /**
-   * The first assumption of each finding. The order is that of the findings, so a question that
-   * decides a graver one comes first.
-   */
+  /** The first assumption of each finding, by rank; those of plain findings come last. */
   static List<Question> of(List<Finding> findings, boolean hasBaseline) {
-    Map<String, List<Integer>> ranks = new LinkedHashMap<>();
-    Map<String, Question> first = new LinkedHashMap<>();
-    for (int rank = 1; rank <= findings.size(); rank++) {
-      Finding finding = findings.get(rank - 1);
-      for (Assumption assumption : finding.dependsOn()) {
-        ranks.computeIfAbsent(assumption.question(), any -> new ArrayList<>()).add(rank);
-      }
+    Map<String, Question> asked = new LinkedHashMap<>();
+    for (Finding finding :
+        findings.stream().sorted(Comparator.comparing(Finding::isPlain)).toList()) {
       if (finding.accepted() == null
           && (!hasBaseline || finding.change() != null)
-          && !finding.dependsOn().isEmpty()
-          && (!finding.isPlain() || Topic.of(finding.dependsOn().get(0).path()) == Topic.TIMEOUT)) {
-        Assumption assumption = finding.dependsOn().get(0);
-        first.putIfAbsent(
-            assumption.question(),
-            new Question(
-                FindingWords.question(assumption, clause(finding)),
-                assumption.values(),
-                List.of()));
+          && !finding.dependsOn().isEmpty()) {
+        Assumption first = finding.dependsOn().get(0);
+        List<Integer> ranks =
+            IntStream.rangeClosed(1, findings.size())
+                .filter(
+                    rank ->
+                        findings.get(rank - 1).dependsOn().stream()
+                            .anyMatch(one -> one.question().equals(first.question())))
+                .boxed()
+                .toList();
+        asked.putIfAbsent(
+            first.question(),
+            new Question(first.asking(clause(finding)), first.values(), first.fact(), ranks));
       }
     }
-    return first.entrySet().stream()
-        .limit(MAX)
-        .map(
-            one ->
-                new Question(
-                    one.getValue().text(),
-                    one.getValue().values(),
-                    ranks.getOrDefault(one.getKey(), List.of()).stream().distinct().toList()))
-        .toList();
+    return asked.values().stream().limit(MAX).toList();
   }
 }

@@ -38,7 +38,7 @@ final class Ranking {
   static <T> List<T> of(List<T> findings, Function<T, Traits> traits, Outline outline) {
     boolean isLoadGuessed = outline.isLoadGuessed();
     List<Traits> all = findings.stream().map(traits).toList();
-    Comparator<Traits> byTier = Comparator.comparingInt(one -> tier(one, isLoadGuessed));
+    Comparator<Traits> byTier = Comparator.comparingInt(one -> tier(one, outline));
     List<Integer> order = new ArrayList<>(IntStream.range(0, all.size()).boxed().toList());
     order.sort(
         Comparator.comparing(
@@ -62,7 +62,18 @@ final class Ranking {
     return order.stream().map(findings::get).toList();
   }
 
-  private static int tier(Traits traits, boolean isLoadGuessed) {
+  /** Whether requests fail with a part although its callers are known to have a fallback. */
+  static boolean defeatsFallback(Spot spot, Outline outline) {
+    Part part = spot.part();
+    return spot.isPlain()
+        && part != null
+        && outline.isOptional(part)
+        && !Knowledge.isNeedAssumed(part, outline)
+        && spot.smallest().failures() > 0
+        && spot.smallest().harms().stream().anyMatch(Harm::isFailure);
+  }
+
+  private static int tier(Traits traits, Outline outline) {
     Spot spot = traits.spot();
     if (traits.isAlternative()) {
       return 3;
@@ -70,11 +81,18 @@ final class Ranking {
     if (spot.kind() != Kind.DIRECT) {
       return spot.kind() == Kind.METASTABLE ? 0 : 1;
     }
+    if (defeatsFallback(spot, outline)) {
+      return 2;
+    }
+    if (Lint.of(spot, outline) != null) {
+      return spot.isPlain() ? 6 : 5;
+    }
     if (spot.isPlain()) {
-      return 5;
+      return 7;
     }
     boolean isExpected =
-        spot.family() == Family.WHOLE || (isLoadGuessed && !OF_SETTINGS.contains(spot.family()));
+        spot.family() == Family.WHOLE
+            || (outline.isLoadGuessed() && !OF_SETTINGS.contains(spot.family()));
     return isExpected ? 4 : 2;
   }
 }

@@ -31,7 +31,7 @@ final class Variants {
         });
   }
 
-  /** Halves a set that passes a test, as long as one of its halves passes too. */
+  /** Shrinks a set that passes a test to the choices that it needs for that. */
   static List<Guess.Choice> fewest(List<Guess.Choice> choices, Predicate<List<Guess.Choice>> test) {
     int half = choices.size() / 2;
     if (half > 0) {
@@ -42,6 +42,20 @@ final class Variants {
         }
       }
     }
-    return choices;
+    // Both halves are needed, but maybe not all of each. Choices of one question stay together.
+    List<Guess.Choice> needed = choices;
+    for (String question : choices.stream().map(Variants::question).distinct().toList()) {
+      List<Guess.Choice> rest =
+          needed.stream().filter(one -> !question(one).equals(question)).toList();
+      needed = !rest.isEmpty() && test.test(rest) ? rest : needed;
+    }
+    return needed;
+  }
+
+  private static String question(Guess.Choice choice) {
+    Guess guess = choice.guess();
+    return guess
+        .topic()
+        .question(guess.owner(), guess.callee() == null ? null : guess.callee().name());
   }
 }

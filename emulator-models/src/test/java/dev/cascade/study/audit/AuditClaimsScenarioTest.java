@@ -114,8 +114,9 @@ class AuditClaimsScenarioTest {
             true);
     GuessCheck check = new GuessCheck(spot, new Variants(subject), lab(subject));
     check.test();
-    return new FindingWords(spot, subject.outline.flows(), subject.outline, FindingWords.Size.FULL)
-        .text(check.assumptions(), check, true)
+    return new FindingWords(
+            spot, subject.outline.flows(), new Knowledge(subject), FindingWords.Size.FULL)
+        .text(List.of(), check, true)
         .sentences();
   }
 

@@ -1,0 +1,131 @@
+package dev.cascade.study.audit;
+
+import dev.cascade.node.Profile;
+import dev.cascade.scenario.Provenance;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Tells the owner's parts and known calls from those that import made up or assumed. */
+final class Knowledge {
+  /** A whole name, which is no segment of a request's path. */
+  private static final Pattern NAME = Pattern.compile("[\\w/-]+");
+
+  final Outline outline;
+  final boolean isImported;
+  private final Provenance provenance;
+
+  Knowledge(Subject subject) {
+    Provenance given = subject.scenario().metadata().imported();
+    this.outline = subject.outline;
+    this.isImported = given != null;
+    this.provenance = given != null ? given : new Provenance(Map.of(), List.of(), List.of());
+  }
+
+  /** The owner's name of the service that a part or a load belongs to. */
+  String service(String name) {
+    return provenance.standIns().getOrDefault(CallSite.label(name), CallSite.label(name));
+  }
+
+  boolean isMadeUp(@Nullable Part part) {
+    return part != null && provenance.standIns().containsKey(part.label());
+  }
+
+  boolean lacksPaths(String name) {
+    return provenance.assumedCalls().contains(service(name));
+  }
+
+  /** Whether it is an assumption which requests use a part. */
+  boolean isUseAssumed(String part) {
+    return outline.areCallsGuessed()
+        || outline.parts.keySet().stream()
+            .anyMatch(
+                caller ->
+                    !caller.equals(part)
+                        && lacksPaths(caller)
+                        && outline.calledBy(caller).contains(part));
+  }
+
+  /** Whether a fault may be paired: two meet only through amounts of work, which must be known. */
+  boolean allowsPairs(Disturbance one) {
+    return !outline.areCallsGuessed()
+        && !(outline.isLoadGuessed() && !provenance.assumedCalls().isEmpty())
+        && one.parts().stream().noneMatch(this::isUseAssumed);
+  }
+
+  /** Import's reasons to distrust the model, as sentences. */
+  List<String> incomplete() {
+    return provenance.incomplete().stream()
+        .map("The import is incomplete: %s."::formatted)
+        .toList();
+  }
+
+  /** The facts that would make the audit worth more, as a sentence. */
+  Optional<String> wantedFacts() {
+    List<String> wanted = new ArrayList<>();
+    if (outline.isLoadGuessed()) {
+      wanted.add("measured rates");
+    }
+    List<String> vague = provenance.assumedCalls();
+    if (!vague.isEmpty()) {
+      wanted.add(
+          "the paths and calls of "
+              + (vague.size() == 1 ? vague.get(0) : vague.size() + " services"));
+    }
+    if (outline.calls.stream().anyMatch(site -> site.isCall() && site.get(Key.TIMEOUT).isGuess())) {
+      wanted.add("the timeouts in your code");
+    }
+    return Optional.of(
+            "To learn more, state %s in %s."
+                .formatted(FindingWords.list(wanted), Question.FACTS_FILE))
+        .filter(any -> isImported && !wanted.isEmpty());
+  }
+
+  /** A flow by its service and path. */
+  String words(Flow flow, List<Flow> all) {
+    if (!isImported || flow.hasMessages()) {
+      return flow.words(all);
+    }
+    return service(flow.load()) + (lacksPaths(flow.load()) ? "" : " " + flow.path());
+  }
+
+  /** A text with the owner's names in place of import's. */
+  String renamed(String text) {
+    return !isImported
+        ? text
+        : NAME.matcher(text).replaceAll(name -> Matcher.quoteReplacement(label(name.group())));
+  }
+
+  private String label(String name) {
+    Part part = outline.parts.get(name);
+    String label = part == null ? name : part.label();
+    String service = provenance.standIns().get(label);
+    if (service == null) {
+      return outline.clusters.stream()
+              .anyMatch(one -> name.matches(Pattern.quote(one.name()) + "-[0-9]+"))
+          ? "a node"
+          : label;
+    }
+    return service
+        + switch (Optional.ofNullable(outline.part(label))
+            .map(Part::kind)
+            .orElse(Profile.Kind.LOAD)) {
+          case LOAD -> "'s load";
+          case PROXY -> "'s balancer";
+          case WORKER -> "'s consumer";
+          default -> "'s queue";
+        };
+  }
+
+  /** Whether the code of a caller may treat a part's failure otherwise than the scenario does. */
+  static boolean isNeedAssumed(Part part, Outline outline) {
+    return outline.calls.stream()
+        .filter(site -> outline.callees(site).contains(part))
+        .map(site -> site.get(Key.FALLBACK))
+        .anyMatch(fallback -> fallback.isGiven() && fallback.isGuess());
+  }
+}
